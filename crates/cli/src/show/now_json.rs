@@ -29,6 +29,7 @@ pub(crate) fn page(live: &LiveCluster, question: &Question, answer: &Answer) -> 
         "draws": answer.draws,
         "stopped_at": answer.reached.map(|at| live.clock.iso(at)),
         "sentence": answer.headline,
+        "unknowns": answer.unknowns,
         "spread": answer.spread,
         "cautions": answer.cautions,
         "jobs": answer.rows.iter().map(|row| job(live, row)).collect::<Value>(),
@@ -52,6 +53,7 @@ fn job(live: &LiveCluster, row: &Row) -> Value {
         "reported_reason": said.map(|said| &said.reason),
         "reported_start": said.and_then(|said| said.expected_start).map(|at| live.clock.iso(at)),
         "start": range(live, &row.start),
+        "unknowns": row.unknowns,
         "what_ifs": beside.collect::<Value>(),
     })
 }

@@ -1,6 +1,6 @@
 //! What a forecast tells, as plain data for the command and the page.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, SimTime};
@@ -10,13 +10,15 @@ use super::play::{HORIZON, Played, starts};
 use super::range::{mean, shifts};
 use super::runtimes::UNLIMITED;
 use super::words::{size, span, why};
-use super::{Change, LiveCluster, Question, Range, sentences, starved};
+use super::{Change, LiveCluster, Question, Range, Unknown, UnknownKind, evidence, sentences, starved};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Answer {
     /// The waiting job that it is about; none for the whole queue.
     pub job: Option<JobId>,
     pub headline: String,
+    /// What the forecast doesn't know about that job, or else about any pending job. The headline includes the first few.
+    pub unknowns: Vec<Unknown>,
     /// Why that job waits.
     pub why: String,
     /// Where the spread comes from, and what the times leave out.
@@ -46,6 +48,8 @@ pub struct Row {
     pub asks: String,
     pub why: String,
     pub start: Range,
+    /// What the forecast doesn't know about it, most important first.
+    pub unknowns: Vec<Unknown>,
     /// One for each what-if.
     pub beside: Vec<Beside>,
 }
@@ -73,6 +77,8 @@ pub(super) struct Findings<'a> {
     /// With their places in the queue.
     pub(super) found: Vec<(usize, &'a Queued)>,
     pub(super) focus: Option<&'a Queued>,
+    /// Only jobs that have any are listed.
+    pub(super) unknowns: BTreeMap<JobId, Vec<Unknown>>,
 }
 
 impl<'a> Findings<'a> {
@@ -98,7 +104,12 @@ impl<'a> Findings<'a> {
             _ => &*spec.user == text,
         };
         let found = (1..).zip(queue).filter(is_found).collect();
-        let mut findings = Findings { live, queue, runs, question, found, focus: None };
+        let unknowns = queue.iter().map(|one| {
+            let by_limits = runs.first().map_or(super::Start::Never, |run| run.start(one.spec.id));
+            (one.spec.id, evidence::unknowns(live, one, by_limits))
+        });
+        let unknowns = unknowns.filter(|(_, all)| !all.is_empty()).collect();
+        let mut findings = Findings { live, queue, runs, question, found, focus: None, unknowns };
         findings.focus = match question.job {
             Some(job) => queue.iter().find(|one| one.spec.id == job),
             None if text.is_empty() => None,
@@ -112,15 +123,40 @@ impl<'a> Findings<'a> {
     }
 
     pub(super) fn range(&self, job: JobId) -> Range {
-        Range::of(&starts(self.runs, job))
+        self.range_in(self.runs, job)
+    }
+
+    fn range_in(&self, runs: &[Played], job: JobId) -> Range {
+        let range = Range::of(&starts(runs, job));
+        if self.is_unexplained(job) { range.or_later() } else { range }
+    }
+
+    pub(super) fn unknowns_of(&self, job: JobId) -> &[Unknown] {
+        self.unknowns.get(&job).map_or(&[], Vec::as_slice)
+    }
+
+    /// Whether the real scheduler sees an obstacle that the simulation doesn't.
+    pub(super) fn is_unexplained(&self, job: JobId) -> bool {
+        self.unknowns_of(job).iter().any(|unknown| unknown.kind == UnknownKind::Reason)
+    }
+
+    /// Those of the job in focus, or else of all jobs that were found, each once.
+    fn all_unknowns(&self) -> Vec<Unknown> {
+        if let Some(one) = self.focus {
+            return self.unknowns_of(one.spec.id).to_vec();
+        }
+        let all = self.found.iter().flat_map(|(_, one)| self.unknowns_of(one.spec.id));
+        let distinct: BTreeMap<_, _> =
+            all.map(|unknown| ((unknown.kind, &unknown.sentence), unknown)).collect();
+        distinct.into_values().cloned().collect()
     }
 
     pub(super) fn shifts(&self, other: &[Played], job: JobId) -> Option<Vec<i64>> {
-        shifts(&starts(self.runs, job), &starts(other, job))
+        shifts(&starts(self.runs, job), &starts(other, job)).filter(|_| !self.is_unexplained(job))
     }
 
     pub(super) fn beside(&self, other: &[Played], job: JobId) -> Beside {
-        (Range::of(&starts(other, job)), self.shifts(other, job).as_deref().map(mean))
+        (self.range_in(other, job), self.shifts(other, job).as_deref().map(mean))
     }
 
     pub(super) fn answer(&self, what_ifs: &[(&[Change], &[Played])]) -> Answer {
@@ -133,7 +169,11 @@ impl<'a> Findings<'a> {
                 size(spec),
                 if spec.limit < UNLIMITED { span(spec.limit) } else { "no limit".to_owned() }
             ),
-            why: why(self.live, spec.id, reason.as_ref(), false),
+            why: match self.unknowns_of(spec.id) {
+                [first, ..] if first.kind == UnknownKind::Reason => first.sentence.clone(),
+                _ => why(self.live, spec.id, reason.as_ref(), false),
+            },
+            unknowns: self.unknowns_of(spec.id).to_vec(),
             start: self.range(spec.id),
             beside: what_ifs.iter().map(|(_, runs)| self.beside(runs, spec.id)).collect(),
         };
@@ -143,6 +183,7 @@ impl<'a> Findings<'a> {
         Answer {
             job: self.focus.map(|one| one.spec.id),
             headline: sentences::headline(self),
+            unknowns: self.all_unknowns(),
             why: sentences::reason(self),
             spread: sentences::spread(self),
             cautions: sentences::cautions(self, reached),

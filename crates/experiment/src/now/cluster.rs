@@ -9,6 +9,7 @@ use switchyard_scheduler::{Policy, ReplayOptions, StepwiseReplay};
 use thiserror::Error;
 
 use super::LocalClock;
+use super::evidence::Evidence;
 use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::{counted, grouped};
 
@@ -61,6 +62,7 @@ pub struct LiveCluster {
     /// Sorted by job.
     pub(super) reported: Vec<Reported>,
     pub(super) limit_use: LimitUse,
+    pub(super) evidence: Evidence,
 }
 
 impl LiveCluster {
@@ -114,10 +116,23 @@ impl LiveCluster {
             assumptions,
             reported,
             limit_use,
+            evidence,
             ..
         } = self;
         let clock = (clock.unix_start, clock.utc_offset);
-        let parts = (name, files, fleet_spec, site, policy, initial, clock, assumptions, reported, limit_use);
+        let parts = (
+            name,
+            files,
+            fleet_spec,
+            site,
+            policy,
+            initial,
+            clock,
+            assumptions,
+            reported,
+            limit_use,
+            evidence,
+        );
         serde_json::to_string(&parts).unwrap_or_default()
     }
 
@@ -133,6 +148,7 @@ impl LiveCluster {
             assumptions,
             reported,
             limit_use,
+            evidence,
         ) = serde_json::from_str(text).map_err(NowError::of)?;
         let fleet = Arc::new(FleetSpec::build(&fleet_spec).map_err(NowError::of)?);
         let clock = LocalClock { unix_start, utc_offset };
@@ -149,6 +165,7 @@ impl LiveCluster {
             assumptions,
             reported,
             limit_use,
+            evidence,
         })
     }
 

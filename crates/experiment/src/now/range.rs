@@ -63,12 +63,21 @@ impl Range {
         }
     }
 
+    /// The same times as lower bounds, for a job that something unknown holds back.
+    pub(super) const fn or_later(self) -> Range {
+        const fn after(start: Start) -> Start {
+            if let Start::At(at) = start { Start::After(at) } else { start }
+        }
+        let earliest = after(self.earliest);
+        Range { earliest, about: earliest, latest: after(self.latest), by_limits: after(self.by_limits) }
+    }
+
     /// Goes on from "Job 4711".
     pub fn sentence(&self, live: &LiveCluster) -> String {
         let about = self.about.words(live);
         match (self.about, self.latest) {
             (Start::Never, _) => "will not start unless something changes".to_owned(),
-            (Start::After(_), _) => format!("should start {about}, beyond the end of this forecast"),
+            (Start::After(_), _) => format!("should start {about}, but this forecast can't say when"),
             (_, Start::At(at)) if at <= live.initial.at + AT_ONCE => "should start immediately".to_owned(),
             (_, Start::At(_)) => {
                 format!("should start around {about} (by {} at the latest)", self.latest_words(live))

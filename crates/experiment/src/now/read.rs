@@ -8,6 +8,7 @@ use switchyard_scheduler::{Discipline, Policy, SlurmSettings};
 use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Status, Workload, kind_of, text_of};
 
+use super::evidence::Evidence;
 use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::counted;
 use super::{LiveCluster, LocalClock, NowError, Reported, order, unseen_limits};
@@ -87,7 +88,7 @@ impl LiveCluster {
         let mut assumptions =
             vec!["No new jobs are submitted, and no jobs or nodes fail.".to_owned(), limit_use.assumption()];
         let policy = conf.policy.map_or_else(|| usual_policy(snapshot.kubernetes, &mut assumptions), Ok)?;
-        let reported = reported(&snapshot);
+        let (reported, evidence) = (reported(&snapshot), Evidence::of(&snapshot));
         let workload =
             Workload { unix_start: Some(snapshot.unix_start), ..Workload::new(name, snapshot.jobs) };
         // The jobs have been through slurmctld, so the configuration's defaults are in them already.
@@ -108,6 +109,7 @@ impl LiveCluster {
             assumptions,
             reported,
             limit_use,
+            evidence,
         };
         unseen_limits::infer(&mut live)?;
         order::keep_reported(&mut live, &snapshot.reported)?;

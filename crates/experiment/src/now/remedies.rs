@@ -38,6 +38,10 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
     if focus.is_some_and(|one| one.reason == Some(Reason::Held) && !live.is_releasable(one.spec.id)) {
         return Vec::new();
     }
+    // Nothing that is simulated can be trusted to help against an unknown obstacle.
+    if focus.is_some_and(|one| findings.is_unexplained(one.spec.id)) {
+        return Vec::new();
+    }
     let mut all = focus.map(|one| for_job(findings, one)).unwrap_or_default();
     let out = &live.initial.unavailable;
     if !out.is_empty() {

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{JobId, Oracle, SimTime};
+use switchyard_model::{JobId, JobSpec, Oracle, SimTime};
+use switchyard_scheduler::Reason;
 use switchyard_workload::snapshot::is_caution;
 
 use super::answer::Findings;
@@ -12,18 +13,22 @@ use super::play::{HORIZON, Played};
 use super::range::{AT_ONCE, mean};
 use super::runtimes::UNLIMITED;
 use super::words::{counted, grouped, shift, span, why};
-use super::{Change, ChangeKind, Line, LiveCluster, Range, Start};
+use super::{Change, ChangeKind, Line, LiveCluster, Range, Start, Unknown, evidence};
+
+/// The headline names this many of a job's unknowns, and the others follow as cautions.
+const IN_HEADLINE: usize = 3;
 
 pub(super) fn headline(findings: &Findings<'_>) -> String {
     let Findings { live, question, queue, .. } = findings;
     let text = question.find.trim();
     if let Some(Queued { spec, .. }) = findings.focus {
-        let (id, starts) = (live.label(spec.id), findings.range(spec.id).sentence(live));
-        return match (question.job, findings.found.len()) {
-            (Some(_), _) => format!("Job {id} {starts}."),
-            (None, 1) => format!("Your job {id} {starts}."),
-            (None, found) => format!("Your job {id} (the first of {}) {starts}.", grouped(found)),
+        let id = live.label(spec.id);
+        let subject = match (question.job, findings.found.len()) {
+            (Some(_), _) => format!("Job {id}"),
+            (None, 1) => format!("Your job {id}"),
+            (None, found) => format!("Your job {id} (the first of {})", grouped(found)),
         };
+        return of_job(findings, &subject, spec);
     }
     if let Some(words) = question.job.or(live.find(text).first().copied()).and_then(|job| runs(findings, job))
     {
@@ -32,6 +37,44 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
     if !text.is_empty() {
         return format!("No pending job matches \"{text}\".");
     }
+    let doubtful =
+        queue.iter().filter_map(|one| Some((one.spec.id, findings.unknowns_of(one.spec.id).first()?)));
+    let Some((job, worst)) = doubtful.min_by_key(|(_, unknown)| unknown.kind) else {
+        return of_queue(findings);
+    };
+    let which = match findings.unknowns.len() {
+        1 => format!("The forecast for job {} is uncertain", live.label(job)),
+        jobs => {
+            format!("The forecasts for {} are uncertain, such as {}", counted(jobs, "job"), live.label(job))
+        }
+    };
+    format!("{} {which}. {}", of_queue(findings), worst.words())
+}
+
+/// When a job starts, or why that is unknown.
+fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
+    let (live, range) = (findings.live, findings.range(spec.id));
+    let unknowns = findings.unknowns_of(spec.id).iter().take(IN_HEADLINE);
+    let unknowns = unknowns.map(Unknown::words).collect::<Vec<_>>().join(" ");
+    if unknowns.is_empty() {
+        return format!("{subject} {}.", range.sentence(live));
+    }
+    if !findings.is_unexplained(spec.id) {
+        return format!("{subject} {}, but this is uncertain. {unknowns}", range.sentence(live));
+    }
+    let bound = match range.earliest {
+        Start::Never => None,
+        earliest if earliest.bound() > live.initial.at + AT_ONCE => {
+            Some(format!(" It should not start before {}.", live.time(earliest.bound())))
+        }
+        _ => evidence::last_end(live, spec)
+            .map(|end| format!(" The jobs now running on the nodes it can use end by {}.", live.time(end))),
+    };
+    format!("{subject} has no reliable start time. {unknowns}{}", bound.unwrap_or_default())
+}
+
+fn of_queue(findings: &Findings<'_>) -> String {
+    let Findings { live, queue, .. } = findings;
     let abouts: Vec<Start> = queue.iter().map(|one| findings.range(one.spec.id).about).collect();
     let mut known: Vec<SimTime> = abouts.iter().filter_map(|about| about.at()).collect();
     known.sort();
@@ -39,6 +82,9 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
     let jobs = counted(queue.len(), "pending job");
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
         _ if queue.is_empty() => "No jobs are pending.".to_owned(),
+        (_, None) if queue.iter().any(|one| findings.is_unexplained(one.spec.id)) => {
+            format!("Of {jobs}, none has a known start time.")
+        }
         (_, None) => format!("Of {jobs}, none will start within this forecast."),
         (_, Some(last)) if known.len() == 1 => {
             format!("Of {jobs}, only one should start, at around {}.", time(last))
@@ -79,8 +125,10 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     let live = findings.live;
     let ahead = findings.queue.iter().take_while(|one| one.spec.id != spec.id);
     let ahead = ahead.filter(|one| one.spec.terms.partition == spec.terms.partition).count();
+    let is_at_odds = findings.is_unexplained(spec.id) && *reason != Some(Reason::Held);
+    let prefix = if is_at_odds { "The simulation sees it differently. " } else { "" };
     let mut text = format!(
-        "{} It has been pending for {} and is number {} in {}.",
+        "{prefix}{} It has been pending for {} and is number {} in {}.",
         why(live, spec.id, reason.as_ref(), true),
         span(live.initial.at.since(spec.submit)),
         grouped(ahead + 1),
@@ -111,23 +159,28 @@ pub(super) fn spread(findings: &Findings<'_>) -> String {
 
 pub(super) fn cautions(findings: &Findings<'_>, reached: Option<SimTime>) -> Vec<String> {
     let live = findings.live;
-    let is_at_odds = |Queued { spec, .. }: &&Queued| {
-        let has_waited = spec.submit.max(spec.terms.begin) + AT_ONCE.saturating_mul(5) < live.initial.at;
-        has_waited && findings.range(spec.id).latest.at().is_some_and(|at| at <= live.initial.at + AT_ONCE)
-    };
-    let at_odds: Vec<&Queued> = findings.queue.iter().filter(is_at_odds).collect();
-    let at_odds = at_odds.first().map(|first| {
-        format!(
-            "The real cluster has {} pending that could start immediately in the simulation, such as {}. The \
-             snapshot may be missing a reservation or a limit.",
-            counted(at_odds.len(), "job"),
-            live.label(first.spec.id)
-        )
-    });
+    let mut doubts: Vec<String> = Vec::new();
+    if let Some(Queued { spec, .. }) = findings.focus {
+        doubts.extend(findings.unknowns_of(spec.id).iter().skip(IN_HEADLINE).map(Unknown::words));
+        let ahead = findings.queue.iter().take_while(|one| one.spec.id != spec.id);
+        let rivals =
+            ahead.filter(|one| one.spec.terms.partition == spec.terms.partition).map(|one| one.spec.id);
+        let own = findings.unknowns_of(spec.id);
+        let mut others = rivals
+            .filter_map(|job| Some((job, findings.unknowns_of(job).iter().find(|one| !own.contains(one))?)));
+        if let Some((job, unknown)) = others.next() {
+            doubts.push(format!(
+                "The forecast is uncertain for {} ahead of it, such as {}. {}",
+                counted(1 + others.count(), "job"),
+                live.label(job),
+                unknown.words()
+            ));
+        }
+    }
     let stopped =
         reached.map(|at| format!("To limit computation time, some runs stop at {}.", live.time(at)));
     let of_files = live.assumptions.iter().filter(|said| is_caution(said)).cloned();
-    at_odds.into_iter().chain(of_files).chain(stopped).collect()
+    doubts.into_iter().chain(of_files).chain(stopped).collect()
 }
 
 /// What a change does to the whole queue.

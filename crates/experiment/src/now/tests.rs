@@ -181,10 +181,31 @@ fn a_limit_that_only_the_reason_tells_of_still_holds() {
         assert_eq!(starts(&live, &[]), "2 never");
         assert!(live.assumptions.iter().any(|said| said.contains(reason)));
     }
+    let told = answer(&with("ann", "QOSMaxJobsPerUserLimit"), "2", &[]).headline;
     assert!(
-        answer(&with("bob", "Resources"), "", &[]).cautions[0]
-            .contains("could start immediately in the simulation")
+        told.contains("assumed to equal current usage. Add the output of `sacctmgr -P show qos`"),
+        "{told}"
     );
+}
+
+#[test]
+fn a_reason_that_the_files_do_not_explain_replaces_the_start_time() {
+    let with = |reason| cluster(&[job(2, "bob", 1, 1, &format!("Priority=5 Reason={reason}"))], Some(100));
+    let told = answer(&with("Licenses"), "2", &[]);
+    assert_eq!(
+        told.headline,
+        "Your job 2 has no reliable start time. Slurm reports Licenses, which these files don't explain. Add the \
+         output of `scontrol show licenses`. The jobs now running on the nodes it can use end by 14:00."
+    );
+    assert_eq!((told.unknowns[0].kind, told.rows[0].start.latest.at()), (UnknownKind::Reason, None));
+    assert!(told.remedies.iter().all(|line| line.change.is_none()));
+    for reason in
+        ["Resources", "Priority", "ReqNodeNotAvail", "BurstBufferResources", "AssocGrpCPUMinutesLimit"]
+    {
+        let headline = answer(&with(reason), "", &[]).headline;
+        assert!(headline.contains(&format!("job 2 is uncertain. Slurm reports {reason},")), "{headline}");
+    }
+    assert_eq!(answer(&blocked(None), "", &[]).unknowns, []);
 }
 
 #[test]

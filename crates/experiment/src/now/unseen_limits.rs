@@ -1,7 +1,7 @@
 //! Limits that only show in a job's reported reason, such as `QOSMaxJobsPerUserLimit`.
 //!
-//! They live in Slurm's database. Without them such jobs would start at once, so a limit on running jobs is taken to be
-//! what is in use now, and a job behind any other limit stays held.
+//! They live in Slurm's database. If its tables aren't among the files, such jobs would start at once, so a limit on running
+//! jobs is taken to be what is in use now, and a job behind any other limit stays held. Either way, its headline says so.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -9,12 +9,9 @@ use std::sync::Arc;
 use switchyard_model::{Association, Job, JobId, JobSpec, Limits, Qos, Shape, Site};
 use switchyard_scheduler::{Limited, Reason};
 
+use super::evidence::{Obstacle, unexplained};
 use super::words::counted;
-use super::{LiveCluster, NowError};
-
-/// Beginnings of reasons that no end of a job removes, as far as the model knows.
-const BARRING: [&str; 8] =
-    ["QOS", "Assoc", "Max", "Invalid", "Account", "Partition", "BadConstraints", "DependencyNever"];
+use super::{LiveCluster, NowError, Unknown, UnknownKind};
 
 /// A limit on running jobs.
 #[derive(Clone, Copy)]
@@ -103,11 +100,20 @@ impl Kind {
 }
 
 pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
-    let is_barred = |job: &JobId| BARRING.iter().any(|word| live.reported_reason(*job).starts_with(word));
+    // As far as the model knows, no end of a job removes these.
+    let is_barred = |job: &JobId| {
+        matches!(
+            Obstacle::of(live.reported_reason(*job)),
+            Obstacle::Limit | Obstacle::Partition | Obstacle::Invalid
+        )
+    };
     let mut barred: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_barred).collect();
-    if barred.is_empty() {
+    if barred.is_empty() || live.evidence.is_kubernetes {
         return Ok(());
     }
+    remove_explained(live, &mut barred)?;
+    let mut guessed: BTreeMap<String, Vec<JobId>> = BTreeMap::new();
+    let mut unexplained_jobs = Vec::new();
     let (mut site, mut notes) = (Site::clone(&live.site), Vec::new());
     let mut in_use: BTreeMap<String, BTreeMap<&str, u64>> = BTreeMap::new();
     // By the name of their account and that of their QOS.
@@ -118,10 +124,20 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
         }
     }
     for spec in live.waiting() {
+        if !barred.contains(&spec.id) {
+            continue;
+        }
         let reason = live.reported_reason(spec.id);
         let Some((kind, holder)) = Kind::of(reason).and_then(|kind| Some((kind, kind.holder(spec)?))) else {
             continue;
         };
+        let is_listed = if kind.of_qos { live.evidence.lists_qos } else { live.evidence.lists_associations };
+        if is_listed {
+            // The files give the limits, and the job is within them. Its times remain as a lower bound.
+            barred.remove(&spec.id);
+            unexplained_jobs.push(spec.id);
+            continue;
+        }
         let used = in_use.entry(format!("{reason} {holder}")).or_insert_with(|| {
             let (used, most) = usage(live, kind, holder, by_name.get(&**holder).map_or(&[], Vec::as_slice));
             let limits = if used.is_empty() { None } else { kind.limits(&mut site, holder) };
@@ -138,11 +154,23 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
         // With nothing running, the job alone is over the limit.
         if used.contains_key(kind.group(spec)) {
             barred.remove(&spec.id);
+            guessed.entry(reason.to_owned()).or_default().push(spec.id);
         }
     }
     live.site = Arc::new(site);
     live.assumptions.append(&mut notes);
-    hold(live, barred)
+    for (reason, jobs) in guessed {
+        let sentence = format!(
+            "Slurm reports {reason}, a limit that isn't in these files, so it is assumed to equal current usage."
+        );
+        let unknown = Unknown::new(UnknownKind::Missing, sentence, live.evidence.command_for(&reason));
+        live.evidence.add(unknown, jobs);
+    }
+    if !live.evidence.has_completing_jobs {
+        report(live, unexplained_jobs);
+    }
+    hold(live, barred);
+    Ok(())
 }
 
 /// What each group of a holder has running, and the lowest limit that allows this and each job that may yet run.
@@ -166,25 +194,44 @@ fn usage<'a>(
     (used, most.unwrap_or(0))
 }
 
-/// Holds those of the jobs that the model does not stop for the reported reason.
-fn hold(live: &mut LiveCluster, mut barred: BTreeSet<JobId>) -> Result<(), NowError> {
-    if barred.is_empty() {
-        return Ok(());
-    }
+/// Removes the jobs that the model stops for the reported reason.
+fn remove_explained(live: &LiveCluster, barred: &mut BTreeSet<JobId>) -> Result<(), NowError> {
     for waiting in live.resume(&live.jobs, &live.policy.backfill_off(), &live.initial)?.explain().waiting {
-        let is_known = matches!(waiting.reason, Reason::Held | Reason::Limit { .. });
+        // Slurm doesn't update the reason of a job that waits for a dependency or begin time.
+        let is_known = matches!(
+            waiting.reason,
+            Reason::Held | Reason::Limit { .. } | Reason::Dependency { .. } | Reason::BeginTime { .. }
+        );
         if is_known || waiting.reason.slurm_code() == live.reported_reason(waiting.job) {
             barred.remove(&waiting.job);
         }
     }
-    if let Some(&first) = barred.first() {
-        live.assume(&format!(
-            "No start time is forecast for {} blocked by a Slurm rule that is not in the files, such as {} ({}).",
-            counted(barred.len(), "job"),
-            live.label(first),
-            live.reported_reason(first)
-        ));
-        Arc::make_mut(&mut live.initial).held.extend(barred);
-    }
     Ok(())
+}
+
+/// Notes that the files don't explain the reasons of these jobs.
+fn report(live: &mut LiveCluster, jobs: impl IntoIterator<Item = JobId>) {
+    let mut by_reason: BTreeMap<String, Vec<JobId>> = BTreeMap::new();
+    for job in jobs {
+        by_reason.entry(live.reported_reason(job).to_owned()).or_default().push(job);
+    }
+    for (reason, jobs) in by_reason {
+        let unknown = unexplained(live, &reason);
+        live.evidence.add(unknown, jobs);
+    }
+}
+
+fn hold(live: &mut LiveCluster, barred: BTreeSet<JobId>) {
+    let Some(&first) = barred.first() else { return };
+    live.assume(&format!(
+        "No start time is forecast for {} blocked by a Slurm rule that is not in the files, such as {} ({}).",
+        counted(barred.len(), "job"),
+        live.label(first),
+        live.reported_reason(first)
+    ));
+    // An invalid job needs no further explanation: Slurm will never start it.
+    let is_open = |job: &JobId| Obstacle::of(live.reported_reason(*job)) != Obstacle::Invalid;
+    let open: Vec<JobId> = barred.iter().copied().filter(is_open).collect();
+    report(live, open);
+    Arc::make_mut(&mut live.initial).held.extend(barred);
 }

@@ -114,10 +114,19 @@ pub(super) fn snapshot(
         history,
         kubernetes: input.kubernetes,
         assumptions: Vec::new(),
+        gaps: Vec::new(),
+        lists_qos: !input.all(Kind::Qos).is_empty(),
+        lists_associations: !input.all(Kind::Association).is_empty(),
+        lists_partitions: input.all(Kind::Partition).iter().any(|record| record.has("Nodes")),
+        has_completing_jobs: queue
+            .rows
+            .iter()
+            .any(|row| row.record.says("JobState", "COMPLETING") || row.state_name == "COMPLETING"),
         partitions,
     };
     add_jobs(&mut snapshot, jobs, &queue, &clock)?;
     input.exact.apply_to_jobs(&mut snapshot, &own, assumptions);
+    snapshot.gaps = assumptions.gaps.resolve(&snapshot, &queue, (&own, site));
     snapshot.assumptions = assumptions.sentences();
     Ok(snapshot)
 }

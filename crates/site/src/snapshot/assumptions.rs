@@ -1,5 +1,6 @@
 //! Collects what is assumed: each sentence once, with what it concerns.
 
+use super::gaps::{Affects, GapKind, Gaps};
 use crate::parse::shown;
 
 const EXAMPLES: usize = 3;
@@ -22,7 +23,10 @@ pub fn is_caution(assumption: &str) -> bool {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Assumptions(Vec<Assumption>);
+pub(super) struct Assumptions {
+    all: Vec<Assumption>,
+    pub(super) gaps: Gaps,
+}
 
 #[derive(Debug)]
 struct Assumption {
@@ -48,12 +52,22 @@ impl Assumptions {
         self.add(sentence, label, true);
     }
 
+    /// Something that belongs in the headline of the affected jobs. `command` supplies the missing facts, and may be empty.
+    pub(super) fn gap(&mut self, kind: GapKind, affects: Affects<'_>, sentence: &str, command: &'static str) {
+        self.gaps.add(kind, affects, sentence, command);
+    }
+
+    /// A request or setting that the simulation doesn't follow. `what` continues "The simulation doesn't model".
+    pub(super) fn unmodeled(&mut self, affects: Affects<'_>, what: &str) {
+        self.gap(GapKind::Unmodeled, affects, &format!("The simulation doesn't model {what}"), "");
+    }
+
     fn add(&mut self, sentence: &'static str, example: &str, of_jobs: bool) {
-        let place = self.0.iter().position(|known| known.sentence == sentence).unwrap_or_else(|| {
-            self.0.push(Assumption { sentence, examples: Vec::new(), more: 0, of_jobs });
-            self.0.len() - 1
+        let place = self.all.iter().position(|known| known.sentence == sentence).unwrap_or_else(|| {
+            self.all.push(Assumption { sentence, examples: Vec::new(), more: 0, of_jobs });
+            self.all.len() - 1
         });
-        let known = &mut self.0[place];
+        let known = &mut self.all[place];
         if example.is_empty() || known.examples.iter().any(|one| one == example) {
             return;
         }
@@ -74,6 +88,6 @@ impl Assumptions {
             let more = if *more > 0 { format!(" and {more} more") } else { String::new() };
             format!("{sentence} ({noun}{}{more}).", examples.join(", "))
         };
-        self.0.iter().map(sentence).collect()
+        self.all.iter().map(sentence).collect()
     }
 }

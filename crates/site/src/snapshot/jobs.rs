@@ -8,6 +8,7 @@ use super::Result;
 use super::assumptions::Assumptions;
 use super::clock::Clock;
 use super::dependencies::Planned;
+use super::gaps::{Affects, GapKind};
 use super::input::Input;
 use super::nodes::Nodes;
 use super::queue::{Entry, Row, State};
@@ -178,6 +179,16 @@ impl Planner<'_> {
         };
         spec.terms.partition = partition.map(|one| Arc::clone(&one.name));
         for node in placement.nodes() {
+            self.assumptions.gap(
+                GapKind::Allocation,
+                Affects::Node(&self.nodes.all[node.index()].name),
+                "Some nodes have more allocated than the listed jobs account for",
+                if self.input.kubernetes {
+                    "kubectl get nodes,pods -A -o json"
+                } else {
+                    "scontrol -a -d show job"
+                },
+            );
             self.assumptions.about(
                 "Some nodes are running jobs that are not in the queue listing. These jobs are assumed to \
                  run for their partition's maximum time from now, or for one day",

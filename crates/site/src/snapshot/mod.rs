@@ -9,6 +9,7 @@ mod configuration;
 mod dependencies;
 mod exact;
 mod fleet;
+mod gaps;
 mod input;
 mod jobs;
 mod limits;
@@ -29,6 +30,7 @@ use switchyard_model::{FleetSpec, InitialState, Job, JobId, SimTime, Site};
 use thiserror::Error;
 
 pub use assumptions::is_caution;
+pub use gaps::{Gap, GapKind};
 pub use input::part_of;
 
 /// The shell script that writes a whole snapshot into one file.
@@ -157,6 +159,16 @@ pub struct ClusterSnapshot {
     pub kubernetes: bool,
     /// What the files don't say and what stands in for it, in sentences.
     pub assumptions: Vec<String>,
+    /// What may make the forecast wrong for particular pending jobs.
+    pub gaps: Vec<Gap>,
+    /// Whether the output of `sacctmgr show qos` was among the files.
+    pub lists_qos: bool,
+    /// Whether the output of `sacctmgr show assoc` was among the files.
+    pub lists_associations: bool,
+    /// Whether the output of `scontrol show partition` was among the files.
+    pub lists_partitions: bool,
+    /// Whether a job was still completing, so that its resources may have become free after the reasons were set.
+    pub has_completing_jobs: bool,
     partitions: Vec<site::SeenPartition>,
 }
 

@@ -93,8 +93,11 @@ impl Request {
         let memory = if started { all.memory.or(by_parts) } else { by_parts.or(all.memory) };
         let most = record.get("NumNodes").split_once('-').and_then(|(_, most)| most.parse().ok());
         let most: Option<u64> = most.or(positive("MaxNodes")?);
-        let exclusive = ["NO", "none", "EXCLUSIVE"].contains(&record.get("OverSubscribe"))
-            || ["true", "NODE"].contains(&record.get("Exclusive"));
+        let exclusive = match record.get("Exclusive") {
+            // Since 26.05, `OverSubscribe=NO` is what every ordinary job has.
+            "" => ["NO", "none", "EXCLUSIVE"].contains(&record.get("OverSubscribe")),
+            word => ["true", "NODE", "TOPO"].contains(&word),
+        };
         let loose = !started
             && !exclusive
             && most.or(gpus_per_node).or(tasks_per_node).is_none()

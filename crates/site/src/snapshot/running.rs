@@ -9,6 +9,7 @@ use switchyard_model::{GpuSet, NodeId, NodeShare, Placement};
 
 use super::Result;
 use super::assumptions::Assumptions;
+use super::gaps::{Affects, GapKind};
 use super::nodes::{Load, Node, Nodes, Service};
 use super::queue::Row;
 use super::request::{Amounts, CPUS, GPUS, MEMORY};
@@ -276,7 +277,15 @@ fn give_out(
             let balance = &mut balances[share.node];
             share.amounts[kind] = balance.take(balance.spare(u64::MAX, least).min(wanted).max(least));
             balance.jobs_left -= 1;
-            cut |= share.amounts[kind] < wanted;
+            if share.amounts[kind] < wanted {
+                cut = true;
+                assumptions.gap(
+                    GapKind::Allocation,
+                    Affects::Node(&nodes[share.node].name),
+                    "The running jobs add up to more than some nodes have",
+                    "",
+                );
+            }
         }
         allocation.shares.retain(|share| share.amounts[CPUS] > 0);
         if cut {

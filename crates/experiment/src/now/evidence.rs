@@ -1,0 +1,266 @@
+//! Checks the simulation against what the real scheduler reported, and words what the files don't explain.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{Destination, JobId, JobSpec, SimDuration, SimTime};
+use switchyard_scheduler::Reason;
+use switchyard_workload::snapshot::{ClusterSnapshot, GapKind};
+
+use super::forecaster::Queued;
+use super::range::AT_ONCE;
+use super::runtimes::UNLIMITED;
+use super::{LiveCluster, Start, evidence_pods};
+
+/// A job that has been eligible for this long has been through several backfill cycles.
+const EXAMINED: SimDuration = SimDuration::from_secs(300);
+
+/// Something that the forecast for a job doesn't know.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Unknown {
+    pub kind: UnknownKind,
+    pub sentence: String,
+    /// The command whose output would supply the missing facts.
+    pub command: Option<String>,
+}
+
+/// In order of importance.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum UnknownKind {
+    /// The simulation doesn't find the obstacle that the real scheduler reported, so its times are only a lower bound.
+    Reason,
+    /// The running jobs don't add up to what the nodes report.
+    Allocation,
+    /// A request or setting is in the files, but the simulation doesn't follow it.
+    Unmodeled,
+    /// The files lack something, and the simulation uses a guess.
+    Missing,
+}
+
+impl Unknown {
+    /// `command` may be empty.
+    pub(super) fn new(kind: UnknownKind, sentence: String, command: &str) -> Self {
+        Unknown { kind, sentence, command: (!command.is_empty()).then(|| command.to_owned()) }
+    }
+
+    /// The sentence, followed by what to do about it.
+    pub fn words(&self) -> String {
+        match &self.command {
+            Some(command) => format!("{} Add the output of `{command}`.", self.sentence),
+            None => self.sentence.clone(),
+        }
+    }
+}
+
+/// What is known about the quality of the files before anything is simulated.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(super) struct Evidence {
+    /// Each with the pending jobs that it affects, sorted.
+    unknowns: Vec<(Unknown, Vec<JobId>)>,
+    pub(super) is_kubernetes: bool,
+    pub(super) lists_qos: bool,
+    pub(super) lists_associations: bool,
+    lists_partitions: bool,
+    pub(super) has_completing_jobs: bool,
+    /// When the first running job ends in the run by the limits.
+    first_end: Option<SimTime>,
+}
+
+impl Evidence {
+    pub(super) fn of(snapshot: &ClusterSnapshot) -> Self {
+        let limits: BTreeMap<_, _> = snapshot.jobs.iter().map(|job| (job.spec.id, job.spec.limit)).collect();
+        let ends = snapshot.initial.running.iter().filter_map(|one| Some(one.start + *limits.get(&one.job)?));
+        let mut evidence = Evidence {
+            unknowns: Vec::new(),
+            is_kubernetes: snapshot.kubernetes,
+            lists_qos: snapshot.lists_qos,
+            lists_associations: snapshot.lists_associations,
+            lists_partitions: snapshot.lists_partitions,
+            has_completing_jobs: snapshot.has_completing_jobs,
+            first_end: ends.min(),
+        };
+        for gap in &snapshot.gaps {
+            let kind = match gap.kind {
+                GapKind::Allocation => UnknownKind::Allocation,
+                GapKind::Unmodeled => UnknownKind::Unmodeled,
+                _ => UnknownKind::Missing,
+            };
+            let unknown = Unknown { kind, sentence: gap.sentence.clone(), command: gap.command.clone() };
+            evidence.add(unknown, gap.jobs.clone());
+        }
+        evidence
+    }
+
+    pub(super) fn add(&mut self, unknown: Unknown, mut jobs: Vec<JobId>) {
+        jobs.sort();
+        self.unknowns.push((unknown, jobs));
+    }
+
+    /// The command that would show the rule behind one of Slurm's reasons. Empty if the files already have its output.
+    pub(super) fn command_for(&self, reason: &str) -> &'static str {
+        match Obstacle::of(reason) {
+            Obstacle::Limit if reason.starts_with("Assoc") && !self.lists_associations => {
+                "sacctmgr -P show assoc tree"
+            }
+            Obstacle::Limit if !reason.starts_with("Assoc") && !self.lists_qos => "sacctmgr -P show qos",
+            Obstacle::Limit if !reason.starts_with("Assoc") && !self.lists_partitions => {
+                "scontrol show partition"
+            }
+            Obstacle::Partition if !self.lists_partitions => "scontrol show partition",
+            Obstacle::Licenses => "scontrol show licenses",
+            Obstacle::Nodes | Obstacle::Reservation => "scontrol show reservation",
+            Obstacle::Topology => "scontrol show topology",
+            Obstacle::Resources | Obstacle::Priority | Obstacle::OwnCondition => "scontrol -a -d show job",
+            _ => "",
+        }
+    }
+}
+
+/// Slurm's pending reasons, grouped by what would explain them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Obstacle {
+    /// The scheduler hasn't looked at the job yet.
+    None,
+    Held,
+    Priority,
+    Resources,
+    Licenses,
+    Limit,
+    Partition,
+    /// A dependency, begin time or array throttle.
+    OwnCondition,
+    /// Nodes that it needs are out of service or reserved.
+    Nodes,
+    Reservation,
+    Topology,
+    /// The job can never run as it was submitted.
+    Invalid,
+    Other,
+}
+
+impl Obstacle {
+    pub(super) fn of(reason: &str) -> Obstacle {
+        let starts = |words: &[&str]| words.iter().any(|word| reason.starts_with(word));
+        let lowercase = reason.to_ascii_lowercase();
+        match () {
+            () if reason.is_empty() || starts(&["Prolog", "Cleaning", "SchedDefer"]) => Obstacle::None,
+            () if lowercase.contains("held") || lowercase.contains("hold") => Obstacle::Held,
+            () if starts(&["Priority"]) => Obstacle::Priority,
+            () if starts(&["Resources"]) => Obstacle::Resources,
+            () if starts(&["Licenses"]) => Obstacle::Licenses,
+            () if starts(&["Invalid", "Account", "QOSNotAllowed", "BadConstraints", "DependencyNever"]) => {
+                Obstacle::Invalid
+            }
+            () if starts(&["QOS", "Assoc", "Max"]) => Obstacle::Limit,
+            () if starts(&["Partition"]) => Obstacle::Partition,
+            () if starts(&["Dependency", "BeginTime", "JobArrayTask"]) => Obstacle::OwnCondition,
+            () if starts(&["ReqNodeNot", "Nodes", "NodeDown"]) => Obstacle::Nodes,
+            () if starts(&["Reservation"]) => Obstacle::Reservation,
+            () if lowercase.contains("topo") => Obstacle::Topology,
+            () => Obstacle::Other,
+        }
+    }
+}
+
+/// Everything that the forecast for a job doesn't know, most important first. `by_limits` is its start if all jobs run to their
+/// time limits.
+pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) -> Vec<Unknown> {
+    let affects = |jobs: &[JobId]| jobs.binary_search(&queued.spec.id).is_ok();
+    let known = live.evidence.unknowns.iter().filter(|(_, jobs)| affects(jobs));
+    let mut all: Vec<Unknown> = known.map(|(unknown, _)| unknown.clone()).collect();
+    if all.iter().all(|unknown| unknown.kind != UnknownKind::Reason) {
+        let at_once = starts_at_once(live, by_limits);
+        let found = if live.evidence.is_kubernetes {
+            evidence_pods::check(live, queued, at_once)
+        } else {
+            check(live, queued, at_once)
+        };
+        all.extend(found);
+    }
+    all.sort_by_key(|unknown| unknown.kind);
+    // The files' own gap names the missing facts more precisely than a reason can.
+    if let [first, others @ ..] = &mut all[..]
+        && first.kind == UnknownKind::Reason
+        && others.iter().any(|other| other.command.is_some() || other.kind == UnknownKind::Unmodeled)
+    {
+        first.command = None;
+    }
+    all
+}
+
+/// Whether a job starts in the scheduler's first passes, before anything has ended.
+fn starts_at_once(live: &LiveCluster, by_limits: Start) -> bool {
+    let interval = live.policy.discipline.slurm_params().map_or(0, |params| params.bf_interval.max(0));
+    let first_passes =
+        live.initial.at + AT_ONCE.max(SimDuration::from_secs(u64::from(interval.unsigned_abs()) + 1));
+    by_limits.at().is_some_and(|at| at <= first_passes && live.evidence.first_end.is_none_or(|end| at < end))
+}
+
+/// Compares the reason that Slurm reported with the one that the simulation finds.
+fn check(live: &LiveCluster, Queued { spec, reason }: &Queued, at_once: bool) -> Option<Unknown> {
+    let reported = live.reported_reason(spec.id);
+    let obstacle = Obstacle::of(reported);
+    let simulated = reason.as_ref().map_or(Obstacle::None, |reason| Obstacle::of(reason.slurm_code()));
+    let is_examined = spec.submit.max(spec.terms.begin) + EXAMINED < live.initial.at;
+    // What a completing job holds is already free in the simulation.
+    let is_early = at_once && !live.evidence.has_completing_jobs;
+    let is_unexplained = match obstacle {
+        Obstacle::Held => false,
+        // The reader has held the job, and has said why.
+        _ if simulated == Obstacle::Held => false,
+        Obstacle::Priority | Obstacle::Resources if reason.as_ref().is_some_and(is_permanent) => {
+            let sentence = format!(
+                "Slurm reports {reported}, but according to these files the job can never run, so they must be incomplete."
+            );
+            return Some(Unknown::new(UnknownKind::Reason, sentence, "scontrol -d show node"));
+        }
+        Obstacle::None | Obstacle::Priority => is_early && is_examined,
+        Obstacle::Licenses => spec.terms.licences.is_empty() || is_early,
+        Obstacle::Limit => simulated != Obstacle::Limit && is_early,
+        Obstacle::Nodes if reported.contains("maintenance") => {
+            is_early || live.site.reservations.is_empty() && live.initial.unavailable.is_empty()
+        }
+        // Slurm takes a few seconds to notice that a begin time has passed or a dependency is satisfied.
+        Obstacle::OwnCondition => is_early && reported.starts_with("JobArrayTask"),
+        Obstacle::Other => true,
+        _ => is_early,
+    };
+    is_unexplained.then(|| unexplained(live, reported))
+}
+
+/// Whether no change in the cluster's load could let the job start.
+fn is_permanent(reason: &Reason) -> bool {
+    match reason {
+        Reason::Limit { excess, .. } => excess.asked > excess.most,
+        _ => matches!(reason.slurm_code(), "BadConstraints" | "PartitionNodeLimit"),
+    }
+}
+
+/// For a reported reason that the simulation doesn't find.
+pub(super) fn unexplained(live: &LiveCluster, reported: &str) -> Unknown {
+    let sentence = match reported.trim_end_matches('.') {
+        "" => "Slurm hasn't started the job, although these files show no obstacle.".to_owned(),
+        reported => format!("Slurm reports {reported}, which these files don't explain."),
+    };
+    Unknown::new(UnknownKind::Reason, sentence, live.evidence.command_for(reported))
+}
+
+/// When the jobs that are running on the nodes of this job's partition reach their time limits, if all of them have one.
+pub(super) fn last_end(live: &LiveCluster, spec: &JobSpec) -> Option<SimTime> {
+    let members = match live.site.destination(&spec.terms) {
+        Destination::Partition(place) => live.site.partitions.get(place)?.nodes.as_ref(),
+        _ => None,
+    };
+    let limits: BTreeMap<_, _> = live.jobs.iter().map(|job| (job.spec.id, job.spec.limit)).collect();
+    let mut last = None;
+    for one in &live.initial.running {
+        if one.placement.nodes().any(|node| members.is_none_or(|all| all.binary_search(&node).is_ok())) {
+            let limit = limits.get(&one.job).filter(|limit| **limit < UNLIMITED)?;
+            last = last.max(Some(one.start + *limit));
+        }
+    }
+    last
+}

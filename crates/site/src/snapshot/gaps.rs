@@ -1,0 +1,131 @@
+//! What the files leave open, or the model leaves out, that can change when particular jobs start.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use switchyard_model::{Fleet, JobId, NodeId, Site};
+
+use super::ClusterSnapshot;
+use super::queue::Queue;
+
+/// A reason to distrust the forecast for some jobs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Gap {
+    /// What sort of problem it is.
+    pub kind: GapKind,
+    /// The problem, as a full sentence.
+    pub sentence: String,
+    /// The command whose output would close the gap, if there is one.
+    pub command: Option<String>,
+    /// The pending jobs that it affects, sorted.
+    pub jobs: Vec<JobId>,
+}
+
+/// What sort of problem a [`Gap`] is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum GapKind {
+    /// The running jobs don't add up to what a node reports as allocated.
+    Allocation,
+    /// A request or setting is in the files, but the simulation doesn't follow it.
+    Unmodeled,
+    /// The files lack something that the forecast needs.
+    Missing,
+}
+
+/// Which pending jobs a gap affects.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Affects<'a> {
+    All,
+    /// The jobs of the row with this label.
+    Job(&'a str),
+    Partition(&'a str),
+    /// The jobs whose partition has this node. The sentence is followed by the names of such nodes.
+    Node(&'a str),
+}
+
+/// Jobs can name any number of different resources. Beyond this many sentences, they share one.
+const GAPS_MAX: usize = 200;
+const NODES_NAMED: usize = 3;
+
+#[derive(Debug, Default)]
+struct Subjects {
+    all: bool,
+    rows: BTreeSet<String>,
+    partitions: BTreeSet<String>,
+    nodes: BTreeSet<String>,
+}
+
+/// The gaps found so far, by kind, sentence and command.
+#[derive(Debug, Default)]
+pub(super) struct Gaps(BTreeMap<(GapKind, String, &'static str), Subjects>);
+
+impl Gaps {
+    pub(super) fn add(&mut self, kind: GapKind, affects: Affects<'_>, sentence: &str, command: &'static str) {
+        let mut key = (kind, sentence.to_owned(), command);
+        if self.0.len() >= GAPS_MAX && !self.0.contains_key(&key) {
+            key =
+                (kind, "The files have further requests or settings that can't be simulated".to_owned(), "");
+        }
+        let subjects = self.0.entry(key).or_default();
+        match affects {
+            Affects::All => subjects.all = true,
+            Affects::Job(label) => _ = subjects.rows.insert(label.to_owned()),
+            Affects::Partition(name) => _ = subjects.partitions.insert(name.to_owned()),
+            Affects::Node(name) => _ = subjects.nodes.insert(name.to_owned()),
+        }
+    }
+
+    /// The gaps that affect at least one pending job.
+    pub(super) fn resolve(
+        &self,
+        snapshot: &ClusterSnapshot,
+        queue: &Queue<'_>,
+        (fleet, site): (&Fleet, &Site),
+    ) -> Vec<Gap> {
+        let running: BTreeSet<JobId> = snapshot.initial.running.iter().map(|one| one.job).collect();
+        let (mut by_row, mut by_partition) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::<_, Vec<_>>::new());
+        for entry in queue.entries.iter().filter(|entry| snapshot.reported.contains_key(&entry.id)) {
+            by_row.entry(&*queue.rows[entry.row].label).or_default().push(entry.id);
+        }
+        for job in &snapshot.jobs {
+            by_partition.entry(job.spec.terms.partition.as_deref()).or_default().push(job.spec.id);
+        }
+        let mut gaps = Vec::new();
+        for ((kind, sentence, command), subjects) in &self.0 {
+            let nodes = fleet.nodes().iter().filter(|node| subjects.nodes.contains(&*node.name));
+            let nodes: Vec<NodeId> = nodes.map(|node| node.id).collect();
+            let is_affected = |name: Option<&str>| {
+                let partition = site.partitions.iter().find(|one| Some(&*one.name) == name);
+                let members = partition.and_then(|one| one.nodes.as_ref());
+                subjects.all
+                    || name.is_some_and(|name| subjects.partitions.contains(name))
+                    || nodes.iter().any(|node| members.is_none_or(|all| all.binary_search(node).is_ok()))
+            };
+            let in_partitions =
+                by_partition.iter().filter(|(name, _)| is_affected(**name)).map(|(_, jobs)| jobs);
+            let in_rows = subjects.rows.iter().filter_map(|label| by_row.get(label.as_str()));
+            let jobs = in_partitions.chain(in_rows).flatten().copied().filter(|job| !running.contains(job));
+            let jobs: Vec<JobId> = jobs.collect::<BTreeSet<_>>().into_iter().collect();
+            if !jobs.is_empty() {
+                gaps.push(Gap {
+                    kind: *kind,
+                    sentence: format!("{sentence}{}.", listed(&subjects.nodes)),
+                    command: (!command.is_empty()).then(|| (*command).to_owned()),
+                    jobs,
+                });
+            }
+        }
+        gaps
+    }
+}
+
+/// ` (n1, n2, n3 and 4 more)`, or nothing.
+fn listed(nodes: &BTreeSet<String>) -> String {
+    let names: Vec<String> = nodes.iter().take(NODES_NAMED).map(|name| crate::parse::shown(name)).collect();
+    match nodes.len() - names.len() {
+        _ if names.is_empty() => String::new(),
+        0 => format!(" ({})", names.join(", ")),
+        more => format!(" ({} and {more} more)", names.join(", ")),
+    }
+}
