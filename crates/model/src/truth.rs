@@ -10,24 +10,31 @@
 //! let leaked = truth.runtime; // private field
 //! ```
 
-use crate::SimDuration;
+use crate::{Profile, SimDuration};
 
 /// What will really happen when the job runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Truth {
     runtime: SimDuration,
     fails: bool,
+    profile: Option<Profile>,
 }
 
 impl Truth {
     /// A job that would run for `runtime` if nothing stopped it.
     pub const fn new(runtime: SimDuration) -> Self {
-        Truth { runtime, fails: false }
+        Truth { runtime, fails: false, profile: None }
     }
 
     /// A job that would end with an error after `runtime`.
     pub const fn failing(runtime: SimDuration) -> Self {
-        Truth { runtime, fails: true }
+        Truth { runtime, fails: true, profile: None }
+    }
+
+    /// The same job with another profile. Its runtime is then what it takes in its best placement.
+    #[must_use]
+    pub const fn with_profile(self, profile: Option<Profile>) -> Self {
+        Truth { profile, ..self }
     }
 }
 
@@ -50,5 +57,10 @@ impl Oracle {
     /// Whether it then ends with an error.
     pub const fn fails(&self, truth: &Truth) -> bool {
         truth.fails
+    }
+
+    /// How it computes and communicates, if that is known.
+    pub const fn profile(&self, truth: &Truth) -> Option<Profile> {
+        truth.profile
     }
 }

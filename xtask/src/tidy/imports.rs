@@ -4,8 +4,9 @@ use super::Finding;
 use super::files::File;
 
 /// The crates from the bottom up. Each may depend on those before it, except as [`ONLY`] and [`NEVER`] say. Tests may reach wider.
-const LAYERS: [&str; 17] = [
+const LAYERS: [&str; 18] = [
     "model",
+    "fabric",
     "kube",
     "site",
     "workload",
@@ -26,9 +27,9 @@ const LAYERS: [&str; 17] = [
 
 /// Crates that may depend on no others of ours than these.
 const ONLY: [(&str, &[&str]); 4] = [
-    ("scheduler", &["model", "kube"]),
+    ("scheduler", &["model", "fabric", "kube"]),
     ("raft", &[]),
-    ("sim", &["model", "workload", "scheduler", "raft"]),
+    ("sim", &["model", "fabric", "workload", "scheduler", "raft"]),
     ("incident", &["model", "workload", "sim"]),
 ];
 

@@ -1,0 +1,181 @@
+//! Multi-Instance GPU: the profiles, where their instances may lie, and static layouts.
+
+use std::fmt;
+
+use serde::{Serialize, Serializer};
+
+use crate::document::{Field, Invalid};
+use crate::spec::HardwareSpec;
+
+/// NVIDIA's profile ID, compute slices, and memory slots, from `nvidia-smi mig -lgipp`.
+const PROFILES: [(u32, u32, u32); 6] = [(19, 1, 1), (15, 1, 2), (14, 2, 2), (9, 3, 4), (5, 4, 4), (0, 7, 8)];
+
+/// A size of MIG instance, such as `1g.10gb`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MigProfile {
+    /// NVIDIA's profile ID.
+    pub id: u32,
+    /// Compute slices, of the GPU's seven.
+    pub slices: u32,
+    /// Memory slots, of the GPU's eight.
+    pub slots: u32,
+    /// The memory in its name.
+    pub memory_gb: u32,
+}
+
+impl MigProfile {
+    /// The compute slices of a whole GPU.
+    pub const SLICES: u32 = 7;
+    /// The memory slots of a whole GPU.
+    pub const SLOTS: u32 = 8;
+
+    /// The slots at which an instance may start.
+    pub const fn starts(self) -> &'static [u32] {
+        match (self.slices, self.slots) {
+            (1, 1) => &[0, 1, 2, 3, 4, 5, 6],
+            (1, _) => &[0, 2, 4, 6],
+            (2, _) => &[0, 2, 4],
+            (3, _) => &[0, 4],
+            _ => &[0],
+        }
+    }
+
+    /// Its legal placements on an empty GPU.
+    pub fn instances(self) -> impl Iterator<Item = MigInstance> {
+        self.starts().iter().map(move |&start| MigInstance { profile: self, start })
+    }
+}
+
+impl fmt::Display for MigProfile {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}g.{}gb", self.slices, self.memory_gb)
+    }
+}
+
+/// A MIG profile at its place on a GPU, written `3g.40gb@4`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MigInstance {
+    /// Its size.
+    pub profile: MigProfile,
+    /// Its first memory slot.
+    pub start: u32,
+}
+
+impl MigInstance {
+    /// The memory slots that it occupies; bit 0 is slot 0.
+    pub const fn slot_mask(self) -> u8 {
+        (((1u32 << self.profile.slots) - 1) << self.start) as u8
+    }
+}
+
+impl fmt::Display for MigInstance {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}@{}", self.profile, self.start)
+    }
+}
+
+impl Serialize for MigInstance {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+/// What the scheduler counts as one GPU: a whole physical GPU, or a MIG instance on it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Device {
+    /// The physical GPU in its node.
+    pub gpu: u32,
+    /// The instance, if the GPU is divided.
+    pub mig: Option<MigInstance>,
+}
+
+/// How some GPUs of some nodes are divided.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct MigLayout {
+    /// The names of the nodes. Empty means all nodes.
+    pub nodes: Vec<String>,
+    /// The GPUs on each of them. Empty means all GPUs.
+    pub gpus: Vec<u32>,
+    /// The instances on each of those GPUs, by first slot.
+    pub layout: Vec<MigInstance>,
+}
+
+impl MigLayout {
+    pub(crate) fn read(entry: &Field<'_>, spec: &HardwareSpec) -> Result<Self, Invalid> {
+        entry.object(&["nodes", "gpus", "layout"])?;
+        if !spec.gpu.mig {
+            return Err(entry.invalid("needs a GPU that supports MIG, but gpu.mig is false"));
+        }
+        let field = entry.get("layout");
+        let choices = field.list(MigProfile::SLICES as usize, |item| placements(&item, spec))?;
+        if choices.is_empty() {
+            return Err(field.expected("a list of MIG profiles, such as [\"3g.40gb\", \"1g.10gb@0\"]"));
+        }
+        let Some(mut layout) = arrange(&choices, 0) else {
+            return Err(
+                field.invalid("doesn't fit on one GPU: the instances overlap in every legal placement")
+            );
+        };
+        layout.sort_by_key(|instance| instance.start);
+        Ok(MigLayout {
+            nodes: entry.get("nodes").list(65_536, |node| node.text().map(str::to_owned))?,
+            gpus: entry.get("gpus").list(64, |gpu| gpu.count(0..=spec.node.gpus - 1))?,
+            layout,
+        })
+    }
+}
+
+/// Where one item of a layout may go: anywhere legal, or at the slot after its `@`.
+fn placements(item: &Field<'_>, spec: &HardwareSpec) -> Result<Vec<MigInstance>, Invalid> {
+    let text = item.text()?;
+    let (name, start) = text.split_once('@').map_or((text, None), |(name, start)| (name, Some(start)));
+    let profiles = spec.mig_profiles();
+    let Some(profile) = profiles.iter().find(|profile| profile.to_string().eq_ignore_ascii_case(name.trim()))
+    else {
+        return Err(item.expected(format!("one of {}", list(&profiles))));
+    };
+    let wanted =
+        |instance: &MigInstance| start.is_none_or(|start| start.trim().parse() == Ok(instance.start));
+    let instances: Vec<_> = profile.instances().filter(wanted).collect();
+    if instances.is_empty() {
+        return Err(
+            item.expected(format!("at a slot where {profile} may start ({})", list(profile.starts())))
+        );
+    }
+    Ok(instances)
+}
+
+fn list(items: &[impl ToString]) -> String {
+    items.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+}
+
+/// Picks one placement from each list so that none overlap, preferring low slots for the earlier lists.
+fn arrange(choices: &[Vec<MigInstance>], used: u8) -> Option<Vec<MigInstance>> {
+    let Some((first, rest)) = choices.split_first() else { return Some(Vec::new()) };
+    first.iter().filter(|instance| instance.slot_mask() & used == 0).find_map(|&instance| {
+        let mut layout = arrange(rest, used | instance.slot_mask())?;
+        layout.push(instance);
+        Some(layout)
+    })
+}
+
+impl HardwareSpec {
+    /// The GPU's MIG profiles, smallest first. It is empty if the GPU doesn't support MIG.
+    pub fn mig_profiles(&self) -> Vec<MigProfile> {
+        let profile = |(id, slices, slots)| {
+            let memory_gb = (self.gpu.memory_gb * slots + MigProfile::SLOTS / 2) / MigProfile::SLOTS;
+            MigProfile { id, slices, slots, memory_gb }
+        };
+        if self.gpu.mig { PROFILES.map(profile).to_vec() } else { Vec::new() }
+    }
+
+    /// Every instance that could still be created on a GPU whose `used` slots are taken; bit 0 is slot 0.
+    pub fn mig_fits(&self, used: u8) -> Vec<MigInstance> {
+        let all = self.mig_profiles().into_iter().flat_map(MigProfile::instances);
+        all.filter(|instance| instance.slot_mask() & used == 0).collect()
+    }
+}
