@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::racks::{RackSpec, places, racks};
-use crate::{GpuId, NamedResourceError, NamedResources, NodeId, RackId, Resources};
+use crate::slurm_topology::{FleetSpecInFile, is_stored};
+use crate::{GpuId, NamedResourceError, NamedResources, NodeId, RackId, Resources, Topology};
 
 /// The most nodes a fleet may have; a typing error shall not eat the memory of a browser.
 const NODES_MAX: u64 = 1 << 20;
@@ -17,17 +18,15 @@ const GPUS_PER_NODE_MAX: u32 = 64;
 
 /// A fleet as a scenario file describes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "FleetSpecInFile", into = "FleetSpecInFile")]
 pub struct FleetSpec {
     /// What people call it.
     pub name: Arc<str>,
     /// Its kinds of nodes, in order. Each class starts a new rack.
     pub classes: Vec<NodeClass>,
     /// How many racks, with their leaf switches, stand under one switch of the level above; 0 means all of them.
-    #[serde(default)]
     pub racks_per_switch: u32,
     /// All racks, where they don't follow from the classes; empty where they do.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub racks: Vec<RackSpec>,
 }
 
@@ -247,6 +246,9 @@ pub enum FleetError {
     /// Named resources that contradict the node's GPUs or CPUs.
     #[error("invalid resources in class \"{class}\": {problem}")]
     NamedResources { class: Arc<str>, problem: NamedResourceError },
+    /// Blocks or switches that don't fit the nodes, or each other.
+    #[error("invalid topology in cluster \"{name}\": {problem}")]
+    Topology { name: Arc<str>, problem: String },
 }
 
 /// All machines of a run.
@@ -260,6 +262,7 @@ pub struct Fleet {
     pub(crate) domains: Vec<Domains>,
     /// By class.
     pub(crate) named: Vec<NamedResources>,
+    pub(crate) topology: Topology,
 }
 
 impl FleetSpec {
@@ -286,11 +289,12 @@ impl FleetSpec {
             capacity: Resources::default(),
             domains: self.classes.iter().map(|class| class.domains).collect(),
             named: self.classes.iter().map(NodeClass::resources).collect(),
+            topology: self.topology(),
         };
         let mut places = places(&fleet.racks).into_iter();
         let mut next_gpu = 0;
         for (place, class) in (0..).zip(&self.classes) {
-            let is_plain = |feature: &&Arc<str>| NamedResources::parse_feature(feature).is_none();
+            let is_plain = |feature: &&Arc<str>| NamedResources::parse_feature(feature).is_none() && !is_stored(feature);
             let features: Arc<[Arc<str>]> = class.features.iter().filter(is_plain).cloned().collect();
             for index in 0..class.count {
                 let Some((rack, tray)) = places.next() else { continue };
@@ -309,6 +313,8 @@ impl FleetSpec {
             }
             fleet.capacity = fleet.capacity.plus(&class.node.scaled(class.count));
         }
+        let checked = fleet.topology.check(fleet.nodes.len());
+        checked.map_err(|problem| FleetError::Topology { name: Arc::clone(&self.name), problem })?;
         Ok(fleet)
     }
 

@@ -26,6 +26,8 @@ impl JobOption<u32> {
 impl JobOption<SimDuration> {
     /// How long the job waits for its [`SWITCHES`](JobOption::SWITCHES) (Slurm: `--switches=COUNT@TIME`).
     pub const SWITCH_WAIT: Self = Self::new("switch_wait_s");
+    /// Backfill may lower the job's time limit as far as this, if it can start the job earlier then (Slurm: `--time-min`).
+    pub const TIME_MIN: Self = Self::new("time_min_s");
 }
 
 impl JobOption<bool> {
@@ -35,20 +37,36 @@ impl JobOption<bool> {
     pub const CONSOLIDATE_SEGMENTS: Self = Self::new("consolidate_segments");
     /// The job shares its base blocks or leaf switches with no other job (Slurm: `--exclusive=topo`).
     pub const EXCLUSIVE_TOPOLOGY: Self = Self::new("exclusive_topology");
+    /// The job shares its nodes only with jobs of the same user (Slurm: `--exclusive=user`).
+    pub const EXCLUSIVE_USER: Self = Self::new("exclusive_user");
 }
 
-const TOPOLOGY_KEYS: &[OptionKey] = &[
+impl JobOption<String> {
+    /// The name of the heterogeneous job that this is a component of. Components with the same name start together.
+    pub const HETEROGENEOUS_JOB: Self = Self::new("heterogeneous_job");
+    /// A reservation that the job tries before the rest of the cluster (Slurm: a reservation with `Flags=MAGNETIC`).
+    pub const MAGNETIC_RESERVATION: Self = Self::new("magnetic_reservation");
+    /// The partitions that the job may run in besides its own, separated by commas (Slurm: `--partition=a,b`).
+    pub const MORE_PARTITIONS: Self = Self::new("more_partitions");
+}
+
+const KEYS: &[OptionKey] = &[
     JobOption::SEGMENT.key,
     JobOption::SPREAD_SEGMENTS.key,
     JobOption::CONSOLIDATE_SEGMENTS.key,
     JobOption::EXCLUSIVE_TOPOLOGY.key,
     JobOption::SWITCHES.key,
     JobOption::SWITCH_WAIT.key,
+    JobOption::TIME_MIN.key,
+    JobOption::EXCLUSIVE_USER.key,
+    JobOption::HETEROGENEOUS_JOB.key,
+    JobOption::MAGNETIC_RESERVATION.key,
+    JobOption::MORE_PARTITIONS.key,
 ];
 
 /// Every option that a file may name.
 pub(crate) fn keys() -> impl Iterator<Item = OptionKey> {
-    TOPOLOGY_KEYS.iter().chain(crate::slurm_options::KEYS).copied()
+    KEYS.iter().chain(crate::slurm_options::KEYS).copied()
 }
 
 impl<T: OptionValue> JobOption<T> {

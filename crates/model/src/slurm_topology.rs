@@ -1,0 +1,163 @@
+//! The blocks or switches that Slurm's topology plugins schedule by, and the weights of the nodes.
+
+mod rows;
+mod stored;
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{Domains, Fleet, NodeId};
+
+pub use rows::TopologyRow;
+pub(crate) use stored::{FleetSpecInFile, is_stored};
+
+/// What a `topology.conf` says: blocks if there are `block_sizes`, and a tree of switches otherwise.
+///
+/// The default says nothing, which leaves it to the fleet's racks: see [`Fleet::blocks`] and [`Fleet::tree`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Topology {
+    /// The size of a base block in nodes, then the larger sizes, each a power-of-two multiple of the one before.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub block_sizes: Vec<u32>,
+    /// The base blocks or the switches. Their order breaks ties, and decides which blocks form larger ones.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub units: Vec<TopologyUnit>,
+    /// The weight of each node, or nothing if all are equal. Lighter nodes are allocated first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub weights: Vec<u32>,
+}
+
+/// A base block or a switch.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct TopologyUnit {
+    /// Its name.
+    pub name: Arc<str>,
+    /// The nodes of a block or a leaf switch.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub nodes: Vec<NodeId>,
+    /// The switch above it, as an index into [`Topology::units`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub parent: Option<u32>,
+}
+
+impl TopologyUnit {
+    /// A unit with these nodes, below the switch `parent`.
+    pub fn new(name: &str, nodes: Vec<NodeId>, parent: Option<u32>) -> Self {
+        TopologyUnit { name: name.into(), nodes, parent }
+    }
+}
+
+impl Topology {
+    /// A tree may have this many levels of switches.
+    pub const LEVELS_MAX: usize = 32;
+
+    /// Whether it says nothing.
+    pub const fn is_empty(&self) -> bool {
+        self.block_sizes.is_empty() && self.units.is_empty() && self.weights.is_empty()
+    }
+
+    /// Whether its units are blocks.
+    pub const fn has_blocks(&self) -> bool {
+        !self.block_sizes.is_empty()
+    }
+
+    /// Whether these are legal `block_sizes`.
+    pub fn are_block_sizes(sizes: &[u32]) -> bool {
+        let doubles = |[smaller, larger]: &[u32; 2]| {
+            larger > smaller && larger.is_multiple_of(*smaller) && (larger / smaller).is_power_of_two()
+        };
+        !sizes.contains(&0) && sizes.array_windows().all(doubles)
+    }
+
+    /// A unit and the switches above it, from the bottom up.
+    pub fn path_up(&self, unit: usize) -> impl Iterator<Item = usize> {
+        let parent = |unit: &usize| Some(self.units.get(*unit)?.parent? as usize);
+        std::iter::successors(Some(unit), parent).take(Self::LEVELS_MAX + 1)
+    }
+
+    /// Says what is wrong with it on a cluster of this many nodes.
+    pub(crate) fn check(&self, nodes: usize) -> Result<(), String> {
+        if !Self::are_block_sizes(&self.block_sizes) {
+            return Err("block_sizes must be positive, and each must be 2, 4, 8, ... times the one before".into());
+        }
+        if !self.weights.is_empty() && self.weights.len() != nodes {
+            return Err(format!("weights has {} entries, but there are {nodes} nodes", self.weights.len()));
+        }
+        let mut is_listed = vec![false; nodes];
+        for (index, TopologyUnit { nodes: members, parent, .. }) in self.units.iter().enumerate() {
+            let problem = |problem: String| Err(format!("units[{index}].{problem}"));
+            for node in members {
+                match is_listed.get_mut(node.index()) {
+                    Some(is_listed) if !*is_listed => *is_listed = true,
+                    Some(_) => return problem(format!("nodes lists node {node}, which is already listed")),
+                    None => return problem(format!("nodes lists node {node}, but the last is {}", nodes - 1)),
+                }
+            }
+            let Some(parent) = parent else { continue };
+            if self.has_blocks() {
+                return problem("parent is set, but blocks have no parent".into());
+            }
+            if self.units.get(*parent as usize).is_none_or(|parent| !parent.nodes.is_empty()) {
+                return problem("parent must be the index of a unit without nodes".into());
+            }
+            if self.path_up(index).count() > Self::LEVELS_MAX {
+                return problem(format!("parent leads to a loop, or to more than {} levels", Self::LEVELS_MAX));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Fleet {
+    /// The topology that the fleet's description gives, which may be empty.
+    pub fn topology(&self) -> &Topology {
+        &self.topology
+    }
+
+    /// The blocks for `topology/block`. Unless the description lists them, each NVLink domain of several nodes is a block, and so is
+    /// each other rack. Unless it gives their sizes, there is one size, that of the largest block.
+    pub fn blocks(&self) -> Topology {
+        let mut topology = self.topology().clone();
+        if topology.has_blocks() && !topology.units.is_empty() {
+            return topology;
+        }
+        let groups = self.racks().iter().flat_map(|rack| {
+            let class = rack.nodes.first().and_then(|node| self.node(*node)).map(|node| node.class as usize);
+            match class.and_then(|class| self.domains.get(class)) {
+                Some(&Domains::Nodes { nodes }) if nodes > 1 => rack.nodes.chunks(nodes as usize),
+                _ => rack.nodes.chunks(usize::MAX),
+            }
+        });
+        let block = |(number, nodes): (u32, &[NodeId])| {
+            TopologyUnit::new(&format!("block{number}"), nodes.to_vec(), None)
+        };
+        topology.units = (1..).zip(groups).map(block).collect();
+        if !topology.has_blocks() {
+            topology.block_sizes.extend(topology.units.iter().map(|block| block.nodes.len() as u32).max());
+        }
+        topology
+    }
+
+    /// The switches for `topology/tree`. Unless the description lists them, each rack has a leaf switch, below the switch above that
+    /// rack, and a core switch connects those if there are several.
+    pub fn tree(&self) -> Topology {
+        let own = self.topology();
+        if !own.has_blocks() && !own.units.is_empty() {
+            return own.clone();
+        }
+        let (leaves, spines) = (self.racks().len() as u32, self.switches());
+        let core = (spines > 1).then_some(leaves + spines);
+        let mut units = Vec::new();
+        for (number, rack) in (1..).zip(self.racks()) {
+            units.push(TopologyUnit::new(&format!("leaf{number}"), rack.nodes.clone(), Some(leaves + rack.switch)));
+        }
+        units.extend((1..=spines).map(|number| TopologyUnit::new(&format!("spine{number}"), Vec::new(), core)));
+        units.extend(core.map(|_| TopologyUnit::new("core", Vec::new(), None)));
+        Topology { block_sizes: Vec::new(), units, weights: own.weights.clone() }
+    }
+}

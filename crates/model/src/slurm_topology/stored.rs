@@ -1,0 +1,91 @@
+//! How a [`FleetSpec`] carries its [`Topology`].
+//!
+//! It can't get a new field without breaking struct literals, so the topology is stored among the `features` of its first class.
+//! Files give it the key `topology`.
+
+use std::fmt::Display;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Topology, TopologyUnit};
+use crate::{FleetSpec, NodeClass, NodeId, RackSpec};
+
+const BLOCK_SIZES: &str = "topology/block_sizes=";
+const WEIGHTS: &str = "topology/weights=";
+/// Followed by `PARENT;NODES;NAME`.
+const UNIT: &str = "topology/unit=";
+
+/// Whether a feature stores a part of the topology.
+pub(crate) fn is_stored(feature: &str) -> bool {
+    [BLOCK_SIZES, WEIGHTS, UNIT].iter().any(|prefix| feature.starts_with(prefix))
+}
+
+fn join(numbers: impl IntoIterator<Item = impl Display>) -> String {
+    numbers.into_iter().map(|number| number.to_string()).collect::<Vec<_>>().join(",")
+}
+
+fn split(list: &str) -> impl Iterator<Item = u32> {
+    list.split(',').filter_map(|number| number.parse().ok())
+}
+
+impl FleetSpec {
+    /// The topology that was [set](Self::set_topology); empty if none was.
+    pub fn topology(&self) -> Topology {
+        let mut topology = Topology::default();
+        for feature in self.classes.iter().take(1).flat_map(|class| &class.features) {
+            topology.block_sizes.extend(feature.strip_prefix(BLOCK_SIZES).into_iter().flat_map(split));
+            topology.weights.extend(feature.strip_prefix(WEIGHTS).into_iter().flat_map(split));
+            topology.units.extend(feature.strip_prefix(UNIT).and_then(|unit| {
+                let (parent, rest) = unit.split_once(';')?;
+                let (nodes, name) = rest.split_once(';')?;
+                Some(TopologyUnit::new(name, split(nodes).map(NodeId).collect(), parent.parse().ok()))
+            }));
+        }
+        topology
+    }
+
+    /// Sets the blocks or switches that Slurm's topology plugins schedule by. The classes must be in place already.
+    pub fn set_topology(&mut self, topology: &Topology) {
+        let Some(NodeClass { features, .. }) = self.classes.first_mut() else { return };
+        features.retain(|feature| !is_stored(feature));
+        for (prefix, numbers) in [(BLOCK_SIZES, &topology.block_sizes), (WEIGHTS, &topology.weights)] {
+            features.extend((!numbers.is_empty()).then(|| format!("{prefix}{}", join(numbers)).into()));
+        }
+        for TopologyUnit { name, nodes, parent } in &topology.units {
+            let nodes = join(nodes.iter().map(|node| node.0));
+            features.push(format!("{UNIT}{};{nodes};{name}", join(parent)).into());
+        }
+    }
+}
+
+/// A [`FleetSpec`] as files state it.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields, rename = "FleetSpec", expecting = "struct FleetSpec")]
+pub(crate) struct FleetSpecInFile {
+    name: Arc<str>,
+    classes: Vec<NodeClass>,
+    #[serde(default)]
+    racks_per_switch: u32,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    racks: Vec<RackSpec>,
+    #[serde(default, skip_serializing_if = "Topology::is_empty")]
+    topology: Topology,
+}
+
+impl From<FleetSpecInFile> for FleetSpec {
+    fn from(FleetSpecInFile { name, classes, racks_per_switch, racks, topology }: FleetSpecInFile) -> Self {
+        let mut spec = FleetSpec { name, classes, racks_per_switch, racks };
+        spec.set_topology(&topology);
+        spec
+    }
+}
+
+impl From<FleetSpec> for FleetSpecInFile {
+    fn from(mut spec: FleetSpec) -> Self {
+        let topology = spec.topology();
+        spec.set_topology(&Topology::default());
+        let FleetSpec { name, classes, racks_per_switch, racks } = spec;
+        FleetSpecInFile { name, classes, racks_per_switch, racks, topology }
+    }
+}
