@@ -27,7 +27,7 @@ pub const EASY: &str =
 
 /// What the page calls the published policies, and what they do in plain words.
 #[rustfmt::skip]
-const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len()] = [
+const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len() + Policy::TOPOLOGY_NAMES.len()] = [
     ("fcfs", "Strict FIFO", None),
     ("sjf", "Shortest job first", None),
     ("easy", "EASY (aggregate)", Some("Backfill that reserves a total amount of resources for the first job, rather than specific nodes.")),
@@ -44,6 +44,8 @@ const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNE
     ("seed-lab", "Multifactor (Slurm)", Some("Jobs are ordered by age, fair share, size and QOS, with Slurm's backfill.")),
     ("kubernetes", "Kubernetes", Some("Each pod goes to the node with the most free CPU and memory. Scoring ignores GPUs, and nothing is reserved.")),
     ("kubernetes-pack", "Kubernetes, bin packing", Some("Each pod goes to the fullest node that has room, based mainly on GPU allocation. Nothing is reserved.")),
+    ("slurm-block", "Slurm, block topology", None),
+    ("slurm-tree", "Slurm, tree topology", None),
 ];
 
 /// What the page calls a policy. The terminal and the command line have its exact name.

@@ -294,7 +294,8 @@ impl FleetSpec {
         let mut places = places(&fleet.racks).into_iter();
         let mut next_gpu = 0;
         for (place, class) in (0..).zip(&self.classes) {
-            let is_plain = |feature: &&Arc<str>| NamedResources::parse_feature(feature).is_none() && !is_stored(feature);
+            let is_plain =
+                |feature: &&Arc<str>| NamedResources::parse_feature(feature).is_none() && !is_stored(feature);
             let features: Arc<[Arc<str>]> = class.features.iter().filter(is_plain).cloned().collect();
             for index in 0..class.count {
                 let Some((rack, tray)) = places.next() else { continue };

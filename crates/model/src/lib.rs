@@ -24,6 +24,7 @@ mod run_digest;
 mod site;
 mod slurm_options;
 mod slurm_time;
+mod slurm_topology;
 mod stream;
 mod time;
 mod topology;
@@ -49,6 +50,7 @@ pub use site::{
     AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, ResourceCap, Site,
 };
 pub use slurm_time::slurm_time;
+pub use slurm_topology::{Topology, TopologyRow, TopologyUnit};
 pub use stream::{Stream, stream};
 pub use time::{SimDuration, SimTime};
 pub use topology::{DomainId, DomainSpan, Tier};

@@ -25,7 +25,7 @@ pub struct Topology {
     /// The base blocks or the switches. Their order breaks ties, and decides which blocks form larger ones.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub units: Vec<TopologyUnit>,
-    /// The weight of each node, or nothing if all are equal. Lighter nodes are allocated first.
+    /// The weights of the nodes in order; those beyond the list have weight 1. Lighter nodes are allocated first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub weights: Vec<u32>,
 }
@@ -83,9 +83,11 @@ impl Topology {
     /// Says what is wrong with it on a cluster of this many nodes.
     pub(crate) fn check(&self, nodes: usize) -> Result<(), String> {
         if !Self::are_block_sizes(&self.block_sizes) {
-            return Err("block_sizes must be positive, and each must be 2, 4, 8, ... times the one before".into());
+            return Err(
+                "block_sizes must be positive, and each must be 2, 4, 8, ... times the one before".into()
+            );
         }
-        if !self.weights.is_empty() && self.weights.len() != nodes {
+        if self.weights.len() > nodes {
             return Err(format!("weights has {} entries, but there are {nodes} nodes", self.weights.len()));
         }
         let mut is_listed = vec![false; nodes];
@@ -95,7 +97,9 @@ impl Topology {
                 match is_listed.get_mut(node.index()) {
                     Some(is_listed) if !*is_listed => *is_listed = true,
                     Some(_) => return problem(format!("nodes lists node {node}, which is already listed")),
-                    None => return problem(format!("nodes lists node {node}, but the last is {}", nodes - 1)),
+                    None => {
+                        return problem(format!("nodes lists node {node}, but the last is {}", nodes - 1));
+                    }
                 }
             }
             let Some(parent) = parent else { continue };
@@ -106,7 +110,10 @@ impl Topology {
                 return problem("parent must be the index of a unit without nodes".into());
             }
             if self.path_up(index).count() > Self::LEVELS_MAX {
-                return problem(format!("parent leads to a loop, or to more than {} levels", Self::LEVELS_MAX));
+                return problem(format!(
+                    "parent leads to a loop, or to more than {} levels",
+                    Self::LEVELS_MAX
+                ));
             }
         }
         Ok(())
@@ -154,9 +161,15 @@ impl Fleet {
         let core = (spines > 1).then_some(leaves + spines);
         let mut units = Vec::new();
         for (number, rack) in (1..).zip(self.racks()) {
-            units.push(TopologyUnit::new(&format!("leaf{number}"), rack.nodes.clone(), Some(leaves + rack.switch)));
+            units.push(TopologyUnit::new(
+                &format!("leaf{number}"),
+                rack.nodes.clone(),
+                Some(leaves + rack.switch),
+            ));
         }
-        units.extend((1..=spines).map(|number| TopologyUnit::new(&format!("spine{number}"), Vec::new(), core)));
+        units.extend(
+            (1..=spines).map(|number| TopologyUnit::new(&format!("spine{number}"), Vec::new(), core)),
+        );
         units.extend(core.map(|_| TopologyUnit::new("core", Vec::new(), None)));
         Topology { block_sizes: Vec::new(), units, weights: own.weights.clone() }
     }

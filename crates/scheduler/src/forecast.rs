@@ -32,9 +32,13 @@ pub(crate) fn forecast(pass: &mut Pass<'_>, passing: Passing) {
     if !pass.forecasts {
         return;
     }
-    if pass.room.bookings.is_some() {
-        return forecast_on_bookings(pass, passing);
-    }
+    pass.with_topology(|pass| match pass.room.bookings {
+        Some(_) => forecast_on_bookings(pass, passing),
+        None => forecast_on_timetable(pass, passing),
+    });
+}
+
+fn forecast_on_timetable(pass: &mut Pass<'_>, passing: Passing) {
     let fleet = pass.cluster.nodes().len().max(1);
     let most = (TRIES_MAX / fleet).clamp(JOBS_MIN, JOBS_MAX);
     let waiting: Vec<&Pending> = pass.eligible_jobs().take(most).collect();
@@ -60,7 +64,7 @@ pub(crate) fn forecast(pass: &mut Pass<'_>, passing: Passing) {
     expect_released(pass, table);
 }
 
-/// The same on a cluster with named resources.
+/// The same where free amounts don't tell whether a job fits.
 fn forecast_on_bookings(pass: &mut Pass<'_>, passing: Passing) {
     let mut from = pass.now;
     for job in pass.eligible_jobs().take(JOBS_MIN).collect::<Vec<_>>() {

@@ -66,7 +66,7 @@ pub use policy::{Policy, UnknownPolicy};
 pub use policy_catalog::NamedPolicy;
 pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSettingError};
 pub use queue::{BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmOptions, SlurmParams};
-pub use reason::{LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage};
+pub use reason::{LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage, TopologyProblem};
 pub use replay::{
     Forecast, Overrun, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, StepwiseReplay, replay,
     replay_until, replay_with_ledger,

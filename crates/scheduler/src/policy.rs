@@ -56,9 +56,13 @@ impl Policy {
     /// The policies that bind a job's pods one at a time, and start the job with the last one.
     pub const KUBERNETES_NAMES: [&str; 2] = ["kubernetes", "kubernetes-pack"];
 
-    /// The policies that a [`Scheduler`](crate::Scheduler) can run: [`Policy::NAMES`], then [`Policy::KUBERNETES_NAMES`].
+    /// Slurm with each of its topology plugins.
+    pub const TOPOLOGY_NAMES: [&str; 2] = ["slurm-block", "slurm-tree"];
+
+    /// The policies that a [`Scheduler`](crate::Scheduler) can run: [`Policy::NAMES`], [`Policy::KUBERNETES_NAMES`] and
+    /// [`Policy::TOPOLOGY_NAMES`].
     pub fn all_names() -> impl Iterator<Item = &'static str> + Clone {
-        Policy::NAMES.into_iter().chain(Policy::KUBERNETES_NAMES)
+        Policy::NAMES.into_iter().chain(Policy::KUBERNETES_NAMES).chain(Policy::TOPOLOGY_NAMES)
     }
 
     /// The [named policy](NamedPolicy) with this name or alias. It keeps the name that was given.
@@ -163,7 +167,17 @@ impl Policy {
             Discipline::Kubernetes(_) => SimDuration::MAX,
             _ => SimDuration::ZERO,
         };
-        of_order.max(of_discipline)
+        of_order.max(of_discipline).max(self.max_switch_wait())
+    }
+
+    /// How long a job waits for its `--switches` at most.
+    pub(crate) fn max_switch_wait(&self) -> SimDuration {
+        match self.placement {
+            PlacementRule::Tree => {
+                SimDuration::from_secs(self.discipline.slurm_options().max_switch_wait.into())
+            }
+            _ => SimDuration::ZERO,
+        }
     }
 
     /// When accounts are charged, if the policy looks at usage.

@@ -17,6 +17,7 @@ pub struct NamedPolicy {
     /// How it decides, for readers who are new to it. Empty if the sentence says it all.
     meaning: &'static str,
     parts: fn() -> (Order, Discipline),
+    placement: PlacementRule,
 }
 
 #[rustfmt::skip]
@@ -81,6 +82,12 @@ static CATALOG: &[NamedPolicy] = &[
         "Baseline for pods: the pod with the most GPUs first.", ""),
     named(&["first-fit-preempt", "D-preempt"], || fifo(Discipline::first_fit(PodOrder::Preempt)),
         "Baseline for pods: the highest priority first, preempting jobs of lower priority.", ""),
+    slurm_with(&["slurm-block"], PlacementRule::Block,
+        "Slurm with topology/block: a job, or each of its segments, has to fit in one block.",
+        "Slurm keeps each job inside one block, such as an NVL72 rack, even if it has to wait. With --segment, only each segment has to fit."),
+    slurm_with(&["slurm-tree"], PlacementRule::Tree,
+        "Slurm with topology/tree: a job spans few leaf switches, and may wait for that with --switches.",
+        "Slurm places each job under few leaf switches, but starts it even if it is scattered. With --switches, it waits a while for a compact placement."),
 ];
 
 const fn named(
@@ -89,7 +96,26 @@ const fn named(
     sentence: &'static str,
     meaning: &'static str,
 ) -> NamedPolicy {
-    NamedPolicy { name: names[0], aliases: names.split_at(1).1, sentence, meaning, parts }
+    NamedPolicy {
+        name: names[0],
+        aliases: names.split_at(1).1,
+        sentence,
+        meaning,
+        parts,
+        placement: PlacementRule::FirstFit,
+    }
+}
+
+/// Slurm as a `slurm.conf` with only a `TopologyPlugin` configures it.
+const fn slurm_with(
+    names: &'static [&'static str],
+    placement: PlacementRule,
+    sentence: &'static str,
+    meaning: &'static str,
+) -> NamedPolicy {
+    let parts =
+        || fifo(Discipline::Slurm(SlurmParams { plan_on: PlanOn::WillRun, ..SlurmParams::default() }));
+    NamedPolicy { placement, ..named(names, parts, sentence, meaning) }
 }
 
 const fn fifo(discipline: Discipline) -> (Order, Discipline) {
@@ -118,13 +144,7 @@ impl NamedPolicy {
     /// The policy, under its descriptive name.
     pub fn policy(&self) -> Policy {
         let (order, discipline) = (self.parts)();
-        Policy {
-            name: self.name.into(),
-            order,
-            discipline,
-            placement: PlacementRule::FirstFit,
-            preempt: None,
-        }
+        Policy { name: self.name.into(), order, discipline, placement: self.placement, preempt: None }
     }
 }
 

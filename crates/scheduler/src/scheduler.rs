@@ -1,6 +1,7 @@
 //! The scheduler: brings its picture of the cluster up to date and lets the policy's discipline make a pass.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use switchyard_model::{JobId, JobSpec, SimTime};
 
@@ -27,10 +28,13 @@ pub struct Scheduler {
     queue_tracker: QueueTracker,
     ranker: Ranker,
     discipline_state: DisciplineState,
-    /// Takes over from FCFS, EASY and conservative backfill on a cluster with named resources.
+    /// Takes over from FCFS, EASY and conservative backfill where passes plan on bookings.
     booked: BookedBackfill,
     /// What the last plan wanted to start.
     planned: Vec<JobId>,
+    /// The requests of those of them that start on other terms.
+    revised: Vec<Arc<JobSpec>>,
+    lowers_limits: bool,
     /// The moment of the last pass, if it started someone for whose start others wait.
     again: Option<SimTime>,
     standstill: Standstill,
@@ -42,12 +46,14 @@ impl Scheduler {
         Scheduler {
             explains: true,
             forecasts: true,
-            room: FreeCapacity::ruled_by(policy.placement),
+            room: FreeCapacity::for_policy(&policy),
             queue_tracker: QueueTracker::default(),
             ranker: Ranker::new(&policy.order),
             discipline_state: DisciplineState::new(&policy.discipline),
             booked: BookedBackfill::default(),
             planned: Vec::new(),
+            revised: Vec::new(),
+            lowers_limits: true,
             again: None,
             standstill: Standstill::No,
             policy,
@@ -116,7 +122,7 @@ impl Scheduler {
         self.ranker.set_order(&policy.order);
         let before = std::mem::replace(&mut self.discipline_state, DisciplineState::new(&policy.discipline));
         before.bound_pods().for_each(|(job, pods)| self.restore_pods(job, pods));
-        self.room = FreeCapacity::ruled_by(policy.placement);
+        self.room = FreeCapacity::for_policy(&policy);
         self.booked = BookedBackfill::default();
         self.queue_tracker.forget();
         self.policy = policy;
@@ -170,21 +176,35 @@ impl Scheduler {
             &changes,
             &mut self.room,
         );
-        pass.forecasts = self.forecasts;
+        (pass.forecasts, pass.lowers_limits) = (self.forecasts, self.lowers_limits);
         pass.look_for_standstill();
         match self.discipline_state {
-            DisciplineState::Easy(_) | DisciplineState::Conservative(_) if cluster.has_named() => {
+            DisciplineState::Easy(_) | DisciplineState::Conservative(_) if pass.room.bookings.is_some() => {
                 self.booked.run(&mut pass);
             }
             _ => self.discipline_state.run(&mut pass, &self.planned),
         }
         self.standstill = pass.standstill_after();
+        self.revised = std::mem::take(&mut pass.revised);
         let (plan, planned) = pass.into_plan();
         let awaited = planned.iter().any(|&job| cluster.is_awaited(job));
         self.again = awaited.then_some(now);
         self.planned = planned;
         self.ranker.planned(cluster, &plan.starts, now);
         plan
+    }
+
+    /// The request with which the last plan starts a job, if that differs from the submitted one: the job goes to another of its
+    /// partitions or to a magnetic reservation, or has a lower time limit. Pass it to [`Cluster::revise`] before starting the job.
+    pub fn revised(&self, job: JobId) -> Option<&Arc<JobSpec>> {
+        self.revised.iter().rfind(|spec| spec.id == job)
+    }
+
+    /// Ignores `--time-min`, for a caller that can't lower the time limit of a job that it starts.
+    #[must_use]
+    pub const fn keeping_time_limits(mut self) -> Self {
+        self.lowers_limits = false;
+        self
     }
 
     /// An estimate, from one pass of a copy, of when those who wait start if all jobs run to their time limits and nobody else
@@ -200,7 +220,8 @@ impl Scheduler {
     /// reservation, a begin time; at once, when a job that has just started lets others start. `now` is the moment of the
     /// last pass.
     pub fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
-        let turns = [cluster.next_opening(now), self.again, self.booked.wake_at(now)];
+        let switch_timeout = self.room.topology.next_switch_timeout(cluster, now);
+        let turns = [cluster.next_opening(now), self.again, self.booked.wake_at(now), switch_timeout];
         let times =
             [self.discipline_state.wake_at(cluster, now), self.standstill.tick(self.ranker.wake_at(cluster))];
         let times = times.into_iter().chain(turns);

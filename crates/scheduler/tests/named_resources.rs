@@ -84,6 +84,16 @@ fn shards_occupy_a_gpu() {
     ]);
 }
 
+/// As recorded on Slurm 26.05.3: two shards wait although one is free on each of two GPUs.
+#[test]
+fn the_shards_of_a_job_come_from_one_gpu() {
+    let shards = |id, secs, count| asking(id, secs, (1, 0), &[("shard", count)]);
+    let jobs = [asking(1, 1000, (1, 2), &[]), shards(2, 5000, 3), shards(3, 5000, 3), shards(4, 10, 2)];
+    for policy in BACKFILL {
+        assert_eq!(starts(&run(policy, &jobs)), [1, 2, 3, 1001], "{policy}");
+    }
+}
+
 #[test]
 fn millicores_occupy_a_cpu() {
     let milli = |id, secs, count| asking(id, secs, (0, 0), &[("millicpu", count)]);

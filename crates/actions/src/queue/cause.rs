@@ -1,7 +1,7 @@
 //! The reasons for waiting in a few kinds, so that thousands of jobs can be told apart at a glance.
 
 use serde::{Deserialize, Serialize};
-use switchyard_scheduler::Reason;
+use switchyard_scheduler::{Reason, TopologyProblem};
 
 use super::Why;
 
@@ -43,9 +43,12 @@ impl Cause {
             | Reason::NotIdle { .. }
             | Reason::NamedResource { .. }
             | Reason::Licences { .. } => Cause::Busy,
-            Reason::FragmentedResources(_) | Reason::ScatteredDomains { .. } | Reason::TooSpread { .. } => {
-                Cause::Scattered
-            }
+            Reason::Topology(problem) if problem.is_permanent() => Cause::Never,
+            Reason::Topology(TopologyProblem::Fragmented { is_outage: true, .. }) => Cause::NodesAway,
+            Reason::Topology(_)
+            | Reason::FragmentedResources(_)
+            | Reason::ScatteredDomains { .. }
+            | Reason::TooSpread { .. } => Cause::Scattered,
             Reason::WouldDelayReservation { .. } | Reason::BehindHead { .. } | Reason::NotReached { .. } => {
                 Cause::Priority
             }
@@ -58,7 +61,7 @@ impl Cause {
             | Reason::DependencyNeverSatisfied { .. }
             | Reason::UnknownPartition { .. } => Cause::Never,
             Reason::BeginTime { .. } | Reason::Held | Reason::PartitionDown { .. } => Cause::Held,
-            Reason::Dependency { .. } => Cause::Dependency,
+            Reason::Dependency { .. } | Reason::Component { .. } => Cause::Dependency,
             Reason::ArrayTaskLimit { .. }
             | Reason::PartitionTimeLimit { .. }
             | Reason::PartitionNodeLimit { .. }

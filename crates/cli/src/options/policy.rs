@@ -171,5 +171,5 @@ fn placements() -> String {
 
 /// All placements with their sentences.
 pub(crate) fn placement_rows() -> impl Iterator<Item = (&'static str, &'static str)> {
-    PlacementRule::ALL.into_iter().map(|rule| (rule.name(), rule.sentence()))
+    PlacementRule::all().map(|rule| (rule.name(), rule.sentence()))
 }

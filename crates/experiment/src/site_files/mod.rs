@@ -76,7 +76,8 @@ pub fn policy_of(conf: &SlurmConf) -> Result<(Policy, Vec<String>), SiteError> {
     }
     let policy = settings.policy().map_err(|source| SiteError::new(&conf.name, &source))?;
     let placement = match conf.node_choice() {
-        NodeChoice::BySwitches => PlacementRule::Topology,
+        NodeChoice::BySwitches => PlacementRule::Tree,
+        NodeChoice::ByBlocks => PlacementRule::Block,
         NodeChoice::LeastLoaded => PlacementRule::WorstFit,
         _ => policy.placement,
     };

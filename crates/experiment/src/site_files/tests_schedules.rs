@@ -34,8 +34,8 @@ fn starts(conf: &str, rows: &str, unix_start: Option<u64>) -> Vec<String> {
     run.spans.iter().map(|span| span.job.0.to_string()).collect()
 }
 
-/// The priority, billing and node of a job of 2 CPUs, 1 GPU, 12 GiB and a licence that may begin after a minute.
-fn one_job(conf: &str) -> (PriorityBreakdown, f64, u32) {
+/// The priority and billing of a job of 2 CPUs, 1 GPU, 12 GiB and a licence that may begin after a minute.
+fn one_job(conf: &str) -> (PriorityBreakdown, f64) {
     let (fleet, site, policy) = cluster(conf);
     let shape = Shape::Nodes { nodes: 1, per_node: Resources { cpus: 2, gpus: 1, memory_mib: 12 << 10 } };
     let (mut job, now) =
@@ -49,7 +49,6 @@ fn one_job(conf: &str) -> (PriorityBreakdown, f64, u32) {
     (
         scheduler.priority_of(&cluster, job.id, now).unwrap(),
         policy.billing_on(&job, &site, &fleet, &placement),
-        placement.0[0].node.0,
     )
 }
 
@@ -131,10 +130,16 @@ fn jobs_that_would_be_suspended_run_on_and_others_are_still_preempted() {
 }
 
 #[test]
-fn a_topology_places_under_the_smallest_switch() {
-    for (rest, node) in
-        [("", 3), ("TopologyParam=TopoOptional", 0), ("SelectTypeParameters=CR_CPU,CR_LLN", 0)]
-    {
-        assert_eq!(one_job(&format!("TopologyPlugin=topology/tree\n{rest}")).2, node, "{rest}");
+fn a_topology_selects_its_placement_rule() {
+    for (rest, rule) in [
+        ("", PlacementRule::Tree),
+        ("TopologyParam=TopoOptional", PlacementRule::FirstFit),
+        ("SelectTypeParameters=CR_CPU,CR_LLN", PlacementRule::WorstFit),
+    ] {
+        assert_eq!(cluster(&format!("TopologyPlugin=topology/tree\n{rest}")).2.placement, rule, "{rest}");
     }
+    let conf = format!("{NODES}TopologyPlugin=topology/block");
+    let files =
+        SiteFiles::read(&[("slurm.conf", &conf), ("topology.conf", "BlockName=b Nodes=n[0-3]")]).unwrap();
+    assert_eq!(files.policy.unwrap().placement, PlacementRule::Block);
 }

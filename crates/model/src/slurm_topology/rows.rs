@@ -39,7 +39,11 @@ impl Topology {
             for &size in larger {
                 let span = (size / base.max(1)) as usize;
                 if first.is_multiple_of(span) {
-                    aggregates.push((size, rows.len() + aggregates.len(), self.units[first..].iter().take(span)));
+                    aggregates.push((
+                        size,
+                        rows.len() + aggregates.len(),
+                        self.units[first..].iter().take(span),
+                    ));
                 }
             }
         }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobSpec, Placement, Resources, SimTime};
 
-use super::{Machines, NamedNeeds, Rules};
+use super::{Machines, NamedNeeds, Options, Rules};
 use crate::Request;
 use crate::consumables::LicenceNeed;
 
@@ -37,6 +37,8 @@ pub struct Pending {
     pub(crate) handle: Handle,
     /// What the site's rules mean for it; `None` where nothing but room can hold it back.
     pub(crate) rules: Option<Arc<Rules>>,
+    /// `None` for a job without options.
+    pub(super) options: Option<Arc<Options>>,
 }
 
 impl Pending {

@@ -13,6 +13,7 @@ mod journal;
 mod machines;
 mod memory;
 mod named;
+mod options;
 mod query;
 mod reserved_window;
 mod rules;
@@ -43,6 +44,8 @@ pub(crate) use journal::{Bookmark, Change};
 use machines::MachineSetCache;
 pub use machines::{Machines, NodeSet};
 pub(crate) use named::NamedNeeds;
+pub(crate) use options::{Exclusivity, Segments};
+use options::{Options, OptionsSeen};
 pub(crate) use reserved_window::ReservedWindow;
 pub(crate) use rules::Rules;
 
@@ -98,6 +101,7 @@ pub struct Cluster {
     kept: Arc<[ReservedWindow]>,
     /// Whether no rule of the site applies to anybody.
     plain_site: bool,
+    options_seen: OptionsSeen,
     journal: Journal,
 }
 
@@ -121,6 +125,7 @@ impl Cluster {
             journal: Journal::new(fleet.nodes().len()),
             kept: ReservedWindow::all(&fleet, &site),
             plain_site: site.is_plain(),
+            options_seen: OptionsSeen::default(),
             fleet,
             site,
             unix_start: None,
@@ -274,9 +279,11 @@ impl Cluster {
             self.later.insert((not_before, id));
         }
         self.past.waits_for(&spec.terms.after);
-        let free = self.pending.vacant_entry();
-        let handle = Handle(free.key());
-        free.insert(Pending { spec, submitted, not_before, attempt, request, machines, handle, rules });
+        let handle = Handle(self.pending.vacant_key());
+        let mut job =
+            Pending { spec, submitted, not_before, attempt, request, machines, handle, rules, options: None };
+        job.options = self.options_of(&job);
+        self.pending.insert(job);
         self.queue.insert((submitted, id), handle);
         self.places.insert(id, Place::Pending(handle));
         self.journal.note(Change::Job(id));

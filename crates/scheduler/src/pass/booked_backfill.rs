@@ -1,4 +1,4 @@
-//! FCFS, EASY and conservative backfill on [`Bookings`](super::bookings::Bookings), for clusters with named resources.
+//! FCFS, EASY and conservative backfill on [`Bookings`](super::bookings::Bookings), for clusters that need those.
 //!
 //! A job starts if it fits beside all reservations. The disciplines differ only in which pending jobs get one.
 

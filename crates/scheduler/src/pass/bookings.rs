@@ -1,17 +1,19 @@
-//! Who holds what on each node, and when: the plan for clusters with named resources.
+//! Who holds what on each node, and when: the plan for clusters with named resources, blocks, or jobs that keep other jobs away.
 //!
 //! The other planners count in [`Resources`], which is fast but can't tell one GPU from another. A booking names its GPUs and
-//! carries its job's named resources. [`FreeCapacity`] has bookings only once such a job has been submitted.
+//! carries its job's named resources. [`FreeCapacity`] has bookings only once they are needed.
 
 use std::sync::Arc;
 
-use switchyard_model::{GpuSet, JobId, NamedResources, NodeId, NodeShare, Placement, Resources, SimTime};
+use switchyard_model::{
+    GpuSet, JobId, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, SimTime,
+};
 
 use super::free_capacity::FreeCapacity;
 use crate::Cluster;
-use crate::cluster::{NamedNeeds, Pending, Rules};
+use crate::cluster::{Exclusivity, NamedNeeds, Pending, Rules};
 use crate::consumables::Consumables;
-use crate::place::densest_placement;
+use crate::place::{Layout, densest_placement};
 use crate::request::parts_on;
 use crate::timetable::{planned_end, planned_length};
 
@@ -23,9 +25,13 @@ struct Booking {
     until: SimTime,
     share: NodeShare,
     rules: Option<Arc<Rules>>,
+    /// Its user, and whom it keeps away; `None` as long as no job keeps anybody away.
+    owner: Option<Owner>,
     /// The job is pending.
     is_reservation: bool,
 }
+
+type Owner = (Arc<str>, Exclusivity);
 
 impl Booking {
     fn holds_at(&self, moment: SimTime) -> bool {
@@ -41,29 +47,40 @@ pub(crate) struct Bookings {
     licensed: Vec<Booking>,
     /// All licenses of the site.
     licenses: Consumables,
+    /// Whether bookings need an `owner`.
+    has_owners: bool,
+    /// The topology, if any job wants its blocks or leaf switches to itself.
+    exclusive_layout: Option<Arc<Layout>>,
 }
 
 impl Bookings {
-    pub(super) fn of_running(cluster: &Cluster, now: SimTime) -> Bookings {
+    pub(super) fn of_running(cluster: &Cluster, layout: Option<&Arc<Layout>>, now: SimTime) -> Bookings {
         let licenses = Consumables::new(cluster.site().licences.values().copied());
         let by_node = vec![Vec::new(); cluster.nodes().len()];
-        let mut bookings = Bookings { by_node, licensed: Vec::new(), licenses };
+        let seen = cluster.options_seen().exclusivity;
+        let (has_owners, exclusive_layout) =
+            (seen.user || seen.topology, layout.filter(|_| seen.topology).cloned());
+        let mut bookings = Bookings { by_node, licensed: Vec::new(), licenses, has_owners, exclusive_layout };
         for job in cluster.running() {
             let until = planned_end(job.expected_end, now);
-            bookings.add(job.spec.id, &job.rules, &job.placement, (now, until), false);
+            bookings.add(&job.spec, &job.rules, &job.placement, (now, until), false);
         }
         bookings
     }
 
     fn add(
         &mut self,
-        job: JobId,
+        spec: &JobSpec,
         rules: &Option<Arc<Rules>>,
         placement: &Placement,
         (from, until): (SimTime, SimTime),
         is_reservation: bool,
     ) {
-        let booking = |&share| Booking { job, from, until, share, rules: rules.clone(), is_reservation };
+        let owner = self.has_owners.then(|| (Arc::clone(&spec.user), Exclusivity::of(&spec.terms)));
+        let booking = |&share| {
+            let (rules, owner) = (rules.clone(), owner.clone());
+            Booking { job: spec.id, from, until, share, rules, owner, is_reservation }
+        };
         if rules.as_ref().is_some_and(|rules| !rules.licences.is_empty()) {
             self.licensed.extend(placement.0.first().map(booking));
         }
@@ -103,6 +120,9 @@ impl Bookings {
             .filter(|_| room.is_open_at(job, node, at))?
             .iter()
             .filter(overlaps);
+        if self.has_owners && self.is_kept_away(job, node, overlaps) {
+            return None;
+        }
         let (capacity, mut gpus) = (room.capacity(node), room.working_gpus(node));
         for other in others.clone() {
             if job.is_exclusive() || other.rules.as_ref().is_some_and(|rules| rules.exclusive) {
@@ -117,11 +137,50 @@ impl Bookings {
                 free = free.minus(&other.share.resources());
                 held.add_all(&Rules::named(&other.rules).resources);
             }
+            if held.get(NamedResources::SHARD) > 0 {
+                let holders = others.clone().filter(|other| other.holds_at(moment));
+                let per_gpu = room.fleet()?.shards_per_gpu(node);
+                held.add(NamedResources::SHARD, stranded_shards(holders, needs, per_gpu, free.gpus));
+            }
             (free, gpus) = needs.usable(room.fleet()?, node, (free, gpus), held)?;
             least = least.min(&free);
         }
         Some((least, gpus))
     }
+
+    /// Whether `--exclusive=user` or `--exclusive=topo` keeps a job off a node: its own option, or that of a booking that `overlaps` it.
+    fn is_kept_away(&self, job: &Pending, node: NodeId, overlaps: impl Fn(&&Booking) -> bool) -> bool {
+        let own = job.options().exclusivity;
+        let owners = |node: &NodeId| {
+            let bookings = self.by_node.get(node.index()).into_iter().flatten();
+            bookings.filter(&overlaps).filter_map(|booking| booking.owner.as_ref())
+        };
+        let neighbors = self.exclusive_layout.iter().flat_map(|layout| layout.neighbors(node));
+        owners(&node).any(|(user, other)| (own.user || other.user) && *user != job.spec.user)
+            || neighbors.flat_map(owners).any(|(_, other)| own.topology || other.topology)
+    }
+}
+
+/// The shards that are left over on the GPUs in use, once each job's shards are on one GPU: those of the `holders` by best fit in job
+/// order, and then those that a new job `needs`. The holders are known to fit on `gpus`, so they never count for more.
+fn stranded_shards<'a>(
+    holders: impl Iterator<Item = &'a Booking>,
+    needs: &NamedNeeds,
+    per_gpu: u64,
+    gpus: u32,
+) -> u64 {
+    let shards = |needs: &NamedNeeds| needs.resources.get(NamedResources::SHARD);
+    let mut jobs: Vec<_> = holders.map(|holder| (holder.job, shards(Rules::named(&holder.rules)))).collect();
+    jobs.sort_unstable();
+    let mut left: Vec<u64> = Vec::new();
+    for count in jobs.iter().map(|(_, count)| *count).chain([shards(needs)]).filter(|count| *count > 0) {
+        match left.iter_mut().filter(|left| **left >= count).min() {
+            Some(left) => *left -= count,
+            None => left.push(per_gpu.saturating_sub(count)),
+        }
+    }
+    let excess = if shards(needs) == 0 { left.len().saturating_sub(gpus as usize) } else { 0 };
+    left.iter().sum::<u64>().saturating_sub(excess as u64 * per_gpu)
 }
 
 /// The moments at which usage can peak while a job that starts `at` runs: its own start, and the start of each booking.
@@ -139,12 +198,12 @@ impl FreeCapacity {
     pub(crate) fn book(&mut self, job: &Pending, placement: &Placement, from: SimTime, is_reservation: bool) {
         if let Some(bookings) = &mut self.bookings {
             let until = from + planned_length(job.spec.limit);
-            bookings.add(job.spec.id, &job.rules, placement, (from, until), is_reservation);
+            bookings.add(&job.spec, &job.rules, placement, (from, until), is_reservation);
         }
     }
 
     /// Reserves whole nodes, as Slurm's backfill does.
-    pub(crate) fn reserve_nodes(&mut self, job: JobId, nodes: &[NodeId], span: (SimTime, SimTime)) {
+    pub(crate) fn reserve_nodes(&mut self, job: &JobSpec, nodes: &[NodeId], span: (SimTime, SimTime)) {
         if let Some(bookings) = &mut self.bookings {
             let rules = Some(Arc::new(Rules { exclusive: true, ..Rules::default() }));
             let share = |&node| NodeShare { node, cpus: 0, memory_mib: 0, gpus: GpuSet::default() };
@@ -171,15 +230,17 @@ impl FreeCapacity {
         self.bookings.as_ref()?.usable(self, (job, job.named()), node, at, evicted)
     }
 
-    /// Where the placement rule puts a job, if each node offers what `usable` returns.
+    /// Where the placement rule puts a job that starts `at`, if each node offers what `usable` returns.
     pub(crate) fn place_within(
         &self,
         job: &Pending,
+        at: SimTime,
         usable: &dyn Fn(NodeId) -> Option<(Resources, GpuSet)>,
     ) -> Option<Placement> {
         let is_few =
             |placement: &Placement| job.max_nodes().is_none_or(|most| placement.0.len() <= most as usize);
         match self.rule().place_then(job, self, usable)? {
+            placement if !self.topology.accepts(job, &placement, at) => None,
             placement if is_few(&placement) => Some(placement),
             _ => densest_placement(job, self.nodes().len(), usable),
         }
@@ -189,13 +250,16 @@ impl FreeCapacity {
     pub(crate) fn earliest_booking(&self, job: &Pending, from: SimTime) -> Option<(SimTime, Placement)> {
         let bookings = self.bookings.as_ref()?;
         // Room on a node grows only when one of its bookings ends. `None` stands for all nodes.
-        let on_nodes =
-            bookings.by_node.iter().flatten().map(|booking| (booking.until, Some(booking.share.node)));
+        let on_nodes = bookings.by_node.iter().flatten().map(|booking| {
+            (booking.until, Some(booking.share.node).filter(|_| bookings.exclusive_layout.is_none()))
+        });
         let anywhere =
             bookings.licensed.iter().map(|booking| booking.until).chain(self.returns()).chain([from]);
+        let anywhere = anywhere.chain(self.topology.switch_limit(job).map(|(_, until)| until));
         let mut ends: Vec<_> =
             on_nodes.chain(anywhere.map(|at| (at, None))).filter(|(at, _)| *at >= from).collect();
         ends.sort_unstable();
+        ends.dedup();
         // An upper bound on the parts that each node can take.
         let (mut parts, mut total) = (vec![0; self.nodes().len()], 0);
         for group in ends.chunk_by(|one, next| one.0 == next.0) {
@@ -212,7 +276,7 @@ impl FreeCapacity {
             if total >= u64::from(job.request.parts())
                 && self.in_its_reservation(at, job)
                 && bookings.has_licenses(job, at)
-                && let Some(placement) = self.place_within(job, &usable)
+                && let Some(placement) = self.place_within(job, at, &usable)
             {
                 return Some((at, placement));
             }

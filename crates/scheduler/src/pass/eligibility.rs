@@ -74,7 +74,9 @@ impl Pass<'_> {
             Some(rules) => self.held(job, rules),
             None => (job.not_before > self.now).then_some(Ineligible::Begin),
         };
-        held.map(PassOutcome::Held).or_else(|| self.lacks_nodes(job))
+        held.map(PassOutcome::Held).or_else(|| self.lacks_nodes(job)).or_else(|| {
+            (!self.room.topology.fits_when_idle(self.cluster, job)).then_some(PassOutcome::NoSuitableTopology)
+        })
     }
 
     fn held(&self, job: &Pending, rules: &Rules) -> Option<Ineligible> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_model::{GpuSet, JobId, NodeId, Resources, SimTime};
 
-use crate::cluster::{HELD, Holdings, NamedNeeds, Pending};
+use crate::cluster::{Exclusivity, HELD, Holdings, NamedNeeds, Pending};
 use crate::domains::{self, DomainCount};
 use crate::limits::Holder;
 use crate::pass::eligibility::{Ineligible, kept_from};
@@ -14,13 +14,17 @@ use crate::place::densest;
 use crate::reason::{LimitOf, PassingBy, Predecessor, ReservationProblem, Shortage};
 use crate::request::parts_on;
 use crate::shape_memo::ShapeMemo;
-use crate::{Cluster, Reason, Request};
+use crate::{Cluster, Reason, Request, TopologyProblem};
 
 /// What the pass found out.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum PassOutcome {
     NeverFits,
     NodesUnavailable,
+    /// The topology could not hold it even if all running jobs ended.
+    NoSuitableTopology,
+    /// It fits, but this other component of its heterogeneous job does not.
+    Component(JobId),
     /// Something beside room holds it back.
     Held(Ineligible),
     /// Neither nodes nor licences are short for ever, but now.
@@ -87,10 +91,13 @@ pub(crate) struct Explainer<'a> {
     unreserved: ShapeMemo<u64, Demand>,
     /// Which of its named resources a job is short of, and how many parts that leaves room for.
     short: ShapeMemo<Option<(usize, u32)>, Demand>,
+    /// By demand, and by whether the problem outlasts the running jobs.
+    topology: Vec<((Demand, bool), Option<TopologyProblem>)>,
 }
 
-/// What decides which nodes a job may use now: its machines, whether it shares nodes, and the reservations that shut it out.
-type Access = (u32, bool, Vec<usize>);
+/// What decides which nodes a job may use now: its machines, whether it shares nodes, and the reservations that shut it out; and its
+/// user, where jobs keep others away.
+type Access = (u32, bool, Vec<usize>, Option<(Arc<str>, Exclusivity)>);
 
 struct Usable {
     /// What nodes have left, and how many have just that.
@@ -116,6 +123,7 @@ impl<'a> Explainer<'a> {
             in_service: ShapeMemo::new(),
             unreserved: ShapeMemo::new(),
             short: ShapeMemo::new(),
+            topology: Vec::new(),
         }
     }
 
@@ -132,6 +140,13 @@ impl<'a> Explainer<'a> {
                 unavailable: self.cluster.unavailable(),
                 broken_gpus: self.cluster.broken_in_service(),
             },
+            PassOutcome::NoSuitableTopology => {
+                let (room, cluster) = (self.room, self.cluster);
+                let problem =
+                    self.topology_problem(job, |job| room.lasting_topology_problem(cluster, job), true);
+                problem.map_or(Reason::NeverFits { ask }, Reason::Topology)
+            }
+            PassOutcome::Component(other) => Reason::Component { other },
             PassOutcome::Held(hold) => self.held(job, hold),
             PassOutcome::NoRoom | PassOutcome::Given => self.no_room(job),
             PassOutcome::WouldDelay { head, until } => Reason::WouldDelayReservation {
@@ -204,6 +219,10 @@ impl<'a> Explainer<'a> {
         if let Some(reservation) = kept_from(self.cluster, self.room, job, &mut self.unreserved) {
             return self.reserved(job, reservation);
         }
+        let (room, now) = (self.room, self.now);
+        if let Some(problem) = self.topology_problem(job, |job| room.topology_problem(job, now), false) {
+            return Reason::Topology(problem);
+        }
         if job.is_exclusive() {
             let could = self.usable_by(job).left.iter().filter(|(free, _)| parts_on(&ask.shape, free) > 0);
             let idle = could.map(|(_, nodes)| nodes).sum();
@@ -270,6 +289,31 @@ impl<'a> Explainer<'a> {
         (fits < job.request.parts()).then_some(Reason::NamedResource { name, ask: job.request, fits })
     }
 
+    /// What `find` says, which is asked only once for jobs that are alike.
+    fn topology_problem(
+        &mut self,
+        job: &Pending,
+        find: impl FnOnce(&Pending) -> Option<TopologyProblem>,
+        is_lasting: bool,
+    ) -> Option<TopologyProblem> {
+        self.room.topology.layout()?;
+        // A demand doesn't tell users or `--switches` apart.
+        let is_personal = job.options().switches.is_some() || self.owner(job).is_some();
+        let key = (self.room.demand(job), is_lasting);
+        if let Some((_, known)) = self.topology.iter().find(|(known, _)| *known == key && !is_personal) {
+            return known.clone();
+        }
+        let problem = find(job);
+        self.topology.extend((!is_personal).then(|| (key, problem.clone())));
+        problem
+    }
+
+    /// The job's user and whom it keeps away, if any job keeps others away.
+    fn owner(&self, job: &Pending) -> Option<(Arc<str>, Exclusivity)> {
+        let matters = self.cluster.options_seen().exclusivity != Exclusivity::default();
+        matters.then(|| (Arc::clone(&job.spec.user), job.options().exclusivity))
+    }
+
     fn free_for(&mut self, job: &Pending) -> Free {
         let Usable { left, counts } = self.usable_by(job);
         counts.get(&job.request.shape, || Free::of(&job.request, left))
@@ -280,7 +324,8 @@ impl<'a> Explainer<'a> {
         let shut = self.cluster.kept().iter().enumerate().filter_map(|(place, kept)| {
             (kept.shuts(now, now + job.spec.limit) && job.reservation() != Some(place)).then_some(place)
         });
-        self.usable.entry((job.machines.number, job.is_exclusive(), shut.collect())).or_insert_with(|| {
+        let access = (job.machines.number, job.is_exclusive(), shut.collect(), self.owner(job));
+        self.usable.entry(access).or_insert_with(|| {
             let nodes = (0..).map(NodeId).take(room.nodes().len());
             Usable { left: alike(nodes.map(|node| room.free_for(job, node))), counts: ShapeMemo::new() }
         })

@@ -6,11 +6,12 @@ use std::sync::Arc;
 use switchyard_model::{Fleet, GpuSet, JobId, NodeId, NodeShare, Placement, Resources, Shape, SimTime};
 
 use super::bookings::Bookings;
-use crate::cluster::{Pending, ReservedWindow, without};
+use super::topology::TopologyState;
+use crate::cluster::{Pending, ReservedWindow, Segments, without};
 use crate::free_tree::FreeTree;
 use crate::place::Mix;
 use crate::request::parts_on;
-use crate::{Cluster, NodeState, PlacementRule, domains};
+use crate::{Cluster, NodeState, PlacementRule, Policy, domains};
 
 /// Free capacity as the pass goes on. Kept from pass to pass, so that only what changed has to be looked at.
 #[derive(Clone, Debug, Default)]
@@ -30,7 +31,8 @@ pub(crate) struct FreeCapacity {
     rule: PlacementRule,
     /// What the queue asks for, if the rule looks at that.
     mix: Option<Mix>,
-    /// Who holds what and when, on a cluster with named resources.
+    pub(crate) topology: TopologyState,
+    /// Who holds what and when, on a cluster with named resources, and wherever else free amounts don't tell whether a job fits.
     pub(crate) bookings: Option<Box<Bookings>>,
 }
 
@@ -41,6 +43,8 @@ pub(crate) struct Demand {
     machines: u32,
     exclusive: bool,
     one_domain: bool,
+    /// Its segments and its node limit, where the topology looks at them.
+    topology: Option<(Segments, Option<u32>)>,
     reservation: Option<usize>,
     /// How many advance reservations it runs into. A longer job runs into the same ones and more.
     meets: usize,
@@ -53,6 +57,7 @@ impl FreeCapacity {
             machines: job.machines.number,
             exclusive: job.is_exclusive(),
             one_domain: job.wants_one_domain(),
+            topology: self.topology.restricting(job).map(|_| (job.options().segments, job.max_nodes())),
             reservation: job.reservation(),
             meets: self.kept.iter().filter(|kept| kept.shuts(self.now, self.now + job.spec.limit)).count(),
         }
@@ -64,6 +69,11 @@ impl FreeCapacity {
         FreeCapacity { rule, mix, ..FreeCapacity::default() }
     }
 
+    /// A room in which jobs are placed as this policy says.
+    pub(crate) fn for_policy(policy: &Policy) -> Self {
+        FreeCapacity { topology: TopologyState::new(policy), ..FreeCapacity::ruled_by(policy.placement) }
+    }
+
     /// Starts over from what is free in `cluster`.
     pub(crate) fn rebuild(&mut self, cluster: &Cluster, now: SimTime) {
         self.fleet = Some(Arc::clone(cluster.fleet()));
@@ -73,6 +83,7 @@ impl FreeCapacity {
         self.tree.rebuild(self.nodes.iter().map(usable));
         self.taken.clear();
         self.mix = self.mix.take().map(|_| Mix::default());
+        self.topology.rebuild(self.rule, cluster);
         self.begin(cluster, now);
     }
 
@@ -101,7 +112,16 @@ impl FreeCapacity {
         self.broken = Arc::clone(cluster.all_broken());
         self.free = cluster.free();
         self.free_before = self.free;
-        self.bookings = cluster.has_named().then(|| Box::new(Bookings::of_running(cluster, now)));
+        let needs_bookings = cluster.has_named()
+            || cluster.options_seen().exclusivity.user
+            || self.topology.needs_bookings(cluster);
+        self.bookings =
+            needs_bookings.then(|| Box::new(Bookings::of_running(cluster, self.topology.layout(), now)));
+    }
+
+    /// The moment of the pass.
+    pub(crate) const fn now(&self) -> SimTime {
+        self.now
     }
 
     /// What each node has left.

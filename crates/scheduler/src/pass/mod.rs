@@ -8,11 +8,13 @@ pub(crate) mod free_capacity;
 pub(crate) mod queue_tracker;
 pub(crate) mod ranking;
 pub(crate) mod standstill;
+mod topology;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use switchyard_model::{JobId, NodeId, Placement, Resources, Shape, SimTime};
+use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, Shape, SimTime};
 
 use crate::Cluster;
 use crate::cluster::{Holdings, Pending, used};
@@ -43,6 +45,10 @@ pub(crate) struct Pass<'a> {
     pub(crate) changes: &'a Changes,
     pub(crate) room: &'a mut FreeCapacity,
     pub(crate) starts: Vec<(&'a Pending, Start)>,
+    /// The requests of the jobs that start on other terms than those that they were submitted with.
+    pub(crate) revised: Vec<Arc<JobSpec>>,
+    /// Whether backfill may lower a time limit to the job's `--time-min`.
+    pub(crate) lowers_limits: bool,
     pub(crate) preemptions: Vec<Preemption>,
     pub(crate) reservations: Vec<Reservation>,
     outcomes: Vec<(&'a Pending, PassOutcome)>,
@@ -85,6 +91,8 @@ impl<'a> Pass<'a> {
             changes,
             room,
             starts: Vec::new(),
+            revised: Vec::new(),
+            lowers_limits: true,
             preemptions: Vec::new(),
             reservations: Vec::new(),
             outcomes: Vec::new(),
@@ -142,6 +150,9 @@ impl<'a> Pass<'a> {
 
     /// The same for a job that may not have more nodes than its rules say.
     fn on_few_nodes(&self, job: &Pending, cap: Option<&[Resources]>) -> Option<Placement> {
+        if self.room.topology.restricting(job).is_some() {
+            return None;
+        }
         let usable = |node: NodeId| {
             let (free, gpus) = self.room.usable_by(job, node)?;
             Some((
@@ -163,6 +174,11 @@ impl<'a> Pass<'a> {
         self.room.book(job, &placement, self.now, false);
         if let Some(rules) = &job.rules {
             self.taken.take(rules, &placement);
+        }
+        let is_variant = |queued: &Pending| !Arc::ptr_eq(&queued.spec, &job.spec);
+        if self.cluster.options_seen().variants && self.cluster.pending_by(job.handle).is_some_and(is_variant)
+        {
+            self.revised.push(Arc::clone(&job.spec));
         }
         self.starts.push((job, Start { job: job.spec.id, placement, backfilled }));
     }

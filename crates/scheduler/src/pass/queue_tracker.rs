@@ -42,6 +42,8 @@ pub(crate) struct Changes {
     pub(crate) calm_passes: u64,
     /// Someone who was held back may be eligible now: a moment has come, or a job has started for which others wait.
     pub(crate) released: bool,
+    /// A job has stopped waiting for its `--switches`.
+    pub(crate) switch_timeout: bool,
 }
 
 impl Changes {
@@ -113,6 +115,7 @@ impl QueueTracker {
                         Change::Service(node) => {
                             changes.service = true;
                             changes.nodes = true;
+                            room.topology.service_changed();
                             room.refresh(cluster, node);
                         }
                     }
@@ -131,9 +134,12 @@ impl QueueTracker {
         self.bookmark = Some(cluster.bookmark());
         room.jobs_changed(cluster, &touched);
         let came = cluster.next_opening(self.looked).is_some_and(|opening| opening <= now);
+        changes.switch_timeout =
+            room.topology.next_switch_timeout(cluster, self.looked).is_some_and(|at| at <= now);
         self.looked = now;
         self.jobs_changed(touched, cluster, ranker, now, &mut changes);
-        changes.released = came || changes.started.iter().any(|&job| cluster.is_awaited(job));
+        changes.released =
+            came || changes.switch_timeout || changes.started.iter().any(|&job| cluster.is_awaited(job));
         changes.reordered = ranker.begin_pass(cluster, now);
         if changes.reordered {
             changes.overtaken = self.rank_all(cluster, ranker, now);

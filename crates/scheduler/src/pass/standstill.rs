@@ -54,6 +54,7 @@ impl Pass<'_> {
         let (cluster, ranking) = (self.cluster, self.ranking);
         let queue =
             ranking.entries().filter_map(|entry| Some((entry.key, cluster.pending_by(entry.handle)?)));
+        let queue = queue.flat_map(|(key, job)| job.alternatives().iter().map(move |job| (key, job)));
         let eligible: Vec<_> = queue.filter(|(_, job)| self.out_of_the_plan(job).is_none()).collect();
         if !eligible.iter().any(|(_, job)| self.could_act(job)) {
             self.standstill = Standstill::NobodyFits;
@@ -78,7 +79,7 @@ impl Pass<'_> {
                 .running()
                 .any(|other| rights.has_right(by, Claim { spec: &other.spec, value: u64::MAX }))
         };
-        !matches!(self.attempt(job, None), Err(PassOutcome::NoRoom))
+        !matches!(self.attempt(job.shortest(), None), Err(PassOutcome::NoRoom))
             || self.policy.preempt.as_ref().is_some_and(may_preempt)
     }
 

@@ -1,10 +1,11 @@
 //! The placement rules by name, and how each makes its choice.
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{NodeId, NodeShare, Placement, Resources};
+use switchyard_model::{Fleet, NodeId, NodeShare, Placement, Resources, Topology};
 
 use super::candidate::{Candidate, Level, Taken, order};
 use super::consecutive::Offer;
+use super::layout::Need;
 use super::view::{PlacementView, Usable};
 use super::{consecutive, domain, first_fit, greedy, slots, subtree};
 use crate::cluster::Pending;
@@ -17,7 +18,7 @@ use crate::pass::free_capacity::FreeCapacity;
 /// All remaining ties go to the lowest node number.
 ///
 /// A job that must have its GPUs in [one NVSwitch domain](switchyard_model::JobConstraints::one_domain) gets them so under every rule. Any other
-/// job finds room under one rule if and only if it does under all others.
+/// job finds room under one rule if and only if it does under all others, except for [`Block`](Self::Block) and [`Tree`](Self::Tree).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PlacementRule {
@@ -30,7 +31,7 @@ pub enum PlacementRule {
     /// Spreading: each part goes to the node that has the most left then. Within a node, to the NVSwitch domain with the most free
     /// GPUs.
     WorstFit,
-    /// The smallest subtree that holds the job now (Slurm: `topology/tree`): one node, else one rack, else one switch above
+    /// The smallest subtree that holds the job now: one node, else one rack, else one switch above
     /// the racks, else all.
     ///
     /// Among several nodes the one that has the least left; among several racks or switches the one that has room for the
@@ -59,10 +60,16 @@ pub enum PlacementRule {
     /// If no run is enough, the one with the most free CPUs is used up, and so on. Tasks that one node of the run holds go to
     /// that node alone.
     Consecutive,
+    /// Slurm's `topology/block`: the job, or each of its [segments](switchyard_model::JobOption::SEGMENT), goes into the smallest of the
+    /// fleet's [blocks](Fleet::blocks) that holds it, and waits if none does.
+    Block,
+    /// Slurm's `topology/tree`: one leaf switch of the fleet's [tree](Fleet::tree) after the other. A job can wait for
+    /// [few switches](switchyard_model::JobOption::SWITCHES).
+    Tree,
 }
 
 impl PlacementRule {
-    /// All.
+    /// The rules that start a job whenever enough nodes have room. [`all`](Self::all) has the others too.
     pub const ALL: [PlacementRule; 7] = [
         PlacementRule::FirstFit,
         PlacementRule::BestFit,
@@ -77,9 +84,23 @@ impl PlacementRule {
     pub const NAMES: [&str; 7] =
         ["first-fit", "best-fit", "worst-fit", "topology", "domain", "least-fragmentation", "consecutive"];
 
+    /// Every rule.
+    pub fn all() -> impl Iterator<Item = PlacementRule> + Clone {
+        PlacementRule::ALL.into_iter().chain([PlacementRule::Block, PlacementRule::Tree])
+    }
+
+    /// The blocks or switches that it schedules by on this fleet; `None` unless it is one of Slurm's topology plugins.
+    pub fn topology(self, fleet: &Fleet) -> Option<Topology> {
+        match self {
+            PlacementRule::Block => Some(fleet.blocks()),
+            PlacementRule::Tree => Some(fleet.tree()),
+            _ => None,
+        }
+    }
+
     /// The rule with this name.
     pub fn named(name: &str) -> Option<PlacementRule> {
-        PlacementRule::ALL.into_iter().find(|rule| rule.name() == name)
+        PlacementRule::all().find(|rule| rule.name() == name)
     }
 
     /// What people call it.
@@ -92,6 +113,8 @@ impl PlacementRule {
             PlacementRule::Domain => "domain",
             PlacementRule::LeastFragmentation => "least-fragmentation",
             PlacementRule::Consecutive => "consecutive",
+            PlacementRule::Block => "block",
+            PlacementRule::Tree => "tree",
         }
     }
 
@@ -115,6 +138,12 @@ impl PlacementRule {
                 "The node that strands the fewest GPUs, given the jobs in the queue."
             }
             PlacementRule::Consecutive => "The smallest range of consecutive nodes that has room.",
+            PlacementRule::Block => {
+                "Slurm's topology/block: a job waits until one block has room for it, or for each of its segments."
+            }
+            PlacementRule::Tree => {
+                "Slurm's topology/tree: as few leaf switches as it finds, close to each other."
+            }
         }
     }
 
@@ -138,7 +167,7 @@ impl PlacementRule {
             let usable = |node| if is_closed(node) { None } else { room.usable_by(job, node) };
             self.place_on(&PlacementView::now(job, room, &usable, cap)?)?
         };
-        Some(room.whole(job, placement))
+        room.topology.accepts(job, &placement, room.now()).then(|| room.whole(job, placement))
     }
 
     /// Chooses from the nodes as a job may use them at some other time.
@@ -207,14 +236,28 @@ impl PlacementRule {
                 })
             }
             PlacementRule::Consecutive => {
-                let offer = |&Candidate { node, parts, free, .. }: &Candidate| Offer { node, parts, free };
-                let offers: Vec<Offer> = candidates.iter().map(offer).collect();
-                let chosen = consecutive::choose(&view.job.request.shape, &offers)?;
-                let take = |(place, parts): (usize, u32)| Some((*candidates.get(place)?, parts));
-                chosen.into_iter().map(take).collect::<Option<_>>()?
+                by_offers(candidates, |offers| consecutive::choose(&view.job.request.shape, offers))?
+            }
+            // The candidates of such a job already lie in one domain.
+            PlacementRule::Block | PlacementRule::Tree if view.job.wants_one_domain() => {
+                greedy::in_order(parts, candidates.iter())
+            }
+            PlacementRule::Block | PlacementRule::Tree => {
+                by_offers(candidates, |offers| view.layout?.choose(&Need::of(view.job), offers))?
             }
         })
     }
+}
+
+/// Lets a rule that knows only offers choose among candidates.
+fn by_offers(
+    candidates: &[Candidate],
+    choose: impl FnOnce(&[Offer]) -> Option<Vec<(usize, u32)>>,
+) -> Option<Taken> {
+    let offer = |&Candidate { node, parts, free, .. }: &Candidate| Offer { node, parts, free };
+    let offers: Vec<Offer> = candidates.iter().map(offer).collect();
+    let take = |(place, parts): (usize, u32)| Some((*candidates.get(place)?, parts));
+    choose(&offers)?.into_iter().map(take).collect()
 }
 
 #[cfg(test)]

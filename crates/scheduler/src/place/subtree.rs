@@ -1,6 +1,4 @@
 //! The smallest node, rack or switch that holds a job, and as few racks as can be where it takes several.
-//!
-//! As Slurm's `topology/tree`: the lowest switch with enough, the one with the least to spare among several.
 
 use switchyard_model::Resources;
 

@@ -3,6 +3,7 @@
 use switchyard_model::{Fleet, GpuSet, NodeId, Resources};
 
 use super::candidate::Candidate;
+use super::layout::Layout;
 use super::mix::Mix;
 use crate::cluster::Pending;
 use crate::free_tree::FreeTree;
@@ -17,6 +18,8 @@ pub(crate) type Usable<'a> = dyn Fn(NodeId) -> Option<(Resources, GpuSet)> + 'a;
 pub(super) struct PlacementView<'a> {
     pub(super) job: &'a Pending,
     pub(super) fleet: &'a Fleet,
+    /// The blocks or switches, for the rules that look at those.
+    pub(super) layout: Option<&'a Layout>,
     usable: &'a Usable<'a>,
     /// Finds nodes with enough free, where there is one.
     tree: Option<&'a FreeTree>,
@@ -40,7 +43,8 @@ impl<'a> PlacementView<'a> {
     /// The nodes as it may use them at some other time.
     pub(super) fn then(job: &'a Pending, room: &'a FreeCapacity, usable: &'a Usable<'a>) -> Option<Self> {
         let fleet = room.fleet()?;
-        Some(PlacementView { job, fleet, usable, tree: None, mix: room.mix(), cap: None })
+        let layout = room.topology.layout().map(|layout| &**layout);
+        Some(PlacementView { job, fleet, layout, usable, tree: None, mix: room.mix(), cap: None })
     }
 
     /// Who could take at least one part, in node order.

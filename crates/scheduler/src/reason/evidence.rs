@@ -24,6 +24,8 @@ impl Reason {
                 shortage.where_free(),
                 shortage.of_those()
             ),
+            Reason::Topology(problem) => problem.evidence(),
+            Reason::Component { .. } => "Both are components of one heterogeneous job.".to_owned(),
             Reason::ScatteredDomains { most, .. } => {
                 format!("No domain has more than {} free.", Kind::Gpus.count((*most).into()))
             }

@@ -5,6 +5,7 @@ mod remedy;
 mod sentence;
 mod shortage;
 mod slurm;
+mod topology;
 
 use std::sync::Arc;
 
@@ -14,6 +15,7 @@ use crate::Request;
 use crate::limits::{Excess, LimitScope};
 
 pub use shortage::Shortage;
+pub use topology::TopologyProblem;
 
 /// The one reason that matters most, with its evidence.
 ///
@@ -224,6 +226,14 @@ pub enum Reason {
         held: Resources,
         /// The scheduler's message for the next one; `None` if that fits and waits for its attempt.
         message: Option<Arc<str>>,
+    },
+    /// Slurm's topology plugin finds no suitable nodes.
+    Topology(TopologyProblem),
+    /// It fits, but is part of a heterogeneous job, whose components start together.
+    #[non_exhaustive]
+    Component {
+        /// A component that can't start now.
+        other: JobId,
     },
 }
 

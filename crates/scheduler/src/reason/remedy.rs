@@ -61,6 +61,8 @@ impl Reason {
                     "Reservation \"{reservation}\" ends at {end}. A time limit short enough for the job to end before the reservation begins would also help."
                 )
             }
+            Reason::Topology(problem) => problem.remedy(),
+            Reason::Component { other } => format!("Job {other} has to be able to start too."),
             Reason::Held => "An operator has to release it.".to_owned(),
             Reason::BeginTime { at, .. } => format!("It becomes eligible at {at}."),
             Reason::Dependency { on, kind, .. } => match kind {

@@ -13,7 +13,9 @@ impl Reason {
             | Reason::NamedResource { .. }
             | Reason::NotIdle { .. }
             | Reason::PodsPending { .. }
+            | Reason::Component { .. }
             | Reason::TooSpread { .. } => "Resources",
+            Reason::Topology(problem) => problem.slurm_code(),
             Reason::Licences { .. } => "Licenses",
             Reason::WouldDelayReservation { .. } | Reason::BehindHead { .. } => "Priority",
             Reason::NotReached { .. } => "None",

@@ -204,6 +204,7 @@ impl Driver {
             self.last = Some((self.now, plan.clone()));
         }
         for start in plan.starts {
+            self.revise(start.job)?;
             self.start(start)?;
         }
         let mut freed = false;
@@ -211,6 +212,18 @@ impl Driver {
             freed |= self.preempt(preemption)?;
         }
         Ok(freed)
+    }
+
+    /// Applies the partition, reservation or lower time limit with which the scheduler starts a job.
+    fn revise(&mut self, job: JobId) -> Result<(), ReplayError> {
+        let Some(spec) = self.scheduler.revised(job).cloned() else { return Ok(()) };
+        if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get_mut(place)) {
+            if spec.limit < planned.spec.limit {
+                planned.limit = spec.limit;
+            }
+            planned.spec = Arc::clone(&spec);
+        }
+        self.cluster.revise(spec).map_err(|source| self.impossible(source))
     }
 
     fn start(&mut self, start: Start) -> Result<(), ReplayError> {

@@ -20,7 +20,7 @@ pub enum PartError {
         name: String,
     },
     /// No such placement.
-    #[error("unknown placement \"{name}\"; choose one of {}", PlacementRule::NAMES.join(", "))]
+    #[error("unknown placement \"{name}\"; choose one of {}", PlacementRule::all().map(PlacementRule::name).collect::<Vec<_>>().join(", "))]
     Placement {
         /// What was asked for.
         name: String,
@@ -62,7 +62,7 @@ impl Policy {
     /// The same policy with another placement.
     ///
     /// # Errors
-    /// When the name is none of [`PlacementRule::NAMES`].
+    /// When the name is that of no [rule](PlacementRule::all).
     pub fn with_placement(self, name: &str) -> Result<Policy, PartError> {
         let Some(placement) = PlacementRule::named(&name.replace('_', "-")) else {
             return Err(PartError::Placement { name: name.to_owned() });

@@ -77,9 +77,8 @@ const ELSEWHERE: &str = "AccountingStorageBackupHost AccountingStorageExternalHo
     VSizeFactor WaitTime X11Parameters";
 
 const OF_NODES: &str = "Boards CoreSpecCount CoresPerSocket CPUs CPUSpecList Feature Features Gres MemSpecLimit Procs \
-    RealMemory Sockets SocketsPerBoard State ThreadsPerCore";
-const OF_NODES_NOT_MODELLED: &str =
-    "GresConf RestrictedCoresPerGPU SuspendTime TmpDisk Topology TRESWeights Weight";
+    RealMemory Sockets SocketsPerBoard State ThreadsPerCore Weight";
+const OF_NODES_NOT_MODELLED: &str = "GresConf RestrictedCoresPerGPU SuspendTime TmpDisk Topology TRESWeights";
 const OF_NODES_ELSEWHERE: &str = "AutoResume BcastAddr CpuBind NodeAddr NodeHostname Parameters Port Reason";
 
 const OF_PARTITIONS: &str = "Default DefaultTime GraceTime MaxNodes MaxTime Nodes OverSubscribe PreemptMode Priority \
@@ -109,7 +108,7 @@ pub(crate) fn is_neutral(key: &str, value: &str) -> bool {
         "minnodes" => &["0", "1"],
         "suspendtime" => &["-1", "infinite", "none"],
         "overtimelimit" | "resvoverrun" => &["0", "none"],
-        "weight" | "maxarraysize" => &[],
+        "maxarraysize" => &[],
         _ => &["", "0", "no", "none", "n/a", "(null)", "unlimited", "infinite"],
     };
     neutral.contains(&value.as_str()) || value.ends_with("/none")

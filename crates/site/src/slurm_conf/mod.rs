@@ -36,7 +36,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Partition, RackSpec, Site};
+use switchyard_model::{Fleet, FleetSpec, Partition, RackSpec, Site, Topology};
 
 pub use error::SlurmConfError;
 pub use gres_conf::{GpuLine, GresConf};
@@ -88,8 +88,10 @@ pub struct Setting {
 pub enum NodeChoice {
     /// By their order in the file.
     ByNumber,
-    /// Under the smallest switch that holds the job.
+    /// `topology/tree`.
     BySwitches,
+    /// `topology/block`.
+    ByBlocks,
     /// `CR_LLN`.
     LeastLoaded,
 }
@@ -145,11 +147,10 @@ impl SlurmConf {
 
     /// How nodes are chosen.
     pub fn node_choice(&self) -> NodeChoice {
-        let flat = self.topology.as_ref().is_none_or(|topology| topology.switches.is_empty());
-        if flat && self.node_choice == NodeChoice::BySwitches {
-            NodeChoice::ByNumber
-        } else {
-            self.node_choice
+        match self.topology.as_ref().filter(|topology| !topology.switches.is_empty()) {
+            Some(topology) if topology.blocks => NodeChoice::ByBlocks,
+            None if self.node_choice == NodeChoice::BySwitches => NodeChoice::ByNumber,
+            _ => self.node_choice,
         }
     }
 
@@ -189,13 +190,29 @@ impl SlurmConf {
     pub fn fleet(&self) -> Option<FleetSpec> {
         let name = self.cluster.as_ref().unwrap_or(&self.name);
         let fleet = nodes::fleet(name, &self.nodes, self.counts_memory)?;
-        Some(FleetSpec { racks: self.racks(&mut Notes::default()), ..fleet })
+        let mut fleet = FleetSpec { racks: self.racks(&mut Notes::default()), ..fleet };
+        fleet.set_topology(&self.topology_with_weights());
+        Some(fleet)
+    }
+
+    fn node_names(&self) -> Vec<Arc<str>> {
+        self.nodes.iter().flat_map(|line| line.names.iter().cloned()).collect()
+    }
+
+    fn topology_with_weights(&self) -> Topology {
+        let Some(conf) = &self.topology else { return Topology::default() };
+        let mut topology = conf.topology(&self.node_names());
+        let weights = self.nodes.iter().flat_map(|line| vec![line.weight.unwrap_or(1); line.names.len()]);
+        topology.weights = weights.collect();
+        if topology.weights.array_windows().all(|[one, next]| one == next) {
+            topology.weights.clear();
+        }
+        topology
     }
 
     fn racks(&self, notes: &mut Notes) -> Vec<RackSpec> {
         let Some(topology) = &self.topology else { return Vec::new() };
-        let names: Vec<Arc<str>> = self.nodes.iter().flat_map(|line| line.names.iter().cloned()).collect();
-        topology.racks(&names, notes)
+        topology.racks(&self.node_names(), notes)
     }
 
     /// The partitions and licences, for machines that need not be those of the file; and what doesn't fit together.
@@ -220,6 +237,11 @@ impl SlurmConf {
     /// What of the file is not used, or not as it stands, in the order of its lines.
     pub fn notes(&self) -> Vec<Note> {
         let mut notes = self.notes.clone();
+        if !matches!(self.node_choice(), NodeChoice::BySwitches | NodeChoice::ByBlocks) {
+            for line in self.nodes.iter().filter(|line| line.weight.is_some()) {
+                notes.not_modelled(&line.at, "Weight on a NodeName line");
+            }
+        }
         self.racks(&mut notes);
         match (&self.topology_plugin, &self.topology) {
             (_, Some(topology)) => notes.extend(topology.notes.clone()),

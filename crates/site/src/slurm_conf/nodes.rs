@@ -9,7 +9,7 @@ use super::error::SlurmConfError;
 use super::gres::{Gres, gres};
 use super::hosts::{HOSTS_MAX, NoHosts, hosts};
 use super::notes::Notes;
-use super::pairs::last;
+use super::pairs::{last, whole};
 use super::{Spot, keys};
 
 /// More than any job asks for, where memory isn't counted or not given; a fleet's sum still fits in 64 bits.
@@ -23,6 +23,8 @@ pub(super) struct NodeLine {
     pub(super) names: Vec<Arc<str>>,
     pub(super) spec: NodeSpec,
     pub(super) cpus_per_core: u32,
+    /// `Weight`, if the line has one.
+    pub(super) weight: Option<u32>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -74,10 +76,17 @@ impl NodeReader<'_> {
         for (key, value) in pairs {
             self.notes.unused(self.at, keys::node_concern(key), (key, value), " on a NodeName line");
         }
-        let line = NodeLine { at: self.at.clone(), names, spec, cpus_per_core };
+        let weight = last(&["Weight"]).map(|text| self.weight(text)).transpose()?;
+        let line = NodeLine { at: self.at.clone(), names, spec, cpus_per_core, weight };
         let one = FleetSpec::of(list, vec![NodeClass { count: 1, names: Vec::new(), ..class(&line, true) }]);
         one.build().map_err(|source| SlurmConfError::Machines { at: self.at.clone(), source })?;
         Ok(self.exists(list, state).then_some(line))
+    }
+
+    fn weight(&self, text: &str) -> Result<u32, SlurmConfError> {
+        let is_infinite = ["INFINITE", "UNLIMITED"].iter().any(|word| word.eq_ignore_ascii_case(text));
+        let weight = if is_infinite { Some(u32::MAX) } else { whole(text) };
+        weight.ok_or_else(|| self.at.wrong("Weight", "a whole number", text))
     }
 
     fn exists(&mut self, list: &str, state: &str) -> bool {

@@ -89,7 +89,32 @@ fn two_spines_are_one_switch_and_blocks_are_racks() {
     let (fleet, said) =
         with_topology("BlockName=b0 Nodes=c[1-4]\nBlockName=b1 Nodes=g[1-4],login\nBlockSizes=4,8\n");
     assert_eq!((fleet.racks().len(), fleet.switches()), (2, 1));
-    assert_eq!(said, ["topology.conf, line 3: BlockSizes is not modeled, so the real schedule may differ."]);
+    assert_eq!((&fleet.topology().block_sizes, said), (&vec![4, 8], vec![]));
+}
+
+#[test]
+fn block_sizes_have_a_default_and_must_double() {
+    let blocks =
+        "BlockName=a Nodes=c[1-2]\nBlockName=b\nBlockName=c Nodes=c[3-4],login\nBlockName=d Nodes=g[1-4]\n";
+    let (fleet, _) = with_topology(blocks);
+    assert_eq!((&fleet.topology().block_sizes, fleet.topology().units.len()), (&vec![2, 4, 8], 4));
+    for sizes in ["2,6", "4,2", "0", "two", ""] {
+        let said = topology(&format!("{blocks}BlockSizes={sizes}\n")).unwrap_err();
+        assert!(
+            said.starts_with("topology.conf, line 5: BlockSizes must be a list of node counts"),
+            "{said}"
+        );
+    }
+}
+
+#[test]
+fn weights_count_only_under_a_topology_plugin() {
+    let mut conf = conf("NodeName=a[1-2] Weight=5\nNodeName=b\n");
+    assert!(built(&conf).1.iter().any(|said| said.contains("Weight on a NodeName line is not modeled")));
+    conf.set_topology(topology("SwitchName=s Nodes=a[1-2],b\n").unwrap());
+    let (fleet, said) = built(&conf);
+    assert_eq!(fleet.topology().weights, [5, 5, 1]);
+    assert!(said.iter().all(|said| !said.contains("Weight")), "{said:?}");
 }
 
 #[test]
@@ -102,7 +127,7 @@ fn what_does_not_fit_the_machines_is_said() {
         [
             "topology.conf, line 1: s0 lists nodes that are not in slurm.conf: c5, c6.",
             "topology.conf, line 2: c4: already connected to switch s0, which takes precedence.",
-            "topology.conf, line 1: the switches form 2 disconnected trees. Slurm keeps each job within one tree, but simulated jobs can span them.",
+            "topology.conf, line 1: the switches form 2 disconnected trees. As in Slurm, a job can't span them.",
             "topology.conf, line 1: no switch lists g4, login; these nodes are placed in a separate rack.",
         ]
     );
@@ -114,7 +139,7 @@ fn what_does_not_fit_the_machines_is_said() {
         ]
     );
     let deep = "SwitchName=a Nodes=c[1-4],g[1-4],login\nSwitchName=b Switches=a\nSwitchName=c Switches=b\nSwitchName=d Switches=c\n";
-    assert!(with_topology(deep).1[0].contains("the switches have 4 levels"));
+    assert_eq!(with_topology(deep).0.topology().path_up(0).count(), 4);
 }
 
 /// The shape of the manual page's example.
@@ -159,7 +184,6 @@ fn of_the_topologies_in_yaml_the_default_one_counts() {
         [
             "topology.conf, line 17: no switch lists login; these nodes are placed in a separate rack.",
             "topology.conf, line 11: topology blocks is used for all partitions. Ignored: trees, none.",
-            "topology.conf, line 15: block_sizes is not modeled, so the real schedule may differ.",
         ]
     );
     let (fleet, said) = with_topology("- {topology: t, flat: true, tree: {}, ring: {}}");

@@ -7,18 +7,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{NodeId, RackSpec};
+use switchyard_model::{NodeId, RackSpec, Topology, TopologyUnit};
 
 use super::Spot;
 use super::error::SlurmConfError;
 use super::nodes::expand;
 use super::notes::{Note, Notes, some};
+use super::pairs::whole;
 use super::topology_yaml;
 use super::tree::{Tops, tops};
 use super::walk::{Include, walk};
-
-/// Racks, switches and everything above them are told apart; more levels are not.
-const LEVELS_MAX: u32 = 3;
 
 /// What a `topology.conf` says.
 #[derive(Clone, Debug)]
@@ -29,6 +27,8 @@ pub struct TopologyConf {
     pub switches: Vec<Switch>,
     /// Whether these are blocks, which have nothing above them.
     pub blocks: bool,
+    /// `BlockSizes`; empty if it is not given.
+    block_sizes: Vec<u32>,
     /// The switch above each, by its place in `switches`, with its levels and the topmost one.
     tops: Tops,
     pub(super) notes: Notes,
@@ -57,11 +57,10 @@ impl TopologyConf {
         let name: Arc<str> = name.into();
         if topology_yaml::is_yaml(text) {
             let mut notes = Notes::on("topology.yaml(5)");
-            let (switches, blocks) = topology_yaml::read(&name, text, &mut notes)?;
-            let tops = tops(&switches, &mut notes)?;
-            return Ok(TopologyConf { name, switches, blocks, tops, notes });
+            let (switches, sizes) = topology_yaml::read(&name, text, &mut notes)?;
+            return TopologyConf::new(name, switches, sizes, notes);
         }
-        let mut switches = Vec::new();
+        let (mut switches, mut sizes) = (Vec::new(), Vec::new());
         let mut notes = Notes::on("topology.conf(5)");
         let (mut first_switch, mut first_block) = (None, None);
         walk(&name, text, include, &mut |at, pairs| {
@@ -70,7 +69,7 @@ impl TopologyConf {
                 "switchname" => &mut first_switch,
                 "blockname" => &mut first_block,
                 "blocksizes" => {
-                    notes.not_modelled(at, "BlockSizes");
+                    sizes = block_sizes(at, "BlockSizes", value)?;
                     return Ok(());
                 }
                 _ => {
@@ -85,8 +84,56 @@ impl TopologyConf {
         if let (Some(one), Some(other)) = (&first_switch, &first_block) {
             return Err(SlurmConfError::SwitchesAndBlocks { at: other.clone(), first: one.clone() });
         }
+        TopologyConf::new(name, switches, first_block.map(|_| sizes), notes)
+    }
+
+    /// `sizes` is `None` for a tree.
+    fn new(
+        name: Arc<str>,
+        switches: Vec<Switch>,
+        sizes: Option<Vec<u32>>,
+        mut notes: Notes,
+    ) -> Result<TopologyConf, SlurmConfError> {
         let tops = tops(&switches, &mut notes)?;
-        Ok(TopologyConf { name, switches, blocks: first_block.is_some(), tops, notes })
+        let mut depths = switches.iter().zip(&tops);
+        if let Some((switch, top)) = depths.find(|(_, top)| top.levels as usize > Topology::LEVELS_MAX) {
+            return Err(switch.at.wrong(
+                "the number of switch levels",
+                "at most 32",
+                &top.levels.to_string(),
+            ));
+        }
+        Ok(TopologyConf {
+            name,
+            switches,
+            blocks: sizes.is_some(),
+            block_sizes: sizes.unwrap_or_default(),
+            tops,
+            notes,
+        })
+    }
+
+    /// The blocks or switches for nodes with these names. A node that is listed twice belongs to the first.
+    pub(super) fn topology(&self, names: &[Arc<str>]) -> Topology {
+        let mut unlisted: BTreeMap<&str, NodeId> =
+            names.iter().zip(0..).map(|(name, id)| (&**name, NodeId(id))).collect();
+        let mut topology = Topology::default();
+        for (switch, top) in self.switches.iter().zip(&self.tops) {
+            let mut nodes: Vec<NodeId> =
+                switch.nodes.iter().filter_map(|name| unlisted.remove(&**name)).collect();
+            nodes.sort_unstable();
+            let parent = top.parent.filter(|_| !self.blocks).map(|parent| parent as u32);
+            topology.units.push(TopologyUnit::new(&switch.name, nodes, parent));
+        }
+        topology.block_sizes.clone_from(&self.block_sizes);
+        if self.blocks && self.block_sizes.is_empty() {
+            // The smallest block sets the base size, and every doubling of it is a size.
+            let sizes = self.switches.iter().map(|block| block.nodes.len() as u32).filter(|size| *size > 0);
+            let base = sizes.min().unwrap_or(1);
+            topology.block_sizes =
+                (0..=self.switches.len().ilog2()).map_while(|level| base.checked_mul(1 << level)).collect();
+        }
+        topology
     }
 
     /// What of the file is not used, or not as it stands.
@@ -146,7 +193,13 @@ impl TopologyConf {
             roots.extend(key.map(|_| top.root));
             racks.push(RackSpec { nodes, switch: u32::try_from(switch).unwrap_or(u32::MAX) });
         }
-        self.say_levels(roots.len(), notes);
+        if roots.len() > 1 {
+            let said = format!(
+                "the switches form {} disconnected trees. As in Slurm, a job can't span them.",
+                roots.len()
+            );
+            notes.add(&self.switches[0].at, said);
+        }
         let mut alone: Vec<NodeId> = by_name.into_values().filter(|id| !at_leaf.contains_key(id)).collect();
         alone.sort();
         if !alone.is_empty() {
@@ -158,26 +211,14 @@ impl TopologyConf {
         }
         racks
     }
+}
 
-    /// What of a tree the model doesn't have.
-    fn say_levels(&self, roots: usize, notes: &mut Notes) {
-        let Some(first) = self.switches.first() else { return };
-        if roots > 1 {
-            let said = format!(
-                "the switches form {roots} disconnected trees. Slurm keeps each job within one tree, but \
-                 simulated jobs can span them."
-            );
-            notes.add(&first.at, said);
-        }
-        let levels = self.tops.iter().map(|top| top.levels).max().unwrap_or(0);
-        if levels > LEVELS_MAX {
-            let said = format!(
-                "the switches have {levels} levels. Levels above the second are merged, so nodes under different second-level \
-                 switches are all treated as equally distant."
-            );
-            notes.add(&first.at, said);
-        }
-    }
+/// Reads a list such as `18,36,72`.
+pub(super) fn block_sizes(at: &Spot, key: &str, list: &str) -> Result<Vec<u32>, SlurmConfError> {
+    let sizes: Option<Vec<u32>> = list.split(',').map(|size| whole(size.trim())).collect();
+    let expected =
+        "a list of node counts in which each is 2, 4, 8, ... times the one before, such as 18,36,72";
+    sizes.filter(|sizes| Topology::are_block_sizes(sizes)).ok_or_else(|| at.wrong(key, expected, list))
 }
 
 fn switch(

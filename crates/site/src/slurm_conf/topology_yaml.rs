@@ -13,7 +13,7 @@ use super::Spot;
 use super::error::SlurmConfError;
 use super::nodes::expand;
 use super::notes::{Notes, some};
-use super::topology::Switch;
+use super::topology::{Switch, block_sizes};
 use crate::parse::yaml::{self, Fault};
 
 /// A key without a value counts as missing, so every optional field is an `Option`.
@@ -50,7 +50,7 @@ struct TreeSwitch {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Blocks {
-    block_sizes: Option<Vec<Spanned<IgnoredAny>>>,
+    block_sizes: Option<Vec<Spanned<u32>>>,
     blocks: Option<Vec<Block>>,
 }
 
@@ -73,8 +73,10 @@ pub fn is_topology_yaml(head: &str) -> bool {
     is_yaml(head) && head.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)))
 }
 
-/// The switches or blocks of the topology that counts, and whether they are blocks.
-pub(super) fn read(name: &str, text: &str, notes: &mut Notes) -> Result<(Vec<Switch>, bool), SlurmConfError> {
+/// The switches or blocks of the topology that counts, and the block sizes if they are blocks.
+type Units = (Vec<Switch>, Option<Vec<u32>>);
+
+pub(super) fn read(name: &str, text: &str, notes: &mut Notes) -> Result<Units, SlurmConfError> {
     let file: Arc<str> = name.into();
     let spot = |at: Location| Spot { file: Arc::clone(&file), line: at.line() };
     let refusal = |Fault { line, column, problem }| SlurmConfError::TopologyYaml {
@@ -91,7 +93,7 @@ pub(super) fn read(name: &str, text: &str, notes: &mut Notes) -> Result<(Vec<Swi
         return Err(refuse(second.defined, "found a second YAML document; only one is allowed"));
     }
     if topologies.is_empty() {
-        return Ok((Vec::new(), false));
+        return Ok((Vec::new(), None));
     }
     let chosen =
         topologies.remove(topologies.iter().position(|one| one.cluster_default == Some(true)).unwrap_or(0));
@@ -115,9 +117,11 @@ pub(super) fn read(name: &str, text: &str, notes: &mut Notes) -> Result<(Vec<Swi
     }
     let switches = chosen.tree.and_then(|tree| tree.switches).unwrap_or_default();
     let (sizes, blocks) = chosen.block.map(|block| (block.block_sizes, block.blocks)).unwrap_or_default();
-    if let Some(size) = sizes.iter().flatten().next() {
-        notes.not_modelled(&spot(size.defined), "block_sizes");
-    }
+    let list: Vec<String> = sizes.iter().flatten().map(|size| size.value.to_string()).collect();
+    let sizes = match sizes.iter().flatten().next() {
+        Some(first) => block_sizes(&spot(first.defined), "block_sizes", &list.join(","))?,
+        None => Vec::new(),
+    };
     let blocks = blocks.unwrap_or_default();
     if let (Some(block), Some(first)) = (blocks.first(), switches.first()) {
         return Err(SlurmConfError::SwitchesAndBlocks {
@@ -137,5 +141,5 @@ pub(super) fn read(name: &str, text: &str, notes: &mut Notes) -> Result<(Vec<Swi
         let switches = expand(&at, "children", &children.unwrap_or_default())?;
         Switch { at, name: switch.value.into(), nodes, switches }.checked()
     };
-    Ok((blocks.chain(switches).map(convert).collect::<Result<_, _>>()?, has_blocks))
+    Ok((blocks.chain(switches).map(convert).collect::<Result<_, _>>()?, has_blocks.then_some(sizes)))
 }

@@ -206,6 +206,9 @@ impl<'c> Dump<'c> {
             return Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit: JOBS_MAX });
         }
         let mut row = row(&job, line, &mut self.names);
+        if let Some(command) = row::topology_command(&fields, columns) {
+            submit_line::set_topology_options(command, &mut Arc::make_mut(&mut row.spec).terms);
+        }
         let after = row::after(&fields, columns);
         if !after.is_empty() {
             Arc::make_mut(&mut row.spec).terms.after = after;

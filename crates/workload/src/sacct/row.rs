@@ -235,6 +235,13 @@ pub(super) fn after(fields: &[&str], columns: &Columns) -> Vec<Dependency> {
     row.text(Column::SubmitLine).map(submit_line::after).unwrap_or_default()
 }
 
+/// The command that submitted the job in this row, if it may have options for the topology.
+pub(super) fn topology_command<'r>(fields: &[&'r str], columns: &Columns) -> Option<&'r str> {
+    let mentions =
+        |command: &&str| ["segment", "--switches", "=topo"].iter().any(|word| command.contains(word));
+    Fields { fields, columns }.text(Column::SubmitLine).filter(mentions)
+}
+
 pub(crate) fn status_of(state: &str) -> Status {
     match state {
         "RESIZING" | ENDED => Status::Unknown,

@@ -1,7 +1,7 @@
-//! What only the command says by which a job was submitted (sacct's column `SubmitLine`): the throttle of an array, and
-//! which jobs had to come first.
+//! What only the command says by which a job was submitted (sacct's column `SubmitLine`): the throttle of an array, which
+//! jobs had to come first, and what the job asked of the topology.
 
-use switchyard_model::{Dependency, DependencyKind, JobId};
+use switchyard_model::{Dependency, DependencyKind, JobConstraints, JobId, JobOption, slurm_time};
 
 /// How many tasks of an array may run at once: the 5 of `sbatch --array=0-99%5 job.sh`.
 pub(super) fn throttle(command: &str) -> Option<u32> {
@@ -25,6 +25,30 @@ fn one_kind(item: &str) -> Option<Vec<Dependency>> {
         _ => return None,
     };
     jobs.split(':').map(|job| Some(Dependency { job: JobId(job.parse().ok()?), kind })).collect()
+}
+
+/// Sets `--segment`, `--switches` and the options that go with them.
+pub(super) fn set_topology_options(command: &str, terms: &mut JobConstraints) {
+    let mut words = command.split_whitespace().skip(1).peekable();
+    // The first word that is neither an option nor its value is the script, and what follows are the script's own arguments.
+    while let Some(word) = words.next_if(|word| word.starts_with('-')) {
+        let is_flag = word.ends_with("-segments") || !word.starts_with("--") && word.len() > 2;
+        let (name, value) = word.split_once('=').unwrap_or_else(|| {
+            (word, words.next_if(|next| !is_flag && !next.starts_with('-')).unwrap_or_default())
+        });
+        match name {
+            "--segment" => terms.set_option(JobOption::SEGMENT, value.parse().ok()),
+            "--spread-segments" => terms.set_option(JobOption::SPREAD_SEGMENTS, true),
+            "--consolidate-segments" => terms.set_option(JobOption::CONSOLIDATE_SEGMENTS, true),
+            "--exclusive" => terms.set_option(JobOption::EXCLUSIVE_TOPOLOGY, value == "topo"),
+            "--switches" => {
+                let (count, wait) = value.split_once('@').unwrap_or((value, ""));
+                terms.set_option(JobOption::SWITCHES, count.parse().ok());
+                terms.set_option(JobOption::SWITCH_WAIT, slurm_time(wait));
+            }
+            _ => {}
+        }
+    }
 }
 
 /// The value of an option, however it is written.
@@ -60,6 +84,20 @@ mod tests {
         ] {
             assert_eq!(throttle(command), expected, "{command}");
         }
+    }
+
+    #[test]
+    fn topology_options_end_at_the_script() {
+        let read = |command| {
+            let mut terms = JobConstraints::default();
+            set_topology_options(command, &mut terms);
+            let wait = terms.option(JobOption::SWITCH_WAIT).map(|wait| wait.as_secs_f64());
+            (terms.option(JobOption::SEGMENT), terms.option(JobOption::SWITCHES), wait)
+        };
+        assert_eq!(read("sbatch -N 16 --exclusive --segment=8 job.sh"), (Some(8), None, None));
+        assert_eq!(read("sbatch -N16 --segment 8 --switches 2@1:30 job.sh"), (Some(8), Some(2), Some(90.0)));
+        assert_eq!(read("sbatch --switches=1 job.sh --segment=3"), (None, Some(1), None));
+        assert_eq!(read("srun -N2 train --segment 3"), (None, None, None));
     }
 
     #[test]

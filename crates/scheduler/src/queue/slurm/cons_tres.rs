@@ -3,6 +3,8 @@
 //! The rule is that of `_will_run_test` in `src/plugins/select/cons_tres/job_test.c` (Slurm 22.05). It knows nothing of the plans for
 //! other waiting jobs; it is asked about the nodes that these leave.
 
+use std::sync::Arc;
+
 use switchyard_model::{NodeId, Placement, Resources, SimDuration, SimTime};
 
 use super::bits;
@@ -12,7 +14,7 @@ use super::gains::Gains;
 use crate::cluster::Pending;
 use crate::pass::Pass;
 use crate::pass::queue_tracker::Changes;
-use crate::place::{Offer, choose_consecutive};
+use crate::place::{Layout, Need, Offer, choose_consecutive};
 use crate::request::parts_for;
 
 /// Ends that are close together are taken as one. The first window reaches to the next multiple of this on Slurm's clock after the first
@@ -42,6 +44,8 @@ pub(super) struct ConsTresSelector {
     ends: Ends,
     gains: Gains,
     offers: Vec<Offer>,
+    /// Chooses the nodes, under a topology plugin.
+    layout: Option<Arc<Layout>>,
 }
 
 impl ConsTresSelector {
@@ -62,6 +66,7 @@ impl ConsTresSelector {
         let cluster = pass.cluster;
         self.now = pass.now;
         self.unix_start = cluster.unix_start;
+        self.layout = pass.room.topology.layout().cloned();
         self.free.clear();
         self.free.extend(pass.room.nodes().iter().map(|state| state.available.then_some(state.free)));
         if self.capacity.is_empty() {
@@ -172,7 +177,10 @@ impl ConsTresSelector {
         if room < u64::from(job.request.parts()) {
             return None;
         }
-        let taken = choose_consecutive(&job.request.shape, &self.offers)?;
+        let taken = match &self.layout {
+            Some(layout) => layout.choose(&Need::of(job), &self.offers)?,
+            None => choose_consecutive(&job.request.shape, &self.offers)?,
+        };
         let mut nodes = Vec::with_capacity(taken.len());
         nodes.extend(taken.into_iter().filter_map(|(place, _)| Some(self.offers.get(place)?.node)));
         nodes.sort_unstable();

@@ -6,7 +6,7 @@ use std::mem::discriminant;
 use std::ops::Range;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, NodeId, Placement, Resources, Shape, SimTime};
+use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, Shape, SimDuration, SimTime};
 
 use super::SlurmParams;
 use super::arrays::Arrays;
@@ -15,6 +15,7 @@ use super::licences::Licences;
 use super::memo::{Found, Memo};
 use super::partitions::Partitions;
 use super::timeline::{Slot, Timeline, stay};
+use super::together::{Components, Ready, siblings};
 use crate::PlacementRule;
 use crate::cluster::Pending;
 use crate::pass::Pass;
@@ -25,6 +26,8 @@ use crate::releases::Releases;
 
 /// With so many jobs that can't start another one is compared; more would cost what it saves.
 const COMPARED_MAX: usize = 32;
+
+const MINUTE: SimDuration = SimDuration::from_secs(60);
 
 /// What the cycle found.
 #[derive(Clone, Debug, Default)]
@@ -47,8 +50,8 @@ pub(super) struct Queue<'a> {
 }
 
 /// Makes a cycle.
-pub(super) fn cycle(
-    pass: &mut Pass<'_>,
+pub(super) fn cycle<'a>(
+    pass: &mut Pass<'a>,
     queue: &Queue<'_>,
     params: &SlurmParams,
     timeline: &mut impl Timeline,
@@ -59,6 +62,7 @@ pub(super) fn cycle(
     let mut caps = Caps::new(params, Partitions::of_site(pass.cluster.site()));
     let mut begun = pass.starts.iter().map(|(_, start)| start.job).collect::<Vec<_>>().into_iter().peekable();
     let mut arrays = Arrays::default();
+    let mut components = Components::default();
     let mut too_large = Vec::new();
     let mut tested = 0;
     let mut last = queue.entries.len();
@@ -72,18 +76,47 @@ pub(super) fn cycle(
         if begun.next_if_eq(&entry.key.job).is_some() || arrays.is_closed(entry) {
             continue;
         }
-        let Some(job) = pass.job_of(entry) else { continue };
-        if job.not_before > pass.now || pass.out_of_the_plan(job).is_some() || !caps.admit(&job.spec) {
+        let Some(queued) = pass.job_of(entry).filter(|job| job.not_before <= pass.now) else { continue };
+        if siblings(pass, queued).iter().any(|other| pass.out_of_the_plan(other).is_some()) {
             continue;
         }
-        tested += 1;
-        let per_array = pass.policy.discipline.slurm_options().bf_max_job_array_resv;
-        let reserves =
-            params.reserves(&pass.policy.order, entry.key) && (entry.array.is_none() || per_array > 0);
-        match test(pass, job, reserves, params, timeline, memo, &mut outcome) {
-            Verdict::Started => outcome.started.push(*entry),
-            Verdict::Reserved => arrays.count(entry, per_array),
-            Verdict::PassedOver => arrays.close(entry),
+        for job in queued.alternatives() {
+            let shortest = if pass.lowers_limits { job.shortest() } else { job };
+            if pass.out_of_the_plan(shortest).is_some() || !caps.admit(&job.spec) {
+                continue;
+            }
+            tested += 1;
+            let per_array = pass.policy.discipline.slurm_options().bf_max_job_array_resv;
+            let mut reserves =
+                params.reserves(&pass.policy.order, entry.key) && (entry.array.is_none() || per_array > 0);
+            let mut slot = match test(pass, shortest, reserves, params, timeline, memo, &outcome) {
+                Verdict::Fits(placement) => {
+                    let nodes = placement.nodes().collect();
+                    let ready = components.complete(pass, Ready { entry: *entry, job, placement });
+                    if !ready.is_empty() {
+                        ready.into_iter().for_each(|ready| start(pass, ready, timeline, &mut outcome));
+                        break;
+                    }
+                    // Its placement has to stay free for the rest of the cycle.
+                    reserves = true;
+                    Some(Slot { at: pass.now, nodes })
+                }
+                Verdict::Waits(slot) => Some(slot),
+                Verdict::PassedOver => None,
+            };
+            if let Some(slot) = slot.as_ref().filter(|_| pass.explains) {
+                let known = outcome.planned.entry(job.spec.id).or_insert_with(|| slot.clone());
+                if slot.at < known.at {
+                    known.clone_from(slot);
+                }
+            }
+            match slot.take_if(|_| reserves) {
+                Some(slot) => {
+                    reserve(pass, shortest, slot, params, timeline, memo, &mut outcome);
+                    arrays.count(entry, per_array);
+                }
+                None => arrays.close(entry),
+            }
         }
         if params.bf_max_job_start > 0 && outcome.started.len() >= params.bf_max_job_start as usize {
             break;
@@ -103,7 +136,11 @@ fn last_hope<'a>(
     too_large: &mut Vec<&'a Pending>,
 ) -> usize {
     let (longest, free) = (timeline.longest(), pass.room.free());
+    let has_variants = pass.cluster.options_seen().variants;
     let could_start = |entry: &Entry| {
+        if has_variants && let Some(job) = pass.job_of(entry).filter(|job| job.has_variants()) {
+            return job.alternatives().iter().any(|job| timeline.could_start(job.shortest()));
+        }
         if entry.limit > longest || !free.covers(&entry.total) {
             return false;
         }
@@ -132,19 +169,20 @@ fn needs_no_less(job: &Pending, other: &Pending) -> bool {
 
 /// What became of a job that was tried.
 enum Verdict {
-    Started,
-    Reserved,
+    /// It can start now.
+    Fits(Placement),
+    Waits(Slot),
     PassedOver,
 }
 
-fn test<'a>(
-    pass: &mut Pass<'a>,
-    job: &'a Pending,
+fn test(
+    pass: &Pass<'_>,
+    job: &Pending,
     reserves: bool,
     params: &SlurmParams,
     timeline: &mut impl Timeline,
     memo: &mut Memo,
-    outcome: &mut Outcome,
+    outcome: &Outcome,
 ) -> Verdict {
     if !job.licences().is_empty() && !params.bf_licenses && !pass.licences().covers(job.licences()) {
         return Verdict::PassedOver;
@@ -156,34 +194,66 @@ fn test<'a>(
     };
     let Some(slot) = memo.slot((job.spec.id, reserves), pass.now, search) else { return Verdict::PassedOver };
     memo.limit(slot.at);
-    if slot.at <= pass.now {
-        match place(pass, job, &slot, timeline) {
-            Ok(placement) => {
-                timeline.hold(&placement, pass.now + stay(job));
-                pass.start(job, placement, true);
-                return Verdict::Started;
-            }
-            // Nobody knows when others leave it enough.
-            Err(PassOutcome::Held(_)) => return Verdict::PassedOver,
-            // Its nodes are kept, as by Slurm, whatever it is that they lack.
-            Err(_) => {}
-        }
+    if slot.at > pass.now {
+        return Verdict::Waits(slot);
     }
-    if pass.explains {
-        outcome.planned.insert(job.spec.id, slot.clone());
+    match place(pass, job, &slot, timeline) {
+        Ok(placement) => Verdict::Fits(placement),
+        // Nobody knows when others leave it enough.
+        Err(PassOutcome::Held(_)) => Verdict::PassedOver,
+        // Its nodes are kept, as by Slurm, whatever it is that they lack.
+        Err(_) => Verdict::Waits(slot),
     }
-    if !reserves {
-        return Verdict::PassedOver;
-    }
+}
+
+fn start<'a>(pass: &mut Pass<'a>, ready: Ready<'a>, timeline: &mut impl Timeline, outcome: &mut Outcome) {
+    let Ready { entry, job, placement } = ready;
+    let lowered = lowered_limit(pass, job, &placement, outcome);
+    timeline.hold(&placement, pass.now + lowered.unwrap_or_else(|| stay(job)));
+    pass.start(job, placement, true);
+    pass.revised.extend(lowered.map(|limit| Arc::new(JobSpec { limit, ..JobSpec::clone(&job.spec) })));
+    outcome.planned.remove(&job.spec.id);
+    outcome.started.push(entry);
+}
+
+/// The time limit of a job with `--time-min` that starts now, if a reservation cuts it short. Slurm counts whole minutes.
+fn lowered_limit(
+    pass: &Pass<'_>,
+    job: &Pending,
+    placement: &Placement,
+    outcome: &Outcome,
+) -> Option<SimDuration> {
+    let least =
+        Some(job.shortest().spec.limit).filter(|least| pass.lowers_limits && *least < job.spec.limit)?;
+    let promises =
+        outcome.promises.iter().filter(|promise| placement.nodes().any(|node| promise.nodes.contains(&node)));
+    let windows =
+        pass.cluster.kept().iter().enumerate().filter_map(|(index, window)| match job.reservation() {
+            Some(own) if own == index => Some(window.end),
+            _ => placement.nodes().any(|node| window.nodes.contains(node)).then_some(window.start),
+        });
+    let next = promises.map(|promise| promise.from).chain(windows).filter(|at| *at > pass.now).min()?;
+    let minutes = next.since(pass.now).as_micros() / MINUTE.as_micros();
+    Some(MINUTE.saturating_mul(minutes).max(least)).filter(|_| next < pass.now + job.spec.limit)
+}
+
+fn reserve(
+    pass: &mut Pass<'_>,
+    job: &Pending,
+    slot: Slot,
+    params: &SlurmParams,
+    timeline: &mut impl Timeline,
+    memo: &mut Memo,
+    outcome: &mut Outcome,
+) {
     let (from, to) = params.plan_on.stretch(job, slot.at, params.resolution());
     memo.limit(from);
     timeline.reserve(&slot.nodes, from, to);
-    pass.room.reserve_nodes(job.spec.id, &slot.nodes, (from, to));
+    pass.room.reserve_nodes(&job.spec, &slot.nodes, (from, to));
     outcome.promises.push(ReservedNodes { nodes: slot.nodes, from, to });
     if params.bf_licenses {
         outcome.licences.keep(job.licences(), from, to);
     }
-    Verdict::Reserved
 }
 
 /// When and where the job could start within the window, beside those before it. Lowers `stands` to when that may change.
@@ -204,7 +274,7 @@ fn earliest(
         let slot = if pass.room.bookings.is_some() {
             let (at, placement) = pass.room.earliest_booking(job, from)?;
             Slot { at, nodes: placement.nodes().collect() }
-        } else if asks_for_more(job) {
+        } else if asks_for_more(pass, job) {
             let releases = Releases::of(pass);
             let found = EarliestStart::beside(&outcome.promises, job, pass.room, &releases, from)?;
             let nodes = found.choose()?.into_iter().map(|(node, _)| node).collect();
@@ -230,8 +300,9 @@ fn earliest(
 }
 
 /// Whether it matters to the job how its parts are spread: it may have few nodes only, or wants a single NVSwitch domain.
-fn asks_for_more(job: &Pending) -> bool {
-    let few = job.max_nodes().is_some();
+fn asks_for_more(pass: &Pass<'_>, job: &Pending) -> bool {
+    // A topology that restricts the job also keeps it within its node limit.
+    let few = job.max_nodes().is_some() && pass.room.topology.restricting(job).is_none();
     job.wants_one_domain() || few && matches!(job.request.shape, Shape::Tasks { .. })
 }
 
@@ -242,8 +313,13 @@ fn place(
     slot: &Slot,
     timeline: &impl Timeline,
 ) -> Result<Placement, PassOutcome> {
-    let as_planned =
-        pass.policy.rule() == PlacementRule::FirstFit || asks_for_more(job) || pass.room.bookings.is_some();
+    if pass.room.bookings.is_some() && pass.room.topology.layout().is_some() {
+        // The bookings already exclude reserved nodes, and choosing again among the chosen nodes alone could fail.
+        return pass.attempt(job, None);
+    }
+    let as_planned = pass.policy.rule() == PlacementRule::FirstFit
+        || asks_for_more(pass, job)
+        || pass.room.bookings.is_some();
     let nodes = (0..).map(NodeId).zip(pass.room.nodes());
     let is_open = |node| if as_planned { slot.nodes.contains(&node) } else { timeline.is_open(job, node) };
     let cap: Vec<Resources> =

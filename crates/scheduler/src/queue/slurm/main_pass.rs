@@ -48,43 +48,55 @@ pub(super) fn main_pass<'a>(
     let mut progress = Progress::new(Partitions::of_site(cluster.site()));
     let mut depth = 0;
     let mut arrays = Arrays::default();
+    let has_variants = cluster.options_seen().variants;
     for entry in queue {
-        let partition = entry.partition();
-        let is_blocked = progress.blocked.get(partition) == Some(&true);
-        if full && is_blocked || arrays.is_closed(&entry) {
+        if full && !has_variants && progress.is_blocked(entry.partition()) || arrays.is_closed(&entry) {
             continue;
         }
-        let Some(job) = pass.job_of(&entry) else { continue };
-        if job.not_before > pass.now || pass.ineligible_now(job).is_some() {
+        let Some(queued) = pass.job_of(&entry) else { continue };
+        if queued.not_before > pass.now {
             continue;
         }
-        if !progress.look(partition, params) {
-            continue;
-        }
-        if !full && depth > params.default_queue_depth {
-            return;
-        }
-        depth += 1;
-        if is_blocked {
-            arrays.close(&entry);
-            continue;
-        }
-        // Others may still start before a job for which licences or limits leave nothing.
-        if !progress.licences(pass, params).covers(job.licences()) {
-            progress.short.extend(job.licences());
-            arrays.close(&entry);
-            continue;
-        }
-        match pass.attempt(job, progress.cap.as_deref()) {
-            Ok(placement) => {
-                pass.start(job, placement, false);
-                told(pass, Turn::Starts(entry.key));
+        for job in queued.alternatives() {
+            let is_queued = std::ptr::eq(job, queued);
+            let partition = if is_queued { entry.partition() } else { progress.partitions.of(&job.spec) };
+            let is_blocked = progress.is_blocked(partition);
+            if full && is_blocked || pass.ineligible_now(job).is_some() || !progress.look(partition, params) {
+                continue;
             }
-            Err(PassOutcome::Held(_)) => arrays.close(&entry),
-            Err(_) => {
-                told(pass, Turn::Blocked { job, key: entry.key, cap: progress.cap.as_deref() });
-                if params.reserves(&pass.policy.order, entry.key) {
-                    progress.block(pass, partition);
+            if !full && depth > params.default_queue_depth {
+                return;
+            }
+            depth += 1;
+            if is_blocked {
+                arrays.close(&entry);
+                continue;
+            }
+            // Only a backfill cycle starts a heterogeneous job, and no later job passes it until then.
+            if job.options().heterogeneous.is_some() && params.has_backfill() {
+                progress.block(pass, partition);
+                continue;
+            }
+            // Others may still start before a job for which licences or limits leave nothing.
+            if !progress.licences(pass, params).covers(job.licences()) {
+                progress.short.extend(job.licences());
+                arrays.close(&entry);
+                break;
+            }
+            match pass.attempt(job, progress.cap.as_deref()) {
+                Ok(placement) => {
+                    pass.start(job, placement, false);
+                    told(pass, Turn::Starts(entry.key));
+                    break;
+                }
+                Err(PassOutcome::Held(_)) => arrays.close(&entry),
+                // A full magnetic reservation blocks nobody.
+                Err(_) if job.reservation() != queued.reservation() => {}
+                Err(_) => {
+                    told(pass, Turn::Blocked { job, key: entry.key, cap: progress.cap.as_deref() });
+                    if params.reserves(&pass.policy.order, entry.key) {
+                        progress.block(pass, partition);
+                    }
                 }
             }
         }
@@ -104,6 +116,10 @@ impl<'a> Progress<'a> {
             short: Vec::new(),
             all_blocked: false,
         }
+    }
+
+    fn is_blocked(&self, partition: usize) -> bool {
+        self.blocked.get(partition) == Some(&true)
     }
 
     /// Counts a job of the partition, unless it has had its number.

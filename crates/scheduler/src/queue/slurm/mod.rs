@@ -47,6 +47,7 @@ mod settings;
 mod tests;
 mod timeline;
 mod timer;
+mod together;
 mod will_run;
 #[cfg(test)]
 mod will_run_cases;
@@ -211,7 +212,7 @@ impl Slurm {
         }
         self.preemptor.note_changes(changes);
         self.will_run.note_changes(changes);
-        let woke = self.held.release(pass.now);
+        let woke = self.held.release(pass.now) || changes.switch_timeout;
         for job in changes.arrived.iter().filter_map(|&key| pass.job(key)) {
             self.note_arrival(job, pass.now);
         }
@@ -286,7 +287,9 @@ impl Slurm {
         main_pass::main_pass(pass, queue, &self.params, full, |pass, turn| match turn {
             _ if !preempts => {}
             Turn::Starts(key) => preemptor.note_start(key),
-            Turn::Blocked { job, key, cap } => preemptor.make_room(pass, job, key, cap),
+            Turn::Blocked { job, key, cap } => {
+                pass.with_topology(|pass| preemptor.make_room(pass, job, key, cap));
+            }
         });
     }
 
@@ -358,7 +361,11 @@ impl Slurm {
         let mut entries = Vec::with_capacity(most.min(ranking.len()));
         if ranking.len() <= most || Caps::exist(&self.params) || self.is_plain_cycle() {
             entries.extend(queue);
-        } else if self.odd.is_empty() && pass.cluster.is_whole() && is_plain(pass.cluster) {
+        } else if self.odd.is_empty()
+            && pass.cluster.is_whole()
+            && is_plain(pass.cluster)
+            && pass.room.topology.layout().is_none()
+        {
             entries.extend(queue.take(most + self.held.len()));
         } else {
             // Only those count that are tried whoever starts before them.

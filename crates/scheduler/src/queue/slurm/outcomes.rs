@@ -6,6 +6,7 @@ use switchyard_model::{JobId, NodeId, SimTime};
 
 use super::partitions::Partitions;
 use super::timeline::Slot;
+use super::together::siblings;
 use crate::Reservation;
 use crate::cluster::Pending;
 use crate::forecast::{Passing, forecast};
@@ -31,6 +32,14 @@ pub(super) fn explain(pass: &mut Pass<'_>, line: Option<&[Entry]>, planned: &BTr
             let promise = promise(pass, job, slot);
             pass.reservations.push(promise);
         }
+        let job = match job.alternatives() {
+            [_] => job,
+            several => {
+                // A magnetic reservation is only a preference, so the reason is about the job's partitions.
+                let mut ordinary = several.iter().filter(|other| other.reservation() == job.reservation());
+                ordinary.find(|other| pass.ineligible_now(other).is_none()).unwrap_or(job)
+            }
+        };
         if let Some(outcome) = pass.ineligible_now(job) {
             pass.note(job, outcome);
             continue;
@@ -61,6 +70,12 @@ fn outcome(
         Err(PassOutcome::Held(hold)) => return PassOutcome::Held(hold),
         attempt => attempt.is_ok(),
     };
+    if has_room
+        && pass.policy.has_backfill()
+        && let Some(other) = siblings(pass, job).into_iter().find(|other| pass.attempt(other, None).is_err())
+    {
+        return PassOutcome::Component(other.spec.id);
+    }
     let Some(head) = heads.get_mut(partition) else { return PassOutcome::NoRoom };
     match *head {
         None => {

@@ -53,11 +53,18 @@ pub struct SlurmParams {
 pub struct SlurmOptions {
     /// How many tasks of one array get a reservation in a cycle; the others are not tried. Default 20.
     pub bf_max_job_array_resv: u32,
+    /// The longest that a job waits for its `--switches`, in seconds, and how long it waits if it gives no time. Default 300.
+    #[serde(skip_serializing_if = "is_default_switch_wait")]
+    pub max_switch_wait: u32,
+}
+
+fn is_default_switch_wait(seconds: &u32) -> bool {
+    *seconds == SlurmOptions::default().max_switch_wait
 }
 
 impl Default for SlurmOptions {
     fn default() -> Self {
-        SlurmOptions { bf_max_job_array_resv: 20 }
+        SlurmOptions { bf_max_job_array_resv: 20, max_switch_wait: 300 }
     }
 }
 

@@ -90,7 +90,7 @@ impl Preemptor {
         let place_without = |evicted: &[JobId]| {
             let usable =
                 |node: NodeId| free.get(node.index())?.and(pass.room.usable_at(job, node, pass.now, evicted));
-            pass.room.place_within(job, &usable)
+            pass.room.place_within(job, pass.now, &usable)
         };
         let need = Need {
             place_without: pass.room.bookings.is_some().then_some(&place_without),

@@ -118,7 +118,6 @@ const NOT_MODELLED: &[&str] = &[
     "max_sched_time",
     "max_script_size",
     "max_submit_line_size",
-    "max_switch_wait",
     "no_backup_scheduling",
     "no_env_cache",
     "nohold_on_prolog_fail",
@@ -204,7 +203,8 @@ const NUMBERS: [Number<SlurmParams>; 13] = [
     count!(bf_min_prio_reserve, 0, u32::MAX as i64),
 ];
 
-const OPTIONS: [Number<SlurmOptions>; 1] = [count!(bf_max_job_array_resv, 0, 1_000)];
+const OPTIONS: [Number<SlurmOptions>; 2] =
+    [count!(bf_max_job_array_resv, 0, 1_000), count!(max_switch_wait, 0, INT_MAX)];
 
 /// The former name of a parameter, and its present one, which counts if both are given.
 const RENAMED: (&str, &str) = ("max_job_bf", "bf_max_job_test");

@@ -1,0 +1,185 @@
+//! What a pending job's [`JobOption`]s mean, looked up once when it arrives.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use switchyard_model::{JobConstraints, JobOption, JobSpec, SimDuration};
+
+use super::{Cluster, ClusterError, Pending, Place};
+
+/// How a job is divided among blocks.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Segments {
+    /// The nodes of each segment; 0 if the job is not divided.
+    pub(crate) size: u32,
+    pub(crate) spread: bool,
+    pub(crate) consolidate: bool,
+}
+
+/// Which other jobs a job keeps away.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Exclusivity {
+    /// Those of other users, from its nodes.
+    pub(crate) user: bool,
+    /// All of them, from its base blocks or leaf switches.
+    pub(crate) topology: bool,
+}
+
+impl Exclusivity {
+    const NONE: Exclusivity = Exclusivity { user: false, topology: false };
+
+    pub(crate) fn of(terms: &JobConstraints) -> Exclusivity {
+        let (user, topology) =
+            (terms.flag(JobOption::EXCLUSIVE_USER), terms.flag(JobOption::EXCLUSIVE_TOPOLOGY));
+        Exclusivity { user, topology }
+    }
+}
+
+/// The options of a pending job.
+#[derive(Clone, Debug)]
+pub(crate) struct Options {
+    pub(crate) segments: Segments,
+    /// The most leaf switches that it waits for, and for how long if it says so.
+    pub(crate) switches: Option<(u32, Option<SimDuration>)>,
+    pub(crate) exclusivity: Exclusivity,
+    /// The heterogeneous job that it is a component of.
+    pub(crate) heterogeneous: Option<Arc<str>>,
+    /// The job in each reservation and partition that it may run in, in the order in which they are tried. Empty if there is only one.
+    alternatives: Vec<Pending>,
+    /// The job with the time limit of its `--time-min`.
+    shortest: Option<Pending>,
+}
+
+static NO_OPTIONS: Options = Options {
+    segments: Segments { size: 0, spread: false, consolidate: false },
+    switches: None,
+    exclusivity: Exclusivity::NONE,
+    heterogeneous: None,
+    alternatives: Vec::new(),
+    shortest: None,
+};
+
+/// Which options any job has had so far. Passes skip the work for the others.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct OptionsSeen {
+    pub(crate) switches: bool,
+    pub(crate) exclusivity: Exclusivity,
+    /// Several partitions, a magnetic reservation or `--time-min`.
+    pub(crate) variants: bool,
+}
+
+impl Pending {
+    pub(crate) fn options(&self) -> &Options {
+        self.options.as_deref().unwrap_or(&NO_OPTIONS)
+    }
+
+    /// The job in each reservation and partition that it may run in, in the order in which they are tried.
+    pub(crate) fn alternatives(&self) -> &[Pending] {
+        match self.options().alternatives.as_slice() {
+            [] => std::slice::from_ref(self),
+            several => several,
+        }
+    }
+
+    /// The job with the lowest time limit that it accepts.
+    pub(crate) fn shortest(&self) -> &Pending {
+        self.options().shortest.as_ref().unwrap_or(self)
+    }
+
+    /// Whether it can start on other terms than those of its `spec`.
+    pub(crate) fn has_variants(&self) -> bool {
+        !self.options().alternatives.is_empty() || self.options().shortest.is_some()
+    }
+}
+
+impl Cluster {
+    /// Replaces the request of a pending job, which keeps its place in the queue. See [`Scheduler::revised`](crate::Scheduler::revised).
+    ///
+    /// # Errors
+    /// When it isn't pending.
+    pub fn revise(&mut self, spec: Arc<JobSpec>) -> Result<(), ClusterError> {
+        let Some(&Place::Pending(handle)) = self.places.get(&spec.id) else {
+            return Err(ClusterError::NotPending { job: spec.id });
+        };
+        let old = self.leave_queue(handle, spec.id)?;
+        self.enqueue(spec, old.submitted, old.not_before, old.attempt);
+        Ok(())
+    }
+
+    pub(crate) const fn options_seen(&self) -> OptionsSeen {
+        self.options_seen
+    }
+
+    /// The options of a job that has none of them looked up yet.
+    pub(super) fn options_of(&mut self, job: &Pending) -> Option<Arc<Options>> {
+        let terms = &job.spec.terms;
+        if !terms.has_options() {
+            return None;
+        }
+        let switches = terms.option(JobOption::SWITCHES).filter(|most| *most > 0);
+        let common = Options {
+            segments: Segments {
+                size: terms.option(JobOption::SEGMENT).unwrap_or(0),
+                spread: terms.flag(JobOption::SPREAD_SEGMENTS),
+                consolidate: terms.flag(JobOption::CONSOLIDATE_SEGMENTS),
+            },
+            switches: switches.map(|most| (most, terms.option(JobOption::SWITCH_WAIT))),
+            exclusivity: Exclusivity::of(terms),
+            heterogeneous: terms.option(JobOption::HETEROGENEOUS_JOB).map(Arc::from),
+            ..NO_OPTIONS.clone()
+        };
+        let mut options = self.with_shortest(job, &job.spec, &common);
+        for spec in self.alternative_specs(&job.spec) {
+            let own = self.with_shortest(job, &spec, &common);
+            options.alternatives.push(self.variant(job, spec, own));
+        }
+        let seen = &mut self.options_seen;
+        seen.switches |= options.switches.is_some();
+        seen.exclusivity.user |= options.exclusivity.user;
+        seen.exclusivity.topology |= options.exclusivity.topology;
+        seen.variants |= options.shortest.is_some() || !options.alternatives.is_empty();
+        Some(Arc::new(options))
+    }
+
+    fn with_shortest(&mut self, job: &Pending, spec: &JobSpec, common: &Options) -> Options {
+        let time_min =
+            spec.terms.option(JobOption::TIME_MIN).filter(|min| !min.is_zero() && *min < spec.limit);
+        let shortest =
+            time_min.map(|limit| self.variant(job, JobSpec { limit, ..spec.clone() }, common.clone()));
+        Options { shortest, ..common.clone() }
+    }
+
+    fn variant(&mut self, job: &Pending, spec: JobSpec, options: Options) -> Pending {
+        let (request, machines, rules) = self.measure(&spec);
+        Pending { spec: Arc::new(spec), request, machines, rules, options: Some(Arc::new(options)), ..*job }
+    }
+
+    /// In its magnetic reservation first, and in partitions of higher tiers first. Empty if there is no choice.
+    fn alternative_specs(&self, spec: &JobSpec) -> Vec<JobSpec> {
+        let more = spec.terms.option(JobOption::MORE_PARTITIONS).unwrap_or_default();
+        let find = |name: &str| self.site.partitions.iter().find(|partition| *partition.name == *name);
+        let mut partitions = vec![spec.terms.partition.clone()];
+        for partition in more.split(',').filter_map(|name| find(name.trim())) {
+            let name = Some(Arc::clone(&partition.name));
+            if !partitions.contains(&name) {
+                partitions.push(name);
+            }
+        }
+        partitions.sort_by_key(|name| Reverse(name.as_deref().and_then(find).map_or(1, |known| known.tier)));
+        let magnetic = spec.terms.option(JobOption::MAGNETIC_RESERVATION).map(Arc::from);
+        let magnetic = magnetic.filter(|_| spec.terms.reservation.is_none());
+        if partitions.len() == 1 && magnetic.is_none() {
+            return Vec::new();
+        }
+        let mut specs = Vec::new();
+        for reservation in magnetic.map(Some).into_iter().chain([spec.terms.reservation.clone()]) {
+            for partition in &partitions {
+                let mut spec = spec.clone();
+                spec.terms.partition.clone_from(partition);
+                spec.terms.reservation.clone_from(&reservation);
+                specs.push(spec);
+            }
+        }
+        specs
+    }
+}

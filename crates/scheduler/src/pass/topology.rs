@@ -1,0 +1,167 @@
+//! What a pass knows of the topology: the layout, which jobs it can hold at all, and how long jobs wait for `--switches`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{Placement, Shape, SimDuration, SimTime};
+
+use super::Pass;
+use super::bookings::Bookings;
+use super::free_capacity::FreeCapacity;
+use crate::cluster::{Pending, Segments};
+use crate::place::{Layout, Need, idle_offers, offers};
+use crate::{Cluster, PlacementRule, PlanOn, Policy, TopologyProblem};
+
+/// Equal for jobs that the topology treats alike: whether the job is one of tasks, its parts, the CPUs, GPUs and memory of each, its
+/// node set, its segments, and its node limit.
+type Kind = (bool, u32, (u32, u32, u64), u32, Segments, Option<u32>);
+
+/// The topology as one scheduler sees it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct TopologyState {
+    /// `None` under a placement rule without a topology.
+    layout: Option<Arc<Layout>>,
+    /// Whether the discipline asks the layout itself when it plans ahead. The others have to plan on [`Bookings`].
+    is_planned_for: bool,
+    max_switch_wait: SimDuration,
+    /// Whether a kind of job fits on the nodes in service when they are idle.
+    fits_when_idle: BTreeMap<Kind, bool>,
+}
+
+impl TopologyState {
+    pub(crate) fn new(policy: &Policy) -> Self {
+        TopologyState {
+            is_planned_for: policy
+                .discipline
+                .slurm_params()
+                .is_some_and(|all| all.plan_on == PlanOn::WillRun),
+            max_switch_wait: policy.max_switch_wait(),
+            ..TopologyState::default()
+        }
+    }
+
+    pub(super) fn rebuild(&mut self, rule: PlacementRule, cluster: &Cluster) {
+        let layout = |topology| Arc::new(Layout::new(&topology, cluster.nodes().len()));
+        self.layout = rule.topology(cluster.fleet()).map(layout);
+        self.service_changed();
+    }
+
+    /// Nodes or GPUs went out of service or came back.
+    pub(crate) fn service_changed(&mut self) {
+        self.fits_when_idle.clear();
+    }
+
+    pub(crate) const fn layout(&self) -> Option<&Arc<Layout>> {
+        self.layout.as_ref()
+    }
+
+    /// The layout, if it can keep this job waiting although enough nodes are free.
+    pub(crate) fn restricting(&self, job: &Pending) -> Option<&Layout> {
+        self.layout.as_deref().filter(|layout| layout.restricts() && !job.wants_one_domain())
+    }
+
+    /// Whether the topology and the jobs' options can be honored only by planning on [`Bookings`].
+    pub(super) fn needs_bookings(&self, cluster: &Cluster) -> bool {
+        self.layout.as_ref().is_some_and(|layout| {
+            let seen = cluster.options_seen();
+            layout.restricts() && !self.is_planned_for
+                || seen.exclusivity.topology
+                || self.has_switch_waits(cluster)
+        })
+    }
+
+    fn has_switch_waits(&self, cluster: &Cluster) -> bool {
+        cluster.options_seen().switches
+            && self.layout.as_ref().is_some_and(|layout| layout.blocks().is_none())
+    }
+
+    /// Whether the topology could hold the job if all running jobs ended.
+    pub(super) fn fits_when_idle(&mut self, cluster: &Cluster, job: &Pending) -> bool {
+        if job.request.parts() <= 1 || self.restricting(job).is_none() {
+            return true;
+        }
+        let (parts, each) = job.request.shape.parts();
+        let is_tasks = matches!(job.request.shape, Shape::Tasks { .. });
+        let each = (each.cpus, each.gpus, each.memory_mib);
+        let kind = (is_tasks, parts, each, job.machines.number, job.options().segments, job.max_nodes());
+        let Some(layout) = &self.layout else { return true };
+        *self.fits_when_idle.entry(kind).or_insert_with(|| {
+            layout.refusal(cluster, job).is_none()
+                && !layout.is_in_the_way(&Need::of(job), &idle_offers(cluster, job, true))
+        })
+    }
+
+    /// The most leaf switches that a job accepts, and until when.
+    pub(super) fn switch_limit(&self, job: &Pending) -> Option<(u32, SimTime)> {
+        let (most, wait) = job.options().switches?;
+        self.layout.as_ref().filter(|layout| layout.blocks().is_none())?;
+        Some((most, job.eligible() + wait.unwrap_or(SimDuration::MAX).min(self.max_switch_wait)))
+    }
+
+    /// Whether a job that starts `at` accepts the leaf switches of this placement.
+    pub(crate) fn accepts(&self, job: &Pending, placement: &Placement, at: SimTime) -> bool {
+        let limit = self.switch_limit(job).filter(|(_, until)| at < *until);
+        limit
+            .zip(self.layout.as_ref())
+            .is_none_or(|((most, _), layout)| layout.span(placement.nodes()) <= most)
+    }
+
+    /// The first moment after `now` at which a pending job stops waiting for its `--switches`.
+    pub(crate) fn next_switch_timeout(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
+        if !self.has_switch_waits(cluster) {
+            return None;
+        }
+        cluster.pending().filter_map(|job| Some(self.switch_limit(job)?.1)).filter(|until| *until > now).min()
+    }
+}
+
+impl FreeCapacity {
+    /// Why the topology could not hold a job even if all running jobs ended.
+    pub(super) fn lasting_topology_problem(
+        &self,
+        cluster: &Cluster,
+        job: &Pending,
+    ) -> Option<TopologyProblem> {
+        let layout = self.topology.restricting(job)?;
+        layout
+            .refusal(cluster, job)
+            .or_else(|| layout.fragmentation(job, &idle_offers(cluster, job, true), true))
+    }
+
+    /// Why a job can't start now, if enough nodes are free for it.
+    pub(super) fn topology_problem(&self, job: &Pending, now: SimTime) -> Option<TopologyProblem> {
+        let layout = self.topology.layout()?;
+        let limit = self.topology.switch_limit(job).filter(|(_, until)| now < *until);
+        if limit.is_none() && self.topology.restricting(job).is_none()
+            || !self.free().covers(&job.request.total)
+        {
+            return None;
+        }
+        let offers = offers(job, self.nodes().len(), |node| Some(self.usable_by(job, node)?.0));
+        layout.fragmentation(job, &offers, false).or_else(|| {
+            let (most, until) = limit?;
+            let chosen = layout.choose(&Need::of(job), &offers)?;
+            let nodes = chosen.iter().filter_map(|(index, _)| Some(offers.get(*index)?.node));
+            let needed = layout.span(nodes);
+            (needed > most).then_some(TopologyProblem::TooManySwitches { most, needed, until })
+        })
+    }
+}
+
+impl Pass<'_> {
+    /// Runs `work` with bookings if the topology restricts placements, because preemption and forecasts respect it only on those.
+    pub(crate) fn with_topology(&mut self, work: impl FnOnce(&mut Self)) {
+        if self.room.bookings.is_some()
+            || self.room.topology.layout().is_none_or(|layout| !layout.restricts())
+        {
+            return work(self);
+        }
+        self.room.bookings =
+            Some(Box::new(Bookings::of_running(self.cluster, self.room.topology.layout(), self.now)));
+        for (job, start) in &self.starts {
+            self.room.book(job, &start.placement, self.now, false);
+        }
+        work(self);
+        self.room.bookings = None;
+    }
+}

@@ -1,0 +1,137 @@
+//! Slurm's `topology/block`: a job, or each of its segments, goes into the smallest block that holds it, or waits.
+//!
+//! `docs/topology.md` states the rules, which reproduce recordings of Slurm 26.05.
+
+use std::cmp::Reverse;
+
+use super::layout::{Choice, Chosen, Need, Unit, fit, heaviest_needed};
+
+/// The block sizes.
+#[derive(Debug)]
+pub(crate) struct Blocks {
+    /// The nodes of a base block.
+    pub(crate) base: u32,
+    /// How many base blocks form a block of each size, from 1 up.
+    widths: Vec<u32>,
+}
+
+/// Where some nodes that belong together may lie.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Bounds {
+    /// They lie in one aligned run of this many base blocks; `None` is the whole cluster.
+    pub(crate) width: Option<u32>,
+    /// The base blocks in a block of the next smaller size.
+    pub(crate) inner_width: u32,
+    /// How many of those smaller blocks they may use.
+    pub(crate) most_inner: u32,
+}
+
+impl Blocks {
+    /// `None` without sizes.
+    pub(super) fn new(sizes: &[u32]) -> Option<Blocks> {
+        let base = (*sizes.first()?).max(1);
+        Some(Blocks { base, widths: sizes.iter().map(|size| (size / base).max(1)).collect() })
+    }
+
+    /// The width of the smallest block size that holds this many nodes.
+    fn width_for(&self, nodes: u32) -> Option<u32> {
+        self.widths.iter().copied().find(|width| width * self.base >= nodes)
+    }
+
+    pub(crate) fn bounds(&self, nodes: u32) -> Bounds {
+        let inner_width = self.widths.iter().copied().rfind(|width| width * self.base < nodes).unwrap_or(1);
+        let most_inner = nodes.div_ceil(inner_width * self.base);
+        Bounds { width: self.width_for(nodes), inner_width, most_inner }
+    }
+
+    /// Chooses from what is free in each base block.
+    pub(super) fn choose(&self, need: &Need, mut units: Vec<Unit>) -> Option<Chosen> {
+        let size = if need.segments.size == 0 { need.nodes } else { need.segments.size };
+        if !need.is_even() || units.is_empty() {
+            return None;
+        }
+        let (bounds, count) = (self.bounds(size), need.nodes / size.max(1));
+        // Tasks that don't divide evenly go to the first segments.
+        let parts = |segment: u32| need.parts / count + u32::from(segment < need.parts % count);
+        let place_all = |segments: std::ops::Range<u32>, units: &mut [Unit], chosen: &mut Chosen| {
+            segments.into_iter().try_for_each(|segment| {
+                place(bounds, parts(segment), need.segments.spread, units, chosen).map(drop)
+            })
+        };
+        if !need.segments.consolidate {
+            let mut chosen = Chosen::new();
+            return place_all(0..count, &mut units, &mut chosen).map(|()| chosen);
+        }
+        let claimed = if need.segments.spread { size.next_multiple_of(self.base) } else { size };
+        let width = self.width_for(claimed.saturating_mul(count)).map_or(units.len(), |width| width as usize);
+        for block in units.chunks_mut(width).filter(|block| room(block) < u64::from(need.parts)) {
+            block.fill(Unit::default());
+        }
+        // The first segment chooses the block. One in which the others don't fit is ruled out for the next attempt.
+        loop {
+            let (mut left, mut chosen) = (units.clone(), Chosen::new());
+            let block = place(bounds, parts(0), need.segments.spread, &mut left, &mut chosen)? / width;
+            if place_all(1..count, left.chunks_mut(width).nth(block)?, &mut chosen).is_some() {
+                return Some(chosen);
+            }
+            units.chunks_mut(width).nth(block)?.fill(Unit::default());
+        }
+    }
+}
+
+fn room(units: &[Unit]) -> u64 {
+    units.iter().map(|unit| unit.room).sum()
+}
+
+/// Places one segment, takes its nodes out of `units`, and returns the first base block of the block that it went to.
+fn place(bounds: Bounds, parts: u32, spread: bool, units: &mut [Unit], chosen: &mut Chosen) -> Option<usize> {
+    let width = bounds.width.map_or(units.len(), |width| width as usize);
+    let holds = |block: &[Unit]| {
+        room(block) >= u64::from(parts) && {
+            let mut inner: Vec<u64> = block.chunks(bounds.inner_width as usize).map(room).collect();
+            inner.sort_unstable_by_key(|room| Reverse(*room));
+            inner.iter().take(bounds.most_inner as usize).sum::<u64>() >= u64::from(parts)
+        }
+    };
+    let blocks = units.chunks_mut(width).enumerate().rev().filter(|(_, block)| holds(block));
+    // Of equal blocks, `min_by_key` returns the first that it sees, which is the last one.
+    let (index, block) =
+        blocks.min_by_key(|(_, block)| (block.iter().filter_map(Unit::lightest).min(), room(block)))?;
+    let heaviest = heaviest_needed(block.iter(), parts);
+    // Light nodes can be too scattered for the bounds. The topology wins then.
+    let (nodes, left) = fill(bounds, parts, block, heaviest).or_else(|| fill(bounds, parts, block, None))?;
+    for (unit, left) in block.iter_mut().zip(left) {
+        *unit = if spread && left.room < unit.room { Unit::default() } else { left };
+    }
+    chosen.extend(nodes);
+    Some(index * width)
+}
+
+/// Chooses within one block, and returns what is left of it too. With `heaviest`, all nodes below that weight are taken first, and none
+/// above it.
+fn fill(bounds: Bounds, parts: u32, block: &[Unit], heaviest: Option<u32>) -> Option<(Chosen, Vec<Unit>)> {
+    let (mut units, mut choice) = (block.to_vec(), Choice::new(parts));
+    let (first_below, up_to) = (heaviest.unwrap_or(0), heaviest.unwrap_or(u32::MAX));
+    let mut used: Vec<bool> =
+        units.iter_mut().map(|unit| choice.take(unit, |weight| weight < first_below)).collect();
+    for (unit, _) in units.iter_mut().zip(&used).filter(|(_, used)| **used) {
+        choice.take(unit, |weight| weight <= up_to);
+    }
+    let inner = bounds.inner_width as usize;
+    let rooms: Vec<u64> = units.iter().map(|unit| unit.room_up_to(up_to)).collect();
+    // Where the job may use all the smaller blocks anyway, only base blocks are compared.
+    let is_limited = bounds.width != Some(bounds.inner_width * bounds.most_inner);
+    let inner_rooms: Vec<u64> = rooms.chunks(inner).map(|rooms| rooms.iter().sum()).collect();
+    while choice.missing > 0 {
+        let is_new: Vec<bool> = used.chunks(inner).map(|used| !used.contains(&true)).collect();
+        let open = (0..units.len()).rev().filter(|&index| !used[index] && rooms[index] > 0);
+        let best = open.min_by_key(|&index| {
+            let around = (is_new[index / inner], fit(inner_rooms[index / inner], choice.missing));
+            (is_limited.then_some(around), fit(rooms[index], choice.missing))
+        })?;
+        used[best] = true;
+        choice.take(&mut units[best], |weight| weight <= up_to);
+    }
+    let inner_used = used.chunks(inner).filter(|used| used.contains(&true)).count();
+    choice.finish().filter(|_| inner_used <= bounds.most_inner as usize).map(|chosen| (chosen, units))
+}

@@ -1,0 +1,238 @@
+//! A topology prepared for choosing nodes, and what `topology/block` and `topology/tree` have in common.
+
+use switchyard_model::{NodeId, Shape, Topology};
+
+use super::blocks::Blocks;
+use super::consecutive::Offer;
+use super::tree::Tree;
+use crate::cluster::{Pending, Segments};
+
+/// The indexes of the offers that a job gets, each with the number of its nodes or tasks that go there.
+pub(super) type Chosen = Vec<(usize, u32)>;
+
+/// The blocks or switches of a cluster.
+#[derive(Debug)]
+pub(crate) struct Layout {
+    plugin: Plugin,
+    /// The base block or leaf switch of each node. Nodes that the topology doesn't list share the last one.
+    unit_of: Vec<usize>,
+    /// The nodes of each unit.
+    members: Vec<Vec<NodeId>>,
+    /// By node; empty if all are equal.
+    weights: Vec<u32>,
+}
+
+#[derive(Debug)]
+enum Plugin {
+    Blocks(Blocks),
+    Tree(Tree),
+}
+
+/// What a job asks of the topology.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Need {
+    /// Its nodes or tasks.
+    pub(crate) parts: u32,
+    /// How many nodes those take at least.
+    pub(crate) nodes: u32,
+    /// `size` is 0 unless the job has several segments.
+    pub(crate) segments: Segments,
+    /// The most nodes that a job of tasks may have.
+    max_nodes: Option<u32>,
+}
+
+impl Need {
+    pub(crate) fn of(job: &Pending) -> Need {
+        let nodes = job.machines.least_nodes(&job.request);
+        let segments = Some(job.options().segments).filter(|segments| (1..nodes).contains(&segments.size));
+        let is_tasks = matches!(job.request.shape, Shape::Tasks { .. });
+        Need {
+            parts: job.request.parts(),
+            nodes,
+            segments: segments.unwrap_or_default(),
+            max_nodes: job.max_nodes().filter(|_| is_tasks),
+        }
+    }
+
+    /// Whether its nodes can be divided into its segments.
+    pub(crate) const fn is_even(&self) -> bool {
+        self.segments.size == 0 || self.nodes.is_multiple_of(self.segments.size)
+    }
+}
+
+impl Layout {
+    pub(crate) fn new(topology: &Topology, nodes: usize) -> Layout {
+        let mut unit_of = vec![topology.units.len(); nodes];
+        for (index, unit) in topology.units.iter().enumerate() {
+            for node in &unit.nodes {
+                unit_of.get_mut(node.index()).into_iter().for_each(|own| *own = index);
+            }
+        }
+        let mut members = vec![Vec::new(); topology.units.len() + 1];
+        for (node, &unit) in (0..).map(NodeId).zip(&unit_of) {
+            members[unit].push(node);
+        }
+        let plugin = match Blocks::new(&topology.block_sizes) {
+            Some(blocks) => Plugin::Blocks(blocks),
+            None => Plugin::Tree(Tree::new(topology, &members)),
+        };
+        Layout { plugin, unit_of, members, weights: topology.weights.clone() }
+    }
+
+    /// The block sizes, unless it is a tree.
+    pub(crate) const fn blocks(&self) -> Option<&Blocks> {
+        match &self.plugin {
+            Plugin::Blocks(blocks) => Some(blocks),
+            Plugin::Tree(_) => None,
+        }
+    }
+
+    /// Whether a job may have to wait although enough nodes are free, even without `--switches`.
+    pub(crate) const fn restricts(&self) -> bool {
+        match &self.plugin {
+            Plugin::Blocks(_) => true,
+            Plugin::Tree(tree) => tree.is_disconnected(),
+        }
+    }
+
+    /// The number of a node's base block or leaf switch.
+    pub(crate) fn unit_of(&self, node: NodeId) -> usize {
+        self.unit_of.get(node.index()).copied().unwrap_or_default()
+    }
+
+    /// The nodes that share a node's base block or leaf switch, with the node itself.
+    pub(crate) fn neighbors(&self, node: NodeId) -> &[NodeId] {
+        self.members.get(self.unit_of(node)).map_or(&[], Vec::as_slice)
+    }
+
+    /// How many base blocks or leaf switches these nodes span.
+    pub(crate) fn span(&self, nodes: impl Iterator<Item = NodeId>) -> u32 {
+        let mut units: Vec<usize> = nodes.map(|node| self.unit_of(node)).collect();
+        units.sort_unstable();
+        units.dedup();
+        units.len() as u32
+    }
+
+    /// Chooses among offers in node order; `None` if the topology has no room for the job.
+    pub(crate) fn choose(&self, need: &Need, offers: &[Offer]) -> Option<Chosen> {
+        if need.parts <= 1 {
+            // Slurm doesn't consult the topology for a job of one node.
+            let lightest = (0..offers.len()).min_by_key(|&index| self.weight(offers[index].node))?;
+            return Some(vec![(lightest, need.parts)]);
+        }
+        let chosen = self.choose_with(need, offers, 1)?;
+        match need.max_nodes {
+            // The caller's own fallback to the fullest nodes would ignore the topology.
+            Some(most) if self.restricts() && chosen.len() > most as usize => {
+                let chosen = self.choose_with(need, offers, need.parts.div_ceil(most.max(1)))?;
+                (chosen.len() <= most as usize).then_some(chosen)
+            }
+            _ => Some(chosen),
+        }
+    }
+
+    /// The same among the offers that take at least `least` parts.
+    fn choose_with(&self, need: &Need, offers: &[Offer], least: u32) -> Option<Chosen> {
+        let mut units = vec![Unit::default(); self.members.len()];
+        for (index, offer) in offers.iter().enumerate().filter(|(_, offer)| offer.parts >= least) {
+            let unit = units.get_mut(self.unit_of(offer.node))?;
+            unit.room += u64::from(offer.parts);
+            unit.nodes.push(FreeNode { offer: index, parts: offer.parts, weight: self.weight(offer.node) });
+        }
+        match &self.plugin {
+            Plugin::Tree(tree) => tree.choose(need.parts, units),
+            Plugin::Blocks(blocks) => {
+                let mut unlisted = units.pop()?;
+                blocks.choose(need, units).or_else(|| {
+                    let mut choice = Choice::new(need.parts);
+                    choice.take(&mut unlisted, |_| true);
+                    choice.finish()
+                })
+            }
+        }
+    }
+
+    fn weight(&self, node: NodeId) -> u32 {
+        self.weights.get(node.index()).copied().unwrap_or(1)
+    }
+}
+
+/// A node that could take some of the job.
+#[derive(Clone, Copy, Debug)]
+struct FreeNode {
+    offer: usize,
+    parts: u32,
+    weight: u32,
+}
+
+/// What is free in a base block or under a leaf switch.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Unit {
+    /// In node order.
+    nodes: Vec<FreeNode>,
+    /// How many of the job's nodes or tasks fit.
+    pub(super) room: u64,
+}
+
+impl Unit {
+    /// The weight of its lightest node.
+    pub(super) fn lightest(&self) -> Option<u32> {
+        self.nodes.iter().map(|node| node.weight).min()
+    }
+
+    /// How many of the job's nodes or tasks fit on the nodes of at most this weight.
+    pub(super) fn room_up_to(&self, weight: u32) -> u64 {
+        self.nodes.iter().filter(|node| node.weight <= weight).map(|node| u64::from(node.parts)).sum()
+    }
+}
+
+/// The lowest weight up to which the nodes of `units` hold `parts`. Slurm takes all lighter nodes, wherever they are, and applies the
+/// topology only to the nodes of this weight.
+pub(super) fn heaviest_needed<'a>(units: impl Iterator<Item = &'a Unit>, parts: u32) -> Option<u32> {
+    let mut nodes: Vec<&FreeNode> = units.flat_map(|unit| &unit.nodes).collect();
+    nodes.sort_by_key(|node| node.weight);
+    let mut room = 0;
+    let last = nodes.into_iter().find(|node| {
+        room += u64::from(node.parts);
+        room >= u64::from(parts)
+    });
+    last.map(|node| node.weight)
+}
+
+/// How well something with `room` suits `missing` parts. Lower is better: the tightest that is enough, or else the largest.
+pub(super) const fn fit(room: u64, missing: u32) -> (bool, u64) {
+    if room >= missing as u64 { (false, room) } else { (true, u64::MAX - room) }
+}
+
+/// A choice of nodes in the making.
+pub(super) struct Choice {
+    chosen: Chosen,
+    pub(super) missing: u32,
+}
+
+impl Choice {
+    pub(super) const fn new(parts: u32) -> Self {
+        Choice { chosen: Vec::new(), missing: parts }
+    }
+
+    /// Takes the unit's nodes whose weight is `wanted`, lowest numbers first, as far as needed. Returns whether it took any.
+    pub(super) fn take(&mut self, unit: &mut Unit, wanted: impl Fn(u32) -> bool) -> bool {
+        let before = self.missing;
+        unit.nodes.retain(|node| {
+            let is_taken = self.missing > 0 && wanted(node.weight);
+            if is_taken {
+                let parts = node.parts.min(self.missing);
+                self.chosen.push((node.offer, parts));
+                self.missing -= parts;
+                unit.room -= u64::from(node.parts);
+            }
+            !is_taken
+        });
+        self.missing < before
+    }
+
+    /// The nodes, if nothing is missing.
+    pub(super) fn finish(self) -> Option<Chosen> {
+        (self.missing == 0).then_some(self.chosen)
+    }
+}

@@ -1,0 +1,138 @@
+//! Why the topology keeps a job from starting: now, until nodes return to service, or for good.
+
+use std::cmp::Reverse;
+
+use switchyard_model::{GpuSet, NodeId, Resources};
+
+use super::{Layout, Need, Offer, PlacementRule};
+use crate::amount::counted;
+use crate::cluster::{Pending, Segments};
+use crate::request::parts_on;
+use crate::{Cluster, TopologyProblem};
+
+/// Evidence lists the free nodes of this many blocks.
+const BLOCKS_SHOWN: usize = 6;
+
+/// The nodes that could take some of a job, given what it may use of each.
+pub(crate) fn offers(
+    job: &Pending,
+    nodes: usize,
+    usable: impl Fn(NodeId) -> Option<Resources>,
+) -> Vec<Offer> {
+    let offer = |node| {
+        let free = usable(node)?;
+        let parts = parts_on(&job.request.shape, &free);
+        (parts > 0).then_some(Offer { node, parts, free })
+    };
+    (0..).map(NodeId).take(nodes).filter_map(offer).collect()
+}
+
+/// The offers of an idle cluster: with all of its nodes and GPUs, or with only those that are `in_service`.
+pub(crate) fn idle_offers(cluster: &Cluster, job: &Pending, in_service: bool) -> Vec<Offer> {
+    offers(job, cluster.nodes().len(), |node| {
+        let is_open = job.machines.contains(node) && (!in_service || cluster.is_available(node));
+        let broken = if in_service { cluster.broken(node) } else { GpuSet::default() };
+        is_open.then(|| job.named().usable_if_idle(cluster.fleet(), node, broken))?.map(|(free, _)| free)
+    })
+}
+
+impl PlacementRule {
+    /// Why Slurm would reject a pending job at submission, if that is because of the topology.
+    pub fn refusal(self, cluster: &Cluster, job: &Pending) -> Option<TopologyProblem> {
+        Layout::new(&self.topology(cluster.fleet())?, cluster.nodes().len()).refusal(cluster, job)
+    }
+}
+
+impl Layout {
+    /// Why a job could not run even on the idle cluster, although that has enough nodes.
+    pub(crate) fn refusal(&self, cluster: &Cluster, job: &Pending) -> Option<TopologyProblem> {
+        let need = Need::of(job);
+        if job.wants_one_domain() || !self.restricts() {
+            return None;
+        }
+        if !need.is_even() && self.blocks().is_some() {
+            return Some(TopologyProblem::UnevenSegments { nodes: need.nodes, segment: need.segments.size });
+        }
+        let offers = idle_offers(cluster, job, false);
+        self.is_in_the_way(&need, &offers).then(|| TopologyProblem::NeverFits {
+            needs: self.describe(&need),
+            largest: self.largest(&offers),
+            segment: self.fitting_segment(&need, &offers),
+        })
+    }
+
+    /// Why a job can't start on these offers although they are enough. They are those of the idle nodes in service if `is_outage`.
+    pub(crate) fn fragmentation(
+        &self,
+        job: &Pending,
+        offers: &[Offer],
+        is_outage: bool,
+    ) -> Option<TopologyProblem> {
+        let need = Need::of(job);
+        self.is_in_the_way(&need, offers).then(|| TopologyProblem::Fragmented {
+            needs: self.describe(&need),
+            free: offers.len() as u32,
+            largest: self.largest(offers),
+            has_segments: need.segments.size > 0,
+            is_outage,
+            segment: self.fitting_segment(&need, offers),
+        })
+    }
+
+    /// Whether the offers are enough, but the topology has no room for the job on them.
+    pub(crate) fn is_in_the_way(&self, need: &Need, offers: &[Offer]) -> bool {
+        let room: u64 = offers.iter().map(|offer| u64::from(offer.parts)).sum();
+        need.parts > 1 && room >= u64::from(need.parts) && self.choose(need, offers).is_none()
+    }
+
+    /// The number of offers in each of the base blocks that have the most. Empty for a tree.
+    fn largest(&self, offers: &[Offer]) -> Vec<u32> {
+        let mut units: Vec<usize> = offers.iter().map(|offer| self.unit_of(offer.node)).collect();
+        units.sort_unstable();
+        let mut counts: Vec<u32> = units.chunk_by(PartialEq::eq).map(|same| same.len() as u32).collect();
+        counts.sort_unstable_by_key(|count| Reverse(*count));
+        counts.truncate(if self.blocks().is_some() { BLOCKS_SHOWN } else { 0 });
+        counts
+    }
+
+    /// The largest segment size with which the job would fit, without further options.
+    fn fitting_segment(&self, need: &Need, offers: &[Offer]) -> Option<u32> {
+        self.blocks()?;
+        (1..need.nodes).rev().filter(|size| need.nodes.is_multiple_of(*size)).find(|&size| {
+            let mut need = *need;
+            need.segments = Segments { size, ..Segments::default() };
+            self.choose(&need, offers).is_some()
+        })
+    }
+
+    /// What the job needs, such as "16 nodes in one block".
+    fn describe(&self, need: &Need) -> String {
+        let nodes = counted(need.nodes, "node");
+        let Some(blocks) = self.blocks() else { return format!("{nodes} in one tree of switches") };
+        let Segments { size, spread, consolidate } = need.segments;
+        if size > 0 {
+            let options = match (spread, consolidate) {
+                (false, false) => "",
+                (true, false) => " in separate blocks",
+                (false, true) => " in one common block",
+                (true, true) => " in separate base blocks of one larger block",
+            };
+            return format!(
+                "{} of {}{options}",
+                counted(need.nodes / size, "segment"),
+                counted(size, "node")
+            );
+        }
+        let bounds = blocks.bounds(need.nodes);
+        let inner = format!("at most {} blocks of {}", bounds.most_inner, bounds.inner_width * blocks.base);
+        match bounds.width {
+            Some(1) if need.parts > need.nodes => format!("{} in one block", counted(need.parts, "task")),
+            Some(1) => format!("{nodes} in one block"),
+            Some(width) if width == bounds.inner_width * bounds.most_inner => {
+                format!("{nodes} in one block of {}", width * blocks.base)
+            }
+            Some(width) => format!("{nodes} in {inner} within one of {}", width * blocks.base),
+            None => format!("{nodes} in {inner}"),
+        }
+    }
+}

@@ -1,0 +1,162 @@
+//! The pending reasons of `topology/block` and `topology/tree`.
+
+use std::fmt;
+
+use switchyard_model::SimTime;
+
+use crate::amount::counted;
+
+/// How the topology keeps a job from starting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum TopologyProblem {
+    /// Enough nodes are free, but in the wrong blocks, or in different trees of switches.
+    #[non_exhaustive]
+    Fragmented {
+        /// What the job needs, such as "16 nodes in one block".
+        needs: String,
+        /// How many nodes have room for it.
+        free: u32,
+        /// How many of those are in each of the blocks that have the most. Empty for switches.
+        largest: Vec<u32>,
+        /// Whether the job has several segments.
+        has_segments: bool,
+        /// It would not fit even if all jobs ended, because nodes are out of service. The counts are of the nodes in service then.
+        is_outage: bool,
+        /// The largest `--segment` with which it would fit.
+        segment: Option<u32>,
+    },
+    /// The nodes that Slurm would choose span more leaf switches than `--switches` allows.
+    #[non_exhaustive]
+    TooManySwitches {
+        /// How many the job allows.
+        most: u32,
+        /// How many it would span now.
+        needed: u32,
+        /// When it stops waiting for fewer.
+        until: SimTime,
+    },
+    /// Its node count is not a multiple of its segment size.
+    #[non_exhaustive]
+    UnevenSegments {
+        /// The node count.
+        nodes: u32,
+        /// The segment size.
+        segment: u32,
+    },
+    /// It would not fit even on the idle cluster.
+    #[non_exhaustive]
+    NeverFits {
+        /// What the job needs.
+        needs: String,
+        /// How many suitable nodes are in each of the blocks that have the most. Empty for switches.
+        largest: Vec<u32>,
+        /// The largest `--segment` with which it would fit.
+        segment: Option<u32>,
+    },
+}
+
+impl fmt::Display for TopologyProblem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Fragmented { needs, free, largest, is_outage, .. } => {
+                let state = if *is_outage { "in service" } else { "free" };
+                write!(f, "Needs {needs}; {free} nodes are {state}, but ")?;
+                match largest.first() {
+                    Some(most) => write!(f, "no block has more than {most}."),
+                    None => f.write_str("they are in different trees."),
+                }
+            }
+            Self::TooManySwitches { most, needed, .. } => {
+                write!(f, "Would span {needed} leaf switches, but requests at most {most}.")
+            }
+            Self::UnevenSegments { nodes, segment } => {
+                write!(f, "Can never run: {nodes} nodes don't divide into segments of {segment}.")
+            }
+            Self::NeverFits { needs, .. } => write!(f, "Can never run on this cluster: needs {needs}."),
+        }
+    }
+}
+
+impl TopologyProblem {
+    /// Whether the job can never run as it was submitted.
+    pub const fn is_permanent(&self) -> bool {
+        matches!(self, Self::UnevenSegments { .. } | Self::NeverFits { .. })
+    }
+
+    /// What `sbatch` prints when it rejects such a job; `None` if it accepts the job.
+    pub fn sbatch_error(&self) -> Option<String> {
+        match self {
+            Self::UnevenSegments { nodes, segment } => Some(format!(
+                "sbatch: fatal: --segment={segment} does not fit the job size ({nodes}): node count must be evenly \
+                 divisible by segment size"
+            )),
+            Self::NeverFits { .. } => Some(
+                "sbatch: error: Batch job submission failed: Requested node configuration is not available"
+                    .into(),
+            ),
+            Self::Fragmented { .. } | Self::TooManySwitches { .. } => None,
+        }
+    }
+
+    pub(super) fn evidence(&self) -> String {
+        let blocks = |largest: &[u32], what: &str| {
+            let counts: Vec<String> = largest.iter().map(u32::to_string).collect();
+            match counts.split_last() {
+                None => "A job can't span switches that have no common switch above them.".to_owned(),
+                Some((only, [])) => format!("The only block with {what} has {only}."),
+                Some((last, rest)) => {
+                    format!("The blocks with the most {what} have {} and {last}.", rest.join(", "))
+                }
+            }
+        };
+        match self {
+            Self::Fragmented { largest, is_outage: false, .. } => blocks(largest, "free nodes"),
+            Self::Fragmented { largest, .. } => blocks(largest, "nodes in service"),
+            Self::NeverFits { largest, .. } => blocks(largest, "suitable nodes"),
+            Self::TooManySwitches { .. } => {
+                "Slurm chooses the same nodes as without --switches, and doesn't search for a better set."
+                    .into()
+            }
+            Self::UnevenSegments { nodes, segment } => {
+                format!("{} would be left over.", counted(nodes % segment.max(&1), "node"))
+            }
+        }
+    }
+
+    pub(super) fn remedy(&self) -> String {
+        let or_segment = |segment: &Option<u32>, when: &str| {
+            segment.map(|size| format!(" With --segment={size}, it would fit{when}.")).unwrap_or_default()
+        };
+        match self {
+            Self::Fragmented { is_outage: true, segment, .. } => {
+                format!("Nodes have to return to service.{}", or_segment(segment, " without them"))
+            }
+            Self::Fragmented { segment, .. } => {
+                format!(
+                    "Running jobs have to finish and free up nodes that are close together.{}",
+                    or_segment(segment, " now")
+                )
+            }
+            Self::TooManySwitches { needed, until, .. } => {
+                format!("It accepts any nodes from {until} on. With --switches={needed}, it would fit now.")
+            }
+            Self::UnevenSegments { segment, .. } => {
+                format!("Request a multiple of {segment} nodes, or change --segment.")
+            }
+            Self::NeverFits { segment, .. } => {
+                format!("Waiting will not help. The job's request has to change.{}", or_segment(segment, ""))
+            }
+        }
+    }
+
+    pub(super) const fn slurm_code(&self) -> &'static str {
+        match self {
+            Self::Fragmented { is_outage: true, .. } => "ReqNodeNotAvail, May be reserved for other job",
+            Self::Fragmented { has_segments: true, .. } => "No suitable topology unit found for segment",
+            Self::Fragmented { .. } => "No suitable topology unit found",
+            Self::TooManySwitches { .. } => "Resources",
+            Self::UnevenSegments { .. } | Self::NeverFits { .. } => "BadConstraints",
+        }
+    }
+}
