@@ -4,8 +4,10 @@
 //! them for as long as their [`Truth`] says, and a decision is a [`Placement`].
 
 pub mod calendar;
+mod checkpoints;
 mod constraints;
 mod deprecated;
+mod failures;
 mod fleet;
 mod fleets;
 mod gpu_health;
@@ -19,19 +21,23 @@ mod pods;
 mod profile;
 mod progress;
 mod racks;
+mod reliability;
 mod resources;
 mod run_digest;
 mod site;
 mod slurm_options;
 mod slurm_time;
 mod slurm_topology;
+mod spares;
 mod stream;
 mod time;
 mod topology;
 mod truth;
 
+pub use checkpoints::{AttemptTime, Stretch, StretchKind};
 pub use constraints::{ArrayTask, Dependency, DependencyKind, JobConstraints, LicenceAsk};
 pub use deprecated::*;
+pub use failures::{FailureCause, FailureSource, NodeEvent};
 pub use fleet::{Domains, Fleet, FleetError, FleetSpec, Naming, Node, NodeClass, Rack};
 pub use gpu_health::{GpuFault, GpuFaults};
 pub use ids::{GpuId, JobId, NodeId, RackId, ReplicaId};
@@ -44,6 +50,7 @@ pub use pods::{PodNode, PodPlacement, PodRecord, WHOLE_GPU};
 pub use profile::{Parallelism, Profile, ProfileError, format_bytes, parse_bytes};
 pub use progress::{Progress, Rate};
 pub use racks::RackSpec;
+pub use reliability::{RecordedFault, Reliability, ReliabilityError, Repair};
 pub use resources::Resources;
 pub use run_digest::RunDigest;
 pub use site::{
@@ -51,6 +58,7 @@ pub use site::{
 };
 pub use slurm_time::slurm_time;
 pub use slurm_topology::{Topology, TopologyRow, TopologyUnit};
+pub use spares::SparePool;
 pub use stream::{Stream, stream};
 pub use time::{SimDuration, SimTime};
 pub use topology::{DomainId, DomainSpan, Tier};

@@ -1,6 +1,7 @@
 //! How far a running job has come, how fast it is going, and when it will be done.
 
-use crate::{PerMille, SimDuration, SimTime};
+use crate::checkpoints::Rhythm;
+use crate::{AttemptTime, PerMille, SimDuration, SimTime, Stretch};
 
 const MILLION: u32 = 1_000_000;
 
@@ -17,6 +18,11 @@ impl Rate {
     /// From millionths of the nominal rate: 500,000 is half as fast, and 2,000,000 is twice as fast.
     pub const fn from_millionths(millionths: u32) -> Self {
         Rate(millionths)
+    }
+
+    /// In millionths of the nominal rate.
+    pub const fn as_millionths(self) -> u32 {
+        self.0
     }
 
     /// The work that gets done in `time` at this rate, rounded down.
@@ -47,8 +53,11 @@ impl PerMille {
 pub struct Progress {
     /// The work of the whole job.
     runtime: SimDuration,
-    /// The work that the last checkpoint saved.
+    /// The work that earlier attempts saved.
     checkpoint: SimDuration,
+    /// The work that was saved by `since`.
+    saved: SimDuration,
+    rhythm: Rhythm,
     /// When the rate was last set.
     since: SimTime,
     rate: Rate,
@@ -65,7 +74,37 @@ impl Progress {
 
     /// Like [`new`](Self::new), for a job whose earlier attempts saved `checkpoint` of its work.
     pub const fn resume(start: SimTime, runtime: SimDuration, checkpoint: SimDuration) -> Self {
-        Progress { runtime, checkpoint, since: start, rate: Rate::NOMINAL, done: scaled(checkpoint) }
+        Progress {
+            runtime,
+            checkpoint,
+            saved: checkpoint,
+            rhythm: Rhythm::steady(start),
+            since: start,
+            rate: Rate::NOMINAL,
+            done: scaled(checkpoint),
+        }
+    }
+
+    /// Makes a new attempt stop for `write` after every `interval` of computing. A checkpoint counts once its write is complete.
+    ///
+    /// The interval is measured by the clock, so a slow job saves less work each time. An interval of zero means no checkpoints.
+    #[must_use]
+    pub const fn with_checkpoints(mut self, interval: SimDuration, write: SimDuration) -> Self {
+        (self.rhythm.interval, self.rhythm.write) = (interval, write);
+        self
+    }
+
+    /// Makes a new attempt spend `time` on restarting before it computes.
+    #[must_use]
+    pub const fn with_restart(mut self, time: SimDuration) -> Self {
+        self.rhythm.restart = time;
+        self
+    }
+
+    /// Moves the whole attempt `time` later, checkpoints included.
+    pub fn delay(&mut self, time: SimDuration) {
+        self.rhythm.start += time;
+        self.since += time;
     }
 
     /// The current rate.
@@ -75,6 +114,7 @@ impl Progress {
 
     /// Runs at `rate` from `now` on. Time does not go backward: a moment before the last change counts as that change's.
     pub fn set_rate(&mut self, now: SimTime, rate: Rate) {
+        self.saved = self.saved_by(now);
         (self.done, self.since, self.rate) = (self.done_by(now), self.since.max(now), rate);
     }
 
@@ -94,22 +134,56 @@ impl Progress {
         match i128::from(self.rate.0) {
             _ if left <= 0 => self.since,
             0 => SimTime::MAX,
-            rate => self.since + duration((left + rate - 1) / rate),
+            rate => {
+                let computing = duration((left + rate - 1) / rate);
+                self.rhythm.when_computed(self.rhythm.computed(self.since) + computing)
+            }
         }
     }
 
-    /// The work that the last checkpoint saved, which survives any interruption.
+    /// The work that earlier attempts saved. [`saved_by`](Self::saved_by) adds this attempt's checkpoints.
     pub const fn checkpoint(&self) -> SimDuration {
         self.checkpoint
     }
 
+    /// The work that survives an interruption at `now`, which must not be before the last change of rate.
+    pub fn saved_by(&self, now: SimTime) -> SimDuration {
+        let written = self.rhythm.written(now);
+        if written <= self.rhythm.written(self.since) {
+            return self.saved;
+        }
+        self.work_done(self.rhythm.written_at(written)).max(self.saved)
+    }
+
+    /// When the restart is over. Without one, this is the attempt's start.
+    pub fn resumes_at(&self) -> SimTime {
+        self.rhythm.resumes_at()
+    }
+
+    /// How many checkpoints this attempt has completed by `now`.
+    pub fn checkpoints_written(&self, now: SimTime) -> u64 {
+        self.rhythm.written(now)
+    }
+
+    /// How this attempt has spent its time by `now`.
+    pub fn time_spent(&self, now: SimTime) -> AttemptTime {
+        self.rhythm.time_spent(now)
+    }
+
+    /// The progress strip from the attempt's start until `now`. A long attempt has many stretches; `rev` gives the latest first.
+    pub fn stretches(&self, now: SimTime) -> impl DoubleEndedIterator<Item = Stretch> + use<> {
+        self.rhythm.stretches(now)
+    }
+
     /// The checkpoint of a job that is preempted at `now` and keeps `fraction` of the work done since its last one.
     pub fn checkpoint_at(&self, now: SimTime, fraction: PerMille) -> SimDuration {
-        self.checkpoint + fraction.of(self.work_done(now) - self.checkpoint)
+        let saved = self.saved_by(now);
+        saved + fraction.of(self.work_done(now) - saved)
     }
 
     fn done_by(&self, now: SimTime) -> i128 {
-        self.done + i128::from(now.since(self.since).as_micros()) * i128::from(self.rate.0)
+        let computing = self.rhythm.computed(now) - self.rhythm.computed(self.since);
+        self.done + i128::from(computing.as_micros()) * i128::from(self.rate.0)
     }
 }
 
@@ -126,6 +200,7 @@ mod tests {
     use rand::Rng as _;
 
     use super::*;
+    use crate::StretchKind;
 
     const fn at(secs: u64) -> SimTime {
         SimTime::from_secs(secs)
@@ -194,6 +269,74 @@ mod tests {
                 assert_eq!(progress.work_done(SimTime::from_micros(now)).as_micros(), done / 1_000_000);
             }
             assert_eq!(progress.ends_at(), SimTime::from_micros(now));
+        }
+    }
+
+    #[test]
+    fn the_strip_shows_the_restart_saved_work_writes_and_unsaved_work() {
+        let progress = Progress::resume(at(0), secs(500), secs(7))
+            .with_checkpoints(secs(60), secs(5))
+            .with_restart(secs(10));
+        let strip: Vec<_> = progress.stretches(at(97)).map(|part| (part.kind, part.to)).collect();
+        let expected = [
+            (StretchKind::Restart, at(10)),
+            (StretchKind::Saved, at(70)),
+            (StretchKind::Write, at(75)),
+            (StretchKind::Unsaved, at(97)),
+        ];
+        assert_eq!(strip, expected);
+        assert_eq!((progress.saved_by(at(74)), progress.saved_by(at(75))), (secs(7), secs(67)));
+        assert_eq!(progress.checkpoint_at(at(97), PerMille(500)), secs(78));
+        assert_eq!(progress.ends_at(), at(10 + 493 + 8 * 5));
+    }
+
+    #[test]
+    fn a_job_writes_no_checkpoint_at_its_end() {
+        let progress = Progress::new(at(0), secs(120)).with_checkpoints(secs(60), secs(5));
+        assert_eq!(progress.ends_at(), at(125));
+    }
+
+    /// The reference steps through the restart, the work and the writes one microsecond at a time.
+    #[test]
+    fn checkpoints_are_exact_however_often_the_rate_changes() {
+        let micros = SimDuration::from_micros;
+        let mut random = crate::stream(2, "checkpoints");
+        for _ in 0..200 {
+            let [runtime, interval, write, restart] = [300, 20, 6, 9].map(|most| random.next_u64() % most);
+            let (runtime, interval) = (runtime + 1, interval + 1);
+            let mut progress = Progress::new(SimTime::ZERO, micros(runtime))
+                .with_checkpoints(micros(interval), micros(write))
+                .with_restart(micros(restart));
+            let (mut now, mut done, mut saved, mut in_cycle, mut writing) = (0, 0, 0, 0, 0);
+            while done < runtime * 1_000_000 {
+                if random.next_u32().is_multiple_of(7) {
+                    let rate = (random.next_u32() % 3_000_000).saturating_sub(500_000);
+                    progress.set_rate(SimTime::from_micros(now), Rate(rate));
+                }
+                if now >= restart {
+                    if in_cycle < interval {
+                        done += u64::from(progress.rate().0);
+                    } else {
+                        writing += 1;
+                    }
+                    in_cycle += 1;
+                    if in_cycle == interval + write {
+                        (saved, in_cycle) = (done / 1_000_000, 0);
+                    }
+                }
+                now += 1;
+                let moment = SimTime::from_micros(now);
+                let spent = progress.time_spent(moment);
+                assert_eq!(progress.work_done(moment), micros(done / 1_000_000));
+                assert_eq!((progress.saved_by(moment), spent.writing), (micros(saved), micros(writing)));
+                assert_eq!(spent.restart + spent.saved + spent.writing + spent.unsaved, micros(now));
+            }
+            let end = SimTime::from_micros(now);
+            assert_eq!(progress.ends_at(), end);
+            assert_eq!(
+                progress.stretches(end).map(|part| part.to.since(part.from).as_micros()).sum::<u64>(),
+                now
+            );
         }
     }
 }

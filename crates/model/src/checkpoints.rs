@@ -1,0 +1,119 @@
+//! When an attempt restarts, computes and writes checkpoints.
+//!
+//! The rhythm depends only on the clock, not on how fast the job runs, so everything here is a closed form and a run needs no
+//! event per checkpoint.
+
+use crate::{SimDuration, SimTime};
+
+/// What an attempt is doing during a [`Stretch`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StretchKind {
+    /// It is restarting after an interruption.
+    Restart,
+    /// It is computing, and a later checkpoint has saved the result.
+    Saved,
+    /// It is blocked while it writes a checkpoint.
+    Write,
+    /// It is computing, and an interruption would lose the result.
+    Unsaved,
+}
+
+/// One piece of an attempt's progress strip.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Stretch {
+    /// What the attempt is doing.
+    pub kind: StretchKind,
+    /// When the stretch begins.
+    pub from: SimTime,
+    /// When it ends.
+    pub to: SimTime,
+}
+
+/// How an attempt has spent its time. The four parts add up to the time since its start.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct AttemptTime {
+    /// Restarting after an interruption.
+    pub restart: SimDuration,
+    /// Computing work that checkpoints have saved.
+    pub saved: SimDuration,
+    /// Writing checkpoints, including one that is not finished.
+    pub writing: SimDuration,
+    /// Computing work that no checkpoint has saved yet.
+    pub unsaved: SimDuration,
+}
+
+/// A restart, followed by cycles of computing for `interval` and writing for `write`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Rhythm {
+    pub(crate) start: SimTime,
+    pub(crate) restart: SimDuration,
+    /// Zero if the job writes no checkpoints.
+    pub(crate) interval: SimDuration,
+    pub(crate) write: SimDuration,
+}
+
+impl Rhythm {
+    /// An attempt that computes from `start` on without a pause.
+    pub(crate) const fn steady(start: SimTime) -> Self {
+        Rhythm { start, restart: SimDuration::ZERO, interval: SimDuration::ZERO, write: SimDuration::ZERO }
+    }
+
+    pub(crate) fn resumes_at(&self) -> SimTime {
+        self.start + self.restart
+    }
+
+    /// The number of checkpoints that are complete at `now`.
+    pub(crate) fn written(&self, now: SimTime) -> u64 {
+        if self.interval.is_zero() {
+            return 0;
+        }
+        now.since(self.resumes_at()).as_micros() / (self.interval + self.write).as_micros()
+    }
+
+    /// When the checkpoint with this number, counted from 1, is complete.
+    pub(crate) fn written_at(&self, number: u64) -> SimTime {
+        self.resumes_at() + (self.interval + self.write).saturating_mul(number)
+    }
+
+    pub(crate) fn time_spent(&self, now: SimTime) -> AttemptTime {
+        let written = self.written(now);
+        let in_cycle = now.since(self.written_at(written));
+        let unsaved = if self.interval.is_zero() { in_cycle } else { in_cycle.min(self.interval) };
+        AttemptTime {
+            restart: now.since(self.start).min(self.restart),
+            saved: self.interval.saturating_mul(written),
+            writing: self.write.saturating_mul(written) + (in_cycle - unsaved),
+            unsaved,
+        }
+    }
+
+    /// The time spent computing by `now`.
+    pub(crate) fn computed(&self, now: SimTime) -> SimDuration {
+        let spent = self.time_spent(now);
+        spent.saved + spent.unsaved
+    }
+
+    /// The first moment by which the attempt has computed for `time`.
+    pub(crate) fn when_computed(&self, time: SimDuration) -> SimTime {
+        // Work that ends exactly when a checkpoint is due doesn't write it.
+        let writes = time.as_micros().saturating_sub(1).checked_div(self.interval.as_micros());
+        self.resumes_at() + time + self.write.saturating_mul(writes.unwrap_or(0))
+    }
+
+    /// The stretches from the start until `now`, without empty ones.
+    pub(crate) fn stretches(self, now: SimTime) -> impl DoubleEndedIterator<Item = Stretch> {
+        let written = self.written(now);
+        let stretch = move |kind, from, to: SimTime| Stretch { kind, from, to: to.min(now) };
+        let cycles = (0..=written).flat_map(move |cycle| {
+            let from = self.written_at(cycle);
+            let due = if self.interval.is_zero() { now } else { from + self.interval };
+            let kind = if cycle < written { StretchKind::Saved } else { StretchKind::Unsaved };
+            [stretch(kind, from, due), stretch(StretchKind::Write, due, due + self.write)]
+        });
+        let restart = stretch(StretchKind::Restart, self.start, self.resumes_at());
+        std::iter::once(restart).chain(cycles).filter(|stretch| stretch.from < stretch.to)
+    }
+}
