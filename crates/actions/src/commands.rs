@@ -4,14 +4,14 @@
 
 use switchyard_model::Fleet;
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
-use switchyard_sim::{Command, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology};
+use switchyard_sim::{Command, DetailedJob, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology};
 
 use crate::daemons::daemon_name;
 use crate::fault_display;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
-use crate::words::{counted, endpoint_name, node_name, side_name};
+use crate::words::{clock, counted, endpoint_name, node_name, side_name};
 
 /// All that the page says of a command.
 pub struct CommandRow {
@@ -96,6 +96,13 @@ pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
         }),
         Command::Submit { nodes, limit, .. } => row(Mark::Job, None, "Submit a job",
             format!("You submitted a job: {} for up to {limit}.", counted((*nodes).into(), "node"))),
+        Command::SubmitJob(job) => row(Mark::Job, None, "Submit a job",
+            format!("You submitted a job: {} for up to {}.", job_size(job), job.limit)),
+        Command::CreateReservation(reservation) => row(Switch, None, "Create reservation",
+            format!("You reserved {} from {} to {} as \"{}\".", counted(reservation.nodes.len() as u64, "node"),
+                clock(reservation.start), clock(reservation.end), reservation.name)),
+        Command::DeleteReservation(name) => row(Switch, None, "Delete reservation",
+            format!("You deleted reservation \"{name}\".")),
         Command::Drain { node, reason, down } => row(Switch, Some(Node(*node)), "Drain",
             format!("You asked to {} {} ({reason}).", if *down { "take down" } else { "drain" }, node_name(fleet, *node))),
         Command::SetDaemon { daemon, mode } => row(Switch, None, "Change daemon mode",
@@ -150,6 +157,8 @@ pub(crate) fn describe_order(fleet: &Fleet, order: Order) -> OrderRow {
             format!("cancel job {job}"), format!("Job {job} is being canceled.")),
         Order::SetLimit { job, limit } => row(Job(job), "Change time limit",
             format!("limit job {job} to {limit}"), format!("The time limit of job {job} is now {limit}.")),
+        Order::SetNice { job, nice } => row(Job(job), "Change priority",
+            format!("change the priority of job {job}"), format!("The nice value of job {job} is now {nice}.")),
         Order::AddReplica(id) => row(Replica(id), "Add to Raft group",
             format!("add replica {}", id.letter()), format!("Replica {} is joining the Raft group.", id.letter())),
         Order::RemoveReplica(id) => row(Replica(id), "Remove from Raft group",
@@ -157,6 +166,15 @@ pub(crate) fn describe_order(fleet: &Fleet, order: Order) -> OrderRow {
         Order::ReplaceReplica(id) => row(Replica(id), "Replace replica",
             format!("replace replica {} with an empty one", id.letter()),
             format!("Replica {} is being replaced with an empty one.", id.letter())),
+    }
+}
+
+fn job_size(job: &DetailedJob) -> String {
+    let (count, unit) = if job.tasks > 0 { (job.tasks, "task") } else { (job.nodes, "node") };
+    match job.gpus.filter(|gpus| *gpus > 0).map(|gpus| counted(u64::from(count) * u64::from(gpus), "GPU")) {
+        Some(gpus) if job.tasks > 0 => gpus,
+        Some(gpus) => format!("{gpus} on {}", counted(count.into(), unit)),
+        None => counted(count.into(), unit),
     }
 }
 

@@ -25,6 +25,8 @@ pub fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
                 "An operator command for a job, node or replica.".to_owned()
             }
             Op::SetLimits(_) => "The time limits of pending jobs change.".to_owned(),
+            Op::CreateReservation(reservation) => format!("Reservation {} is created.", reservation.name),
+            Op::DeleteReservation(name) => format!("Reservation {name} is deleted."),
             Op::Unsaved(_) => "A job is rejected because its script could not be saved.".to_owned(),
         },
         Some(Entry::Start { job, attempt, placement, .. }) => {
@@ -90,6 +92,7 @@ pub fn word(entry: &switchyard_raft::Entry) -> &'static str {
             Op::SetPolicy(_) => "policy",
             Op::Order { .. } | Op::Drain { .. } => "admin",
             Op::SetLimits(_) => "limits",
+            Op::CreateReservation(_) | Op::DeleteReservation(_) => "admin",
             Op::Unsaved(_) => "reject",
         },
         Some(Entry::Start { .. }) => "start",

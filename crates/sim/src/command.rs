@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{GpuFault, NodeId, RackId, ReplicaId, SimDuration, SimTime};
+use switchyard_model::{AdvanceReservation, GpuFault, NodeId, RackId, ReplicaId, SimDuration, SimTime};
 use thiserror::Error;
 
 use crate::client::ReadConsistency;
@@ -16,6 +16,7 @@ use crate::net::{LinkParameter, MessageFilter, Topology};
 use crate::operations::{Daemon, Mode};
 use crate::policies::PolicyProblem;
 use crate::sabotage::Sabotage;
+use crate::scenario::{DetailedJob, reservation, submitted_job};
 use crate::scenario_syntax::{self, Link};
 
 /// A fault, a repair or a request. In a scenario file: `{"crash_replica": "C"}`, `"heal"`, `{"set_backfill": false}`.
@@ -179,6 +180,12 @@ pub enum Command {
     SetDaemon { daemon: Daemon, mode: Mode },
     /// The daemons take a missing reading for a bad one from now on, or no longer do.
     ActOnAbsentEvidence(bool),
+    /// Like [`Submit`](Self::Submit), with all the options of a listed job. It is submitted now, so its `at` is ignored.
+    SubmitJob(#[serde(with = "submitted_job")] Box<DetailedJob>),
+    /// The operator reserves nodes (`scontrol create reservation`). Jobs that are already running on them keep running.
+    CreateReservation(#[serde(with = "reservation")] Box<AdvanceReservation>),
+    /// The operator deletes the reservation with this name.
+    DeleteReservation(Arc<str>),
 }
 
 impl Command {
@@ -191,6 +198,7 @@ impl Command {
             | Command::Ask { at: id, .. }
             | Command::BreakDisk { replica: id, .. } => vec![Endpoint::Replica(*id)],
             Command::Drain { node, .. } => vec![Endpoint::Node(*node)],
+            Command::CreateReservation(reservation) => reservation.nodes.iter().copied().map(Endpoint::Node).collect(),
             Command::Partition(side) | Command::Mute(side) | Command::HealSide(side) => {
                 side.iter().copied().collect()
             }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Truth};
+use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Site, Truth};
 
 use crate::accounting::Accounting;
 use crate::agent::AttemptProgress;
@@ -14,6 +14,7 @@ use crate::environment::Environment;
 use crate::event::Event;
 use crate::event_queue::EventQueue;
 use crate::hosts::Clocks;
+use crate::idle_nodes::IdleNodes;
 use crate::net::{Flight, InFlightMessage, Landed, Network};
 use crate::operations::{FaultKind, Operations};
 use crate::policies::Policies;
@@ -74,6 +75,8 @@ pub(crate) struct SimContext {
     /// The cluster state before the first entry of the log.
     pub(crate) initial_state: Arc<ClusterState>,
     pub(crate) environment: Environment,
+    /// The site without the limits that faults have set, once a fault has set any.
+    pub(crate) given_site: Option<Arc<Site>>,
     /// The cluster is being switched on, which takes no time.
     pub(crate) boots_instantly: bool,
     pub(crate) timing: Arc<Timing>,
@@ -84,6 +87,7 @@ pub(crate) struct SimContext {
     pub(crate) queue: EventQueue<ScheduledEvent>,
     pub(crate) net: Network,
     pub(crate) clocks: Clocks,
+    pub(crate) idle_nodes: IdleNodes,
     pub(crate) accounting: Accounting,
     /// Whether the shared file system takes no writes: the controller keeps the scripts of jobs there. What it decides stands in the
     /// log, on the replicas' own disks.
@@ -131,6 +135,7 @@ impl SimContext {
             began: SimTime::ZERO,
             initial_state: Arc::new(recorder.cluster_state().clone()),
             environment: Environment::default(),
+            given_site: None,
             boots_instantly: false,
             timing: Arc::new(timing),
             fleet,
@@ -140,6 +145,7 @@ impl SimContext {
             queue: EventQueue::new(),
             net,
             clocks: Clocks::default(),
+            idle_nodes: IdleNodes::default(),
             accounting: Accounting::default(),
             storage_is_read_only: false,
             operations: Operations::default(),
@@ -194,6 +200,11 @@ impl SimContext {
         let at = self.now.max(self.began);
         let applied = self.recorder.committed(at, entry, &self.fleet, &self.policies, &self.truths, broken);
         if applied == Applied::Done {
+            if let Entry::Request(request) = entry {
+                for site in self.given_site.iter_mut().chain([&mut self.environment.site]) {
+                    request.op.change_reservations(site);
+                }
+            }
             self.progress.follow(entry, self.recorder.cluster_state(), &self.truths);
         }
         let (ended, tally) = (self.recorder.usage_totals().ended(), &mut self.operations.tally);

@@ -93,6 +93,11 @@ impl Clocks {
         if self.0.is_empty() { None } else { self.0.get(&host).copied() }
     }
 
+    /// Whether the host's clock was never set.
+    pub(crate) fn is_exact(&self, host: Endpoint) -> bool {
+        self.of(host).is_none()
+    }
+
     /// What the host's clock shows.
     pub(crate) fn reading(&self, host: Endpoint, now: SimTime) -> SimTime {
         self.of(host).map_or(now, |clock| clock.reading(now))

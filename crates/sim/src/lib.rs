@@ -24,6 +24,7 @@ mod expect;
 pub mod faults;
 mod history;
 mod hosts;
+mod idle_nodes;
 mod net;
 pub mod operations;
 mod policies;

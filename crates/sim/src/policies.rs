@@ -114,7 +114,7 @@ impl Policies {
     /// How the scheduler is set once `op` is carried out; as it was, if that is about something else.
     pub(crate) fn after(&self, setting: &Setting, op: &Op) -> Result<Setting, PolicyProblem> {
         Ok(match op {
-            Op::Submit(_) | Op::Order { .. } | Op::Drain { .. } | Op::Unsaved(_) | Op::SetLimits(_) => {
+            Op::Submit(_) | Op::Order { .. } | Op::Drain { .. } | Op::Unsaved(_) | Op::SetLimits(_) | Op::CreateReservation(_) | Op::DeleteReservation(_) => {
                 setting.clone()
             }
             Op::SetBackfill(on) => Setting { policy: Arc::clone(&setting.policy), backfill: *on },

@@ -294,6 +294,19 @@ pub mod duration {
     }
 }
 
+/// The same for an optional duration, which must be skipped when it is `None`.
+pub(crate) mod perhaps_duration {
+    use super::*;
+
+    pub(crate) fn serialize<S: Serializer>(duration: &Option<SimDuration>, serializer: S) -> Result<S::Ok, S::Error> {
+        duration::serialize(&duration.unwrap_or_default(), serializer)
+    }
+
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<SimDuration>, D::Error> {
+        duration::deserialize(deserializer).map(Some)
+    }
+}
+
 /// For `#[serde(with = "spelling::moment")]` on a [`SimTime`].
 pub mod moment {
     use super::*;

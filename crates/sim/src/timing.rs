@@ -120,6 +120,22 @@ impl Timing {
         SimDuration::from_micros(self.tick_micros)
     }
 
+    pub(crate) const fn report(&self) -> SimDuration {
+        SimDuration::from_micros(self.report_micros)
+    }
+
+    pub(crate) const fn mean_latency(&self) -> SimDuration {
+        SimDuration::from_micros(self.latency_micros + self.jitter_micros / 2)
+    }
+
+    /// Whether every heartbeat on an undisturbed link is answered before the next one is due, and before its node is suspect.
+    pub(crate) const fn has_reliable_heartbeats(&self) -> bool {
+        let round_trip = 2 * (self.latency_micros + self.jitter_micros);
+        (self.loss_ppm | self.tail_ppm | self.duplicate_ppm | self.clog_ppm | self.capacity) == 0
+            && round_trip < self.report_micros
+            && self.report_micros + round_trip < self.suspect_micros
+    }
+
     /// The lease that an answered report is worth.
     pub const fn lease(&self) -> SimDuration {
         SimDuration::from_micros(self.lease_micros)

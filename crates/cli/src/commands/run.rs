@@ -213,6 +213,7 @@ fn step(world: &mut World, events: &mut Option<EventPrinter>) -> Result<(), Fail
 fn longest_run(world: &World) -> SimDuration {
     let given = world.interventions().iter().chain(world.planned()).filter_map(|one| match one.command {
         Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }) => Some(limit),
+        Command::SubmitJob(ref job) => Some(job.limit),
         // Every model lets jobs run to their ends.
         Command::SetLimits(_) => world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max(),
         _ => None,

@@ -1,4 +1,4 @@
-//! Changes the time limit of a job that waits or runs.
+//! Changes the time limit or the nice value of a job that is pending or running.
 
 use std::sync::Arc;
 
@@ -28,6 +28,25 @@ impl Cluster {
                 self.places.insert(job, Place::Running { expected_end: running.expected_end });
                 self.running.insert((running.expected_end, job), running);
                 self.journal.note(Change::Job(job));
+            }
+        }
+        Ok(())
+    }
+
+    /// Gives a job another nice value. A pending job keeps its submission time; for a running one, it applies after a requeue.
+    ///
+    /// # Errors
+    /// When it is neither pending nor running.
+    pub fn set_nice(&mut self, job: JobId, nice: i32) -> Result<(), ClusterError> {
+        match *self.places.get(&job).ok_or(ClusterError::NotPending { job })? {
+            Place::Pending(handle) => {
+                let mut pending = self.leave_queue(handle, job)?;
+                Arc::make_mut(&mut pending.spec).terms.nice = nice;
+                self.enqueue(pending.spec, pending.submitted, pending.not_before, pending.attempt);
+            }
+            Place::Running { expected_end } => {
+                let running = self.running.get_mut(&(expected_end, job)).ok_or(ClusterError::NotRunning { job })?;
+                Arc::make_mut(&mut running.spec).terms.nice = nice;
             }
         }
         Ok(())

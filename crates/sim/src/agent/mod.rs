@@ -8,6 +8,7 @@
 mod attempts;
 mod endings;
 mod gpus;
+mod heartbeats;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -109,7 +110,8 @@ impl Agent {
         self.fenced
     }
 
-    /// Until when it may run jobs, by the clock of its host.
+    /// Until when it may run jobs, by the clock of its host. On a large cluster this lags behind
+    /// [`World::lease_until`](crate::World::lease_until).
     pub const fn lease_until(&self) -> Option<SimTime> {
         self.lease_until
     }
@@ -185,15 +187,11 @@ impl Agent {
             PartState::Ended { outcome, at } => Some((*part, outcome, at)),
             PartState::Running { .. } => None,
         });
-        let running = self.parts.iter().filter_map(|(part, state)| match *state {
-            PartState::Running { limit, .. } => Some((*part, limit)),
-            PartState::Ended { .. } => None,
-        });
         let report = Report {
             node: self.node,
             incarnation: self.incarnation,
             sent_at: self.clock(context),
-            running: running.collect(),
+            running: self.limits().collect(),
             ended: ended.collect(),
             gpus: self.gpus,
         };

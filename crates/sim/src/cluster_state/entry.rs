@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    GpuFault, GpuFaults, JobId, JobSpec, NodeId, Outcome, Placement, SimDuration, SimTime,
+    AdvanceReservation, GpuFault, GpuFaults, JobId, JobSpec, NodeId, Outcome, Placement, SimDuration, SimTime,
 };
 use switchyard_scheduler::BoundPod;
 
@@ -32,6 +32,10 @@ pub enum Op {
     SetLimits(Vec<(JobId, SimDuration)>),
     /// Take this node out of service, and note why.
     Drain { node: NodeId, reason: NodeReason },
+    /// Add this advance reservation to the site.
+    CreateReservation(Box<AdvanceReservation>),
+    /// Remove the advance reservation with this name.
+    DeleteReservation(Arc<str>),
 }
 
 /// A request with its name: `seq` counts up within a session, so that a retry is known for what it is.

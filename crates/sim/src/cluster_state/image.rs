@@ -10,15 +10,16 @@ impl ClusterState {
     /// As bytes for a snapshot. Sessions are in it, so that a request that is repeated later is still known.
     pub(crate) fn encode(&self) -> Option<Arc<[u8]>> {
         let mut image = postcard::to_stdvec(self).ok()?;
-        let has_more = !self.extras.is_empty() || !self.pods.is_empty();
-        if !self.gpus.is_empty() || has_more {
-            image.extend(postcard::to_stdvec(&self.gpus).ok()?);
-        }
-        if has_more {
-            image.extend(postcard::to_stdvec(&self.extras).ok()?);
-        }
-        if !self.pods.is_empty() {
-            image.extend(postcard::to_stdvec(&self.pods).ok()?);
+        let optional = [
+            (self.gpus.is_empty(), postcard::to_stdvec(&self.gpus)),
+            (self.extras.is_empty(), postcard::to_stdvec(&self.extras)),
+            (self.pods.is_empty(), postcard::to_stdvec(&self.pods)),
+            (self.reservations.is_empty(), postcard::to_stdvec(&self.reservations)),
+        ];
+        // Empty parts at the end are left out, so that runs without them keep their digests.
+        let count = optional.iter().rposition(|(is_empty, _)| !is_empty).map_or(0, |last| last + 1);
+        for (_, bytes) in optional.into_iter().take(count) {
+            image.extend(bytes.ok()?);
         }
         Some(image.into())
     }
@@ -33,7 +34,10 @@ impl ClusterState {
             (cluster_state.extras, rest) = postcard::take_from_bytes(rest).ok()?;
         }
         if !rest.is_empty() {
-            cluster_state.pods = postcard::from_bytes(rest).ok()?;
+            (cluster_state.pods, rest) = postcard::take_from_bytes(rest).ok()?;
+        }
+        if !rest.is_empty() {
+            cluster_state.reservations = postcard::from_bytes(rest).ok()?;
         }
         Some(cluster_state)
     }
@@ -55,6 +59,9 @@ impl ClusterState {
             digest.absorb(&bytes);
         }
         if let (false, Ok(bytes)) = (self.pods.is_empty(), postcard::to_stdvec(&self.pods)) {
+            digest.absorb(&bytes);
+        }
+        if let (false, Ok(bytes)) = (self.reservations.is_empty(), postcard::to_stdvec(&self.reservations)) {
             digest.absorb(&bytes);
         }
     }

@@ -13,6 +13,7 @@ mod orders;
 mod pods;
 mod preemptions;
 mod reasons;
+mod reservations;
 mod roster;
 
 use std::collections::BTreeMap;
@@ -21,7 +22,7 @@ use std::sync::Arc;
 use imbl::{OrdMap, Vector};
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    Fleet, GpuFaults, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources, SimTime,
+    AdvanceReservation, Fleet, GpuFaults, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources, SimTime,
 };
 use switchyard_raft::Membership;
 use switchyard_scheduler::BoundPod;
@@ -105,9 +106,12 @@ pub struct ClusterState {
     gpus: BTreeMap<NodeId, GpuFaults>,
     #[serde(skip)]
     extras: Extras,
-    /// Of half-started jobs. In an image it comes last, and only if there is any.
+    /// Of half-started jobs. In an image it follows the extras, and only if there is any.
     #[serde(skip)]
     pods: BTreeMap<JobId, Arc<[BoundPod]>>,
+    /// By name; `None` if it was deleted. In an image it comes last, and only if there is any.
+    #[serde(skip)]
+    reservations: Arc<BTreeMap<Arc<str>, Option<AdvanceReservation>>>,
 }
 
 /// What few runs have. It enters images and digests only if there is any.
@@ -145,6 +149,7 @@ impl ClusterState {
             gpus: BTreeMap::new(),
             extras: Extras::default(),
             pods: BTreeMap::new(),
+            reservations: Arc::default(),
         }
     }
 
@@ -262,6 +267,8 @@ impl ClusterState {
             Op::Drain { node, reason } => self.apply_drain(*node, reason),
             Op::Unsaved(_) => Reply::NotSaved,
             Op::SetLimits(limits) => self.apply_limits(limits),
+            Op::CreateReservation(reservation) => self.apply_reservation(&reservation.name, Some(reservation)),
+            Op::DeleteReservation(name) => self.apply_reservation(name, None),
         };
         self.sessions.insert(request.session, (request.seq, reply));
         if reply == Reply::Accepted { Applied::Done } else { Applied::Stale }

@@ -42,6 +42,13 @@ pub enum Order {
         #[serde(with = "scenario_syntax::duration")]
         limit: SimDuration,
     },
+    /// A pending job gets another priority (`scontrol update JobId=... Nice=...`).
+    SetNice {
+        /// Which job.
+        job: JobId,
+        /// Subtracted from its priority, so a negative value moves it up.
+        nice: i32,
+    },
 }
 
 /// Why an order can't be followed, in one sentence.
@@ -71,6 +78,9 @@ pub enum OrderError {
     /// Too short or too long.
     #[error("The time limit must be between 1 second and 365 days.")]
     LimitOutOfRange,
+    /// Only a pending job has a priority.
+    #[error("Job {0} is already running, so its priority no longer matters.")]
+    HasStarted(JobId),
 }
 
 /// Whether a job may be given this time limit.
@@ -117,6 +127,12 @@ impl ClusterState {
                 _ if record(job)?.spec.limit == limit => Err(OrderError::IsSo),
                 _ => check_limit(limit),
             },
+            Order::SetNice { job, nice } => match record(job)?.state {
+                JobState::Finished(_) => Err(OrderError::HasEnded(job)),
+                JobState::Running => Err(OrderError::HasStarted(job)),
+                JobState::Pending if record(job)?.spec.terms.nice == nice => Err(OrderError::IsSo),
+                JobState::Pending => Ok(()),
+            },
         };
         check().err()
     }
@@ -138,6 +154,11 @@ impl ClusterState {
                 self.roster.follow(order);
             }
             Order::SetLimit { job, limit } => self.set_limit(job, limit),
+            Order::SetNice { job, nice } => {
+                if let Some(record) = self.jobs.get_mut(job) {
+                    Arc::make_mut(&mut record.spec).terms.nice = nice;
+                }
+            }
             Order::Hold(job) | Order::Release(job) | Order::Requeue(job) | Order::Cancel(job) => {
                 let Some(record) = self.jobs.get_mut(job) else { return Reply::NotPossible };
                 match order {

@@ -103,6 +103,11 @@ impl Replica {
         self.process.as_ref()?.controller.as_ref()
     }
 
+    /// Whether it would grant a node's lease now.
+    pub(crate) fn grants_leases(&self) -> bool {
+        self.controller().is_some_and(LeaderController::acts) && self.raft().is_some_and(RawNode::holds_lease)
+    }
+
     pub(crate) fn controller_mut(&mut self) -> Option<&mut LeaderController> {
         self.process.as_mut()?.controller.as_mut()
     }

@@ -1,6 +1,8 @@
 //! The complete description of a run.
 
 mod file;
+mod job;
+pub(crate) mod reservation;
 mod text;
 mod workload;
 
@@ -13,7 +15,9 @@ use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use switchyard_workload::{Report, Workload, check_site, fit_terms, scale_to};
 use thiserror::Error;
 
-pub use self::workload::{DetailedJob, HandJob, WorkloadSource};
+pub use self::job::DetailedJob;
+pub(crate) use self::job::submitted_job;
+pub use self::workload::{HandJob, WorkloadSource};
 use crate::check::Invariant;
 use crate::command::{CommandError, Intervention};
 use crate::environment::Environment;
@@ -300,8 +304,10 @@ impl Scenario {
         }
         let partitions: Vec<&str> = site.partitions.iter().map(|partition| &*partition.name).collect();
         let qos: Vec<&str> = site.qos.iter().map(|qos| &*qos.name).collect();
+        let reservations: Vec<&str> = site.reservations.iter().map(|reservation| &*reservation.name).collect();
         for (index, job) in self.workload.listed().iter().enumerate() {
-            for (key, name, known) in [("partition", &job.partition, &partitions), ("qos", &job.qos, &qos)] {
+            let names = [("partition", &job.partition, &partitions), ("qos", &job.qos, &qos), ("reservation", &job.reservation, &reservations)];
+            for (key, name, known) in names {
                 if let Some(name) = name.as_deref().filter(|name| !known.contains(name)) {
                     let choices = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
                     let problem = format!("the site has no {key} \"{name}\"; it has {choices}");

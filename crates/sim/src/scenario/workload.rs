@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth};
+use switchyard_model::{Resources, SimDuration, SimTime};
 
 use super::file::is_default;
+use super::job::DetailedJob;
 use crate::environment::Environment;
 use crate::scenario_syntax;
 
@@ -32,7 +33,7 @@ pub enum WorkloadSource {
     },
     /// Jobs listed in the scenario, numbered from 1.
     Jobs(Vec<HandJob>),
-    /// The same, when at least one job has a user, account, partition or QOS.
+    /// The same, when at least one job has more than the keys of a [`HandJob`].
     #[serde(rename = "jobs")]
     DetailedJobs(Vec<DetailedJob>),
     /// One of the other sources, together with the environment that its jobs run in.
@@ -67,7 +68,7 @@ impl From<WorkloadFile> for WorkloadSource {
         match file {
             WorkloadFile::Generate { name, jobs, seed } => WorkloadSource::Generate { name, jobs, seed },
             WorkloadFile::Trace { file, as_is } => WorkloadSource::Trace { file, as_is },
-            WorkloadFile::Jobs(jobs) if jobs.iter().all(|job| *job == job.plain().into()) => {
+            WorkloadFile::Jobs(jobs) if jobs.iter().all(|job| job.nodes > 0 && *job == job.plain().into()) => {
                 WorkloadSource::Jobs(jobs.iter().map(DetailedJob::plain).collect())
             }
             WorkloadFile::Jobs(jobs) => WorkloadSource::DetailedJobs(jobs),
@@ -111,31 +112,7 @@ pub struct HandJob {
     pub limit: SimDuration,
 }
 
-/// A [`HandJob`] that can also name its user, account, partition and QOS.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-#[non_exhaustive]
-#[allow(missing_docs, reason = "the fields are those of `HandJob` and of a job's terms")]
-pub struct DetailedJob {
-    #[serde(with = "scenario_syntax::moment")]
-    pub at: SimTime,
-    #[serde(deserialize_with = "at_least_one_node")]
-    pub nodes: u32,
-    #[serde(with = "scenario_syntax::duration")]
-    pub runs: SimDuration,
-    #[serde(with = "scenario_syntax::duration")]
-    pub limit: SimDuration,
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub user: Arc<str>,
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub account: Arc<str>,
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub partition: Option<Arc<str>>,
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub qos: Option<Arc<str>>,
-}
-
-fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
+pub(super) fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
     match u32::deserialize(deserializer)? {
         0 => Err(serde::de::Error::custom("a job needs at least 1 node")),
         nodes => Ok(nodes),
@@ -145,28 +122,4 @@ fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Resul
 impl HandJob {
     /// The size of a node when the scenario has no fleet.
     pub(crate) const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
-
-    pub(crate) fn job(self, id: u64, per_node: Resources) -> Job {
-        DetailedJob::from(self).into_job(JobId(id), per_node)
-    }
-}
-
-impl From<HandJob> for DetailedJob {
-    fn from(HandJob { at, nodes, runs, limit }: HandJob) -> Self {
-        DetailedJob { at, nodes, runs, limit, ..DetailedJob::default() }
-    }
-}
-
-impl DetailedJob {
-    const fn plain(&self) -> HandJob {
-        HandJob { at: self.at, nodes: self.nodes, runs: self.runs, limit: self.limit }
-    }
-
-    /// The job with this ID, which takes `per_node` on each of its nodes.
-    pub(crate) fn into_job(self, id: JobId, per_node: Resources) -> Job {
-        let mut spec = JobSpec::new(id, self.at, self.limit, Shape::Nodes { nodes: self.nodes, per_node });
-        (spec.user, spec.account) = (self.user, self.account);
-        (spec.terms.partition, spec.terms.qos) = (self.partition, self.qos);
-        Job { spec: Arc::new(spec), truth: Truth::new(self.runs) }
-    }
 }

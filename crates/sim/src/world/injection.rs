@@ -89,7 +89,7 @@ impl World {
     pub(crate) fn set_job_limits(&mut self) -> Result<(), CommandError> {
         let context = &mut self.context;
         let mut site =
-            Arc::clone(self.given_site.get_or_insert_with(|| Arc::clone(&context.environment.site)));
+            Arc::clone(context.given_site.get_or_insert_with(|| Arc::clone(&context.environment.site)));
         for account in context.operations.active().iter().filter_map(|outage| outage.fault.account.as_ref()) {
             let all = &mut Arc::make_mut(&mut site).associations;
             let place = all

@@ -6,12 +6,14 @@
 mod commands;
 mod fingerprint;
 mod forecast;
+mod heartbeats;
 mod injection;
 mod late_start;
 mod monitor;
 mod never_starting;
 mod past;
 mod query;
+mod requests;
 mod sensors;
 mod setup;
 mod weight;
@@ -20,7 +22,7 @@ mod workload;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, NodeId, ReplicaId, RunDigest, SimTime, Site};
+use switchyard_model::{Fleet, Job, NodeId, ReplicaId, RunDigest, SimTime};
 use switchyard_workload::LimitModel;
 
 use self::fingerprint::fingerprint;
@@ -62,8 +64,6 @@ pub struct World {
     planned: VecDeque<Intervention>,
     /// Faults that nobody is told of.
     hidden: Arc<Vec<Command>>,
-    /// The site before a fault changed its limits.
-    given_site: Option<Arc<Site>>,
     /// Commands that were carried out.
     interventions: Vec<Intervention>,
     /// What was planned and couldn't be done, and why.
@@ -213,7 +213,8 @@ impl World {
                 | Order::Release(job)
                 | Order::Requeue(job)
                 | Order::Cancel(job)
-                | Order::SetLimit { job, .. },
+                | Order::SetLimit { job, .. }
+                | Order::SetNice { job, .. },
             ) if !self.context.truths.contains_key(job) => {
                 return Err(OrderError::NoSuchJob(*job).into());
             }
@@ -226,6 +227,8 @@ impl World {
             Command::Inject(fault) | Command::Repair(fault) => self.check_fault(fault)?,
             Command::SetLimits(model) => limit_model(model).map(drop)?,
             Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
+            Command::SubmitJob(job) => self.job_for(job).map(drop)?,
+            Command::CreateReservation(reservation) => requests::check_reservation(reservation)?,
             _ => {}
         }
         let (replicas, nodes) = (self.replicas.len(), self.agents.len());
@@ -257,6 +260,7 @@ impl World {
     /// Carries out a command without a record of it.
     fn execute(&mut self, command: &Command) -> Result<(), CommandError> {
         self.check_targets(command)?;
+        self.check_request(command)?;
         let context = &mut self.context;
         match command {
             Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), context),
@@ -280,10 +284,18 @@ impl World {
             }
             Command::SetLimits(model) => self.set_limits(limit_model(model)?),
             &Command::Submit { nodes, runs, limit } => {
-                self.add_job(HandJob { at: self.now(), nodes, runs, limit });
+                let job = HandJob { at: self.now(), nodes, runs, limit };
+                self.add_job(self.job_for(&job.into())?);
             }
+            Command::SubmitJob(job) => self.add_job(self.job_for(job)?),
+            Command::CreateReservation(reservation) => {
+                self.login.ask(Op::CreateReservation(reservation.clone()), context);
+            }
+            Command::DeleteReservation(name) => self.login.ask(Op::DeleteReservation(Arc::clone(name)), context),
             command => self.disturb(command)?,
         }
+        // This comes last because a refused command must leave no trace.
+        self.resume_all_heartbeats();
         self.context.checker.disturbed();
         Ok(())
     }
@@ -305,6 +317,9 @@ impl World {
         self.steps += 1;
         self.digest.absorb(&fingerprint(at, &scheduled, &self.context.net));
         if !self.context.paused.is_empty() && self.context.waits(scheduled) {
+            return;
+        }
+        if self.context.idle_nodes.is_enabled() && self.skip_event(scheduled) {
             return;
         }
         let context = &mut self.context;
@@ -359,6 +374,7 @@ impl World {
         if !self.context.operations.epilogs.is_empty() {
             self.run_epilogs();
         }
+        self.check_grantor();
     }
 
     fn with_replica(&mut self, id: ReplicaId, act: impl FnOnce(&mut Replica, &mut SimContext)) {

@@ -15,7 +15,7 @@ use crate::command::{Command, CommandError};
 use crate::context::SimContext;
 use crate::control::Replica;
 use crate::environment::Environment;
-use crate::scenario::{HandJob, Scenario, ScenarioError, WorkloadSource};
+use crate::scenario::{DetailedJob, HandJob, Scenario, ScenarioError, WorkloadSource};
 
 impl World {
     /// Sets the world up. `fleet` holds the machines and `jobs` the workload, which the caller has read or generated
@@ -91,7 +91,6 @@ impl World {
             submitted: 0,
             planned: planned.into(),
             hidden: Arc::default(),
-            given_site: None,
             interventions: Vec::new(),
             left_out: Vec::new(),
             expected: expected.into(),
@@ -141,7 +140,8 @@ impl World {
                 Err(refusal) => return Err(ScenarioError::Intervention { at: planned.at, refusal }),
                 Ok(()) => {}
             }
-            added.end = added.end.saturating_add(matches!(planned.command, Command::Submit { .. }).into());
+            let submits = matches!(planned.command, Command::Submit { .. } | Command::SubmitJob(_));
+            added.end = added.end.saturating_add(submits.into());
         }
         Ok(())
     }
@@ -167,10 +167,15 @@ impl World {
             }
             (source, _) => {
                 let jobs = source.listed();
-                let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1);
+                let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1).max(1);
                 let made_for = FleetSpec::uniform("by hand", nodes, HandJob::NODE);
                 let smallest = chosen.as_ref().map_or(HandJob::NODE, smallest_node);
-                let jobs = (1..).zip(jobs).map(|(id, job)| job.into_job(JobId(id), smallest)).collect();
+                let build = |(index, job): (u64, DetailedJob)| {
+                    job.into_job(JobId(index + 1), smallest).map_err(|error| {
+                        ScenarioError::field(&format!("workload.jobs[{index}].{}", error.key), &error.problem)
+                    })
+                };
+                let jobs = (0..).zip(jobs).map(build).collect::<Result<_, _>>()?;
                 Workload { made_for: Some(made_for), ..Workload::new("by hand", jobs) }
             }
         };

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, Rate, Resources, SimDuration};
+use switchyard_model::{Fleet, Job, JobId, Rate, Resources, SimDuration};
 use switchyard_workload::{LimitModel, Workload};
 
 use super::World;
 use crate::cluster_state::{JobState, Op, check_limit};
 use crate::command::CommandError;
 use crate::context::ScheduledEvent;
-use crate::scenario::HandJob;
+use crate::scenario::{DetailedJob, HandJob};
 use crate::wire::Part;
 
 /// The user of jobs that a command submits.
@@ -72,10 +72,20 @@ impl World {
         Ok(check_limit(limit)?)
     }
 
-    pub(super) fn add_job(&mut self, job: HandJob) {
-        let id = self.next_job_id();
-        let mut job = job.job(id.0, smallest_node(self.fleet()));
-        Arc::make_mut(&mut job.spec).user = VISITOR.into();
+    /// The job that a command would submit now.
+    pub(super) fn job_for(&self, request: &DetailedJob) -> Result<Job, CommandError> {
+        self.check_job(request.nodes.max(1), request.limit)?;
+        let mut request = request.clone();
+        request.at = self.now();
+        if request.user.is_empty() {
+            request.user = VISITOR.into();
+        }
+        let job = request.into_job(self.next_job_id(), smallest_node(self.fleet()));
+        job.map_err(|error| CommandError::Workload(error.problem))
+    }
+
+    pub(super) fn add_job(&mut self, job: Job) {
+        let id = job.spec.id;
         Arc::make_mut(&mut self.context.truths).insert(id, job.truth);
         for jobs in [&mut self.jobs, &mut self.given] {
             Arc::make_mut(jobs).insert(self.submitted as usize, job.clone());

@@ -84,7 +84,8 @@ impl LeaderController {
             Op::SetBackfill(_) | Op::SetPolicy(_) => self.follow_setting(cluster_state, context),
             Op::Order { order, .. } => self.follow_order(*order, cluster_state, context),
             Op::Drain { node, .. } => self.follow_drain(*node, cluster_state, context),
-            Op::Unsaved(_) => {}
+            // The next pass sees that the site has changed.
+            Op::Unsaved(_) | Op::CreateReservation(_) | Op::DeleteReservation(_) => {}
             Op::SetLimits(limits) => {
                 limits.iter().for_each(|(job, _)| self.follow_limit(*job, cluster_state, context));
             }

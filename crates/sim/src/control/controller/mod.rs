@@ -17,6 +17,7 @@ mod cluster;
 mod forecast;
 mod gpus;
 mod group;
+mod heartbeats;
 mod launch;
 mod losses;
 mod mistakes;

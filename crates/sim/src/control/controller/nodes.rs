@@ -191,6 +191,9 @@ impl LeaderController {
         let mut calm_until = SimTime::MAX;
         for (index, record) in cluster_state.nodes().iter().enumerate() {
             let node = NodeId(index as u32);
+            if context.idle_nodes.get(node).is_some() {
+                continue;
+            }
             let Some(liveness) = self.liveness_of.get(index) else { continue };
             let live = matches!(record.state, NodeState::Up | NodeState::Suspect);
             let silent = now.since(liveness.last_heard).as_micros() > context.timing.suspect_micros;

@@ -30,6 +30,12 @@ impl LeaderController {
             // The group is tended at every tick.
             Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_) => {}
             Order::SetLimit { job, .. } => self.follow_limit(job, cluster_state, context),
+            Order::SetNice { job, nice } => {
+                if let Some(cluster) = &mut self.planner.cluster {
+                    // The cluster state has the job pending, so the scheduler knows it.
+                    drop(cluster.set_nice(job, nice));
+                }
+            }
             Order::Hold(job) => self.catch_up_with_orders(job, cluster_state),
             Order::Cancel(job) | Order::Requeue(job) => {
                 self.catch_up_with_orders(job, cluster_state);

@@ -1,0 +1,197 @@
+//! A job with the options of `sbatch`, as a scenario lists it or a command submits it.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{
+    Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, Resources, Shape, SimDuration, SimTime,
+    Truth,
+};
+
+use super::file::is_default;
+use super::workload::{HandJob, at_least_one_node};
+use crate::scenario_syntax::{self, perhaps_duration};
+
+/// A [`HandJob`] with more options.
+///
+/// It takes whole nodes unless it asks for `tasks`, `gpus`, `cpus`, a `gpu_model`, or GPUs or shards among its `resources`.
+/// CPUs and memory that it does not specify are in proportion to its GPUs.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the fields are those of `HandJob` and of a job's terms")]
+pub struct DetailedJob {
+    #[serde(with = "scenario_syntax::moment")]
+    pub at: SimTime,
+    /// Zero if the job has `tasks` instead.
+    #[serde(default, deserialize_with = "at_least_one_node", skip_serializing_if = "is_default")]
+    pub nodes: u32,
+    #[serde(with = "scenario_syntax::duration")]
+    pub runs: SimDuration,
+    #[serde(with = "scenario_syntax::duration")]
+    pub limit: SimDuration,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub user: Arc<str>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub account: Arc<str>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub partition: Option<Arc<str>>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub qos: Option<Arc<str>>,
+    /// The number of tasks, which may share nodes (Slurm: `--ntasks`).
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub tasks: u32,
+    /// Per node or task.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub gpus: Option<u32>,
+    /// Per node or task.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub cpus: Option<u32>,
+    /// Per node or task.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub memory_mib: Option<u64>,
+    /// A GPU model or MIG profile.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub gpu_model: Option<Arc<str>>,
+    /// Per node (Slurm: `--gres`).
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub resources: NamedResources,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub features: Vec<Arc<str>>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub exclusive: bool,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub nice: i32,
+    #[serde(default, with = "scenario_syntax::moment", skip_serializing_if = "is_default")]
+    pub begin: SimTime,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub after: Vec<Dependency>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub reservation: Option<Arc<str>>,
+    /// The name of its job profile, which decides how its speed depends on its placement.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub profile: Option<Arc<str>>,
+    /// Slurm's `--segment`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub segment: Option<u32>,
+    /// The count of Slurm's `--switches=COUNT@TIME`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub switches: Option<u32>,
+    /// The time of Slurm's `--switches=COUNT@TIME`.
+    #[serde(default, with = "perhaps_duration", skip_serializing_if = "is_default")]
+    pub switches_wait: Option<SimDuration>,
+    /// Its own checkpoint interval, in place of the scenario's.
+    #[serde(default, with = "perhaps_duration", skip_serializing_if = "is_default")]
+    pub checkpoint: Option<SimDuration>,
+}
+
+/// What is wrong with one key of a [`DetailedJob`].
+#[derive(Debug)]
+pub(crate) struct JobError {
+    pub(crate) key: &'static str,
+    pub(crate) problem: String,
+}
+
+impl JobError {
+    fn new(key: &'static str, problem: impl ToString) -> Self {
+        JobError { key, problem: problem.to_string() }
+    }
+}
+
+impl From<HandJob> for DetailedJob {
+    fn from(HandJob { at, nodes, runs, limit }: HandJob) -> Self {
+        DetailedJob { at, nodes, runs, limit, ..DetailedJob::default() }
+    }
+}
+
+impl DetailedJob {
+    pub(super) const fn plain(&self) -> HandJob {
+        HandJob { at: self.at, nodes: self.nodes, runs: self.runs, limit: self.limit }
+    }
+
+    /// The job with this ID, on a cluster whose nodes have at least `node`.
+    pub(crate) fn into_job(self, id: JobId, node: Resources) -> Result<Job, JobError> {
+        let mut spec = JobSpec::new(id, self.at, self.limit, self.shape(node)?);
+        if let Some(feature) = self.features.iter().find(|feature| !JobConstraints::is_plain_feature(feature)) {
+            return Err(JobError::new("features", format!("\"{feature}\" is not a valid feature name")));
+        }
+        (spec.user, spec.account) = (self.user, self.account);
+        spec.terms = JobConstraints {
+            partition: self.partition,
+            qos: self.qos,
+            nice: self.nice,
+            begin: self.begin,
+            after: self.after,
+            exclusive: self.exclusive,
+            features: self.features,
+            gpu_models: self.gpu_model.into_iter().collect(),
+            reservation: self.reservation,
+            ..JobConstraints::default()
+        };
+        spec.add_resources(&self.resources).map_err(|error| JobError::new("resources", error))?;
+        match self.segment {
+            Some(0) => return Err(JobError::new("segment", "a segment needs at least 1 node")),
+            Some(segment) if segment < self.nodes && !self.nodes.is_multiple_of(segment) => {
+                let problem = format!("the job's {} nodes are not a multiple of its segment size, {segment}", self.nodes);
+                return Err(JobError::new("segment", problem));
+            }
+            segment => spec.terms.set_option(JobOption::SEGMENT, segment),
+        }
+        if self.switches == Some(0) || self.switches.is_none() && self.switches_wait.is_some() {
+            return Err(JobError::new("switches", "the number of switches must be at least 1"));
+        }
+        spec.terms.set_option(JobOption::SWITCHES, self.switches);
+        spec.terms.set_option(JobOption::SWITCH_WAIT, self.switches_wait);
+        Ok(Job { spec: Arc::new(spec), truth: Truth::new(self.runs) })
+    }
+
+    fn shape(&self, node: Resources) -> Result<Shape, JobError> {
+        let typed = self.resources.gpu_models().next().map(|(_, count)| u32::try_from(count).unwrap_or(u32::MAX));
+        let gpus = self.gpus.or(typed).or(self.gpu_model.as_ref().map(|_| 1));
+        let is_part =
+            self.tasks > 0 || self.cpus.is_some() || self.resources.get(NamedResources::SHARD) > 0;
+        let mut each = match gpus {
+            None if !is_part => node,
+            gpus => {
+                let gpus = gpus.unwrap_or(0);
+                let share = |all: u64| (all / u64::from(node.gpus.max(1))).saturating_mul(gpus.min(node.gpus).into());
+                Resources { cpus: (share(node.cpus.into()) as u32).max(1), gpus, memory_mib: share(node.memory_mib) }
+            }
+        };
+        each.cpus = self.cpus.unwrap_or(each.cpus);
+        each.memory_mib = self.memory_mib.unwrap_or(each.memory_mib);
+        match (self.nodes, self.tasks) {
+            _ if each.cpus == 0 => Err(JobError::new("cpus", "a job needs at least 1 CPU")),
+            (0, 0) => Err(JobError::new("nodes", "a job needs at least 1 node or task")),
+            (nodes, 0) => Ok(Shape::Nodes { nodes, per_node: each }),
+            (0, tasks) => Ok(Shape::Tasks { tasks, per_task: each }),
+            _ => Err(JobError::new("tasks", "a job can have nodes or tasks, but not both")),
+        }
+    }
+}
+
+/// For `#[serde(with)]` on a job that a command submits. It has no `at`, because the intervention has one.
+pub(crate) mod submitted_job {
+    use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
+    use serde_json::{Map, Value};
+
+    use super::DetailedJob;
+
+    pub(crate) fn serialize<S: Serializer>(job: &DetailedJob, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut value = serde_json::to_value(job).map_err(ser::Error::custom)?;
+        if let Some(keys) = value.as_object_mut() {
+            keys.remove("at");
+        }
+        // The digest covers this text, so it must not depend on whether serde_json keeps the order of keys.
+        value.sort_all_objects();
+        value.serialize(serializer)
+    }
+
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Box<DetailedJob>, D::Error> {
+        let mut keys = Map::deserialize(deserializer)?;
+        if keys.insert("at".to_owned(), 0.into()).is_some() {
+            return Err(de::Error::custom("submit_job has no `at`; the job is submitted at the time of the intervention"));
+        }
+        serde_json::from_value(Value::Object(keys)).map_err(de::Error::custom)
+    }
+}
