@@ -7,10 +7,11 @@ use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, P
 
 use crate::commands::{describe_command, describe_order};
 use crate::entry::finished;
+use crate::gpu_events::gpus_changed;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
-use crate::words::{clock, clock_millis, counted, counted_are, gpu_name, node_name, term_name};
+use crate::words::{clock, clock_millis, counted, counted_are, node_name, term_name};
 
 /// Which events are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,6 +69,8 @@ impl EventFilter {
                     | Event::NodeUp(_)
                     | Event::NodeSuspect(_)
                     | Event::NodeDown(_)
+                    | Event::NodeFailed { .. }
+                    | Event::NodeRepaired(_)
                     | Event::GpusChanged { .. }
                     | Event::BackfillSet(_)
                     | Event::PolicySet(_)
@@ -153,11 +156,12 @@ pub fn mark(world: &World, event: &Event) -> Mark {
             broke.iter().next().map_or(Mark::Mended, |(_, fault)| Mark::of_fault(fault))
         }
         Event::NodeDown(_)
+        | Event::NodeFailed { .. }
         | Event::DiskFailed { .. }
         | Event::DiskDistrusted { .. }
         | Event::AccountingSilent
         | Event::SubmissionRefused(_) => Mark::Cross,
-        Event::TornTailCut { .. } | Event::AccountingCaughtUp { .. } => Mark::Mended,
+        Event::TornTailCut { .. } | Event::AccountingCaughtUp { .. } | Event::NodeRepaired(_) => Mark::Mended,
         Event::BackfillSet(_) | Event::PolicySet(_) | Event::Ordered(_) => Mark::Switch,
         Event::Answered { .. } => Mark::Check,
         Event::Regrouped { .. } => Mark::Election,
@@ -203,6 +207,8 @@ fn about(world: &World, event: &Event) -> Option<Thing> {
         Event::Found(_) => None,
         Event::NodeFencedItself { node, .. }
         | Event::GpusChanged { node, .. }
+        | Event::NodeFailed { node, .. }
+        | Event::NodeRepaired(node)
         | Event::NodeUp(node)
         | Event::NodeSuspect(node)
         | Event::NodeDown(node) => Some(Thing::Node(*node)),
@@ -298,12 +304,11 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::NodeDown(node) => {
             format!("Node {} was marked down because its lease expired.", node_name(fleet, *node))
         }
-        Event::GpusChanged { node, broke, mended } => {
-            let broke = broke.iter().map(|(gpu, fault)| (gpu, Some(fault)));
-            let all = broke.chain(mended.slots().map(|gpu| (gpu, None)));
-            let said = all.map(|(gpu, fault)| became(&gpu_name(fleet, *node, gpu), fault));
-            said.collect::<Vec<_>>().join(" ")
+        Event::GpusChanged { node, broke, mended } => gpus_changed(world, *node, *broke, *mended),
+        Event::NodeFailed { node, cause } => {
+            format!("Node {} failed: {}.", node_name(fleet, *node), cause.label())
         }
+        Event::NodeRepaired(node) => format!("Node {} was repaired.", node_name(fleet, *node)),
         Event::AccountingSilent => {
             "Accounting is not responding. The controller queues its records and keeps scheduling.".to_owned()
         }
@@ -370,19 +375,9 @@ pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> Str
         Evidence::DeadGpu { slot, fault: GpuFault::OffBus } => {
             format!("GPU {slot} on {node} fell off the bus")
         }
-    }
-}
-
-/// What became of a GPU, and what that means for jobs.
-fn became(gpu: &str, fault: Option<GpuFault>) -> String {
-    match fault {
-        Some(GpuFault::MemoryError) => {
-            format!("{gpu} has an uncorrectable memory error and is unavailable until it is reset.")
+        Evidence::DeadGpu { fault: GpuFault::Unavailable, .. } => {
+            format!("a hardware failure aborted it on {node}")
         }
-        Some(GpuFault::OffBus) => {
-            format!("{gpu} fell off the bus and is unavailable until its node restarts.")
-        }
-        None => format!("{gpu} is available again."),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Maps the fault catalog (`switchyard_sim::faults`) to the page: which object a fault belongs to, and its text for a target.
 
-use switchyard_model::Fleet;
+use switchyard_fabric::Part;
+use switchyard_model::{Fleet, Node};
 use switchyard_sim::World;
 use switchyard_sim::faults::{Component, Fault, FaultKind, Scope};
 
@@ -26,7 +27,32 @@ pub const fn thing_of(fault: &Fault) -> Option<Thing> {
     })
 }
 
+/// A hardware part as it is written in a sentence, such as "NVSwitch 2 on n10".
+pub fn part_name(fleet: &Fleet, part: Part) -> String {
+    match part {
+        Part::Gpu(node, gpu) => gpu_name(fleet, node, gpu),
+        Part::NvSwitch(node, chip) => match fleet.node(node).filter(|own| shares_nvswitches(fleet, own)) {
+            Some(node) => format!("NVSwitch {chip} in rack {}", rack_name(node.rack)),
+            None => format!("NVSwitch {chip} on {}", node_name(fleet, node)),
+        },
+        Part::NvLink(node, gpu) => format!("the NVLinks of {}", gpu_name(fleet, node, gpu)),
+        Part::Nic(node, nic) => format!("NIC {nic} on {}", node_name(fleet, node)),
+        Part::Leaf(leaf) => format!("leaf {leaf}"),
+        Part::Spine(spine) => format!("spine {spine}"),
+        _ => "a part".to_owned(),
+    }
+}
+
+fn shares_nvswitches(fleet: &Fleet, node: &Node) -> bool {
+    let domain = fleet.domain_of(node.id, 0);
+    let rack = fleet.racks().get(node.rack.index()).into_iter().flat_map(|rack| &rack.nodes);
+    rack.filter(|other| fleet.domain_of(**other, 0) == domain).count() > 1
+}
+
 fn target_name(fleet: &Fleet, fault: &Fault) -> Option<String> {
+    if let Some(part) = fault.part().filter(|_| fault.gpu.is_none()) {
+        return Some(part_name(fleet, part));
+    }
     Some(match fault {
         Fault { node: Some(node), gpu: Some(gpu), .. } => gpu_name(fleet, *node, *gpu),
         Fault { node: Some(node), .. } => node_name(fleet, *node),

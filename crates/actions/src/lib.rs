@@ -11,6 +11,7 @@ pub mod daemons;
 pub mod entry;
 pub mod events;
 pub mod fault_display;
+mod gpu_events;
 pub mod intent;
 pub mod intent_error;
 pub mod kept_run;

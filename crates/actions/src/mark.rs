@@ -48,7 +48,7 @@ impl Mark {
     pub const fn of_fault(fault: GpuFault) -> Mark {
         match fault {
             GpuFault::MemoryError => Mark::MemoryError,
-            GpuFault::OffBus => Mark::OffBus,
+            GpuFault::OffBus | GpuFault::Unavailable => Mark::OffBus,
         }
     }
 }

@@ -132,6 +132,7 @@ pub const fn fault_name(fault: GpuFault) -> &'static str {
     match fault {
         GpuFault::MemoryError => "memory error",
         GpuFault::OffBus => "fell off the bus",
+        GpuFault::Unavailable => "unavailable",
     }
 }
 

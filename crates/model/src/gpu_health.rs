@@ -12,9 +12,12 @@ pub enum GpuFault {
     MemoryError,
     /// It has fallen off the bus (Xid 79): gone until its node boots.
     OffBus,
+    /// A failed part, such as an NVSwitch, keeps jobs from starting on it until that part is repaired.
+    Unavailable,
 }
 
-/// The broken GPUs of a node, by fault. No GPU is in both sets.
+/// The broken GPUs of a node, by fault.
+// A GPU in both sets is `Unavailable`. A third set would change the digest of every run with a broken GPU.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GpuFaults {
     memory_errors: GpuSet,
@@ -25,8 +28,9 @@ impl GpuFaults {
     /// The GPUs with this fault.
     pub const fn with(self, fault: GpuFault) -> GpuSet {
         match fault {
-            GpuFault::MemoryError => self.memory_errors,
-            GpuFault::OffBus => self.off_bus,
+            GpuFault::MemoryError => self.memory_errors.minus(self.off_bus),
+            GpuFault::OffBus => self.off_bus.minus(self.memory_errors),
+            GpuFault::Unavailable => GpuSet(self.off_bus.0 & self.memory_errors.0),
         }
     }
 
@@ -43,7 +47,8 @@ impl GpuFaults {
     /// What is wrong with the GPU at this place of its node, if anything is.
     pub const fn of(self, slot: u32) -> Option<GpuFault> {
         match (self.off_bus.contains(slot), self.memory_errors.contains(slot)) {
-            (true, _) => Some(GpuFault::OffBus),
+            (true, true) => Some(GpuFault::Unavailable),
+            (true, false) => Some(GpuFault::OffBus),
             (false, true) => Some(GpuFault::MemoryError),
             (false, false) => None,
         }
@@ -57,8 +62,16 @@ impl GpuFaults {
         match fault {
             Some(GpuFault::MemoryError) => GpuFaults { memory_errors: memory_errors.union(one), off_bus },
             Some(GpuFault::OffBus) => GpuFaults { memory_errors, off_bus: off_bus.union(one) },
+            Some(GpuFault::Unavailable) => GpuFaults { memory_errors, off_bus }.with_unavailable(one),
             None => GpuFaults { memory_errors, off_bus },
         }
+    }
+
+    /// Marks those of `gpus` as [unavailable](GpuFault::Unavailable) that have no other fault.
+    #[must_use]
+    pub const fn with_unavailable(self, gpus: GpuSet) -> GpuFaults {
+        let more = gpus.minus(self.all());
+        GpuFaults { memory_errors: self.memory_errors.union(more), off_bus: self.off_bus.union(more) }
     }
 
     /// All broken GPUs with their faults, by place.

@@ -71,6 +71,12 @@ impl Attempts {
         found
     }
 
+    /// The attempts of one job from the place `first` on.
+    pub(crate) fn of_job(&self, job: JobId, first: usize) -> impl Iterator<Item = &Attempt> {
+        let later = (first < self.all.len()).then(|| self.all.focus().narrow(first..));
+        later.into_iter().flatten().filter(move |attempt| attempt.job == job)
+    }
+
     pub(crate) fn begin(&mut self, job: JobId, number: u32, from: SimTime, backfilled: bool) {
         self.running.insert(job, self.all.len());
         self.all.push_back(Attempt { job, number, from, until: None, backfilled, lost: None });

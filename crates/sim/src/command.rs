@@ -400,6 +400,12 @@ pub enum CommandError {
     /// Nothing to repair.
     #[error("This fault is not active, so there is nothing to repair.")]
     NoSuchFault,
+    /// A hardware fault needs a scenario with `hardware`.
+    #[error("The fault {} needs a cluster with modeled hardware, such as dgx-h100.", .0.word())]
+    NoHardware(FaultKind),
+    /// A reset doesn't help.
+    #[error("This GPU is unavailable because a part has failed; repair that part instead.")]
+    GpuIsUnavailable,
 }
 
 /// Half a sentence, made whole.

@@ -13,6 +13,7 @@ use crate::endpoint::Endpoint;
 use crate::environment::Environment;
 use crate::event::Event;
 use crate::event_queue::EventQueue;
+use crate::hardware::LiveHardware;
 use crate::hosts::Clocks;
 use crate::idle_nodes::IdleNodes;
 use crate::net::{Flight, InFlightMessage, Landed, Network};
@@ -52,6 +53,8 @@ pub(crate) enum ScheduledEvent {
     Monitor,
     /// The hidden fault at this place begins.
     Hidden { place: u32 },
+    /// Nodes fail or return from repair.
+    NodeFailures,
 }
 
 /// A message that was lost.
@@ -84,6 +87,7 @@ pub(crate) struct SimContext {
     pub(crate) policies: Arc<Policies>,
     pub(crate) truths: Arc<BTreeMap<JobId, Truth>>,
     pub(crate) progress: AttemptProgress,
+    pub(crate) hardware: Option<Box<LiveHardware>>,
     pub(crate) queue: EventQueue<ScheduledEvent>,
     pub(crate) net: Network,
     pub(crate) clocks: Clocks,
@@ -142,6 +146,7 @@ impl SimContext {
             policies: Arc::new(policies),
             truths: Arc::new(truths),
             progress: AttemptProgress::default(),
+            hardware: None,
             queue: EventQueue::new(),
             net,
             clocks: Clocks::default(),
@@ -206,6 +211,12 @@ impl SimContext {
                 }
             }
             self.progress.follow(entry, self.recorder.cluster_state(), &self.truths);
+            if let &Entry::Requeue { job, attempt, at, .. } = entry {
+                self.credit_checkpoints(Part { job, attempt }, at);
+            }
+            if let Some(hardware) = &mut self.hardware {
+                hardware.follow(entry, self.recorder.cluster_state(), &self.truths);
+            }
         }
         let (ended, tally) = (self.recorder.usage_totals().ended(), &mut self.operations.tally);
         (tally.failed_jobs, tally.lost) = (ended.jobs.failed, (ended.lost().as_micros() / 1_000_000) as u64);
@@ -255,6 +266,7 @@ impl SimContext {
             | ScheduledEvent::Submit { .. }
             | ScheduledEvent::Retry { .. }
             | ScheduledEvent::Monitor
+            | ScheduledEvent::NodeFailures
             | ScheduledEvent::Hidden { .. }
             | ScheduledEvent::Accounted { .. } => None,
         };

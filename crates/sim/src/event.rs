@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{GpuFaults, GpuSet, JobId, NodeId, Outcome, ReplicaId, SimTime};
+use switchyard_model::{FailureCause, GpuFaults, GpuSet, JobId, NodeId, Outcome, ReplicaId, SimTime};
 use switchyard_raft::Term;
 
 use crate::cluster_state::{Cause, Order, Preempted};
@@ -119,6 +119,10 @@ pub enum Event {
     },
     /// A daemon has found something.
     Found(Finding),
+    /// A node has failed, at random or as the fault trace says. The control plane does not know yet.
+    NodeFailed { node: NodeId, cause: FailureCause },
+    /// A node that had failed is repaired.
+    NodeRepaired(NodeId),
 }
 
 impl Event {

@@ -8,6 +8,7 @@ mod accounting;
 mod agent;
 mod attempts;
 mod check;
+mod checkpoints;
 mod client;
 mod cluster_state;
 mod command;
@@ -22,6 +23,7 @@ mod event;
 mod event_queue;
 mod expect;
 pub mod faults;
+mod hardware;
 mod history;
 mod hosts;
 mod idle_nodes;
@@ -66,11 +68,11 @@ pub use policies::{Policies, PolicyProblem, Setting};
 pub use record::{Counts, OvertakenJob, Sample, Usage};
 pub use sabotage::{Layer, Sabotage};
 pub use scenario::{
-    DetailedJob, HandJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource,
+    DetailedJob, HandJob, HardwareSettings, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource,
 };
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use stranding::Stranded;
 pub use switchyard_scheduler::metrics::{CutOff, OutcomeCounts, ResourceTime, UsageLedger};
 pub use timing::Timing;
 pub use wire::MessageKind;
-pub use world::{LateStart, Progress, World};
+pub use world::{LateStart, NodeFailure, Progress, ProgressStrip, Stretch, StretchKind, World};

@@ -271,6 +271,11 @@ impl Recorder {
         self.cluster_state.note_reason(node, reason);
     }
 
+    /// A node is drained before the log begins.
+    pub(crate) fn set_aside(&mut self, node: NodeId, reason: &NodeReason) {
+        self.cluster_state.apply_drain(node, reason);
+    }
+
     fn has_ended(&self, job: JobId) -> bool {
         self.cluster_state.job(job).is_some_and(|record| matches!(record.state, JobState::Finished(_)))
     }
@@ -336,6 +341,10 @@ impl Recorder {
 
     pub(crate) const fn usage_totals(&self) -> &UsageTotals {
         &self.usage_totals
+    }
+
+    pub(crate) const fn usage_totals_mut(&mut self) -> &mut UsageTotals {
+        &mut self.usage_totals
     }
 
     pub(crate) fn stranded(&self, now: SimTime, fleet: &Fleet) -> Stranded {

@@ -25,7 +25,7 @@ fn example(kind: FaultKind) -> Fault {
 fn every_fault_is_active_from_its_start_to_its_repair() {
     let mut healthy = world(1, 3, 2, vec![job(1, 0, 600, 900, 2)]);
     pass(&mut healthy, 20);
-    for &kind in FaultKind::CATALOG {
+    for &kind in FaultKind::CATALOG.iter().filter(|kind| !kind.is_hardware()) {
         let (mut world, fault) = (healthy.clone(), example(kind));
         assert!(!fault.is_active(&world), "{kind:?}");
         for phase in [Phase::Begin, Phase::End] {

@@ -79,5 +79,7 @@ const fn kind(event: &Event) -> &'static str {
         Event::AccountingCaughtUp { .. } => "accounting_caught_up",
         Event::SubmissionRefused(_) => "submission_refused",
         Event::Found(_) => "daemon_finding",
+        Event::NodeFailed { .. } => "node_failed",
+        Event::NodeRepaired(_) => "node_repaired",
     }
 }

@@ -1,11 +1,13 @@
-//! The progress of attempts that do not run at the nominal rate throughout.
+//! The progress of attempts that write checkpoints, or do not run at the nominal rate throughout.
 //!
-//! Speed belongs to the whole job, so all nodes of an attempt follow one [`Progress`]. Most attempts are never slowed down
-//! or sped up. They have no entry here, and their progress follows from their start.
+//! Speed belongs to the whole job, so all nodes of an attempt follow one [`Progress`]. Without hardware and reliability settings,
+//! most attempts are never slowed down or sped up. They have no entry here, and their progress follows from their start.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use switchyard_model::{JobId, Oracle, Progress, Rate, SimDuration, SimTime, Truth};
+use imbl::OrdMap;
+use switchyard_model::{JobId, Oracle, Progress, Rate, Reliability, SimDuration, SimTime, Truth};
 
 use crate::cluster_state::{ClusterState, Entry, JobRecord};
 use crate::wire::Part;
@@ -18,12 +20,19 @@ struct Attempt {
     lost: SimDuration,
     /// The checkpoint that it wrote when it was preempted, if its rate was set after that.
     saved: Option<SimDuration>,
+    /// The work that its periodic checkpoints had saved when it stopped.
+    saved_at_stop: Option<SimDuration>,
+    /// How many of its nodes have not launched it yet.
+    unlaunched: usize,
 }
 
 impl Attempt {
-    const fn new(start: SimTime, truth: &Truth, checkpoint: SimDuration) -> Self {
-        let progress = Progress::resume(start, Oracle::new().runtime(truth), checkpoint);
-        Attempt { start, progress, lost: SimDuration::ZERO, saved: None }
+    const fn new(start: SimTime, progress: Progress) -> Self {
+        Attempt { start, progress, lost: SimDuration::ZERO, saved: None, saved_at_stop: None, unlaunched: 0 }
+    }
+
+    const fn nominal(start: SimTime, truth: &Truth, checkpoint: SimDuration) -> Self {
+        Attempt::new(start, Progress::resume(start, Oracle::new().runtime(truth), checkpoint))
     }
 
     /// The checkpoint that it wrote when it was preempted, if it was.
@@ -33,22 +42,54 @@ impl Attempt {
     }
 }
 
-/// The attempts whose rate was set or that a silent fault has slowed down, and the later attempts of their jobs.
+/// The latest attempts of the jobs that have checkpoint settings, whose rate was set, or that a silent fault has slowed down.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct AttemptProgress(BTreeMap<Part, Attempt>);
+pub(crate) struct AttemptProgress {
+    attempts: BTreeMap<Part, Attempt>,
+    /// The checkpoint settings of all jobs, if the run has hardware or reliability settings.
+    settings: Option<Arc<Reliability>>,
+    /// Those of jobs that have their own checkpoint interval.
+    own_settings: OrdMap<JobId, Arc<Reliability>>,
+    /// When attempts lost their first process. The control plane learns of that later, but no more work is saved.
+    stops: OrdMap<Part, SimTime>,
+}
 
 impl AttemptProgress {
+    /// Follows every attempt, with these checkpoint settings.
+    pub(crate) fn for_all_jobs(reliability: &Reliability) -> Self {
+        let mut settings = reliability.clone();
+        settings.fault_trace = Vec::new();
+        AttemptProgress { settings: Some(Arc::new(settings)), ..AttemptProgress::default() }
+    }
+
+    /// Gives one job its own checkpoint interval. Zero means that it writes no checkpoints.
+    pub(crate) fn set_interval(&mut self, job: JobId, interval: SimDuration) {
+        let mut settings = self.settings.as_deref().cloned().unwrap_or_default();
+        settings.checkpoint = Some(interval).filter(|interval| !interval.is_zero());
+        self.own_settings.insert(job, Arc::new(settings));
+    }
+
+    /// The job's checkpoint settings.
+    pub(crate) fn settings(&self, job: JobId) -> Option<&Reliability> {
+        self.own_settings.get(&job).or(self.settings.as_ref()).map(|settings| &**settings)
+    }
+
     /// The progress on a node that launched the attempt at `since`. It lags behind the job's by the time that the launch took.
-    pub(super) fn on_node(&self, part: Part, since: SimTime, truth: &Truth, kept: SimDuration) -> Progress {
-        let Attempt { start, mut progress, .. } =
-            self.0.get(&part).copied().unwrap_or_else(|| Attempt::new(since, truth, kept));
-        progress.lose(since.since(start));
+    pub(crate) fn on_node(&self, part: Part, since: SimTime, truth: &Truth, kept: SimDuration) -> Progress {
+        let Some(&Attempt { start, mut progress, .. }) = self.attempts.get(&part) else {
+            return Attempt::nominal(since, truth, kept).progress;
+        };
+        if self.settings(part.job).is_some() {
+            progress.delay(since.since(start));
+        } else {
+            progress.lose(since.since(start));
+        }
         progress
     }
 
     /// The work that silent faults have cost an attempt.
     pub(crate) fn lost(&self, part: Part) -> SimDuration {
-        self.0.get(&part).map_or(SimDuration::ZERO, |attempt| attempt.lost)
+        self.attempts.get(&part).map_or(SimDuration::ZERO, |attempt| attempt.lost)
     }
 
     /// A silent fault has cost the job's attempt the work that it would have done in `time`.
@@ -58,38 +99,76 @@ impl AttemptProgress {
     }
 
     /// The job's attempt runs at `rate` from `now` on.
-    pub(crate) fn set_rate(
-        &mut self,
-        job: &JobRecord,
-        truth: &Truth,
-        state: &ClusterState,
-        now: SimTime,
-        rate: Rate,
-    ) {
+    pub(crate) fn set_rate(&mut self, job: &JobRecord, truth: &Truth, state: &ClusterState, now: SimTime, rate: Rate) {
         let attempt = self.entry(job, truth, state);
         attempt.saved = attempt.saved(Part::of(job), state);
         attempt.progress.set_rate(now, rate);
     }
 
     fn entry(&mut self, job: &JobRecord, truth: &Truth, state: &ClusterState) -> &mut Attempt {
-        let nominal = || Attempt::new(job.started_at, truth, state.checkpointed(job.spec.id));
-        self.0.entry(Part::of(job)).or_insert_with(nominal)
+        let nominal = || Attempt::nominal(job.started_at, truth, state.checkpointed(job.spec.id));
+        self.attempts.entry(Part::of(job)).or_insert_with(nominal)
+    }
+
+    /// One more node has launched the attempt.
+    pub(super) fn launched(&mut self, part: Part) {
+        if let Some(attempt) = self.attempts.get_mut(&part) {
+            attempt.unlaunched = attempt.unlaunched.saturating_sub(1);
+        }
+    }
+
+    /// A process of the attempt has stopped before its end, so the attempt saves nothing more.
+    pub(crate) fn stop(&mut self, part: Part, now: SimTime) {
+        let has_settings = self.settings(part.job).is_some();
+        if let Some(attempt) = self.attempts.get_mut(&part).filter(|_| has_settings)
+            && attempt.saved_at_stop.is_none()
+        {
+            // A job that never came up on all of its nodes has done nothing.
+            let at = if attempt.unlaunched > 0 { attempt.start } else { now };
+            let mut progress = attempt.progress;
+            progress.lose(attempt.lost);
+            let saved = if attempt.unlaunched > 0 { progress.checkpoint() } else { progress.saved_by(at) };
+            attempt.saved_at_stop = Some(saved);
+            self.stops.insert(part, at);
+        }
+    }
+
+    /// When the attempt stopped working, if it has checkpoint settings and was stopped before its end.
+    pub(crate) fn stopped_at(&self, part: Part) -> Option<SimTime> {
+        self.stops.get(&part).copied()
+    }
+
+    /// The work that the job has saved once this attempt is over.
+    pub(crate) fn saved_by(&self, part: Part, state: &ClusterState) -> Option<SimDuration> {
+        let attempt = self.attempts.get(&part)?;
+        let is_saved = state.requeued(part.job).is_some_and(|requeued| requeued.attempt == part.attempt);
+        let on_preemption = attempt.saved(part, state).filter(|_| is_saved);
+        Some(on_preemption.max(attempt.saved_at_stop).unwrap_or(attempt.progress.checkpoint()))
     }
 
     /// Follows an entry that `state` has just applied: passes a job's checkpoint on to its next attempt, and forgets jobs that end.
     pub(crate) fn follow(&mut self, entry: &Entry, state: &ClusterState, truths: &BTreeMap<JobId, Truth>) {
         match *entry {
-            Entry::Start { job, attempt, at, .. } => {
+            Entry::Start { job, attempt, at, ref placement, .. } => {
                 let previous = Part { job, attempt: attempt.saturating_sub(1) };
-                if let (Some(last), Some(truth)) = (self.0.get(&previous), truths.get(&job)) {
-                    let is_saved =
-                        state.requeued(job).is_some_and(|requeued| requeued.attempt == previous.attempt);
-                    let saved = last.saved(previous, state).filter(|_| is_saved);
-                    let next = Attempt::new(at, truth, saved.unwrap_or(last.progress.checkpoint()));
-                    self.0.insert(Part { job, attempt }, next);
-                }
+                let (saved, Some(truth)) = (self.saved_by(previous, state), truths.get(&job)) else { return };
+                let next = match (self.settings(job), saved) {
+                    (Some(settings), saved) => {
+                        let runtime = Oracle::new().runtime(truth);
+                        let progress = settings.progress(at, runtime, saved.unwrap_or_default(), attempt > 1);
+                        self.attempts.remove(&previous);
+                        Attempt { unlaunched: placement.0.len(), ..Attempt::new(at, progress) }
+                    }
+                    (None, Some(saved)) => Attempt::nominal(at, truth, saved),
+                    (None, None) => return,
+                };
+                self.attempts.insert(Part { job, attempt }, next);
             }
-            Entry::Finish { job, .. } => self.0.retain(|part, _| part.job != job),
+            Entry::Requeue { job, attempt, at, .. } => self.stop(Part { job, attempt }, at),
+            Entry::Finish { job, attempt, .. } => {
+                let all = Part { job, attempt: 0 }..=Part { job, attempt };
+                self.attempts.extract_if(all, |_, _| true).for_each(drop);
+            }
             _ => {}
         }
     }

@@ -12,7 +12,24 @@ use crate::wire::{DeadGpu, Part, Wire};
 impl Agent {
     /// What is wrong with its GPUs.
     pub const fn gpus(&self) -> GpuFaults {
-        self.gpus
+        self.gpus.with_unavailable(self.unavailable)
+    }
+
+    /// Failed parts keep jobs from starting on exactly these GPUs. That outlasts a reboot.
+    pub(crate) fn set_unavailable(&mut self, gpus: GpuSet, context: &mut SimContext) {
+        if std::mem::replace(&mut self.unavailable, gpus) != gpus {
+            self.announce_gpus(context);
+        }
+    }
+
+    /// The job's processes here abort, if they use a GPU that is unavailable. Returns whether they did.
+    pub(crate) fn abort(&mut self, part: Part, context: &mut SimContext) -> bool {
+        let Some(PartState::Running { share, .. }) = self.parts.get(&part) else { return false };
+        let Some(slot) = share.gpus.intersection(self.unavailable).slots().next() else { return false };
+        self.kill(part, context);
+        self.died.push((part, DeadGpu { slot, fault: GpuFault::Unavailable }));
+        self.announce_gpus(context);
+        true
     }
 
     pub(crate) fn break_gpu(&mut self, slot: u32, fault: GpuFault, context: &mut SimContext) {
@@ -35,7 +52,11 @@ impl Agent {
 
     fn set_gpu(&mut self, slot: u32, fault: Option<GpuFault>, context: &mut SimContext) {
         self.gpus = self.gpus.set(slot, fault);
-        context.checker.gpus_are(self.node, self.gpus.all());
+        self.announce_gpus(context);
+    }
+
+    fn announce_gpus(&self, context: &mut SimContext) {
+        context.checker.gpus_are(self.node, self.gpus().all());
         context.after(SimDuration::ZERO, ScheduledEvent::GpusChanged { node: self.node, boot: self.boot });
     }
 
@@ -53,7 +74,7 @@ impl Agent {
 
     /// The first of these GPUs that is broken.
     pub(super) fn dead_gpu_of(&self, gpus: GpuSet) -> Option<DeadGpu> {
-        let (slot, fault) = self.gpus.iter().find(|(slot, _)| gpus.contains(*slot))?;
+        let (slot, fault) = self.gpus().iter().find(|(slot, _)| gpus.contains(*slot))?;
         Some(DeadGpu { slot, fault })
     }
 }

@@ -13,7 +13,7 @@ mod heartbeats;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{GpuFaults, JobId, NodeId, NodeShare, Outcome, ReplicaId, SimDuration, SimTime};
+use switchyard_model::{GpuFaults, GpuSet, JobId, NodeId, NodeShare, Outcome, ReplicaId, SimDuration, SimTime};
 
 pub(crate) use self::attempts::AttemptProgress;
 use crate::context::{ScheduledEvent, SimContext};
@@ -59,6 +59,8 @@ pub struct Agent {
     /// For each job, attempts up to this one never start here.
     barred: Arc<BTreeMap<JobId, u32>>,
     gpus: GpuFaults,
+    /// The GPUs that failed parts have taken out of service.
+    unavailable: GpuSet,
     /// Parts that died with a GPU, which the agent has not told yet.
     died: Vec<(Part, DeadGpu)>,
 }
@@ -91,6 +93,7 @@ impl Agent {
             parts: Arc::default(),
             barred: Arc::default(),
             gpus: GpuFaults::default(),
+            unavailable: GpuSet::default(),
             died: Vec::new(),
         }
     }
@@ -157,7 +160,7 @@ impl Agent {
         self.barred = Arc::default();
         self.died.clear();
         self.gpus = GpuFaults::default();
-        context.checker.gpus_are(self.node, self.gpus.all());
+        context.checker.gpus_are(self.node, self.gpus().all());
     }
 
     /// Boots into a new life, with all its GPUs.
@@ -193,7 +196,7 @@ impl Agent {
             sent_at: self.clock(context),
             running: self.limits().collect(),
             ended: ended.collect(),
-            gpus: self.gpus,
+            gpus: self.gpus(),
         };
         context.send(self.endpoint(), Endpoint::Replica(self.leader), Wire::Report(report));
     }
@@ -325,6 +328,7 @@ impl Agent {
         let end = if context.environment.is_past(end) { context.environment.first_pass() } else { end };
         Arc::make_mut(&mut self.parts).insert(part, state);
         let capacity = context.fleet.node(self.node).map(|node| node.capacity).unwrap_or_default();
+        context.progress.launched(part);
         context.checker.part_starts(part, share, capacity);
         context.queue.push(end, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
     }
@@ -351,6 +355,7 @@ impl Agent {
         self.bar(part);
         if let Some(PartState::Running { share, .. }) = Arc::make_mut(&mut self.parts).remove(&part) {
             context.operations.part_ended(self.node, part.job, share.gpus);
+            context.progress.stop(part, context.now);
             context.checker.part_ends(part, self.node);
         }
     }
@@ -367,6 +372,7 @@ impl Agent {
         Arc::make_mut(&mut self.parts).retain(|part, state| {
             let running = matches!(state, PartState::Running { .. });
             if running {
+                context.progress.stop(*part, context.now);
                 context.checker.part_ends(*part, self.node);
             }
             !running
@@ -380,7 +386,7 @@ mod tests {
     use std::collections::BTreeMap;
     use std::sync::Arc;
 
-    use switchyard_model::{FleetSpec, GpuSet, Truth};
+    use switchyard_model::{FleetSpec, Truth};
 
     use super::*;
     use crate::cluster_state::Roster;

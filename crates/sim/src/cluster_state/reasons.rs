@@ -40,7 +40,7 @@ impl ClusterState {
         }
     }
 
-    pub(super) fn apply_drain(&mut self, node: NodeId, reason: &NodeReason) -> Reply {
+    pub(crate) fn apply_drain(&mut self, node: NodeId, reason: &NodeReason) -> Reply {
         let Some(record) = self.nodes.get_mut(node.index()) else { return Reply::NotPossible };
         record.drained = true;
         if reason.down && !record.is_idle() {

@@ -5,22 +5,33 @@
 //! of [`FaultEntry`] can't express what it does, write a method in `world/injection.rs` and name it in `effect`.
 
 use serde::{Deserialize, Serialize};
+use switchyard_fabric::Health::{Degraded, Failed};
 use switchyard_model::GpuFault::{MemoryError, OffBus};
 
 use super::entry::Component::{Controller, Database, Node, Storage};
-use super::entry::When::{EveryMinute, Once, Repeated};
-use super::entry::{FaultEntry, Jobs, Scope, action, log};
+use super::entry::When::{EveryMinute, OnAbort, Once, Repeated};
+use super::entry::{FaultEntry, Jobs, Scope, action, inject, log, repair};
 use crate::command::Command;
 use crate::world::World;
 
 /// Each entry is `Variant "word" Scope "name" "about" { fields that differ from the defaults }`.
 macro_rules! catalog {
-    (injected { $($kind:ident $word:literal $scope:ident $name:literal $about:literal $fields:tt)* } commands { $($commands:tt)* }) => {
-        catalog!(INJECTED { $($kind $word $scope $name $about $fields)* } COMMAND { $($commands)* });
+    (
+        injected { $($kind:ident $word:literal $scope:ident $name:literal $about:literal $fields:tt)* }
+        commands { $($commands:tt)* }
+        hardware { $($part:ident $part_word:literal $part_scope:ident $part_name:literal $part_about:literal $part_fields:tt)* }
+    ) => {
+        catalog!(
+            INJECTED { $($kind $word $scope $name $about $fields)* }
+            COMMAND { $($commands)* }
+            HARDWARE { $($part $part_word $part_scope $part_name $part_about $part_fields)* }
+        );
 
         impl FaultKind {
-            /// The kinds that `inject` accepts.
+            /// The kinds that `inject` accepts on any cluster.
             pub const ALL: &[FaultKind] = &[$(FaultKind::$kind,)*];
+            /// The kinds that `inject` accepts on a cluster with modeled hardware.
+            pub const HARDWARE: &[FaultKind] = &[$(FaultKind::$part,)*];
         }
     };
     ($($defaults:ident {
@@ -35,7 +46,7 @@ macro_rules! catalog {
         }
 
         impl FaultKind {
-            /// Every kind: those that `inject` accepts, then those that have their own commands.
+            /// Every kind: the silent ones, those that have their own commands, and those of hardware parts.
             pub const CATALOG: &[FaultKind] = &[$($(FaultKind::$kind,)*)*];
 
             /// Its entry in the catalog.
@@ -51,6 +62,9 @@ macro_rules! catalog {
 
 const XID_48: &str =
     "{xid} 48, An uncorrectable double bit error (DBE) has been detected on GPU in the framebuffer";
+
+const XID_79: &str = "{xid} 79, GPU has fallen off the bus.";
+const LINK_DOWN: &str = "mlx5_core ib{number}: Link down";
 
 catalog! {
     injected {
@@ -177,7 +191,7 @@ catalog! {
         GpuOffBus "off_bus" Gpu "disconnected GPU" "The GPU falls off the bus until its node restarts, and its job dies." {
             effect: |world, fault, phase| world.set_gpu(fault, phase, OffBus),
             is_active: |world, fault| world.gpu_state(fault) == Some(OffBus),
-            logs: &[log(Node, "kernel", Once, "{xid} 79, GPU has fallen off the bus.")],
+            logs: &[log(Node, "kernel", Once, XID_79)],
             begin: action("Disconnect GPU {gpu}", "You disconnected {target}.",
                 |fault| Some(Command::BreakGpu { node: fault.node?, gpu: fault.gpu?, fault: OffBus })),
             end: action("", "", |_| None),
@@ -228,7 +242,113 @@ catalog! {
             ]),
         }
     }
+
+    // The fabric decides what these do to jobs. The fatal errors follow NVIDIA's Fabric Manager guide.
+    hardware {
+        GpuFailed "gpu_failed" Gpu "failed GPU" "The GPU's job aborts and is requeued. The GPU is out of service until it is repaired." {
+            health: Some(Failed),
+            logs: &[log(Node, "kernel", Once, XID_79)],
+            begin: inject("Fail GPU", "You failed {target}."),
+            end: repair("Repair GPU", REPAIRED),
+            caption: Some(["{target} failed.", "Any job on it aborts and is requeued. The node's other GPUs keep working."]),
+        }
+        GpuSlow "gpu_slow" Gpu "slow GPU" "The GPU runs at 70% of its speed, and its job's other GPUs wait for it." {
+            announced: false,
+            assumed: true,
+            health: Some(Degraded(70)),
+            gpu_reading: |gpu| (gpu.software_slowdown, gpu.clock_mhz) = (true, gpu.clock_mhz.min(1_386)),
+            logs: &[log(Node, "nv-hostengine", Once, "Detected clock throttling due to thermal violation in GPU {number}.")],
+            begin: inject("Slow down GPU", "You slowed {target} to 70% of its speed."),
+            end: repair("Restore GPU speed", RESTORED),
+            caption: Some(["{target} runs at 70% of its speed.", "In every step of a training job, all other GPUs wait for the slowest one."]),
+        }
+        NvSwitchFailed "nvswitch_failed" NvSwitch "failed NVSwitch"
+            "Jobs that use NVLink abort. The node or NVL72 rack takes no GPU jobs until the repair." {
+            health: Some(Failed),
+            logs: &[
+                log(Node, "kernel", Once, "{sxid} 20034, Fatal, Link 28 LTSSM Fault Up"),
+                log(Node, "kernel", OnAbort, "NVRM: Xid (PCI:0000:01:00): 45, Preemptive cleanup, due to previous errors"),
+            ],
+            begin: inject("Fail NVSwitch", "You failed {target}."),
+            end: repair("Repair NVSwitch", REPAIRED),
+            caption: Some([
+                "{target} failed.",
+                "Jobs that use NVLink there abort with Xid 45 and are requeued. No GPU job can start there until it is repaired.",
+            ]),
+        }
+        NvLinkFailed "nvlink_failed" Gpu "failed NVLink" "A job that uses the link aborts. The GPU is out of service until the repair." {
+            health: Some(Failed),
+            logs: &[
+                log(Node, "kernel", Once, "{xid} 74, NVLink: fatal error detected on link 0"),
+                log(Node, "kernel", OnAbort, "{xid} 45, Preemptive cleanup, due to previous errors"),
+            ],
+            begin: inject("Fail NVLink", "You failed an NVLink of {target}."),
+            end: repair("Repair NVLink", "You repaired the NVLink of {target}."),
+            caption: Some([
+                "An NVLink of {target} failed.",
+                "A job that uses it aborts and is requeued. This GPU takes no jobs, but the others keep their full speed.",
+            ]),
+        }
+        NvLinkReplays "nvlink_replays" Gpu "NVLink replays" "The GPU's NVLinks retransmit packets and lose half their bandwidth." {
+            announced: false,
+            assumed: true,
+            health: Some(Degraded(50)),
+            logs: &[log(Node, "kernel", Repeated(0, 60), "nvidia-nvswitch0: SXid (PCI:0000:80:00.0): 20001, Non-fatal, Link {number} TX Replay Error")],
+            begin: inject("Slow down NVLinks", "You made the NVLinks of {target} retransmit packets."),
+            end: repair("Restore NVLink speed", "You restored the NVLinks of {target} to full speed."),
+            caption: Some([
+                "The NVLinks of {target} run at half speed.",
+                "They retransmit corrupted packets. The job keeps running, but its collectives wait for the slowest link.",
+            ]),
+        }
+        NicFailed "nic_failed" Nic "failed NIC" "The job's other NICs carry the traffic. Without any working NIC, it hangs." {
+            assumed: true,
+            health: Some(Failed),
+            logs: &[log(Node, "kernel", Once, LINK_DOWN)],
+            begin: inject("Fail NIC", "You failed {target}."),
+            end: repair("Repair NIC", REPAIRED),
+            caption: Some(["{target} failed.", "The node's other NICs carry its traffic, so a job that spans nodes may slow down."]),
+        }
+        NicSlow "nic_slow" Nic "slow NIC" "The NIC runs at a quarter of its speed, and collectives between nodes wait for it." {
+            announced: false,
+            assumed: true,
+            health: Some(Degraded(25)),
+            logs: &[log(Node, "kernel", Once, "mlx5_core ib{number}: Link up, width 1X (supported: 4X)")],
+            begin: inject("Slow down NIC", "You slowed {target} to a quarter of its speed."),
+            end: repair("Restore NIC speed", RESTORED),
+            caption: Some([
+                "{target} runs at a quarter of its speed.",
+                "Collectives between nodes wait for the slowest NIC. Jobs on a single node aren't affected.",
+            ]),
+        }
+        RailLeafFailed "leaf_failed" Leaf "failed rail leaf" "Every node on the leaf loses its NIC on that rail. The other NICs take over." {
+            assumed: true,
+            health: Some(Failed),
+            logs: &[log(Node, "kernel", Once, LINK_DOWN), log(Controller, "opensm", Once, SWITCH_LOST)],
+            begin: inject("Fail leaf switch", "You failed {target}."),
+            end: repair("Repair leaf switch", REPAIRED),
+            caption: Some([
+                "{target} failed.",
+                "Every node on it loses its link to this switch. Jobs that span nodes move their traffic to the other NICs.",
+            ]),
+        }
+        SpineFailed "spine_failed" Spine "failed spine" "Every leaf loses uplink capacity. Jobs slow down if their traffic no longer fits." {
+            assumed: true,
+            health: Some(Failed),
+            logs: &[log(Controller, "opensm", Once, SWITCH_LOST)],
+            begin: inject("Fail spine switch", "You failed {target}."),
+            end: repair("Repair spine switch", REPAIRED),
+            caption: Some([
+                "{target} failed.",
+                "The other spines carry its traffic. Jobs slow down only if the remaining uplinks are full.",
+            ]),
+        }
+    }
 }
+
+const REPAIRED: &str = "You repaired {target}.";
+const RESTORED: &str = "You restored {target} to full speed.";
+const SWITCH_LOST: &str = "Reporting Generic Notice type:1 num:128 (Link state change); a switch was removed from the subnet";
 
 const NO_ACCOUNTING: [&str; 2] = [
     "Accounting isn't responding, but jobs keep running.",

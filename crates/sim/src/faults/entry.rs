@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use switchyard_fabric::Health;
+
 use super::{Fault, Phase};
 use crate::command::{Command, CommandError};
 use crate::operations::GpuReading;
@@ -23,11 +25,16 @@ pub struct FaultEntry {
     /// Whether the cluster reports it. A silent fault has to be found from its evidence.
     pub announced: bool,
 
+    /// Whether its effect on jobs is an assumption, without a measurement or vendor document behind it.
+    pub assumed: bool,
+
     /// What kind of target it has.
     pub scope: Scope,
     /// Where it is shown if its scope is the cluster or an account.
     pub component: Component,
 
+    /// The health that a hardware fault gives its part.
+    pub health: Option<Health>,
     /// Which jobs on its node it affects. A fault of a GPU or a job affects only the job there.
     pub(crate) affects: Jobs,
     /// The speed of those jobs, in thousandths of normal.
@@ -71,6 +78,8 @@ impl FaultEntry {
         name: "",
         about: "",
         announced: false,
+        assumed: false,
+        health: None,
         scope: Scope::Cluster,
         component: Component::Controller,
         affects: Jobs::None,
@@ -85,18 +94,24 @@ impl FaultEntry {
         utilization: Some(NORMAL_UTILIZATION),
         load: None,
         logs: &[],
-        begin: action("{name}", "You injected a fault: {fault}.", |fault| {
-            Some(Command::Inject(fault.clone()))
-        }),
-        end: action("Repair {name}", "You repaired a fault: {fault}.", |fault| {
-            Some(Command::Repair(fault.clone()))
-        }),
+        begin: inject("{name}", "You injected a fault: {fault}."),
+        end: repair("Repair {name}", "You repaired a fault: {fault}."),
         in_menu: true,
         caption: Some(["{fault}.", "{about}"]),
     };
 
     /// The defaults for a fault that has its own commands.
     pub(super) const COMMAND: FaultEntry = FaultEntry { announced: true, caption: None, ..Self::INJECTED };
+
+    /// The defaults for a fault of a hardware part. Menus find these through [`FaultKind::for_part`](super::FaultKind::for_part).
+    pub(super) const HARDWARE: FaultEntry = FaultEntry {
+        announced: true,
+        component: Component::Node,
+        effect: |world, fault, _| world.update_part(fault),
+        is_active: |world, fault| world.active_twin(fault).is_some(),
+        in_menu: false,
+        ..Self::INJECTED
+    };
 
     /// How the fault is started or repaired.
     pub const fn action(&self, phase: Phase) -> &Action {
@@ -133,6 +148,14 @@ pub enum Scope {
     Rack,
     /// A power feed.
     Feed,
+    /// One NVSwitch of a node, or of its NVL72 rack.
+    NvSwitch,
+    /// One NIC of a node.
+    Nic,
+    /// A leaf switch of the compute fabric.
+    Leaf,
+    /// A spine switch of the compute fabric.
+    Spine,
 }
 
 impl Scope {
@@ -149,6 +172,10 @@ impl Scope {
             Scope::Host => "a replica or a node",
             Scope::Rack => "a rack",
             Scope::Feed => "a power feed",
+            Scope::NvSwitch => "a node and an NVSwitch",
+            Scope::Nic => "a node and a NIC",
+            Scope::Leaf => "a leaf switch",
+            Scope::Spine => "a spine switch",
         }
     }
 }
@@ -187,6 +214,16 @@ pub struct Action {
     pub(super) command: fn(&Fault) -> Option<Command>,
 }
 
+/// Starts a fault with `inject`.
+pub(super) const fn inject(label: &'static str, sentence: &'static str) -> Action {
+    action(label, sentence, |fault| Some(Command::Inject(fault.clone())))
+}
+
+/// Ends a fault with `repair`.
+pub(super) const fn repair(label: &'static str, sentence: &'static str) -> Action {
+    action(label, sentence, |fault| Some(Command::Repair(fault.clone())))
+}
+
 pub(super) const fn action(
     label: &'static str,
     sentence: &'static str,
@@ -205,8 +242,19 @@ pub struct LogLine {
     pub unit: &'static str,
     /// When it is logged.
     pub when: When,
-    /// The message. `{xid}` stands for the prefix of an Xid error on the fault's GPU.
+    /// The message. `{xid}` stands for the prefix of an Xid error on the fault's GPU, `{sxid}` for that of an error on its
+    /// NVSwitch, and `{number}` for the number of its GPU, NVSwitch or NIC.
     pub text: &'static str,
+}
+
+impl LogLine {
+    /// The message for the GPU, NVSwitch or NIC with this number.
+    pub fn text_for(&self, number: u32) -> String {
+        self.text
+            .replace("{xid}", &format!("NVRM: Xid (PCI:0000:{:02x}:00):", number + 1))
+            .replace("{sxid}", &format!("nvidia-nvswitch{number}: SXid (PCI:0000:{:02x}:00.0):", number + 0x80))
+            .replace("{number}", &number.to_string())
+    }
 }
 
 pub(super) const fn log(host: Component, unit: &'static str, when: When, text: &'static str) -> LogLine {
@@ -223,13 +271,15 @@ pub enum When {
     Repeated(i64, i64),
     /// At the start of every minute.
     EveryMinute,
+    /// When the fault begins, on the nodes where it aborts a job.
+    OnAbort,
 }
 
 impl When {
     /// The seconds at which the line is logged for a fault that lasts from `since` to `until`, latest first.
     pub fn times(self, since: i64, until: i64) -> impl Iterator<Item = i64> {
         let (first, interval) = match self {
-            When::Once => (since, i64::MAX),
+            When::Once | When::OnAbort => (since, i64::MAX),
             When::Repeated(delay, interval) => (since + delay, interval),
             When::EveryMinute => (since + 60 - since % 60, 60),
         };

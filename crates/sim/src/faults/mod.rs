@@ -4,6 +4,7 @@
 
 mod catalog;
 mod entry;
+mod parts;
 
 use std::sync::Arc;
 
@@ -39,7 +40,7 @@ impl TryFrom<String> for FaultKind {
     type Error = SpellingError;
 
     fn try_from(word: String) -> Result<Self, SpellingError> {
-        SpellingError::choose("fault", &word, FaultKind::ALL, FaultKind::word)
+        SpellingError::choose("fault", &word, &FaultKind::injectable().collect::<Vec<_>>(), FaultKind::word)
     }
 }
 
@@ -96,6 +97,14 @@ pub struct Fault {
     pub job: Option<JobId>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub account: Option<Arc<str>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub nvswitch: Option<u32>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub nic: Option<u32>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub leaf: Option<u32>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub spine: Option<u32>,
     // Only faults that have their own commands use these.
     #[serde(skip)]
     pub replica: Option<ReplicaId>,
@@ -108,17 +117,21 @@ pub struct Fault {
 impl Fault {
     /// Without a target.
     pub const fn new(kind: FaultKind) -> Self {
-        Fault { kind, node: None, gpu: None, job: None, account: None, replica: None, rack: None, feed: None }
+        Fault { kind, node: None, gpu: None, job: None, account: None, nvswitch: None, nic: None, leaf: None, spine: None, replica: None, rack: None, feed: None }
     }
 
-    /// With those of these targets that its kind takes.
+    /// With those of these targets that its kind takes. `gpu` also numbers an NVSwitch, NIC, leaf or spine.
     pub fn on(kind: FaultKind, node: NodeId, gpu: u32, job: JobId, account: &str) -> Self {
         let scope = kind.scope();
         Fault {
-            node: matches!(scope, Scope::Node | Scope::AnyNodes | Scope::Gpu).then_some(node),
+            node: matches!(scope, Scope::Node | Scope::AnyNodes | Scope::Gpu | Scope::NvSwitch | Scope::Nic).then_some(node),
             gpu: (scope == Scope::Gpu).then_some(gpu),
             job: (scope == Scope::Job).then_some(job),
             account: (scope == Scope::Account).then(|| account.into()),
+            nvswitch: (scope == Scope::NvSwitch).then_some(gpu),
+            nic: (scope == Scope::Nic).then_some(gpu),
+            leaf: (scope == Scope::Leaf).then_some(gpu),
+            spine: (scope == Scope::Spine).then_some(gpu),
             ..Fault::new(kind)
         }
     }
@@ -154,10 +167,11 @@ impl Fault {
     pub(crate) fn can_be_injected(&self) -> bool {
         let account = self.account.as_deref().unwrap_or_default();
         let node = self.node.unwrap_or(NodeId(0));
+        let number = self.gpu.or(self.nvswitch).or(self.nic).or(self.leaf).or(self.spine);
         let complete =
-            Fault::on(self.kind, node, self.gpu.unwrap_or(0), self.job.unwrap_or(JobId(0)), account);
+            Fault::on(self.kind, node, number.unwrap_or(0), self.job.unwrap_or(JobId(0)), account);
         let is_on_all_nodes = self.kind.scope() == Scope::AnyNodes && *self == Fault::new(self.kind);
-        FaultKind::ALL.contains(&self.kind) && (*self == complete || is_on_all_nodes)
+        FaultKind::injectable().any(|kind| kind == self.kind) && (*self == complete || is_on_all_nodes)
     }
 }
 

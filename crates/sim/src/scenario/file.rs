@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use switchyard_model::{FleetSpec, InitialState, SimTime, Site};
+use switchyard_fabric::{Hardware, Profiles};
+use switchyard_model::{FleetSpec, InitialState, Reliability, SimTime, Site};
 use switchyard_scheduler::Policy;
 
 use super::{RequiredRules, Scenario, WorkloadSource, default_policy, default_replicas};
@@ -14,9 +15,9 @@ use crate::sabotage::Sabotage;
 use crate::scenario_syntax;
 use crate::timing::Timing;
 
-/// The fields of [`Scenario`], with those of its [`Environment`] next to them.
+/// The fields of [`Scenario`], with those of its [`Environment`] and its hardware settings next to them.
 #[derive(Serialize, Deserialize)]
-#[serde(remote = "Scenario", deny_unknown_fields)]
+#[serde(deny_unknown_fields, expecting = "struct Scenario")]
 struct ScenarioFile {
     /// Only editors use it.
     #[serde(rename = "$schema", default, skip_serializing)]
@@ -28,16 +29,24 @@ struct ScenarioFile {
     #[serde(default)]
     seed: u64,
     #[serde(default, skip_serializing_if = "is_default")]
+    hardware: Option<Hardware>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    nodes: Option<u32>,
+    #[serde(default, skip_serializing_if = "is_default")]
     fleet: Option<FleetSpec>,
-    #[serde(default, skip_serializing_if = "is_default", getter = "site")]
+    #[serde(default, skip_serializing_if = "is_default")]
+    profiles: Profiles,
+    #[serde(default, skip_serializing_if = "is_default")]
+    reliability: Reliability,
+    #[serde(default, skip_serializing_if = "is_default")]
     site: Arc<Site>,
-    #[serde(default, skip_serializing_if = "is_default", getter = "unix_start")]
+    #[serde(default, skip_serializing_if = "is_default")]
     unix_start: Option<u64>,
-    #[serde(default, skip_serializing_if = "is_default", getter = "instant")]
+    #[serde(default, skip_serializing_if = "is_default")]
     instant: bool,
-    #[serde(default, skip_serializing_if = "is_default", getter = "Scenario::jobs")]
+    #[serde(default, skip_serializing_if = "is_default")]
     workload: WorkloadSource,
-    #[serde(default, skip_serializing_if = "is_default", getter = "initial")]
+    #[serde(default, skip_serializing_if = "is_default")]
     initial: Option<Arc<InitialState>>,
     #[serde(default = "default_policy")]
     policy: Arc<str>,
@@ -65,31 +74,60 @@ pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-fn site(scenario: &Scenario) -> Arc<Site> {
-    scenario.environment().site
+impl From<&Scenario> for ScenarioFile {
+    fn from(scenario: &Scenario) -> ScenarioFile {
+        let Environment { site, unix_start, initial, instant } = scenario.environment();
+        let nodes = scenario.node_count();
+        ScenarioFile {
+            _schema: String::new(),
+            version: scenario.version,
+            name: scenario.name.clone(),
+            about: scenario.about.clone(),
+            seed: scenario.seed,
+            hardware: scenario.hardware().cloned(),
+            nodes,
+            fleet: scenario.fleet.clone().filter(|_| nodes.is_none()),
+            profiles: scenario.profiles().cloned().unwrap_or_default(),
+            reliability: scenario.reliability().cloned().unwrap_or_default(),
+            site,
+            unix_start,
+            instant,
+            workload: scenario.jobs().clone(),
+            initial,
+            policy: scenario.policy.clone(),
+            policies: scenario.policies.clone(),
+            replicas: scenario.replicas,
+            spares: scenario.spares,
+            timing: scenario.timing.clone(),
+            broken: scenario.broken.clone(),
+            expect: scenario.expect.clone(),
+            without: scenario.without.clone(),
+            until: scenario.until,
+            interventions: scenario.interventions.clone(),
+        }
+    }
 }
 
-fn unix_start(scenario: &Scenario) -> Option<u64> {
-    scenario.environment().unix_start
-}
+impl TryFrom<ScenarioFile> for Scenario {
+    type Error = String;
 
-fn instant(scenario: &Scenario) -> bool {
-    scenario.environment().instant
-}
-
-fn initial(scenario: &Scenario) -> Option<Arc<InitialState>> {
-    scenario.environment().initial
-}
-
-impl From<ScenarioFile> for Scenario {
-    fn from(file: ScenarioFile) -> Scenario {
+    fn try_from(file: ScenarioFile) -> Result<Scenario, String> {
+        let fleet = match (&file.hardware, file.nodes, file.fleet) {
+            (None, ..) if !file.profiles.is_default() => {
+                return Err("`profiles` needs `hardware`, such as \"dgx-h100\"".to_owned());
+            }
+            (_, None, fleet) => fleet,
+            (None, Some(_), _) => return Err("`nodes` needs `hardware`, such as \"dgx-h100\"".to_owned()),
+            (_, Some(_), Some(_)) => return Err("give either `nodes` or `fleet`, but not both".to_owned()),
+            (Some(hardware), Some(nodes), None) => Some(hardware.fleet(nodes).map_err(|error| error.to_string())?),
+        };
         let ScenarioFile { site, unix_start, initial, instant, .. } = file;
         let scenario = Scenario {
             version: file.version,
             name: file.name,
             about: file.about,
             seed: file.seed,
-            fleet: file.fleet,
+            fleet,
             workload: file.workload,
             policy: file.policy,
             policies: file.policies,
@@ -102,18 +140,19 @@ impl From<ScenarioFile> for Scenario {
             until: file.until,
             interventions: file.interventions,
         };
-        scenario.with_environment(Environment { site, unix_start, initial, instant })
+        let scenario = scenario.on_hardware(file.hardware).with_profiles(file.profiles).with_reliability(file.reliability);
+        Ok(scenario.with_environment(Environment { site, unix_start, initial, instant }))
     }
 }
 
 impl Serialize for Scenario {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        ScenarioFile::serialize(self, serializer)
+        ScenarioFile::from(self).serialize(serializer)
     }
 }
 
 impl<'de> Deserialize<'de> for Scenario {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Scenario, D::Error> {
-        ScenarioFile::deserialize(deserializer)
+        ScenarioFile::deserialize(deserializer)?.try_into().map_err(serde::de::Error::custom)
     }
 }

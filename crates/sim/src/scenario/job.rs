@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_fabric::Profile;
 use switchyard_model::{
     Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, Resources, Shape, SimDuration, SimTime,
     Truth,
@@ -68,7 +69,7 @@ pub struct DetailedJob {
     pub after: Vec<Dependency>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub reservation: Option<Arc<str>>,
-    /// The name of its job profile, which decides how its speed depends on its placement.
+    /// Its job profile, such as `data-parallel`, which decides how its speed depends on its placement.
     #[serde(default, skip_serializing_if = "is_default")]
     pub profile: Option<Arc<str>>,
     /// Slurm's `--segment`.
@@ -80,7 +81,7 @@ pub struct DetailedJob {
     /// The time of Slurm's `--switches=COUNT@TIME`.
     #[serde(default, with = "perhaps_duration", skip_serializing_if = "is_default")]
     pub switches_wait: Option<SimDuration>,
-    /// Its own checkpoint interval, in place of the scenario's.
+    /// Its own checkpoint interval, in place of the scenario's. Zero means that it writes none.
     #[serde(default, with = "perhaps_duration", skip_serializing_if = "is_default")]
     pub checkpoint: Option<SimDuration>,
 }
@@ -142,7 +143,12 @@ impl DetailedJob {
         }
         spec.terms.set_option(JobOption::SWITCHES, self.switches);
         spec.terms.set_option(JobOption::SWITCH_WAIT, self.switches_wait);
-        Ok(Job { spec: Arc::new(spec), truth: Truth::new(self.runs) })
+        if self.checkpoint.is_some_and(|interval| !interval.is_zero() && interval < SimDuration::from_secs(1)) {
+            return Err(JobError::new("checkpoint", "the checkpoint interval must be at least 1 second, or 0 for none"));
+        }
+        let profile = self.profile.as_deref().map(str::parse::<Profile>).transpose();
+        let profile = profile.map_err(|error| JobError::new("profile", error))?;
+        Ok(Job { spec: Arc::new(spec), truth: Truth::new(self.runs).with_profile(profile) })
     }
 
     fn shape(&self, node: Resources) -> Result<Shape, JobError> {

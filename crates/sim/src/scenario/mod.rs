@@ -1,6 +1,7 @@
 //! The complete description of a run.
 
 mod file;
+mod hardware;
 mod job;
 pub(crate) mod reservation;
 mod text;
@@ -15,6 +16,7 @@ use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use switchyard_workload::{Report, Workload, check_site, fit_terms, scale_to};
 use thiserror::Error;
 
+pub use self::hardware::HardwareSettings;
 pub use self::job::DetailedJob;
 pub(crate) use self::job::submitted_job;
 pub use self::workload::{HandJob, WorkloadSource};
@@ -177,7 +179,11 @@ impl Scenario {
             serde_json::from_str(&switchyard_workload::plain_json(text)).map_err(|error| {
                 let said = error.to_string();
                 let problem = said.split(" at line ").next().unwrap_or(&said).to_owned();
-                ScenarioError::Syntax { line: error.line(), column: error.column(), problem }
+                // Keys that contradict each other are found once the whole file is read, so they have no position.
+                match error.line() {
+                    0 => ScenarioError::field("hardware", &problem),
+                    line => ScenarioError::Syntax { line, column: error.column(), problem },
+                }
             })?;
         if scenario.version != SCENARIO_VERSION {
             return Err(ScenarioError::Version { found: scenario.version });
@@ -185,16 +191,30 @@ impl Scenario {
         Ok(scenario)
     }
 
-    /// Where the jobs come from. This is never [`WorkloadSource::InEnvironment`].
+    /// Where the jobs come from. This is never [`WorkloadSource::InEnvironment`] or [`WorkloadSource::OnHardware`].
     pub fn jobs(&self) -> &WorkloadSource {
+        match self.without_environment() {
+            WorkloadSource::OnHardware { jobs, .. } => jobs,
+            jobs => jobs,
+        }
+    }
+
+    /// Changes where the jobs come from, and keeps the environment and the hardware.
+    pub fn jobs_mut(&mut self) -> &mut WorkloadSource {
+        match self.without_environment_mut() {
+            WorkloadSource::OnHardware { jobs, .. } => jobs,
+            jobs => jobs,
+        }
+    }
+
+    fn without_environment(&self) -> &WorkloadSource {
         match &self.workload {
             WorkloadSource::InEnvironment { jobs, .. } => jobs,
             jobs => jobs,
         }
     }
 
-    /// Changes where the jobs come from, and keeps the environment.
-    pub fn jobs_mut(&mut self) -> &mut WorkloadSource {
+    fn without_environment_mut(&mut self) -> &mut WorkloadSource {
         match &mut self.workload {
             WorkloadSource::InEnvironment { jobs, .. } => jobs,
             jobs => jobs,
@@ -217,7 +237,7 @@ impl Scenario {
     /// The same scenario in another environment.
     #[must_use]
     pub fn with_environment(mut self, environment: Environment) -> Scenario {
-        self.workload = std::mem::take(self.jobs_mut());
+        self.workload = std::mem::take(self.without_environment_mut());
         if environment != Environment::default() {
             self.workload = WorkloadSource::InEnvironment { jobs: Box::new(self.workload), environment };
         }

@@ -1,19 +1,24 @@
 //! A scenario as a person would write it: only what differs from the usual, and each intervention on one line.
 
 use serde_json::{Map, Value};
+use switchyard_model::Reliability;
 
 use crate::scenario::Scenario;
 use crate::timing::Timing;
 
 /// In the order in which they are read.
-const KEYS: [&str; 20] = [
+const KEYS: [&str; 24] = [
     "version",
     "name",
     "about",
     "seed",
     "replicas",
     "spares",
+    "hardware",
+    "nodes",
     "fleet",
+    "profiles",
+    "reliability",
     "site",
     "unix_start",
     "instant",
@@ -38,11 +43,16 @@ impl Scenario {
             _ => Map::new(),
         };
         let mut all = object(serde_json::to_value(self));
-        let usual = object(serde_json::to_value(Timing::default()));
-        if let Some(Value::Object(timing)) = all.get_mut("timing") {
-            timing.retain(|key, value| usual.get(key) != Some(value));
-            if timing.is_empty() {
-                all.remove("timing");
+        let defaults = [
+            ("timing", object(serde_json::to_value(Timing::default()))),
+            ("reliability", object(serde_json::to_value(Reliability::default()))),
+        ];
+        for (name, usual) in defaults {
+            if let Some(Value::Object(settings)) = all.get_mut(name) {
+                settings.retain(|key, value| usual.get(key) != Some(value));
+                if settings.is_empty() {
+                    all.remove(name);
+                }
             }
         }
         let lines = KEYS.iter().filter_map(|key| Some(format!("  \"{key}\": {}", text(all.get(*key)?, 1))));

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{Resources, SimDuration, SimTime};
 
 use super::file::is_default;
+use super::hardware::HardwareSettings;
 use super::job::DetailedJob;
 use crate::environment::Environment;
 use crate::scenario_syntax;
@@ -44,6 +45,10 @@ pub enum WorkloadSource {
     #[serde(skip)]
     #[non_exhaustive]
     InEnvironment { jobs: Box<WorkloadSource>, environment: Environment },
+    /// The same for the scenario's hardware, profiles and reliability settings. It goes inside `InEnvironment`.
+    #[serde(skip)]
+    #[non_exhaustive]
+    OnHardware { jobs: Box<WorkloadSource>, settings: Box<HardwareSettings> },
 }
 
 /// A file has one key for both kinds of job lists.
@@ -89,7 +94,7 @@ impl WorkloadSource {
             WorkloadSource::Generate { .. } | WorkloadSource::Trace { .. } => Vec::new(),
             WorkloadSource::Jobs(jobs) => jobs.iter().map(|job| (*job).into()).collect(),
             WorkloadSource::DetailedJobs(jobs) => jobs.clone(),
-            WorkloadSource::InEnvironment { jobs, .. } => jobs.listed(),
+            WorkloadSource::InEnvironment { jobs, .. } | WorkloadSource::OnHardware { jobs, .. } => jobs.listed(),
         }
     }
 }

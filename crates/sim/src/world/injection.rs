@@ -40,6 +40,7 @@ impl World {
         if !fault.can_be_injected() {
             return Err(CommandError::FaultTarget(fault.kind));
         }
+        self.check_part(fault)?;
         if let Some(job) = fault.job.filter(|job| !self.context.truths.contains_key(job)) {
             return Err(OrderError::NoSuchJob(job).into());
         }
@@ -58,7 +59,7 @@ impl World {
         if let Some(job) = fault.job.filter(has_ended) {
             return Err(OrderError::HasEnded(job).into());
         }
-        if self.operations().has(fault) {
+        if self.active_twin(fault).is_some() {
             return Err(CommandError::FaultStands);
         }
         if self.operations().active().len() == FAULTS_MAX {
@@ -73,9 +74,7 @@ impl World {
     }
 
     pub(super) fn repair(&mut self, fault: &Fault) -> Result<(), CommandError> {
-        if !self.operations().has(fault) {
-            return Err(CommandError::NoSuchFault);
-        }
+        let fault = &self.active_twin(fault).ok_or(CommandError::NoSuchFault)?.clone();
         self.context.operations.end(self.context.now, &|other| other == fault);
         self.follow_fault(fault, Phase::End)
     }
@@ -145,7 +144,7 @@ impl World {
         }
     }
 
-    fn crash(&mut self, host: Endpoint) -> Result<(), CommandError> {
+    pub(super) fn crash(&mut self, host: Endpoint) -> Result<(), CommandError> {
         match host {
             Endpoint::Replica(id) => {
                 let replica = find_replica(&mut self.replicas, id)?;
@@ -192,6 +191,7 @@ impl World {
                     return Err(CommandError::NodeIsUp(node_name(&context.fleet, id)));
                 }
                 agent.restart(context);
+                self.end_failure(id);
             }
             Endpoint::Login => {}
         }
@@ -217,6 +217,7 @@ impl World {
         match (agent.gpus().of(gpu), phase) {
             (Some(GpuFault::OffBus), _) => return Err(CommandError::GpuIsOffBus),
             (Some(current), Phase::Begin) if current == state => return Err(CommandError::GpuIsBroken),
+            (Some(GpuFault::Unavailable), Phase::End) => return Err(CommandError::GpuIsUnavailable),
             (None, Phase::End) => return Err(CommandError::GpuIsSound),
             (_, Phase::Begin) => agent.break_gpu(gpu, state, &mut self.context),
             (_, Phase::End) => agent.reset_gpu(gpu, &mut self.context),
@@ -239,7 +240,8 @@ impl World {
         let replicas = (0..self.replicas.len() as u32).map(|id| Endpoint::Replica(ReplicaId(id)));
         let nodes = (0..self.agents.len() as u32).map(|id| Endpoint::Node(NodeId(id)));
         for host in replicas.chain(nodes) {
-            if self.context.net.hosts().feed(host) == Some(feed) {
+            let awaits_repair = matches!(host, Endpoint::Node(node) if self.node_failure(node).is_some());
+            if self.context.net.hosts().feed(host) == Some(feed) && !awaits_repair {
                 // A host may have been down already. It boots with the rest.
                 drop(if phase == Phase::Begin { self.crash(host) } else { self.boot(host) });
             }

@@ -30,6 +30,8 @@ const NO_REPLAY: ScenarioError =
 pub struct LateStart {
     world: World,
     moment: SimTime,
+    /// When the simulation takes over from the replay.
+    handover: SimTime,
     boot: SimDuration,
     replay: Option<Box<StepwiseReplay<'static>>>,
     phase: Phase,
@@ -63,13 +65,15 @@ impl LateStart {
         if moment + SimDuration::from_secs(86_400) + boot == SimTime::MAX {
             return Err(NO_REPLAY);
         }
-        let has_past = moment > SimTime::ZERO + boot || given.is_some();
-        let replay = has_past.then(|| world.begin_replay(moment).map(Box::new)).transpose()?;
+        // A replay can't hand over the progress of slowed jobs, checkpoints or failed nodes, so those are simulated.
+        let handover = if scenario.has_hardware_or_reliability() { given.unwrap_or_default() } else { moment };
+        let has_past = handover > SimTime::ZERO + boot || given.is_some();
+        let replay = has_past.then(|| world.begin_replay(handover).map(Box::new)).transpose()?;
         if !has_past {
             world.switch_on(None);
         }
         let phase = if has_past { Phase::Replay } else { Phase::Boot };
-        Ok(LateStart { world, moment, boot, replay, phase })
+        Ok(LateStart { world, moment, handover, boot, replay, phase })
     }
 
     /// Replays one instant, commits one entry or lets one event happen. Tells whether all is done.
@@ -78,12 +82,13 @@ impl LateStart {
     /// When the jobs can't be replayed.
     pub fn advance(&mut self) -> Result<bool, ScenarioError> {
         let (world, moment) = (&mut self.world, self.moment);
+        let handover = self.handover;
         match &mut self.phase {
             Phase::Replay => {
                 let replay = self.replay.as_mut().ok_or(NO_REPLAY)?;
-                if !replay.advance(moment).map_err(|_| NO_REPLAY)? {
+                if !replay.advance(handover).map_err(|_| NO_REPLAY)? {
                     // What a resumed replay has not seen yet is submitted in the run.
-                    let seen = if world.environment().is_past(replay.now()) { replay.now() } else { moment };
+                    let seen = if world.environment().is_past(replay.now()) { replay.now() } else { handover };
                     let jobs = &world.jobs[..world.jobs.partition_point(|job| job.spec.submit <= seen)];
                     world.submitted = jobs.len() as u32;
                     let rules = world.policy().preempt.unwrap_or_default();
@@ -102,7 +107,7 @@ impl LateStart {
                         return Err(NO_REPLAY);
                     }
                 } else {
-                    world.end_past(moment, self.boot);
+                    world.end_past(handover, self.boot);
                     world.switch_on(self.replay.take().as_deref());
                     self.phase = Phase::Boot;
                 }
@@ -124,6 +129,7 @@ impl LateStart {
         let share = |at: SimTime| at.as_secs_f64() / self.moment.as_secs_f64().max(1.0);
         match &self.phase {
             Phase::Replay => self.replay.as_ref().map_or(0.0, |replay| share(replay.now()) / 2.0),
+            Phase::Boot if self.handover < self.moment => share(self.world.now()),
             Phase::Commit { .. } | Phase::Boot => f64::midpoint(1.0, share(self.world.now())),
         }
     }
@@ -149,7 +155,8 @@ impl World {
     /// elected. It costs that replay instead of the simulation of all that time.
     ///
     /// The log begins here. The leader's scheduler is that of any new leader: it makes reservations and sets its timers anew, and
-    /// charges accounts for the jobs that have ended. A moment too early for an election is simulated from 0.
+    /// charges accounts for the jobs that have ended. A moment too early for an election is simulated from 0, and so is a
+    /// scenario with hardware or reliability settings.
     ///
     /// If the scenario has an initial state, the replay starts from it, and an earlier `moment` means the time of that state. In an
     /// [instant](crate::Environment::instant) environment the leader takes over the replay's scheduler, so later starts match the replay.

@@ -4,14 +4,17 @@
 //! effect after everything that happens at its moment, whether it comes from a hand or from a file.
 
 mod commands;
+mod failures;
 mod fingerprint;
 mod forecast;
+mod hardware;
 mod heartbeats;
 mod injection;
 mod late_start;
 mod monitor;
 mod never_starting;
 mod past;
+mod progress_strip;
 mod query;
 mod requests;
 mod sensors;
@@ -22,11 +25,14 @@ mod workload;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, NodeId, ReplicaId, RunDigest, SimTime};
+use switchyard_model::{Fleet, GpuFault, Job, NodeId, ReplicaId, RunDigest, SimTime};
 use switchyard_workload::LimitModel;
 
+use self::failures::Failures;
+pub use self::failures::NodeFailure;
 use self::fingerprint::fingerprint;
 pub use self::late_start::LateStart;
+pub use self::progress_strip::{ProgressStrip, Stretch, StretchKind};
 use self::workload::limit_model;
 use crate::agent::Agent;
 use crate::client::Login;
@@ -55,6 +61,7 @@ pub struct World {
     replicas: Vec<Replica>,
     agents: Vec<Agent>,
     login: Login,
+    failures: Option<Box<Failures>>,
     jobs: Arc<Vec<Job>>,
     /// The same with the time limits that they came with.
     given: Arc<Vec<Job>>,
@@ -224,6 +231,10 @@ impl World {
             {
                 return Err(CommandError::Reason);
             }
+            Command::BreakGpu { fault: GpuFault::Unavailable, .. } => {
+                let problem = "break_gpu takes memory_error or off_bus; to fail a part, use inject";
+                return Err(CommandError::Workload(problem.to_owned()));
+            }
             Command::Inject(fault) | Command::Repair(fault) => self.check_fault(fault)?,
             Command::SetLimits(model) => limit_model(model).map(drop)?,
             Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
@@ -287,7 +298,13 @@ impl World {
                 let job = HandJob { at: self.now(), nodes, runs, limit };
                 self.add_job(self.job_for(&job.into())?);
             }
-            Command::SubmitJob(job) => self.add_job(self.job_for(job)?),
+            Command::SubmitJob(request) => {
+                let job = self.job_for(request)?;
+                if let Some(interval) = request.checkpoint {
+                    self.context.progress.set_interval(job.spec.id, interval);
+                }
+                self.add_job(job);
+            }
             Command::CreateReservation(reservation) => {
                 self.login.ask(Op::CreateReservation(reservation.clone()), context);
             }
@@ -369,11 +386,13 @@ impl World {
                 }
             }
             ScheduledEvent::Monitor => self.monitor(),
+            ScheduledEvent::NodeFailures => self.fail_and_repair_nodes(),
             ScheduledEvent::Hidden { place } => self.carry_out_hidden(place),
         }
         if !self.context.operations.epilogs.is_empty() {
             self.run_epilogs();
         }
+        self.follow_fabric();
         self.check_grantor();
     }
 

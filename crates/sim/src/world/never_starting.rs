@@ -38,6 +38,7 @@ impl World {
             Reason::NodesUnavailable { unavailable, .. } => {
                 *unavailable as usize <= self.cluster_state().noted_nodes()
             }
+            Reason::Topology(problem) => problem.is_permanent(),
             Reason::NeverFits { .. }
             | Reason::BadConstraints { .. }
             | Reason::NoSuchDomain { .. }

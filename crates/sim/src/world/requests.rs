@@ -34,6 +34,9 @@ impl World {
         }
         match self.reason_on_empty_cluster(spec) {
             Some(Reason::Reservation { problem: ReservationProblem::Ahead { .. }, .. }) => Ok(()),
+            Some(Reason::Topology(problem)) if problem.is_permanent() => {
+                refuse(Reason::Topology(problem).to_string().trim_end_matches('.'))
+            }
             Some(
                 reason @ (Reason::NeverFits { .. }
                 | Reason::BadConstraints { .. }

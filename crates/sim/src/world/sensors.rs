@@ -1,5 +1,6 @@
 //! What the drivers, the ports and the collectors of the nodes show at this moment.
 
+use switchyard_fabric::Part;
 use switchyard_model::{GpuFault, JobId, NodeId, RunDigest, SimDuration, SimTime};
 
 use super::World;
@@ -47,15 +48,19 @@ impl World {
             return Probe::Unreadable;
         };
         let broken = agent.gpus().of(slot);
+        let device = self.fabric().and_then(|fabric| fabric.device(node, slot));
+        let physical = device.map_or(slot, |device| device.gpu);
         if broken == Some(GpuFault::OffBus)
+            || self.operations().has(&Fault::on_part(FaultKind::GpuFailed, Part::Gpu(node, physical)))
             || self.fleet().node(node).is_none_or(|node| slot >= node.capacity.gpus)
         {
             return Probe::Absent;
         }
         let mut gpu = self.load_of(agent, node, slot);
-        gpu.uncorrectable_dram = broken.is_some().into();
+        gpu.uncorrectable_dram = (broken == Some(GpuFault::MemoryError)).into();
         let faults = self.operations().active().iter().map(|outage| &outage.fault);
-        for fault in faults.filter(|fault| (fault.node, fault.gpu) == (Some(node), Some(slot))) {
+        let number = |fault: &Fault| if fault.kind.is_hardware() { physical } else { slot };
+        for fault in faults.filter(|fault| (fault.node, fault.gpu) == (Some(node), Some(number(fault)))) {
             (fault.kind.entry().gpu_reading)(&mut gpu);
         }
         gpu.uncorrectable_lifetime = gpu.uncorrectable_sram + gpu.uncorrectable_dram;

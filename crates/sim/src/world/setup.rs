@@ -2,19 +2,24 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Job, JobId, ReplicaId, RunDigest, SimTime, Site};
+use switchyard_fabric::Fabric;
+use switchyard_model::{Fleet, FleetSpec, Job, JobId, Reliability, ReplicaId, RunDigest, SimTime, Site};
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fleet_for};
 
 use super::World;
+use super::failures::Failures;
+use super::heartbeats::MOST_NODES_WITH_ALL_HEARTBEATS;
 use super::workload::smallest_node;
-use crate::agent::Agent;
+use crate::agent::{Agent, AttemptProgress};
 use crate::client::Login;
 use crate::cluster_state::{OrderError, Roster};
 use crate::command::{Command, CommandError};
 use crate::context::SimContext;
 use crate::control::Replica;
 use crate::environment::Environment;
+use crate::hardware::LiveHardware;
+use crate::idle_nodes::IdleNodes;
 use crate::scenario::{DetailedJob, HandJob, Scenario, ScenarioError, WorkloadSource};
 
 impl World {
@@ -48,6 +53,14 @@ impl World {
         jobs: Vec<Job>,
     ) -> Result<World, ScenarioError> {
         let (policies, environment) = (scenario.check()?, scenario.environment());
+        let hardware = live_hardware(scenario, &fleet)?;
+        let nodes = fleet.nodes().len();
+        let failures = scenario.reliability().map(|settings| {
+            settings.validate(nodes as u32).map(|()| Box::new(Failures::new(settings, scenario.seed, nodes as u32)))
+        });
+        let failures = failures
+            .transpose()
+            .map_err(|error| ScenarioError::field(&format!("reliability.{}", error.field), &error.problem))?;
         let fleet = Arc::new(fleet);
         let seed = scenario.seed;
         let mut jobs = jobs;
@@ -65,6 +78,18 @@ impl World {
         context.checker.set_environment(&environment);
         context.checker.schedules_by(&context.policies.in_force(context.policies.first()).discipline);
         context.environment = environment;
+        context.hardware = hardware;
+        if scenario.has_hardware_or_reliability() {
+            context.progress = AttemptProgress::for_all_jobs(scenario.reliability().unwrap_or(&Reliability::default()));
+            if nodes > MOST_NODES_WITH_ALL_HEARTBEATS && scenario.timing.has_reliable_heartbeats() {
+                context.idle_nodes = IdleNodes::enabled(nodes);
+            }
+        }
+        if let WorkloadSource::DetailedJobs(listed) = scenario.jobs() {
+            for (id, interval) in (1..).zip(listed).filter_map(|(id, job)| Some((id, job.checkpoint?))) {
+                context.progress.set_interval(JobId(id), interval);
+            }
+        }
         context.broken = scenario.broken.iter().collect();
         context.broken_since.turn(0, context.broken);
         let hosts = scenario.replicas + scenario.spares;
@@ -85,6 +110,7 @@ impl World {
             replicas,
             agents,
             login: Login::new(),
+            failures,
             given: Arc::clone(&jobs),
             jobs,
             limits: LimitModel::AsGiven,
@@ -104,6 +130,8 @@ impl World {
 
     /// Starts all processes, and the submissions. `past` is the replay that led up to this moment.
     pub(super) fn switch_on(&mut self, past: Option<&StepwiseReplay<'_>>) {
+        self.set_spares_aside();
+        self.follow_fabric();
         let context = &mut self.context;
         let founders = self.replicas.iter_mut().take(context.roster.founders() as usize);
         founders.for_each(|replica| replica.start(context));
@@ -112,6 +140,7 @@ impl World {
             self.boot_instantly(past);
         }
         self.schedule_submission();
+        self.schedule_failures();
     }
 
     /// Elects the replica that the login host asks first, and lets all nodes report to it.
@@ -155,7 +184,14 @@ impl World {
         scenario: &Scenario,
         trace: Option<Workload>,
     ) -> Result<(World, Report), ScenarioError> {
-        let chosen = scenario.fleet.as_ref().map(FleetSpec::build).transpose()?;
+        let on_hardware = |spec: &FleetSpec| match scenario.hardware() {
+            Some(hardware) => Ok(hardware.apply(spec).map_err(|error| ScenarioError::field("hardware", &error))?.build()?),
+            None => Ok::<_, ScenarioError>(spec.build()?),
+        };
+        if scenario.hardware().is_some() && scenario.fleet.is_none() {
+            return Err(ScenarioError::field("hardware", &"give the number of `nodes`, or a `fleet`"));
+        }
+        let chosen = scenario.fleet.as_ref().map(on_hardware).transpose()?;
         let workload = match (scenario.jobs(), trace) {
             (WorkloadSource::Generate { name, jobs, seed }, _) => {
                 let procs = chosen.as_ref().map(|fleet| fleet.capacity().cpus);
@@ -186,4 +222,11 @@ impl World {
         let (workload, report) = scenario.fit(workload, &fleet)?;
         Ok((World::new(scenario, fleet, workload.jobs)?, report))
     }
+}
+
+fn live_hardware(scenario: &Scenario, fleet: &Fleet) -> Result<Option<Box<LiveHardware>>, ScenarioError> {
+    let Some(hardware) = scenario.hardware() else { return Ok(None) };
+    let fabric = Fabric::new(hardware, fleet).map_err(|error| ScenarioError::field("hardware", &error))?;
+    let profiles = scenario.profiles().cloned().unwrap_or_default();
+    Ok(Some(Box::new(LiveHardware { fabric, profiles, aborts: imbl::OrdSet::new() })))
 }

@@ -42,7 +42,7 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
             world.cluster_state().job(only.job).map(|record| accounts.number(&record.spec.account));
     }
     let lease = |until| format!("until {}, {}", moment(until, world.now()), relative(world.now(), until));
-    view.fact("Lease", agent.lease_until().map_or_else(|| "none, so it must not run jobs".to_owned(), lease));
+    view.fact("Lease", world.lease_until(id).map_or_else(|| "none, so it must not run jobs".to_owned(), lease));
     let life = world.cluster_state().node(id).map_or(0, |record| record.incarnation);
     view.fact("Incarnation", life.to_string());
     view.about("Increases each time the node boots or fences itself.");
@@ -234,10 +234,13 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
                 ("an uncorrectable memory error", "it is reset")
             }
             GpuFault::OffBus => ("fallen off the bus", "its node restarts"),
+            GpuFault::Unavailable => ("been taken out by a failed part", "that part is repaired"),
         };
         view.say(format!("{has} {predicate}"));
-        view.detail =
-            format!("GPU {gpu} cannot run jobs until {until}. The node's other GPUs are not affected.");
+        view.detail = format!("GPU {gpu} cannot run jobs until {until}.");
+        if agent.gpus().all().len() == 1 {
+            view.detail += " The node's other GPUs are not affected.";
+        }
         if !knows(world, id, gpu) {
             view.evidence = "The control plane has not detected the failure yet.".to_owned();
         }

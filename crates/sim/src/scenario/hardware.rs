@@ -1,0 +1,89 @@
+//! A scenario's hardware, job profiles and reliability settings.
+
+use switchyard_fabric::{Hardware, Profiles};
+use switchyard_model::Reliability;
+
+use super::{Scenario, ScenarioError, WorkloadSource};
+
+/// The `hardware`, `profiles` and `reliability` of a [`Scenario`], which has a getter and a setter for each.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct HardwareSettings {
+    pub(super) hardware: Option<Hardware>,
+    pub(super) profiles: Option<Profiles>,
+    pub(super) reliability: Option<Reliability>,
+}
+
+impl Scenario {
+    /// The hardware of all nodes and of the network between them. Without it, jobs run at the same speed anywhere.
+    pub fn hardware(&self) -> Option<&Hardware> {
+        self.hardware_settings()?.hardware.as_ref()
+    }
+
+    /// The rule that gives profiles to the jobs that have none of their own.
+    pub fn profiles(&self) -> Option<&Profiles> {
+        self.hardware_settings()?.profiles.as_ref()
+    }
+
+    /// How nodes fail, and how jobs write checkpoints.
+    pub fn reliability(&self) -> Option<&Reliability> {
+        self.hardware_settings()?.reliability.as_ref()
+    }
+
+    /// The same scenario on `nodes` nodes of this hardware. This replaces its fleet.
+    ///
+    /// # Errors
+    /// When the hardware can't have that many nodes.
+    pub fn with_hardware(mut self, hardware: Hardware, nodes: u32) -> Result<Scenario, ScenarioError> {
+        self.fleet = Some(hardware.fleet(nodes).map_err(|error| ScenarioError::field("nodes", &error))?);
+        Ok(self.on_hardware(Some(hardware)))
+    }
+
+    /// The same scenario with this hardware in the nodes of its fleet, or without any.
+    #[must_use]
+    pub fn on_hardware(self, hardware: Option<Hardware>) -> Scenario {
+        self.with_hardware_settings(|settings| settings.hardware = hardware)
+    }
+
+    /// The same scenario with this rule for job profiles. It only takes effect with hardware.
+    #[must_use]
+    pub fn with_profiles(self, profiles: Profiles) -> Scenario {
+        self.with_hardware_settings(|settings| settings.profiles = Some(profiles).filter(|rule| !rule.is_default()))
+    }
+
+    /// The same scenario with these failures and checkpoints. The default removes them.
+    #[must_use]
+    pub fn with_reliability(self, reliability: Reliability) -> Scenario {
+        let reliability = Some(reliability).filter(|settings| *settings != Reliability::default());
+        self.with_hardware_settings(|settings| settings.reliability = reliability)
+    }
+
+    pub(crate) fn has_hardware_or_reliability(&self) -> bool {
+        self.hardware().is_some() || self.reliability().is_some()
+    }
+
+    /// The number of nodes, if the hardware and that number describe the whole fleet.
+    pub(super) fn node_count(&self) -> Option<u32> {
+        let fleet = self.fleet.as_ref()?;
+        let nodes = fleet.classes.iter().try_fold(0_u32, |sum, class| sum.checked_add(class.count))?;
+        (self.hardware()?.fleet(nodes).ok()? == *fleet).then_some(nodes)
+    }
+
+    fn hardware_settings(&self) -> Option<&HardwareSettings> {
+        match self.without_environment() {
+            WorkloadSource::OnHardware { settings, .. } => Some(settings),
+            _ => None,
+        }
+    }
+
+    fn with_hardware_settings(mut self, change: impl FnOnce(&mut HardwareSettings)) -> Scenario {
+        let mut settings = self.hardware_settings().cloned().unwrap_or_default();
+        change(&mut settings);
+        let jobs = std::mem::take(self.jobs_mut());
+        *self.without_environment_mut() = if settings == HardwareSettings::default() {
+            jobs
+        } else {
+            WorkloadSource::OnHardware { jobs: Box::new(jobs), settings: Box::new(settings) }
+        };
+        self
+    }
+}
