@@ -38,7 +38,7 @@ use switchyard_scheduler::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, S
 
 pub(crate) use self::launch::launch_order;
 use self::pass_timer::PassTimer;
-use self::planner::Planner;
+use self::planner::{Planner, scheduler_for};
 use crate::cluster_state::{
     Cause, ClusterState, Entry, Evidence, JobRecord, JobState, NodeState, Op, Reply, Request,
 };
@@ -145,9 +145,7 @@ impl LeaderController {
             term,
             epoch,
             planner: Planner {
-                scheduler: Scheduler::without_forecasts(
-                    policies.in_force(cluster_state.setting()).without_foresight(),
-                ),
+                scheduler: scheduler_for(policies.in_force(cluster_state.setting())),
                 cluster: None,
             },
             acts: false,

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_scheduler::{Cluster, PassingBy, Plan, Reason, Scheduler, StepwiseReplay, Waiting};
+use switchyard_scheduler::{Cluster, PassingBy, Plan, Reason, StepwiseReplay, Waiting};
 
 use super::cluster::{charge_for_the_past, cluster_of};
 use super::mistakes::mislead;
-use super::planner::Planner;
+use super::planner::{Planner, scheduler_for};
 use super::{Core, LeaderController};
 use crate::cluster_state::{ClusterState, Entry};
 use crate::context::SimContext;
@@ -46,7 +46,7 @@ impl LeaderController {
     /// Makes scheduler and cluster from the cluster state alone.
     pub(super) fn plan_anew(&mut self, cluster_state: &ClusterState, context: &SimContext) {
         let policy = context.policies.in_force(cluster_state.setting()).without_foresight();
-        self.planner.scheduler = Scheduler::without_forecasts(policy);
+        self.planner.scheduler = scheduler_for(policy);
         charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
         self.restore_pods(cluster_state);
         self.planner.cluster = Some(cluster_of(cluster_state, context));
@@ -167,7 +167,7 @@ impl LeaderController {
             self.planner.scheduler.set_policy(policy);
         } else {
             // Another order keeps other accounts; they begin as those of a new leader would.
-            self.planner.scheduler = Scheduler::without_forecasts(policy);
+            self.planner.scheduler = scheduler_for(policy);
             charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
         }
     }

@@ -1,6 +1,11 @@
 //! The scheduler together with what it plans on.
 
-use switchyard_scheduler::{Cluster, Scheduler};
+use switchyard_scheduler::{Cluster, Policy, Scheduler};
+
+/// A scheduler for a leader, which knows no runtimes and can't lower a job's time limit as it starts the job.
+pub(super) fn scheduler_for(policy: Policy) -> Scheduler {
+    Scheduler::without_forecasts(policy.without_foresight()).keeping_time_limits()
+}
 
 /// A copy plans on exactly as the original does, so that a copy of the world has the same future.
 #[derive(Debug)]
