@@ -4,7 +4,9 @@
 
 use switchyard_model::Fleet;
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
-use switchyard_sim::{Command, DetailedJob, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology};
+use switchyard_sim::{
+    Command, DetailedJob, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology,
+};
 
 use crate::daemons::daemon_name;
 use crate::fault_display;

@@ -45,7 +45,7 @@ pub fn part_name(fleet: &Fleet, part: Part) -> String {
 
 fn shares_nvswitches(fleet: &Fleet, node: &Node) -> bool {
     let domain = fleet.domain_of(node.id, 0);
-    let rack = fleet.racks().get(node.rack.index()).into_iter().flat_map(|rack| &rack.nodes);
+    let rack = fleet.racks().get(node.rack.0 as usize).into_iter().flat_map(|rack| &rack.nodes);
     rack.filter(|other| fleet.domain_of(**other, 0) == domain).count() > 1
 }
 

@@ -33,4 +33,3 @@ fn became(gpu: &str, fault: Option<GpuFault>) -> String {
         None => format!("{gpu} is available again."),
     }
 }
-

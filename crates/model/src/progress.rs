@@ -141,6 +141,11 @@ impl Progress {
         }
     }
 
+    /// The first microsecond at which this much work is done if the rate stays as it is; [`SimTime::MAX`] if that is never.
+    pub fn reaches(&self, work: SimDuration) -> SimTime {
+        Progress { runtime: work, ..*self }.ends_at()
+    }
+
     /// The work that earlier attempts saved. [`saved_by`](Self::saved_by) adds this attempt's checkpoints.
     pub const fn checkpoint(&self) -> SimDuration {
         self.checkpoint

@@ -20,7 +20,7 @@ impl SimContext {
         }
     }
 
-    /// The job as it is submitted: with a time limit that allows for its checkpoint writes.
+    /// The job as the scheduler sees it: with a time limit that allows for its checkpoint writes.
     pub(crate) fn with_padded_limit(&self, spec: &Arc<JobSpec>) -> Arc<JobSpec> {
         match self.progress.settings(spec.id) {
             Some(settings) => settings.planned(&self.environment.site, Arc::clone(spec)),
@@ -46,10 +46,11 @@ impl SimContext {
         };
         let stopped = self.progress.stopped_at(part).unwrap_or(end).min(end);
         let terms = self.recorder.cluster_state().preemption(part.job, part.attempt);
-        let on_preemption = terms.filter(|terms| terms.requeue_delay.is_some() && terms.at <= stopped).and_then(|terms| {
-            let kept = terms.checkpoint.of(rhythm.time_spent(terms.at).unsaved);
-            (!kept.is_zero()).then(|| last_checkpoint(terms.at).unwrap_or(rhythm.resumes_at()) + kept)
-        });
+        let on_preemption =
+            terms.filter(|terms| terms.requeue_delay.is_some() && terms.at <= stopped).and_then(|terms| {
+                let kept = terms.checkpoint.of(rhythm.time_spent(terms.at).unsaved);
+                (!kept.is_zero()).then(|| last_checkpoint(terms.at).unwrap_or(rhythm.resumes_at()) + kept)
+            });
         last_checkpoint(stopped).max(on_preemption).unwrap_or(start)
     }
 }

@@ -198,7 +198,9 @@ impl Command {
             | Command::Ask { at: id, .. }
             | Command::BreakDisk { replica: id, .. } => vec![Endpoint::Replica(*id)],
             Command::Drain { node, .. } => vec![Endpoint::Node(*node)],
-            Command::CreateReservation(reservation) => reservation.nodes.iter().copied().map(Endpoint::Node).collect(),
+            Command::CreateReservation(reservation) => {
+                reservation.nodes.iter().copied().map(Endpoint::Node).collect()
+            }
             Command::Partition(side) | Command::Mute(side) | Command::HealSide(side) => {
                 side.iter().copied().collect()
             }

@@ -68,7 +68,8 @@ pub use policies::{Policies, PolicyProblem, Setting};
 pub use record::{Counts, OvertakenJob, Sample, Usage};
 pub use sabotage::{Layer, Sabotage};
 pub use scenario::{
-    DetailedJob, HandJob, HardwareSettings, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource,
+    DetailedJob, HandJob, HardwareSettings, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError,
+    WorkloadSource,
 };
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use stranding::Stranded;

@@ -114,9 +114,13 @@ impl Policies {
     /// How the scheduler is set once `op` is carried out; as it was, if that is about something else.
     pub(crate) fn after(&self, setting: &Setting, op: &Op) -> Result<Setting, PolicyProblem> {
         Ok(match op {
-            Op::Submit(_) | Op::Order { .. } | Op::Drain { .. } | Op::Unsaved(_) | Op::SetLimits(_) | Op::CreateReservation(_) | Op::DeleteReservation(_) => {
-                setting.clone()
-            }
+            Op::Submit(_)
+            | Op::Order { .. }
+            | Op::Drain { .. }
+            | Op::Unsaved(_)
+            | Op::SetLimits(_)
+            | Op::CreateReservation(_)
+            | Op::DeleteReservation(_) => setting.clone(),
             Op::SetBackfill(on) => Setting { policy: Arc::clone(&setting.policy), backfill: *on },
             Op::SetPolicy(name) => {
                 Setting { policy: Arc::clone(name), backfill: self.get(name)?.has_backfill() }

@@ -218,7 +218,9 @@ impl Recorder {
                 }
                 Op::Order { order, .. } => Some(Event::Ordered(*order)),
                 Op::Drain { node, .. } => Some(Event::Ordered(Order::Drain(*node))),
-                Op::Unsaved(_) | Op::SetLimits(_) | Op::CreateReservation(_) | Op::DeleteReservation(_) => None,
+                Op::Unsaved(_) | Op::SetLimits(_) | Op::CreateReservation(_) | Op::DeleteReservation(_) => {
+                    None
+                }
             },
             Entry::Start { job, attempt, at, backfilled, .. } => {
                 self.counts.pending -= 1;

@@ -298,11 +298,16 @@ pub mod duration {
 pub(crate) mod perhaps_duration {
     use super::*;
 
-    pub(crate) fn serialize<S: Serializer>(duration: &Option<SimDuration>, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(
+        duration: &Option<SimDuration>,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
         duration::serialize(&duration.unwrap_or_default(), serializer)
     }
 
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<SimDuration>, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Option<SimDuration>, D::Error> {
         duration::deserialize(deserializer).map(Some)
     }
 }

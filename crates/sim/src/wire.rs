@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    GpuFault, GpuFaults, JobId, NodeId, NodeShare, Outcome, ReplicaId, SimDuration, SimTime,
+    GpuFault, GpuFaults, JobId, NodeId, NodeShare, Outcome, Progress, ReplicaId, SimDuration, SimTime,
 };
 use switchyard_raft::{ReadMode, Term};
 
@@ -54,8 +54,26 @@ pub(crate) struct LaunchOrder {
     pub limit: SimDuration,
     /// The time that earlier attempts spent on saved work. It counts toward the limit, and at the nominal rate it is the checkpoint.
     pub kept: SimDuration,
+    /// What takes the place of the last two in a run with hardware or reliability settings.
+    pub allowance: Allowance,
     /// Of the cluster state that has this limit: orders overtake each other.
     pub revision: u64,
+}
+
+/// A time limit that counts work, so that checkpoint writes, restarts and slow hardware don't use it up.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Allowance {
+    /// The job is stopped when it has done this much work over all its attempts.
+    pub work: SimDuration,
+    /// If it is being preempted, how long after its start it must stop.
+    pub grace: Option<SimDuration>,
+}
+
+impl Allowance {
+    /// When an attempt that started at `since` is stopped, if its rate stays as it is.
+    pub(crate) fn deadline(self, progress: &Progress, since: SimTime) -> SimTime {
+        progress.reaches(self.work).min(self.grace.map_or(SimTime::MAX, |grace| since + grace))
+    }
 }
 
 /// A GPU that took a part of a job with it.

@@ -45,7 +45,8 @@ impl Cluster {
                 self.enqueue(pending.spec, pending.submitted, pending.not_before, pending.attempt);
             }
             Place::Running { expected_end } => {
-                let running = self.running.get_mut(&(expected_end, job)).ok_or(ClusterError::NotRunning { job })?;
+                let running =
+                    self.running.get_mut(&(expected_end, job)).ok_or(ClusterError::NotRunning { job })?;
                 Arc::make_mut(&mut running.spec).terms.nice = nice;
             }
         }

@@ -99,7 +99,14 @@ impl AttemptProgress {
     }
 
     /// The job's attempt runs at `rate` from `now` on.
-    pub(crate) fn set_rate(&mut self, job: &JobRecord, truth: &Truth, state: &ClusterState, now: SimTime, rate: Rate) {
+    pub(crate) fn set_rate(
+        &mut self,
+        job: &JobRecord,
+        truth: &Truth,
+        state: &ClusterState,
+        now: SimTime,
+        rate: Rate,
+    ) {
         let attempt = self.entry(job, truth, state);
         attempt.saved = attempt.saved(Part::of(job), state);
         attempt.progress.set_rate(now, rate);

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Oracle, Outcome, SimDuration, SimTime};
+use switchyard_model::{JobId, Oracle, Outcome, Progress, SimDuration, SimTime};
 
 use super::{Agent, PartState};
 use crate::context::{ScheduledEvent, SimContext};
@@ -15,9 +15,19 @@ const LEAST_WAIT: SimDuration = SimDuration::from_secs(1);
 impl PartState {
     /// When a running part is done or reaches its limit, if no silent fault slows it down.
     pub(super) fn expected_end(&self, part: Part, context: &SimContext) -> Option<SimTime> {
-        let PartState::Running { since, limit, kept, .. } = *self else { return None };
+        let (progress, deadline) = self.course(part, context)?;
+        Some(progress.ends_at().min(deadline))
+    }
+
+    /// The progress of a running part without silent faults, and when it reaches its limit.
+    fn course(&self, part: Part, context: &SimContext) -> Option<(Progress, SimTime)> {
+        let PartState::Running { since, limit, kept, allowance, .. } = *self else { return None };
         let progress = context.progress.on_node(part, since, context.truths.get(&part.job)?, kept);
-        Some(progress.ends_at().min(since + (limit - kept)))
+        let deadline = match context.progress.settings(part.job) {
+            Some(_) => allowance.deadline(&progress, since),
+            None => since + (limit - kept),
+        };
+        Some((progress, deadline))
     }
 }
 
@@ -35,7 +45,7 @@ impl Agent {
     }
 
     pub(crate) fn part_ends(&mut self, incarnation: u32, part: Part, context: &mut SimContext) {
-        let Some(PartState::Running { since, limit, kept, rescheduled, .. }) = self.parts.get(&part).copied()
+        let Some(running @ PartState::Running { since, rescheduled, .. }) = self.parts.get(&part).copied()
         else {
             return;
         };
@@ -43,8 +53,8 @@ impl Agent {
             return;
         }
         let Some(truth) = context.truths.get(&part.job) else { return };
-        let (now, deadline, runtime) = (context.now, since + (limit - kept), Oracle::new().runtime(truth));
-        let mut progress = context.progress.on_node(part, since, truth, kept);
+        let Some((mut progress, deadline)) = running.course(part, context) else { return };
+        let (now, runtime) = (context.now, Oracle::new().runtime(truth));
         let lost = context.progress.lost(part);
         progress.lose(lost);
         // What a job ran beyond its limit before the run began does not complete it.

@@ -32,7 +32,12 @@ impl Agent {
     }
 
     /// Continues as if its heartbeats had been granted up to the one that was due at `sent`.
-    pub(crate) fn resume_heartbeats(&mut self, sent: SimTime, needs_lease_timer: bool, context: &mut SimContext) {
+    pub(crate) fn resume_heartbeats(
+        &mut self,
+        sent: SimTime,
+        needs_lease_timer: bool,
+        context: &mut SimContext,
+    ) {
         self.lease_until = self.lease_until.max(Some(sent + context.timing.lease()));
         let next = ScheduledEvent::ReportDue { node: self.node, boot: self.boot };
         context.queue.push(sent + context.timing.report(), next);

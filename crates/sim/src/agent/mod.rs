@@ -13,14 +13,16 @@ mod heartbeats;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{GpuFaults, GpuSet, JobId, NodeId, NodeShare, Outcome, ReplicaId, SimDuration, SimTime};
+use switchyard_model::{
+    GpuFaults, GpuSet, JobId, NodeId, NodeShare, Outcome, ReplicaId, SimDuration, SimTime,
+};
 
 pub(crate) use self::attempts::AttemptProgress;
 use crate::context::{ScheduledEvent, SimContext};
 use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::sabotage::Sabotage;
-use crate::wire::{DeadGpu, LaunchOrder, LeaseDecision, Part, Report, ReportHeard, Wire};
+use crate::wire::{Allowance, DeadGpu, LaunchOrder, LeaseDecision, Part, Report, ReportHeard, Wire};
 
 /// What an agent knows of a part of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,6 +33,7 @@ enum PartState {
         limit: SimDuration,
         /// The time that earlier attempts spent on saved work, which counts toward the limit.
         kept: SimDuration,
+        allowance: Allowance,
         /// Of the order that gave the limit.
         revision: u64,
         /// Its end, if the limit or the rate has changed: a timer that was set for an earlier end is void.
@@ -322,8 +325,8 @@ impl Agent {
 
     /// The part runs here from `since` on.
     pub(crate) fn run(&mut self, order: LaunchOrder, since: SimTime, context: &mut SimContext) {
-        let LaunchOrder { part, incarnation, share, limit, kept, revision } = order;
-        let state = PartState::Running { share, since, limit, kept, revision, rescheduled: None };
+        let LaunchOrder { part, incarnation, share, limit, kept, allowance, revision } = order;
+        let state = PartState::Running { share, since, limit, kept, allowance, revision, rescheduled: None };
         let Some(end) = state.expected_end(part, context) else { return };
         let end = if context.environment.is_past(end) { context.environment.first_pass() } else { end };
         Arc::make_mut(&mut self.parts).insert(part, state);
@@ -335,11 +338,13 @@ impl Agent {
 
     fn change_limit(&mut self, order: LaunchOrder, context: &mut SimContext) {
         let state = Arc::make_mut(&mut self.parts).get_mut(&order.part);
-        if let Some(PartState::Running { limit, revision, .. }) = state
+        if let Some(PartState::Running { limit, allowance, revision, .. }) = state
             && order.revision > *revision
         {
             *revision = order.revision;
-            if std::mem::replace(limit, order.limit) != order.limit {
+            let has_new_allowance = std::mem::replace(allowance, order.allowance) != order.allowance
+                && context.progress.settings(order.part.job).is_some();
+            if std::mem::replace(limit, order.limit) != order.limit || has_new_allowance {
                 self.reschedule(order.part, context);
             }
         }
@@ -420,6 +425,7 @@ mod tests {
             share,
             limit: SimDuration::from_secs(60),
             kept: SimDuration::ZERO,
+            allowance: Allowance::default(),
             revision: 2,
         })
     }

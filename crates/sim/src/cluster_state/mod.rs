@@ -22,7 +22,8 @@ use std::sync::Arc;
 use imbl::{OrdMap, Vector};
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    AdvanceReservation, Fleet, GpuFaults, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources, SimTime,
+    AdvanceReservation, Fleet, GpuFaults, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement,
+    Resources, SimTime,
 };
 use switchyard_raft::Membership;
 use switchyard_scheduler::BoundPod;
@@ -267,7 +268,9 @@ impl ClusterState {
             Op::Drain { node, reason } => self.apply_drain(*node, reason),
             Op::Unsaved(_) => Reply::NotSaved,
             Op::SetLimits(limits) => self.apply_limits(limits),
-            Op::CreateReservation(reservation) => self.apply_reservation(&reservation.name, Some(reservation)),
+            Op::CreateReservation(reservation) => {
+                self.apply_reservation(&reservation.name, Some(reservation))
+            }
             Op::DeleteReservation(name) => self.apply_reservation(name, None),
         };
         self.sessions.insert(request.session, (request.seq, reply));

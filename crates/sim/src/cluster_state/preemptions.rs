@@ -5,6 +5,7 @@ use switchyard_model::{JobId, JobSpec, PerMille, PreemptMode, SimDuration, SimTi
 use switchyard_scheduler::Preempt;
 
 use super::{Applied, ClusterState, JobRecord, JobState};
+use crate::wire::Allowance;
 
 /// Slurm's controller looks at whole seconds.
 const SECOND: SimDuration = SimDuration::from_secs(1);
@@ -83,6 +84,12 @@ impl ClusterState {
         let JobSpec { id, limit, .. } = *record.spec;
         let graced = |terms: &Preempted| terms.until.since(record.started_at) + self.checkpointed(id);
         self.preemption(id, record.attempt).map_or(limit, graced).min(limit)
+    }
+
+    /// The limit that they enforce instead in a run with hardware or reliability settings.
+    pub(crate) fn allowance(&self, record: &JobRecord) -> Allowance {
+        let terms = self.preemption(record.spec.id, record.attempt);
+        Allowance { work: record.spec.limit, grace: terms.map(|terms| terms.until.since(record.started_at)) }
     }
 
     pub(super) fn apply_preempt(&mut self, job: JobId, attempt: u32, terms: Preempted) -> Applied {

@@ -8,7 +8,11 @@ use super::{ClusterState, Op, Reply};
 
 impl ClusterState {
     /// `None` deletes a reservation, which may be one of the scenario's site.
-    pub(super) fn apply_reservation(&mut self, name: &Arc<str>, reservation: Option<&AdvanceReservation>) -> Reply {
+    pub(super) fn apply_reservation(
+        &mut self,
+        name: &Arc<str>,
+        reservation: Option<&AdvanceReservation>,
+    ) -> Reply {
         Arc::make_mut(&mut self.reservations).insert(Arc::clone(name), reservation.cloned());
         Reply::Accepted
     }

@@ -348,7 +348,8 @@ catalog! {
 
 const REPAIRED: &str = "You repaired {target}.";
 const RESTORED: &str = "You restored {target} to full speed.";
-const SWITCH_LOST: &str = "Reporting Generic Notice type:1 num:128 (Link state change); a switch was removed from the subnet";
+const SWITCH_LOST: &str =
+    "Reporting Generic Notice type:1 num:128 (Link state change); a switch was removed from the subnet";
 
 const NO_ACCOUNTING: [&str; 2] = [
     "Accounting isn't responding, but jobs keep running.",

@@ -252,7 +252,10 @@ impl LogLine {
     pub fn text_for(&self, number: u32) -> String {
         self.text
             .replace("{xid}", &format!("NVRM: Xid (PCI:0000:{:02x}:00):", number + 1))
-            .replace("{sxid}", &format!("nvidia-nvswitch{number}: SXid (PCI:0000:{:02x}:00.0):", number + 0x80))
+            .replace(
+                "{sxid}",
+                &format!("nvidia-nvswitch{number}: SXid (PCI:0000:{:02x}:00.0):", number + 0x80),
+            )
             .replace("{number}", &number.to_string())
     }
 }

@@ -117,14 +117,28 @@ pub struct Fault {
 impl Fault {
     /// Without a target.
     pub const fn new(kind: FaultKind) -> Self {
-        Fault { kind, node: None, gpu: None, job: None, account: None, nvswitch: None, nic: None, leaf: None, spine: None, replica: None, rack: None, feed: None }
+        Fault {
+            kind,
+            node: None,
+            gpu: None,
+            job: None,
+            account: None,
+            nvswitch: None,
+            nic: None,
+            leaf: None,
+            spine: None,
+            replica: None,
+            rack: None,
+            feed: None,
+        }
     }
 
     /// With those of these targets that its kind takes. `gpu` also numbers an NVSwitch, NIC, leaf or spine.
     pub fn on(kind: FaultKind, node: NodeId, gpu: u32, job: JobId, account: &str) -> Self {
         let scope = kind.scope();
         Fault {
-            node: matches!(scope, Scope::Node | Scope::AnyNodes | Scope::Gpu | Scope::NvSwitch | Scope::Nic).then_some(node),
+            node: matches!(scope, Scope::Node | Scope::AnyNodes | Scope::Gpu | Scope::NvSwitch | Scope::Nic)
+                .then_some(node),
             gpu: (scope == Scope::Gpu).then_some(gpu),
             job: (scope == Scope::Job).then_some(job),
             account: (scope == Scope::Account).then(|| account.into()),
@@ -168,8 +182,7 @@ impl Fault {
         let account = self.account.as_deref().unwrap_or_default();
         let node = self.node.unwrap_or(NodeId(0));
         let number = self.gpu.or(self.nvswitch).or(self.nic).or(self.leaf).or(self.spine);
-        let complete =
-            Fault::on(self.kind, node, number.unwrap_or(0), self.job.unwrap_or(JobId(0)), account);
+        let complete = Fault::on(self.kind, node, number.unwrap_or(0), self.job.unwrap_or(JobId(0)), account);
         let is_on_all_nodes = self.kind.scope() == Scope::AnyNodes && *self == Fault::new(self.kind);
         FaultKind::injectable().any(|kind| kind == self.kind) && (*self == complete || is_on_all_nodes)
     }

@@ -119,7 +119,9 @@ impl TryFrom<ScenarioFile> for Scenario {
             (_, None, fleet) => fleet,
             (None, Some(_), _) => return Err("`nodes` needs `hardware`, such as \"dgx-h100\"".to_owned()),
             (_, Some(_), Some(_)) => return Err("give either `nodes` or `fleet`, but not both".to_owned()),
-            (Some(hardware), Some(nodes), None) => Some(hardware.fleet(nodes).map_err(|error| error.to_string())?),
+            (Some(hardware), Some(nodes), None) => {
+                Some(hardware.fleet(nodes).map_err(|error| error.to_string())?)
+            }
         };
         let ScenarioFile { site, unix_start, initial, instant, .. } = file;
         let scenario = Scenario {
@@ -140,7 +142,10 @@ impl TryFrom<ScenarioFile> for Scenario {
             until: file.until,
             interventions: file.interventions,
         };
-        let scenario = scenario.on_hardware(file.hardware).with_profiles(file.profiles).with_reliability(file.reliability);
+        let scenario = scenario
+            .on_hardware(file.hardware)
+            .with_profiles(file.profiles)
+            .with_reliability(file.reliability);
         Ok(scenario.with_environment(Environment { site, unix_start, initial, instant }))
     }
 }

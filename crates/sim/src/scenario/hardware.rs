@@ -47,7 +47,9 @@ impl Scenario {
     /// The same scenario with this rule for job profiles. It only takes effect with hardware.
     #[must_use]
     pub fn with_profiles(self, profiles: Profiles) -> Scenario {
-        self.with_hardware_settings(|settings| settings.profiles = Some(profiles).filter(|rule| !rule.is_default()))
+        self.with_hardware_settings(|settings| {
+            settings.profiles = Some(profiles).filter(|rule| !rule.is_default())
+        })
     }
 
     /// The same scenario with these failures and checkpoints. The default removes them.
@@ -58,7 +60,7 @@ impl Scenario {
     }
 
     pub(crate) fn has_hardware_or_reliability(&self) -> bool {
-        self.hardware().is_some() || self.reliability().is_some()
+        self.hardware().is_some() || self.reliability().is_some_and(|settings| !settings.is_off())
     }
 
     /// The number of nodes, if the hardware and that number describe the whole fleet.

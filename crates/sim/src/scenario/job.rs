@@ -5,8 +5,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_fabric::Profile;
 use switchyard_model::{
-    Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, Resources, Shape, SimDuration, SimTime,
-    Truth,
+    Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, Resources, Shape,
+    SimDuration, SimTime, Truth,
 };
 
 use super::file::is_default;
@@ -113,7 +113,8 @@ impl DetailedJob {
     /// The job with this ID, on a cluster whose nodes have at least `node`.
     pub(crate) fn into_job(self, id: JobId, node: Resources) -> Result<Job, JobError> {
         let mut spec = JobSpec::new(id, self.at, self.limit, self.shape(node)?);
-        if let Some(feature) = self.features.iter().find(|feature| !JobConstraints::is_plain_feature(feature)) {
+        if let Some(feature) = self.features.iter().find(|feature| !JobConstraints::is_plain_feature(feature))
+        {
             return Err(JobError::new("features", format!("\"{feature}\" is not a valid feature name")));
         }
         (spec.user, spec.account) = (self.user, self.account);
@@ -133,7 +134,10 @@ impl DetailedJob {
         match self.segment {
             Some(0) => return Err(JobError::new("segment", "a segment needs at least 1 node")),
             Some(segment) if segment < self.nodes && !self.nodes.is_multiple_of(segment) => {
-                let problem = format!("the job's {} nodes are not a multiple of its segment size, {segment}", self.nodes);
+                let problem = format!(
+                    "the job's {} nodes are not a multiple of its segment size, {segment}",
+                    self.nodes
+                );
                 return Err(JobError::new("segment", problem));
             }
             segment => spec.terms.set_option(JobOption::SEGMENT, segment),
@@ -143,8 +147,12 @@ impl DetailedJob {
         }
         spec.terms.set_option(JobOption::SWITCHES, self.switches);
         spec.terms.set_option(JobOption::SWITCH_WAIT, self.switches_wait);
-        if self.checkpoint.is_some_and(|interval| !interval.is_zero() && interval < SimDuration::from_secs(1)) {
-            return Err(JobError::new("checkpoint", "the checkpoint interval must be at least 1 second, or 0 for none"));
+        if self.checkpoint.is_some_and(|interval| !interval.is_zero() && interval < SimDuration::from_secs(1))
+        {
+            return Err(JobError::new(
+                "checkpoint",
+                "the checkpoint interval must be at least 1 second, or 0 for none",
+            ));
         }
         let profile = self.profile.as_deref().map(str::parse::<Profile>).transpose();
         let profile = profile.map_err(|error| JobError::new("profile", error))?;
@@ -152,16 +160,21 @@ impl DetailedJob {
     }
 
     fn shape(&self, node: Resources) -> Result<Shape, JobError> {
-        let typed = self.resources.gpu_models().next().map(|(_, count)| u32::try_from(count).unwrap_or(u32::MAX));
+        let typed =
+            self.resources.gpu_models().next().map(|(_, count)| u32::try_from(count).unwrap_or(u32::MAX));
         let gpus = self.gpus.or(typed).or(self.gpu_model.as_ref().map(|_| 1));
-        let is_part =
-            self.tasks > 0 || self.cpus.is_some() || self.resources.get(NamedResources::SHARD) > 0;
+        let is_part = self.tasks > 0 || self.cpus.is_some() || self.resources.get(NamedResources::SHARD) > 0;
         let mut each = match gpus {
             None if !is_part => node,
             gpus => {
                 let gpus = gpus.unwrap_or(0);
-                let share = |all: u64| (all / u64::from(node.gpus.max(1))).saturating_mul(gpus.min(node.gpus).into());
-                Resources { cpus: (share(node.cpus.into()) as u32).max(1), gpus, memory_mib: share(node.memory_mib) }
+                let share =
+                    |all: u64| (all / u64::from(node.gpus.max(1))).saturating_mul(gpus.min(node.gpus).into());
+                Resources {
+                    cpus: (share(node.cpus.into()) as u32).max(1),
+                    gpus,
+                    memory_mib: share(node.memory_mib),
+                }
             }
         };
         each.cpus = self.cpus.unwrap_or(each.cpus);
@@ -193,10 +206,14 @@ pub(crate) mod submitted_job {
         value.serialize(serializer)
     }
 
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Box<DetailedJob>, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Box<DetailedJob>, D::Error> {
         let mut keys = Map::deserialize(deserializer)?;
         if keys.insert("at".to_owned(), 0.into()).is_some() {
-            return Err(de::Error::custom("submit_job has no `at`; the job is submitted at the time of the intervention"));
+            return Err(de::Error::custom(
+                "submit_job has no `at`; the job is submitted at the time of the intervention",
+            ));
         }
         serde_json::from_value(Value::Object(keys)).map_err(de::Error::custom)
     }

@@ -324,9 +324,14 @@ impl Scenario {
         }
         let partitions: Vec<&str> = site.partitions.iter().map(|partition| &*partition.name).collect();
         let qos: Vec<&str> = site.qos.iter().map(|qos| &*qos.name).collect();
-        let reservations: Vec<&str> = site.reservations.iter().map(|reservation| &*reservation.name).collect();
+        let reservations: Vec<&str> =
+            site.reservations.iter().map(|reservation| &*reservation.name).collect();
         for (index, job) in self.workload.listed().iter().enumerate() {
-            let names = [("partition", &job.partition, &partitions), ("qos", &job.qos, &qos), ("reservation", &job.reservation, &reservations)];
+            let names = [
+                ("partition", &job.partition, &partitions),
+                ("qos", &job.qos, &qos),
+                ("reservation", &job.reservation, &reservations),
+            ];
             for (key, name, known) in names {
                 if let Some(name) = name.as_deref().filter(|name| !known.contains(name)) {
                     let choices = if known.is_empty() { "none".to_owned() } else { known.join(", ") };

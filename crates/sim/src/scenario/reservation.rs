@@ -27,14 +27,20 @@ struct ReservationFile {
     accounts: Vec<Arc<str>>,
 }
 
-pub(crate) fn serialize<S: Serializer>(reservation: &AdvanceReservation, serializer: S) -> Result<S::Ok, S::Error> {
+pub(crate) fn serialize<S: Serializer>(
+    reservation: &AdvanceReservation,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     let AdvanceReservation { name, start, end, nodes, users, accounts } = reservation.clone();
     let nodes = nodes.into_iter().map(Node).collect();
     ReservationFile { name, start, end, nodes, users, accounts }.serialize(serializer)
 }
 
-pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Box<AdvanceReservation>, D::Error> {
-    let ReservationFile { name, start, end, nodes, users, accounts } = Deserialize::deserialize(deserializer)?;
+pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Box<AdvanceReservation>, D::Error> {
+    let ReservationFile { name, start, end, nodes, users, accounts } =
+        Deserialize::deserialize(deserializer)?;
     let nodes = nodes.into_iter().map(|node| node.0).collect();
     Ok(Box::new(AdvanceReservation { name, start, end, nodes, users, accounts }))
 }

@@ -73,7 +73,9 @@ impl From<WorkloadFile> for WorkloadSource {
         match file {
             WorkloadFile::Generate { name, jobs, seed } => WorkloadSource::Generate { name, jobs, seed },
             WorkloadFile::Trace { file, as_is } => WorkloadSource::Trace { file, as_is },
-            WorkloadFile::Jobs(jobs) if jobs.iter().all(|job| job.nodes > 0 && *job == job.plain().into()) => {
+            WorkloadFile::Jobs(jobs)
+                if jobs.iter().all(|job| job.nodes > 0 && *job == job.plain().into()) =>
+            {
                 WorkloadSource::Jobs(jobs.iter().map(DetailedJob::plain).collect())
             }
             WorkloadFile::Jobs(jobs) => WorkloadSource::DetailedJobs(jobs),
@@ -94,7 +96,9 @@ impl WorkloadSource {
             WorkloadSource::Generate { .. } | WorkloadSource::Trace { .. } => Vec::new(),
             WorkloadSource::Jobs(jobs) => jobs.iter().map(|job| (*job).into()).collect(),
             WorkloadSource::DetailedJobs(jobs) => jobs.clone(),
-            WorkloadSource::InEnvironment { jobs, .. } | WorkloadSource::OnHardware { jobs, .. } => jobs.listed(),
+            WorkloadSource::InEnvironment { jobs, .. } | WorkloadSource::OnHardware { jobs, .. } => {
+                jobs.listed()
+            }
         }
     }
 }

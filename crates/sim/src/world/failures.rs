@@ -93,7 +93,9 @@ impl World {
     pub(super) fn set_spares_aside(&mut self) {
         let (spares, context) = (self.spares().collect::<Vec<_>>(), &mut self.context);
         if !spares.is_empty() {
-            spares.into_iter().for_each(|node| context.recorder.set_aside(node, &spare_reason(context.began)));
+            spares
+                .into_iter()
+                .for_each(|node| context.recorder.set_aside(node, &spare_reason(context.began)));
             context.initial_state = Arc::new(context.recorder.cluster_state().clone());
         }
     }

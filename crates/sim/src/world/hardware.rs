@@ -23,7 +23,8 @@ impl World {
     /// The worst active fault of a part.
     pub fn fault_of(&self, part: Part) -> Option<&Outage> {
         let part = self.fabric()?.check(part).ok()?;
-        let faults = self.operations().active().iter().filter(|outage| self.part_of(&outage.fault) == Some(part));
+        let faults =
+            self.operations().active().iter().filter(|outage| self.part_of(&outage.fault) == Some(part));
         faults.min_by_key(|outage| outage.fault.kind.entry().health != Some(Health::Failed))
     }
 
@@ -31,7 +32,11 @@ impl World {
     pub fn fault_logs(&self, node: NodeId) -> impl Iterator<Item = (&Outage, &'static LogLine, String)> {
         self.operations().outages().flat_map(move |outage| {
             let number = self.number_on_node(&outage.fault, node);
-            let aborted = self.context.hardware.as_ref().is_some_and(|live| live.aborts.contains(&(node, outage.since)));
+            let aborted = self
+                .context
+                .hardware
+                .as_ref()
+                .is_some_and(|live| live.aborts.contains(&(node, outage.since)));
             let lines = outage.fault.kind.entry().logs.iter().filter(move |line| {
                 line.host == Component::Node && (aborted || !matches!(line.when, When::OnAbort))
             });
@@ -80,7 +85,8 @@ impl World {
     /// Gives a part the health that its active faults leave it, after one of them began or ended.
     pub(crate) fn update_part(&mut self, fault: &Fault) -> Result<(), CommandError> {
         let part = fault.part().ok_or(CommandError::FaultTarget(fault.kind))?;
-        let health = self.fault_of(part).and_then(|outage| outage.fault.kind.entry().health).unwrap_or_default();
+        let health =
+            self.fault_of(part).and_then(|outage| outage.fault.kind.entry().health).unwrap_or_default();
         let fabric = &mut self.context.hardware.as_mut().ok_or(CommandError::NoHardware(fault.kind))?.fabric;
         fabric.set_health(part, health).map_err(|error| CommandError::Workload(error.to_string()))?;
         let nodes = part.node().into_iter().flat_map(|node| fabric.domain_nodes(node).chain([node]));
@@ -93,7 +99,9 @@ impl World {
 
     /// Passes on to the nodes what the latest starts, ends and faults do to running jobs.
     pub(super) fn follow_fabric(&mut self) {
-        while let Some((job, effect)) = self.context.hardware.as_mut().and_then(|live| live.fabric.next_change()) {
+        while let Some((job, effect)) =
+            self.context.hardware.as_mut().and_then(|live| live.fabric.next_change())
+        {
             match effect {
                 Effect::Rate(rate) => drop(self.set_rate(job, rate)),
                 _ => self.abort(job),

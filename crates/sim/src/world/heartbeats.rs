@@ -48,7 +48,8 @@ impl World {
                 self.resume_heartbeats(node);
             }
             ScheduledEvent::Arrives { flight } => {
-                if let Some(Endpoint::Node(node)) = self.context.net.flight(flight).map(|message| message.to) {
+                if let Some(Endpoint::Node(node)) = self.context.net.flight(flight).map(|message| message.to)
+                {
                     self.resume_heartbeats(node);
                 }
             }

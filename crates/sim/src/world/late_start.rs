@@ -66,7 +66,8 @@ impl LateStart {
             return Err(NO_REPLAY);
         }
         // A replay can't hand over the progress of slowed jobs, checkpoints or failed nodes, so those are simulated.
-        let handover = if scenario.has_hardware_or_reliability() { given.unwrap_or_default() } else { moment };
+        let handover =
+            if scenario.has_hardware_or_reliability() { given.unwrap_or_default() } else { moment };
         let has_past = handover > SimTime::ZERO + boot || given.is_some();
         let replay = has_past.then(|| world.begin_replay(handover).map(Box::new)).transpose()?;
         if !has_past {
@@ -88,7 +89,8 @@ impl LateStart {
                 let replay = self.replay.as_mut().ok_or(NO_REPLAY)?;
                 if !replay.advance(handover).map_err(|_| NO_REPLAY)? {
                     // What a resumed replay has not seen yet is submitted in the run.
-                    let seen = if world.environment().is_past(replay.now()) { replay.now() } else { handover };
+                    let seen =
+                        if world.environment().is_past(replay.now()) { replay.now() } else { handover };
                     let jobs = &world.jobs[..world.jobs.partition_point(|job| job.spec.submit <= seen)];
                     world.submitted = jobs.len() as u32;
                     let rules = world.policy().preempt.unwrap_or_default();

@@ -308,7 +308,9 @@ impl World {
             Command::CreateReservation(reservation) => {
                 self.login.ask(Op::CreateReservation(reservation.clone()), context);
             }
-            Command::DeleteReservation(name) => self.login.ask(Op::DeleteReservation(Arc::clone(name)), context),
+            Command::DeleteReservation(name) => {
+                self.login.ask(Op::DeleteReservation(Arc::clone(name)), context)
+            }
             command => self.disturb(command)?,
         }
         // This comes last because a refused command must leave no trace.

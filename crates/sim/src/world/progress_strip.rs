@@ -84,7 +84,8 @@ impl World {
     pub fn progress_strip(&self, job: JobId) -> Option<ProgressStrip> {
         let (record, now) = (self.cluster_state().job(job)?, self.now());
         let resource = Resource::main(&self.fleet().capacity());
-        let held = if record.placement.0.is_empty() { record.spec.shape.total() } else { record.placement.total() };
+        let held =
+            if record.placement.0.is_empty() { record.spec.shape.total() } else { record.placement.total() };
         let mut strip = ProgressStrip { units: resource.amount(&held) as u32, ..ProgressStrip::default() };
         let (mut productive, mut allocated) = (SimDuration::ZERO, SimDuration::ZERO);
         // A snapshot may show a start before the submission.
@@ -92,7 +93,8 @@ impl World {
         for attempt in self.attempts().of_job(job, first).take(record.attempt as usize) {
             strip.extend(StretchKind::Pending, record.spec.submit, attempt.from);
             let (kept, lost) = self.add_attempt(&mut strip, record, attempt);
-            let units = attempt.lost.as_ref().map_or(strip.units.into(), |held| resource.amount(&held.total()));
+            let units =
+                attempt.lost.as_ref().map_or(strip.units.into(), |held| resource.amount(&held.total()));
             strip.lost += ResourceTime::of(units, lost);
             strip.interruptions += u32::from(attempt.lost.is_some());
             productive += kept;
@@ -109,8 +111,14 @@ impl World {
             JobState::Running if self.context.progress.stopped_at(part).is_none() => {
                 let kept = state.checkpointed(job);
                 let mut progress = self.context.progress.on_node(part, record.started_at, truth, kept);
+                let deadline = match self.context.progress.settings(job) {
+                    Some(_) => state.allowance(record).deadline(&progress, record.started_at),
+                    None => record.started_at + (state.limit_on_nodes(record) - kept),
+                };
                 progress.lose(self.context.progress.lost(part));
-                let end = progress.ends_at().min(record.started_at + (state.limit_on_nodes(record) - kept));
+                // A job that hangs has no expected end.
+                let end =
+                    Some(progress.ends_at().min(deadline)).filter(|end| *end < SimTime::MAX).unwrap_or(now);
                 strip.extend(StretchKind::Restart, now, progress.resumes_at().min(end));
                 strip.extend(StretchKind::Expected, now, end);
                 progress.work_done(now)
@@ -120,12 +128,18 @@ impl World {
                 self.context.progress.saved_by(part, state).unwrap_or_else(|| state.checkpointed(job))
             }
         };
-        strip.done = if runtime.is_zero() { 1.0 } else { (done.as_secs_f64() / runtime.as_secs_f64()).min(1.0) };
+        strip.done =
+            if runtime.is_zero() { 1.0 } else { (done.as_secs_f64() / runtime.as_secs_f64()).min(1.0) };
         Some(strip)
     }
 
     /// Adds an attempt's stretches so far. Returns the time that it spent on work that is not lost, and the time that is lost.
-    fn add_attempt(&self, strip: &mut ProgressStrip, record: &JobRecord, attempt: &Attempt) -> (SimDuration, SimDuration) {
+    fn add_attempt(
+        &self,
+        strip: &mut ProgressStrip,
+        record: &JobRecord,
+        attempt: &Attempt,
+    ) -> (SimDuration, SimDuration) {
         let (part, from) = (Part { job: attempt.job, attempt: attempt.number }, attempt.from);
         let until = attempt.until.unwrap_or(self.now());
         let stop = self.context.progress.stopped_at(part);
@@ -134,7 +148,8 @@ impl World {
         let is_complete = attempt.lost.is_none() && record.state == JobState::Finished(Outcome::Completed);
         let is_lost = !is_complete && (attempt.until.is_some() || stop.is_some());
         let kept_until = if is_lost { self.context.kept_until(part, from, until) } else { stopped };
-        let mut stretches: Vec<_> = rhythm.stretches(stopped).rev().take(MOST_STRETCHES_PER_ATTEMPT).collect();
+        let mut stretches: Vec<_> =
+            rhythm.stretches(stopped).rev().take(MOST_STRETCHES_PER_ATTEMPT).collect();
         stretches.reverse();
         strip.extend(StretchKind::Restart, from, rhythm.resumes_at().min(stopped));
         strip.extend(StretchKind::Saved, from, stretches.first().map_or(from, |first| first.from));

@@ -29,7 +29,9 @@ impl World {
         {
             return refuse(format!("QOS \"{qos}\" does not exist"));
         }
-        if let Some(after) = spec.terms.after.iter().find(|after| !self.context.truths.contains_key(&after.job)) {
+        if let Some(after) =
+            spec.terms.after.iter().find(|after| !self.context.truths.contains_key(&after.job))
+        {
             return refuse(format!("the job depends on job {}, which does not exist", after.job));
         }
         match self.reason_on_empty_cluster(spec) {
@@ -70,7 +72,9 @@ impl World {
                 if policy.order.multifactor().is_some() {
                     return Ok(());
                 }
-                refuse("this scheduling policy does not use priorities; switch to one with multifactor priority")
+                refuse(
+                    "this scheduling policy does not use priorities; switch to one with multifactor priority",
+                )
             }
             _ => Ok(()),
         }
@@ -89,7 +93,9 @@ impl World {
         }
         let reservations = self.requested_reservations();
         if reservations.len() >= MOST_RESERVATIONS {
-            return refuse(format!("there can be at most {MOST_RESERVATIONS} reservations; delete one first"));
+            return refuse(format!(
+                "there can be at most {MOST_RESERVATIONS} reservations; delete one first"
+            ));
         }
         for other in reservations {
             if other.name == new.name {
@@ -100,7 +106,10 @@ impl World {
                 && let Some(node) = new.nodes.iter().find(|node| other.nodes.contains(node))
             {
                 let node = node_name(self.fleet(), *node);
-                return refuse(format!("node {node} is already in reservation \"{}\" at that time", other.name));
+                return refuse(format!(
+                    "node {node} is already in reservation \"{}\" at that time",
+                    other.name
+                ));
             }
         }
         Ok(())
@@ -112,9 +121,12 @@ impl World {
         }
         let accepted = self.cluster_state().jobs().values();
         let active = accepted.filter(|job| !matches!(job.state, JobState::Finished(_))).map(|job| &job.spec);
-        let submitted = self.login.asked().filter_map(|op| if let Op::Submit(spec) = op { Some(spec) } else { None });
+        let submitted =
+            self.login.asked().filter_map(|op| if let Op::Submit(spec) = op { Some(spec) } else { None });
         match active.chain(submitted).find(|spec| spec.terms.reservation.as_ref() == Some(name)) {
-            Some(spec) => refuse(format!("reservation \"{name}\" is in use by job {}; cancel it first", spec.id)),
+            Some(spec) => {
+                refuse(format!("reservation \"{name}\" is in use by job {}; cancel it first", spec.id))
+            }
             None => Ok(()),
         }
     }

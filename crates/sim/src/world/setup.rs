@@ -56,7 +56,9 @@ impl World {
         let hardware = live_hardware(scenario, &fleet)?;
         let nodes = fleet.nodes().len();
         let failures = scenario.reliability().map(|settings| {
-            settings.validate(nodes as u32).map(|()| Box::new(Failures::new(settings, scenario.seed, nodes as u32)))
+            settings
+                .validate(nodes as u32)
+                .map(|()| Box::new(Failures::new(settings, scenario.seed, nodes as u32)))
         });
         let failures = failures
             .transpose()
@@ -80,7 +82,8 @@ impl World {
         context.environment = environment;
         context.hardware = hardware;
         if scenario.has_hardware_or_reliability() {
-            context.progress = AttemptProgress::for_all_jobs(scenario.reliability().unwrap_or(&Reliability::default()));
+            context.progress =
+                AttemptProgress::for_all_jobs(scenario.reliability().unwrap_or(&Reliability::default()));
             if nodes > MOST_NODES_WITH_ALL_HEARTBEATS && scenario.timing.has_reliable_heartbeats() {
                 context.idle_nodes = IdleNodes::enabled(nodes);
             }
@@ -185,7 +188,9 @@ impl World {
         trace: Option<Workload>,
     ) -> Result<(World, Report), ScenarioError> {
         let on_hardware = |spec: &FleetSpec| match scenario.hardware() {
-            Some(hardware) => Ok(hardware.apply(spec).map_err(|error| ScenarioError::field("hardware", &error))?.build()?),
+            Some(hardware) => {
+                Ok(hardware.apply(spec).map_err(|error| ScenarioError::field("hardware", &error))?.build()?)
+            }
             None => Ok::<_, ScenarioError>(spec.build()?),
         };
         if scenario.hardware().is_some() && scenario.fleet.is_none() {

@@ -48,7 +48,7 @@ impl World {
     pub(super) fn submit_next(&mut self) {
         let Some(job) = self.jobs.get(self.submitted as usize) else { return };
         self.submitted += 1;
-        self.login.ask(Op::Submit(self.context.with_padded_limit(&job.spec)), &mut self.context);
+        self.login.ask(Op::Submit(Arc::clone(&job.spec)), &mut self.context);
         self.schedule_submission();
     }
 
@@ -91,7 +91,7 @@ impl World {
             Arc::make_mut(jobs).insert(self.submitted as usize, job.clone());
         }
         self.submitted += 1;
-        self.login.ask(Op::Submit(self.context.with_padded_limit(&job.spec)), &mut self.context);
+        self.login.ask(Op::Submit(job.spec), &mut self.context);
     }
 
     /// Users ask for other limits from now on, and have those of their waiting jobs changed by one entry of the log.
@@ -104,12 +104,12 @@ impl World {
         for (place, job) in self.jobs.iter().take(self.submitted as usize).enumerate() {
             places.insert(job.spec.id, place);
         }
-        let spec_of = |job| Some(self.context.with_padded_limit(&self.jobs.get(*places.get(&job)?)?.spec));
+        let spec_of = |job| Some(&self.jobs.get(*places.get(&job)?)?.spec);
         let mut waiting: Vec<JobId> = self.pending_queue().iter().collect();
         for spec in self.login.submissions_mut() {
             // An earlier try may be on its way with the old limit.
             waiting.push(spec.id);
-            *spec = spec_of(spec.id).unwrap_or_else(|| Arc::clone(spec));
+            *spec = Arc::clone(spec_of(spec.id).unwrap_or(spec));
         }
         let limits: Vec<_> = waiting.into_iter().filter_map(|job| Some((job, spec_of(job)?.limit))).collect();
         if !limits.is_empty() {

@@ -42,7 +42,10 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
             world.cluster_state().job(only.job).map(|record| accounts.number(&record.spec.account));
     }
     let lease = |until| format!("until {}, {}", moment(until, world.now()), relative(world.now(), until));
-    view.fact("Lease", world.lease_until(id).map_or_else(|| "none, so it must not run jobs".to_owned(), lease));
+    view.fact(
+        "Lease",
+        world.lease_until(id).map_or_else(|| "none, so it must not run jobs".to_owned(), lease),
+    );
     let life = world.cluster_state().node(id).map_or(0, |record| record.incarnation);
     view.fact("Incarnation", life.to_string());
     view.about("Increases each time the node boots or fences itself.");

@@ -56,6 +56,7 @@ pub(crate) fn launch_order(part: Part, node: NodeId, cluster_state: &ClusterStat
         share: *record.placement.0.get(place)?,
         limit: cluster_state.limit_on_nodes(record),
         kept: cluster_state.checkpointed(part.job),
+        allowance: cluster_state.allowance(record),
         revision: cluster_state.revision(),
     })
 }

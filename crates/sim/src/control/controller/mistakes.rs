@@ -8,7 +8,7 @@ use switchyard_scheduler::{Cluster, Plan, Scheduler};
 use crate::context::SimContext;
 use crate::sabotage::{Broken, Sabotage};
 
-/// What the scheduler is told of a job: what its user asked for, and nothing else.
+/// What the scheduler is told of a job: what its user asked for, with time for its checkpoint writes.
 pub(super) fn told(spec: &Arc<JobSpec>, context: &SimContext) -> Arc<JobSpec> {
     let truth = context.truths.get(&spec.id).filter(|_| context.broken.has(Sabotage::LimitsNotRuntimes));
     match truth {
@@ -16,7 +16,7 @@ pub(super) fn told(spec: &Arc<JobSpec>, context: &SimContext) -> Arc<JobSpec> {
             let limit = Oracle::new().runtime(truth).min(spec.limit);
             Arc::new(JobSpec { limit, ..JobSpec::clone(spec) })
         }
-        None => Arc::clone(spec),
+        None => context.with_padded_limit(spec),
     }
 }
 
