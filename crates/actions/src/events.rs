@@ -1,13 +1,15 @@
 //! What happened, as plain sentences.
 
+mod gpus;
+
 use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId};
 use switchyard_sim::operations::Finding;
 use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Preempted, Record, World};
 
+use self::gpus::gpus_changed;
 use crate::commands::{describe_command, describe_order};
 use crate::entry::finished;
-use crate::gpu_events::gpus_changed;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;

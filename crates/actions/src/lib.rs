@@ -11,7 +11,6 @@ pub mod daemons;
 pub mod entry;
 pub mod events;
 pub mod fault_display;
-mod gpu_events;
 pub mod intent;
 pub mod intent_error;
 pub mod kept_run;

@@ -95,7 +95,7 @@ impl Tray<'_> {
         match slot.fault {
             None => {}
             Some(GpuFault::MemoryError) => return self.pyramid(draw_list, at, plate),
-            Some(GpuFault::OffBus) => return self.socket(draw_list, at),
+            Some(GpuFault::OffBus | GpuFault::Unavailable) => return self.socket(draw_list, at),
         }
         match view.run.filter(|_| view.level > 0.0) {
             None if let Some(held) = slot.held => self.pause(draw_list, at, plate, held.colour),

@@ -6,7 +6,7 @@ use switchyard_sim::World;
 use crate::words::{gpu_name, node_name};
 
 /// A failed NVSwitch takes out all GPUs of a node at once, and they share one sentence.
-pub(crate) fn gpus_changed(world: &World, node: NodeId, broke: GpuFaults, mended: GpuSet) -> String {
+pub(super) fn gpus_changed(world: &World, node: NodeId, broke: GpuFaults, mended: GpuSet) -> String {
     let (fleet, unavailable) = (world.fleet(), broke.with(GpuFault::Unavailable));
     let several = |gpus: GpuSet| format!("{} GPUs on {}", gpus.len(), node_name(fleet, node));
     if unavailable.len() > 1 && unavailable == broke.all() && mended.is_empty() {
