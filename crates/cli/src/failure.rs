@@ -1,10 +1,11 @@
 //! Everything that can go wrong, each with its sentence and its exit code.
 
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use switchyard_experiment::replay;
 use switchyard_experiment::site_files::SiteError;
+use switchyard_fabric::HardwareError;
 use switchyard_model::{FleetError, FleetSpec, JobId};
 use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
 use switchyard_sim::ScenarioError;
@@ -81,6 +82,10 @@ pub(crate) enum Failure {
     Scenario { file: String, source: ScenarioError },
     #[error("{file}: {problem}")]
     Lab { file: String, problem: String },
+    #[error("{file}: {problem}")]
+    Invalid { file: String, problem: String },
+    #[error(transparent)]
+    Hardware(#[from] HardwareError),
     #[error("--without-rule needs a scenario with a \"without\" key, and {file} has none")]
     NoRule { file: String },
     #[error(transparent)]
@@ -120,11 +125,17 @@ impl From<replay::Error> for Failure {
         match error {
             replay::Error::Jobs(error) => error.into(),
             replay::Error::Pods(error) => error.into(),
+            replay::Error::PodsUnderConditions { .. } => Failure::Question(error.to_string()),
         }
     }
 }
 
 impl Failure {
+    /// The file at `path` has this problem.
+    pub(crate) fn invalid(path: &Path, problem: &impl ToString) -> Failure {
+        Failure::Invalid { file: crate::open::name_of(path), problem: problem.to_string() }
+    }
+
     pub(crate) const fn exit(&self) -> Exit {
         match self {
             Failure::Open { .. }
@@ -133,6 +144,7 @@ impl Failure {
             | Failure::Row { .. }
             | Failure::Scenario { .. }
             | Failure::Lab { .. }
+            | Failure::Invalid { .. }
             | Failure::Incident(_)
             | Failure::Kubernetes(_)
             | Failure::Json { .. }
@@ -167,11 +179,12 @@ impl Failure {
             | Failure::NoJob { .. }
             | Failure::NoRule { .. }
             | Failure::NoDates
-            | Failure::Replay(ReplayError::PerPod { .. })
+            | Failure::Hardware(_)
             | Failure::Question(_)
             | Failure::TooEarly { .. } => Exit::Usage,
             Failure::Replay(ReplayError::DuplicateJob { .. }) => Exit::Input,
             Failure::Replay(ReplayError::ImpossiblePlan { .. }) => Exit::Violation,
+            Failure::Replay(_) => Exit::Usage,
         }
     }
 }

@@ -2,12 +2,14 @@
 
 use std::path::Path;
 
-use switchyard_model::{FleetSpec, Resources};
+use switchyard_fabric::Hardware;
+use switchyard_model::{FleetSpec, Resources, Shape};
 use switchyard_workload::{Workload, fleet_for, read_fleet_yaml};
 use thiserror::Error;
 
 use crate::failure::Failure;
 use crate::open;
+use crate::options::conditions::ConditionArgs;
 use crate::options::input::MachineArgs;
 
 pub(crate) use switchyard_experiment::form::AMPLE_MEMORY_MIB;
@@ -16,7 +18,9 @@ pub(crate) use switchyard_experiment::text::described;
 /// Options that together describe no machines.
 #[derive(Debug, Error)]
 pub(crate) enum MachineError {
-    #[error("--nodes requires --cpus, the number of CPUs per node, as in --nodes 16 --cpus 8")]
+    #[error(
+        "--nodes requires --cpus, the number of CPUs per node, as in --nodes 16 --cpus 8, or a preset such as --hardware dgx-h100"
+    )]
     NoCpus,
     #[error("--cpus and --gpus are per node, so they require --nodes")]
     NoNodes,
@@ -28,6 +32,10 @@ pub(crate) enum MachineError {
     EmptyPartitions { file: String },
     #[error("{key} must be an integer from {least} to 4294967295, found \"{found}\"")]
     Number { key: String, least: u32, found: String },
+    #[error("--hardware already describes each node; use --nodes without --cpus, --gpus or --procs")]
+    HardwareAndNode,
+    #[error("invalid value \"{found}\" for {key}: {problem}")]
+    Value { key: String, found: String, problem: String },
 }
 
 /// The fleet of the options; `None` where they don't describe one.
@@ -50,7 +58,9 @@ pub(crate) fn described_by(args: &MachineArgs) -> Result<Option<FleetSpec>, Fail
 
 impl MachineArgs {
     /// The options that a sweep can vary.
-    pub(crate) const VARIED: [&str; 6] = ["fleet", "procs", "nodes", "cpus", "gpus", "site"];
+    pub(crate) fn varied() -> impl Iterator<Item = &'static str> {
+        ["fleet", "procs", "nodes", "cpus", "gpus", "site"].into_iter().chain(ConditionArgs::VARIED)
+    }
 
     /// Whether the option of this name is given.
     pub(crate) fn has(&self, key: &str) -> bool {
@@ -61,7 +71,7 @@ impl MachineArgs {
             "cpus" => self.cpus.is_some(),
             "gpus" => self.gpus.is_some(),
             "site" => self.site.is_some(),
-            _ => false,
+            _ => self.conditions.has(key),
         }
     }
 
@@ -84,10 +94,49 @@ impl MachineArgs {
             "cpus" => self.cpus = number(1)?,
             "gpus" => self.gpus = number(0)?,
             "site" => self.site = Some(value.into()),
-            _ => {}
+            _ => self.conditions.set(key, value).map_err(|problem| MachineError::Value {
+                key: key.to_owned(),
+                found: value.to_owned(),
+                problem,
+            })?,
         }
         Ok(())
     }
+}
+
+/// Like [`described_by`], for a cluster that is made of `hardware`.
+pub(crate) fn made_of(hardware: &Hardware, args: &MachineArgs) -> Result<Option<FleetSpec>, Failure> {
+    if args.cpus.is_some() || args.gpus.is_some() || args.procs.is_some() {
+        return Err(MachineError::HardwareAndNode.into());
+    }
+    Ok(match (&args.fleet, args.nodes) {
+        (None, None) => None,
+        (None, Some(nodes)) => Some(hardware.fleet(nodes)?),
+        (Some(name), None) => Some(named(name)?),
+        (Some(_), Some(_)) => return Err(MachineError::Several.into()),
+    })
+}
+
+/// The cluster that is sized to fit the workload, with `spares` more nodes.
+pub(crate) fn sized_for(
+    workload: &Workload,
+    hardware: Option<&Hardware>,
+    spares: u32,
+) -> Result<FleetSpec, Failure> {
+    let Some(hardware) = hardware else {
+        let mut spec = fleet_for(workload);
+        if let Some(class) = spec.classes.last_mut() {
+            class.count = class.count.saturating_add(spares);
+        }
+        return Ok(spec);
+    };
+    let (gpus, cpus) = (hardware.node.gpus, hardware.node.cpus);
+    let nodes_of = |shape: Shape| match shape {
+        Shape::Nodes { nodes, .. } => nodes,
+        Shape::Tasks { .. } => shape.total().gpus.div_ceil(gpus).max(shape.total().cpus.div_ceil(cpus)),
+    };
+    let largest = workload.jobs.iter().map(|job| nodes_of(job.spec.shape)).max().unwrap_or(1);
+    Ok(hardware.fleet(largest.max(gpus_of(workload).div_ceil(gpus)).saturating_add(spares))?)
 }
 
 /// A fleet that has a name, or one from a file.

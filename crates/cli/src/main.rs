@@ -2,11 +2,13 @@
 
 mod builtin;
 mod commands;
+mod conditions;
 mod conf;
 mod date;
 mod exit;
 mod experiment;
 mod failure;
+mod fault_trace;
 mod fleet;
 mod help;
 mod incident;

@@ -23,6 +23,7 @@ pub(crate) fn read_by<'a>(
         .chain(&input.trace)
         .chain(machine.slurm.files())
         .map(PathBuf::as_path)
+        .chain(machine.conditions.files())
         .collect()
 }
 

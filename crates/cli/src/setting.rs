@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use switchyard_experiment::replay::jobs_of;
 use switchyard_experiment::site_files::{Fitted, fit, give_rights};
+use switchyard_fabric::Hardware;
 use switchyard_model::{Fleet, FleetSpec, Site};
-use switchyard_scheduler::{Policy, Progress, ReplayOptions};
+use switchyard_scheduler::{Conditions, Policy, Progress, ReplayOptions};
 use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{SlurmConf, Workload};
 
@@ -17,7 +18,7 @@ use crate::options::policy::PolicyArgs;
 use crate::pod_input::{self, Request};
 use crate::show::progress::Bar;
 use crate::show::{self, Once};
-use crate::{conf, load, policy, site};
+use crate::{conditions, conf, load, policy, site};
 
 /// What is replayed.
 pub(crate) struct Setting {
@@ -27,6 +28,8 @@ pub(crate) struct Setting {
     pub(crate) fleet: Arc<Fleet>,
     pub(crate) site: Arc<Site>,
     pub(crate) policy: Policy,
+    /// If any option asks for hardware, failures or checkpoints.
+    pub(crate) conditions: Option<Conditions>,
 }
 
 impl Setting {
@@ -70,7 +73,21 @@ pub(crate) fn prepare(
     {
         said.say(note);
     }
-    Ok(Setting { workload, pods: machine_options.pods, fleet: Arc::new(fleet), site: Arc::new(site), policy })
+    let hardware = machine_options.hardware.as_ref();
+    let mut conditions = conditions::of(&machine.conditions, hardware, &fleet, &workload, &mut said)?;
+    if let Some(conditions) = &mut conditions {
+        let implied = conditions::implied_repair(&machine.conditions, &fleet, &workload, &mut said);
+        conditions.reliability.repair = implied.unwrap_or(conditions.reliability.repair);
+        conditions.seed = conditions.seed.wrapping_add(input.generate.map_or(0, |recipe| recipe.seed));
+    }
+    Ok(Setting {
+        workload,
+        pods: machine_options.pods,
+        fleet: Arc::new(fleet),
+        site: Arc::new(site),
+        policy,
+        conditions,
+    })
 }
 
 /// What the command line says about the machines.
@@ -80,6 +97,11 @@ pub(crate) struct MachineOptions {
     spec: Option<FleetSpec>,
     /// Set by [`load`](Self::load) if the input is a trace of pods. Its nodes are then the cluster.
     pub(crate) pods: Option<PodTrace>,
+    pub(crate) hardware: Option<Hardware>,
+    /// A cluster that is sized to fit the workload gets this many more nodes.
+    spares: u32,
+    /// Whether a seed changes when nodes fail or are repaired.
+    pub(crate) has_failures: bool,
 }
 
 impl MachineOptions {
@@ -92,11 +114,18 @@ impl MachineOptions {
         conf: Option<Arc<SlurmConf>>,
         machine: &MachineArgs,
     ) -> Result<MachineOptions, Failure> {
-        let spec = match fleet::described_by(machine)? {
-            Some(spec) => Some(spec),
-            None => conf.as_deref().and_then(SlurmConf::fleet),
+        let hardware = conditions::hardware(&machine.conditions)?;
+        let described = match &hardware {
+            Some(hardware) => fleet::made_of(hardware, machine)?,
+            None => fleet::described_by(machine)?,
         };
-        Ok(MachineOptions { conf, spec, pods: None })
+        let spec = match (described.or_else(|| conf.as_deref().and_then(SlurmConf::fleet)), &hardware) {
+            (Some(spec), Some(hardware)) => Some(hardware.apply(&spec)?),
+            (spec, _) => spec,
+        };
+        let (spares, has_failures) =
+            (machine.conditions.spares.unwrap_or(0), machine.conditions.has_failures());
+        Ok(MachineOptions { conf, spec, pods: None, hardware, spares, has_failures })
     }
 
     pub(crate) fn conf(&self) -> Option<&SlurmConf> {
@@ -162,7 +191,7 @@ impl MachineOptions {
             said.say(format!("{} has no NodeName lines, so the cluster is sized to fit the jobs and every partition includes all nodes.", conf.name));
         }
         let name = workload.name.to_string();
-        let spec = switchyard_workload::fleet_for(workload);
+        let spec = fleet::sized_for(workload, self.hardware.as_ref(), self.spares)?;
         let fleet = spec.build().map_err(|source| Failure::Derived { workload: name, source })?;
         said.say(format!(
             "No cluster was specified, so one was sized to fit the workload: {}.",

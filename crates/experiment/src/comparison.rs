@@ -153,7 +153,8 @@ impl<'a> Comparison<'a> {
             figures.into_iter().filter_map(|figure| compared(figure, &design.policies, trials)).collect()
         };
         let by_pod = trials.iter().flatten().any(|trial| trial.pod_hours.is_by_pod);
-        let usual = figure::usual(design.fleet.has_gpus(), by_pod, design.slowdown);
+        let mut usual = figure::usual(design.fleet.has_gpus(), by_pod, design.slowdown);
+        usual.extend(figure::goodput(design.fleet.has_gpus()));
         let rows = trials.iter().flatten().next().map_or(&[][..], |trial| &trial.metrics);
         Comparison { design, trials, figures: all(usual), metrics: all(figure::metrics(rows)) }
     }

@@ -1,6 +1,6 @@
 //! The figures by which policies are compared.
 
-use switchyard_scheduler::metrics::{Better, P95_RULE, Row, Unit, definition};
+use switchyard_scheduler::metrics::{Better, Goodput, P95_RULE, Row, Unit, definition};
 use switchyard_scheduler::{SlowdownRule, UtilisationOf};
 use switchyard_workload::{Generator, Recipe};
 
@@ -27,6 +27,8 @@ pub(crate) enum Value {
     /// In a stored table, not in a trial.
     Stored,
     Usual(fn(&Trial) -> f64),
+    /// Only in a run with hardware, failures or checkpoints.
+    Goodput(fn(&Goodput) -> Option<f64>),
     /// By its place among all figures.
     Metric(usize),
 }
@@ -173,6 +175,65 @@ pub fn usual(gpus: bool, by_pod: bool, slowdown: SlowdownRule) -> Vec<Figure> {
     all
 }
 
+/// The figures of runs with hardware, failures or checkpoints. Other runs have no values for them.
+pub fn goodput(gpus: bool) -> Vec<Figure> {
+    let figure = |key, name, unit, better, definition, value| Figure {
+        value: Value::Goodput(value),
+        ..Figure::new(key, name, unit, Some(better), definition)
+    };
+    let (share, hours) = (FigureUnit::Share, FigureUnit::Counted(if gpus { "GPU-h" } else { "CPU-h" }));
+    vec![
+        figure(
+            "ettr",
+            "ETTR",
+            share,
+            Better::Higher,
+            "productive time over running time, including checkpoint writes, restarts and lost work",
+            |run| run.ettr,
+        ),
+        figure(
+            "goodput",
+            "goodput",
+            share,
+            Better::Higher,
+            "useful work as a share of the cluster's capacity",
+            |run| Some(run.goodput),
+        ),
+        figure(
+            "interruptions",
+            "interruptions",
+            FigureUnit::Counted("attempts"),
+            Better::Lower,
+            "attempts that a failure ended",
+            |run| Some(run.interruptions() as f64),
+        ),
+        figure(
+            "lost_gpu_hours",
+            "lost work",
+            hours,
+            Better::Lower,
+            "work that no checkpoint had saved when its attempt was interrupted",
+            |run| Some(run.time().lost.as_hours_f64()),
+        ),
+        figure(
+            "placement_slowdown",
+            "placement slowdown",
+            FigureUnit::Ratio,
+            Better::Lower,
+            "how many times as long the work took as it would in the best placements, without neighbors or faults",
+            |run| run.energy_kwh.and(run.time().slowdown_factor()),
+        ),
+        figure(
+            "energy_kwh_estimate",
+            "estimated energy",
+            FigureUnit::Counted("kWh"),
+            Better::Lower,
+            "an estimate from the hardware's idle and full power, without network and cooling",
+            |run| run.energy_kwh,
+        ),
+    ]
+}
+
 /// All that `replay --metrics` lists, in its order.
 pub fn metrics(rows: &[Row]) -> Vec<Figure> {
     let figure = |(place, row): (usize, &Row)| Figure {
@@ -232,6 +293,7 @@ impl Figure {
         match self.value {
             Value::Stored => None,
             Value::Usual(value) => Some(value(trial)),
+            Value::Goodput(value) => value(trial.goodput.as_ref()?),
             Value::Metric(place) => trial.metrics.get(place)?.value,
         }
     }

@@ -1,15 +1,17 @@
 //! Any policy on any input. The scheduler crate replays whole jobs, and [`crate::pods`] replays pods. Both return a [`Replayed`].
 
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
 use switchyard_kube::{KubeScheduler, Profile};
-use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, Outcome, Resources, Site};
+use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, Outcome, Resources, SimTime, Site};
 use switchyard_scheduler::metrics::{
-    Curves, CutOff, Horizon, Metrics, MetricsOptions, Resource, ResourceTime, UsageLedger,
+    Curves, CutOff, Goodput, Horizon, Metrics, MetricsOptions, Resource, ResourceTime, UsageLedger,
 };
 use switchyard_scheduler::{
-    Discipline, Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, replay_with_ledger,
+    Conditions, Discipline, Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, Span,
+    StepwiseReplay, Stopped, replay_with_ledger,
 };
 use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
@@ -23,6 +25,10 @@ pub enum Error {
     Jobs(#[from] ReplayError),
     #[error(transparent)]
     Pods(#[from] KubernetesError),
+    #[error(
+        "policy \"{policy}\" runs this workload pod by pod, which doesn't support hardware, failures or checkpoints; {advice}"
+    )]
+    PodsUnderConditions { policy: Arc<str>, advice: &'static str },
 }
 
 /// The result of a replay.
@@ -31,6 +37,12 @@ pub struct Replayed {
     /// A span for each attempt of a job.
     pub run: Run,
     pub ledger: UsageLedger,
+    /// After [`replay_under`]: what failures, checkpoints and placements cost.
+    pub goodput: Option<Goodput>,
+    /// Why the replay ended before its jobs did, if it did.
+    pub stopped: Option<Stopped>,
+    /// If jobs resume after failures or from checkpoints: the schedule with one span for each job. See [`joined`].
+    joined: Option<Run>,
     /// After a replay pod by pod: a span and a job for each time that a pod worked.
     pods: Option<(Run, Vec<Job>)>,
     /// The GPU time that pods held before the rest of their job was bound, whether they worked or not.
@@ -45,7 +57,7 @@ pub fn replay(
     policy: &Policy,
     options: ReplayOptions<'_>,
 ) -> Result<Replayed, Error> {
-    if source.is_some() && policy.discipline.binds_pods() || policy.discipline.is_per_pod() {
+    if is_by_pod(source, policy) {
         let jobs = by_id(workload, options.overrun)?;
         let trace = match source {
             Some(source) => with_times(source, &jobs),
@@ -59,6 +71,73 @@ pub fn replay(
         }
     }
     Ok(replay_with_ledger(Arc::clone(fleet), &workload.jobs, policy, options)?.into())
+}
+
+/// Like [`replay`], with the failures, checkpoints and speeds of `conditions`. A replay pod by pod only accepts conditions that are off.
+pub fn replay_under(
+    fleet: &Arc<Fleet>,
+    workload: &Workload,
+    source: Option<&PodTrace>,
+    policy: &Policy,
+    options: ReplayOptions<'_>,
+    conditions: &Conditions,
+) -> Result<Replayed, Error> {
+    if is_by_pod(source, policy) {
+        if conditions.is_off() {
+            return replay(fleet, workload, source, policy, options);
+        }
+        let advice = match source {
+            Some(_) => "use a policy that starts whole jobs, such as easy-machine",
+            None => "use the kubernetes policy instead",
+        };
+        return Err(Error::PodsUnderConditions { policy: Arc::clone(&policy.name), advice });
+    }
+    let mut replay = StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?;
+    while replay.advance(SimTime::MAX)? {}
+    let (ledger, goodput, stopped) = (replay.ledger(), replay.goodput(), replay.stopped());
+    let run = replay.finish();
+    let joined = (!conditions.reliability.is_off()).then(|| joined(&run));
+    Ok(Replayed { goodput, stopped, joined, ..(run, ledger).into() })
+}
+
+const fn is_by_pod(source: Option<&PodTrace>, policy: &Policy) -> bool {
+    source.is_some() && policy.discipline.binds_pods() || policy.discipline.is_per_pod()
+}
+
+/// The schedule as if each job had done all its waiting first, and then all its running.
+///
+/// The usual metrics take a job's wait up to its last start. A long job that resumes after every failure would then seem to have
+/// waited for nearly all of its runtime.
+fn joined(run: &Run) -> Run {
+    let mut spans: Vec<Span> = Vec::new();
+    let mut places = BTreeMap::new();
+    for span in &run.spans {
+        match places.entry(span.job) {
+            Entry::Vacant(entry) => {
+                entry.insert(spans.len());
+                spans.push(span.clone());
+            }
+            Entry::Occupied(entry) => {
+                let job = &mut spans[*entry.get()];
+                job.start += span.start.since(job.end);
+                (job.end, job.outcome) = (span.end, span.outcome);
+            }
+        }
+    }
+    for job in &mut spans {
+        // A job that was still pending when the replay stopped has run all the same.
+        if matches!(job.outcome, Outcome::NodeFail | Outcome::Preempted) {
+            job.outcome = Outcome::Cancelled;
+        }
+        job.preempted_at = None;
+    }
+    spans.sort_by_key(|span| span.start);
+    Run {
+        policy: Arc::clone(&run.policy),
+        capacity: run.capacity,
+        spans,
+        never_started: run.never_started.clone(),
+    }
 }
 
 /// The jobs of a trace of pods, to be replayed with that trace as their source.
@@ -110,7 +189,15 @@ fn with_times(source: &PodTrace, jobs: &BTreeMap<JobId, Job>) -> PodTrace {
 
 impl From<(Run, UsageLedger)> for Replayed {
     fn from((run, ledger): (Run, UsageLedger)) -> Replayed {
-        Replayed { run, ledger, pods: None, stranded: ledger.stranded }
+        Replayed {
+            run,
+            ledger,
+            goodput: None,
+            stopped: None,
+            joined: None,
+            pods: None,
+            stranded: ledger.stranded,
+        }
     }
 }
 
@@ -162,7 +249,7 @@ impl Replayed {
             PodSpan { bound: span.started, released, ..*span }
         });
         let pods = Some(as_jobs(trace, working.chain(schedule.left_pending())));
-        Replayed { run, ledger, pods, stranded: schedule.stranded(trace) }
+        Replayed { pods, stranded: schedule.stranded(trace), ..(run, ledger).into() }
     }
 
     /// What was in use on which node and when.
@@ -173,15 +260,32 @@ impl Replayed {
     /// The usual metrics.
     pub fn trial(&self, slowdown: SlowdownRule) -> Trial {
         let (stranded, lost) = (self.stranded.as_hours_f64(), self.ledger.interrupted.as_hours_f64());
+        let mut trial = Trial::of(self.joined.as_ref().unwrap_or(&self.run), slowdown);
+        if self.joined.is_some() {
+            trial.summary.preemptions =
+                self.run.spans.iter().filter(|span| span.outcome == Outcome::Preempted).count();
+        }
         Trial {
             pod_hours: PodHours { is_by_pod: self.pods.is_some(), stranded, lost },
-            ..Trial::of(&self.run, slowdown)
+            goodput: self.goodput.clone(),
+            stopped: self.stopped,
+            ..trial
         }
     }
 
     /// All metrics. `jobs` are those of the workload.
     pub fn metrics(&self, fleet: &Fleet, jobs: &[Job], options: MetricsOptions) -> Metrics {
         let of_jobs = Metrics::of(&self.run, fleet, jobs, options);
+        if let Some(joined) = &self.joined {
+            let Metrics { counts, ledgers, fragmentation, placements, .. } = of_jobs;
+            return Metrics {
+                counts,
+                ledgers,
+                fragmentation,
+                placements,
+                ..Metrics::of(joined, fleet, jobs, options)
+            };
+        }
         let Some((run, pods)) = &self.pods else { return of_jobs };
         let Metrics { ledgers, fragmentation, .. } = Metrics::of(run, fleet, pods, options);
         Metrics { ledgers, fragmentation, ..of_jobs }

@@ -1,7 +1,7 @@
 //! The figures of one policy on one workload.
 
-use switchyard_scheduler::metrics::{Curves, Row};
-use switchyard_scheduler::{Run, SlowdownRule, Summary, SummaryOptions, UtilisationOf};
+use switchyard_scheduler::metrics::{Curves, Goodput, Row};
+use switchyard_scheduler::{Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf};
 
 /// What came of a run.
 #[derive(Debug)]
@@ -16,6 +16,10 @@ pub struct Trial {
     /// Where they are asked for.
     pub curves: Option<Curves>,
     pub pod_hours: PodHours,
+    /// In a run with hardware, failures or checkpoints.
+    pub goodput: Option<Goodput>,
+    /// Why the run ended before its jobs did, if it did.
+    pub stopped: Option<Stopped>,
 }
 
 /// GPU-hours that tell schedulers of pods apart.
@@ -74,6 +78,8 @@ impl Trial {
             metrics: Vec::new(),
             curves: None,
             pod_hours: PodHours::default(),
+            goodput: None,
+            stopped: None,
         }
     }
 }

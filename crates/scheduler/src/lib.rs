@@ -68,8 +68,8 @@ pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSetti
 pub use queue::{BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmOptions, SlurmParams};
 pub use reason::{LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage, TopologyProblem};
 pub use replay::{
-    Forecast, Overrun, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, StepwiseReplay, replay,
-    replay_until, replay_with_ledger,
+    Conditions, Forecast, Overrun, PartFault, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span,
+    StepwiseReplay, Stopped, abort_cause, replay, replay_until, replay_with_ledger,
 };
 pub use request::Request;
 pub use scheduler::Scheduler;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{Job, JobId, SimTime};
-use switchyard_scheduler::{Snapshot, replay_until};
+use switchyard_scheduler::{Snapshot, StepwiseReplay, replay_until};
 use switchyard_workload::Workload;
 
 use crate::date;
@@ -102,8 +102,12 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     let at = moment(args.at, &setting.workload)?;
     let job = find(&setting, args.job)?;
     let Setting { fleet, workload, policy, .. } = &setting;
-    let snapshot = setting.with_options(&args.input, |options| {
-        replay_until(Arc::clone(fleet), &workload.jobs, policy, options, at)
+    let snapshot = setting.with_options(&args.input, |options| match &setting.conditions {
+        Some(conditions) => {
+            StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?
+                .snapshot(at)
+        }
+        None => replay_until(Arc::clone(fleet), &workload.jobs, policy, options, at),
     })?;
     let explanation = Explanation { setting: &setting, job, snapshot: &snapshot };
     show::result(&if args.json {

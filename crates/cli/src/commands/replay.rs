@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use switchyard_experiment::csv;
-use switchyard_experiment::replay::{Replayed, caveat, replay};
+use switchyard_experiment::replay::{Replayed, caveat, replay, replay_under};
 use switchyard_experiment::trial::Trial;
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
@@ -14,7 +14,7 @@ use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::metrics::FigureArgs;
 use crate::options::policy::PolicyArgs;
 use crate::setting::{Setting, prepare};
-use crate::show::{self, ledger, never, pictures, replay_json, replay_table};
+use crate::show::{self, goodput, ledger, never, pictures, replay_json, replay_table};
 use crate::{output, paths};
 
 /// Results go to standard output, everything else to standard error.
@@ -70,10 +70,18 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
         show::say(&note);
     }
     let Setting { fleet, workload, policy, pods, .. } = &setting;
-    let replayed = setting
-        .with_options(&args.input, |options| replay(fleet, workload, pods.as_ref(), policy, options))?;
+    let replayed = setting.with_options(&args.input, |options| match &setting.conditions {
+        Some(conditions) => replay_under(fleet, workload, pods.as_ref(), policy, options, conditions),
+        None => replay(fleet, workload, pods.as_ref(), policy, options),
+    })?;
     let run = &replayed.run;
-    say_never_started(run, pods.is_some());
+    let given_up = goodput::given_up(replayed.stopped);
+    if let Some(why) = &given_up {
+        show::say(why);
+    } else if replayed.stopped.is_none() {
+        say_never_started(run, pods.is_some());
+    }
+    say_faults_ran_out(&setting, run);
     if let Some(warning) = ledger::warning(&workload.name, &replayed.ledger.cut_off, fleet) {
         show::say(&warning);
     }
@@ -85,7 +93,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     } else if outputs.iter().any(|(_, path)| path.is_some()) {
         show::say("No job ran, so no files were written.");
     }
-    let exit = if run.spans.is_empty() { Exit::NoProgress } else { Exit::Ok };
+    let exit = if run.spans.is_empty() || given_up.is_some() { Exit::NoProgress } else { Exit::Ok };
     let slowdown = args.figures.slowdown.rule(args.input.generate.as_ref());
     let options = MetricsOptions { slowdown, horizon: args.figures.horizon.horizon(), size: None };
     let metrics = args.figures.metrics.then(|| replayed.metrics(fleet, &workload.jobs, options));
@@ -97,6 +105,22 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     };
     show::result(&page)?;
     Ok(exit)
+}
+
+/// A run that is much longer than its fault trace looks more reliable than the cluster was.
+fn say_faults_ran_out(setting: &Setting, run: &Run) {
+    let faults = setting.conditions.iter().flat_map(|conditions| &conditions.reliability.fault_trace);
+    let (Some(last), Some(end)) =
+        (faults.map(|fault| fault.end).max(), run.spans.iter().map(|span| span.end).max())
+    else {
+        return;
+    };
+    if end > last {
+        show::say(&format!(
+            "The fault trace ends {} before the run does. No node fails in that time.",
+            end.since(last)
+        ));
+    }
 }
 
 fn say_never_started(run: &Run, is_of_pods: bool) {

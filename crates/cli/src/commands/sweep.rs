@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use clap::ValueEnum;
 use switchyard_experiment::replay::caveat;
 use switchyard_experiment::site_files::weighs_qos;
+use switchyard_experiment::text::counted;
 use switchyard_scheduler::Policy;
 
 use crate::exit::Exit;
@@ -19,7 +20,7 @@ use crate::options::policy::{self, PolicyChangeArgs};
 use crate::options::replicates::ReplicateArgs;
 use crate::paths;
 use crate::setting::MachineOptions;
-use crate::show::{self, Once};
+use crate::show::{self, Once, goodput};
 use crate::sweep::fill::Table;
 use crate::sweep::plan::Plan;
 use crate::sweep::points::Points;
@@ -36,7 +37,8 @@ pub(crate) struct SweepArgs {
     ///
     /// VALUES is a list (1440,2880), an inclusive range (60..600:60), or a mix of both. KEY is policy, order,
     /// discipline, placement, preempt (qos, partition or none), limits, load, shake, fleet, procs, nodes, cpus, gpus,
-    /// site, or any parameter that --param accepts.
+    /// site, hardware, profiles, failure-rate, fault-trace, repair, lemons, spares, checkpoint, checkpoint-write, restart,
+    /// or any parameter that --param accepts.
     #[arg(long, value_name = "KEY=VALUES", value_parser = Axis::parse, help_heading = "Experiment")]
     pub(crate) vary: Vec<Axis>,
 
@@ -71,8 +73,9 @@ pub(crate) struct SweepArgs {
 impl SweepArgs {
     /// Files that `--vary` names.
     pub(crate) fn varied_files(&self) -> impl Iterator<Item = &Path> {
-        let named = self.vary.iter().filter(|axis| matches!(axis.key.as_str(), "fleet" | "site"));
-        // A fleet may be a name.
+        let keys = ["fleet", "site", "hardware", "profiles", "fault-trace"];
+        let named = self.vary.iter().filter(move |axis| keys.contains(&axis.key.as_str()));
+        // Some values are names instead of files.
         named.flat_map(|axis| &axis.values).map(Path::new).filter(|path| path.exists())
     }
 }
@@ -174,18 +177,28 @@ fn experiments<'a>(
 fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
     let wanted = Wanted { metrics: args.metrics, curves: false };
     let work = |run: usize| {
-        let Some((point, experiment, replicate)) = plan.run(run) else { return Ok((String::new(), None)) };
+        let Some((point, experiment, replicate)) = plan.run(run) else {
+            return Ok((String::new(), (None, None)));
+        };
         let trial = experiment.run(&point.cell, replicate, wanted)?;
-        Ok((plan.row(run, &trial), trial.never.map(|first| (run, trial.summary.never_started, first))))
+        let (row, given_up) = (plan.row(run, &trial), goodput::given_up(trial.stopped).map(|why| (run, why)));
+        Ok((row, (trial.never.map(|first| (run, trial.summary.never_started, first)), given_up)))
     };
     let (shard, output, threads) = (args.spread.shard, args.output.as_deref(), args.replicates.threads());
     let table =
         Table { header: plan.header(), experiment: &plan.digest, runs: plan.runs(), shard, output, threads };
-    let mut refused = None;
+    let (mut refused, mut given_up) = (None, Vec::new());
     // That of the first run, whichever finishes first.
-    let text = table.fill(work, |never| refused = refused.take().into_iter().chain(never).min())?;
+    let text = table.fill(work, |(never, why)| {
+        refused = refused.take().into_iter().chain(never).min();
+        given_up.extend(why);
+    })?;
     if let Some(text) = text.filter(|_| output.is_none_or(|path| path.as_os_str() == "-")) {
         show::result(text.trim_end_matches('\n'))?;
+    }
+    if let Some((run, why)) = given_up.iter().min() {
+        let runs = counted(given_up.len(), "run");
+        show::say(&format!("{runs} stopped early; see the stopped column. Run {run}: {why}"));
     }
     if let Some((run, jobs, first)) = refused {
         show::say(&format!(

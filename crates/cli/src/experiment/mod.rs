@@ -14,9 +14,9 @@ use switchyard_experiment::digest;
 use switchyard_experiment::form::Form;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::site_files::{give_rights, qos_note, weighs_qos};
-use switchyard_model::{Fleet, FleetSpec, Job, Site};
+use switchyard_model::{Fleet, FleetSpec, Job, Repair, Site};
 use switchyard_scheduler::metrics::{CutOff, Resource, SizeOf};
-use switchyard_scheduler::{Overrun, Policy, SlowdownRule};
+use switchyard_scheduler::{Conditions, Overrun, Policy, SlowdownRule};
 use switchyard_workload::{Recipe, Workload};
 
 use crate::failure::Failure;
@@ -25,7 +25,7 @@ use crate::options::metrics::SlowdownArgs;
 use crate::options::replicates::ReplicateArgs;
 use crate::setting::MachineOptions;
 use crate::show::{Once, ledger};
-use crate::site;
+use crate::{conditions, site};
 use cell::Cell;
 
 /// What all runs of an experiment on the same machines share.
@@ -41,6 +41,10 @@ pub(crate) struct Experiment<'a> {
     /// The trace; none where workloads are generated.
     pub(crate) trace: Option<Arc<Workload>>,
     pub(crate) replicates: Vec<Replicate>,
+    /// If any option asks for hardware, failures or checkpoints.
+    pub(crate) conditions: Option<Conditions>,
+    /// See [`conditions::implied_repair`]. The first cluster of a sweep decides for all, so that their rows are comparable.
+    implied_repair: Option<Repair>,
 }
 
 impl<'a> Experiment<'a> {
@@ -56,7 +60,19 @@ impl<'a> Experiment<'a> {
     ) -> Result<Experiment<'a>, Failure> {
         let jobs = replicate::load(&mut machine_options, input, args, said)?;
         let slowdown = slowdown.rule(input.generate.as_ref());
-        Experiment::furnish(machine_options, input, machine, jobs, slowdown, said)
+        let experiment = Experiment::furnish(machine_options, input, machine, jobs, slowdown, said)?;
+        let trace = experiment.trace.as_deref();
+        let implied = trace.and_then(|trace| {
+            conditions::implied_repair(&machine.conditions, &experiment.fleet, trace, said)
+        });
+        Ok(experiment.with_implied_repair(implied))
+    }
+
+    fn with_implied_repair(mut self, implied: Option<Repair>) -> Self {
+        if let (Some(conditions), Some(repair)) = (&mut self.conditions, implied) {
+            conditions.reliability.repair = repair;
+        }
+        Experiment { implied_repair: implied, ..self }
     }
 
     /// The same on other machines.
@@ -74,7 +90,7 @@ impl<'a> Experiment<'a> {
         };
         let other = Experiment::furnish(machine_options, self.input, machine, jobs, self.slowdown, said)?;
         // The columns of a table have to mean the same in all rows.
-        Ok(Experiment { size: self.size, ..other })
+        Ok(Experiment { size: self.size, ..other }.with_implied_repair(self.implied_repair))
     }
 
     /// For a trace of pods, this also covers what the pods have and their jobs don't.
@@ -106,8 +122,22 @@ impl<'a> Experiment<'a> {
             notes.extend(ledger::warning(&first.name, &cut_off, &fleet));
         }
         notes.into_iter().for_each(|note| said.say(note));
+        let conditions =
+            conditions::of(&machine.conditions, machine_options.hardware.as_ref(), &fleet, &first, said)?;
         let (size, fleet) = (SizeOf::natural(&fleet), Arc::new(fleet));
-        Ok(Experiment { input, machine_options, fleet, fleet_spec, site, slowdown, size, trace, replicates })
+        Ok(Experiment {
+            input,
+            machine_options,
+            fleet,
+            fleet_spec,
+            site,
+            slowdown,
+            size,
+            trace,
+            replicates,
+            conditions,
+            implied_repair: None,
+        })
     }
 
     /// The jobs of a replicate, in this form.

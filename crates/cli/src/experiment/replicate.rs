@@ -26,7 +26,7 @@ pub(super) fn load(
             None,
             seeds.into_iter().map(|seed| Replicate::Seed(Recipe { seed, ..recipe })).collect(),
         ));
-    } else if args.seeds.is_some() {
+    } else if args.seeds.is_some() && (!machine_options.has_failures || args.slices.is_some()) {
         return Err(ExperimentError::SeedsOfTrace.into());
     }
     let trace = machine_options.load(input, said)?;
@@ -37,7 +37,15 @@ pub(super) fn load(
         }
         (Some(of), _) => (1..=of).map(|index| Replicate::nth_slice(index, of, jobs)).collect(),
         (None, Some(repeats)) => (0..repeats).map(Replicate::Repeat).collect(),
-        (None, None) => vec![Replicate::Whole],
+        (None, None) => match &args.seeds {
+            Some(seeds) => {
+                let repeats = seeds.0.iter().map(|seed| u32::try_from(*seed).map(Replicate::Repeat));
+                let too_large =
+                    |_| Failure::Question(format!("--seeds must be at most {} for a trace", u32::MAX));
+                repeats.collect::<Result<_, _>>().map_err(too_large)?
+            }
+            None => vec![Replicate::Whole],
+        },
     };
     Ok((Some(Arc::new(trace)), replicates))
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::replay::replay;
+use switchyard_experiment::replay::{replay, replay_under};
 use switchyard_experiment::replicate::{Replicate, reseeded};
 use switchyard_experiment::site_files::dated;
 use switchyard_experiment::trial::Trial;
@@ -38,7 +38,15 @@ impl Experiment<'_> {
             policy = reseeded(&policy, 0, repeat);
         }
         let pods = self.machine_options.pods.as_ref();
-        let replayed = replay(&self.fleet, &workload, pods, &policy, options)?;
+        let replayed = match self.conditions.clone() {
+            Some(mut conditions) => {
+                // Every policy sees the same failures on a workload, and every workload has its own.
+                let own = replicate.seed().or(replicate.slice().map(u64::from)).unwrap_or(0);
+                conditions.seed = conditions.seed.wrapping_add(own);
+                replay_under(&self.fleet, &workload, pods, &policy, options, &conditions)?
+            }
+            None => replay(&self.fleet, &workload, pods, &policy, options)?,
+        };
         let slowdown = self.slowdown;
         let options = MetricsOptions { slowdown, size: Some(self.size), ..MetricsOptions::default() };
         let metrics = || replayed.metrics(&self.fleet, &workload.jobs, options).rows();

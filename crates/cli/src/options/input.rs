@@ -8,6 +8,7 @@ use switchyard_scheduler::Overrun;
 use switchyard_workload::{LimitModel, Recipe};
 
 use crate::failure::Failure;
+use crate::options::conditions::ConditionArgs;
 use crate::options::formats::{ChangeArgs, FormatArgs};
 use crate::pod_input::PodArgs;
 
@@ -84,7 +85,7 @@ pub(crate) struct MachineArgs {
     #[arg(long, value_name = "P", value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) procs: Option<u32>,
 
-    /// Number of identical nodes (requires --cpus)
+    /// Number of identical nodes (requires --cpus or --hardware)
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) nodes: Option<u32>,
 
@@ -108,6 +109,9 @@ pub(crate) struct MachineArgs {
     /// Read partitions, QOS, associations, licenses and reservations from this file, overriding --slurm-conf
     #[arg(long, value_name = "FILE.json")]
     pub(crate) site: Option<PathBuf>,
+
+    #[command(flatten)]
+    pub(crate) conditions: ConditionArgs,
 }
 
 /// The configuration of a Slurm cluster.

@@ -8,7 +8,8 @@ use crate::experiment::list::{self, Seeds};
 pub(crate) struct ReplicateArgs {
     /// Generate one workload per seed, such as 0..9 or 1,4,7
     ///
-    /// Ranges include both ends. These seeds replace the one in --generate.
+    /// Ranges include both ends. These seeds replace the one in --generate. With a trace and --failure-rate, they
+    /// vary the failures.
     #[arg(long, value_name = "SEEDS", value_parser = list::seeds)]
     pub(crate) seeds: Option<Seeds>,
 
@@ -18,7 +19,7 @@ pub(crate) struct ReplicateArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with = "generate")]
     pub(crate) slices: Option<u32>,
 
-    /// Run the same jobs N times, varying only the scheduler's random choices
+    /// Run the same jobs N times, varying only the failures and the scheduler's random choices
     ///
     /// kube-scheduler breaks ties at random. At least 5 runs are needed to call a difference significant.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1000), conflicts_with_all = ["seeds", "slices"])]

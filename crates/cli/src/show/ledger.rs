@@ -8,11 +8,11 @@ use switchyard_scheduler::metrics::{CutOff, Resource, ResourceTime, UsageLedger}
 /// Many real traces have jobs that overran by a few seconds. That is not worth a warning.
 const WARNING_SHARE: f64 = 0.01;
 
-fn unit(fleet: &Fleet) -> &'static str {
+pub(super) fn unit(fleet: &Fleet) -> &'static str {
     if Resource::main(&fleet.capacity()) == Resource::Gpus { "GPU-hours" } else { "CPU-hours" }
 }
 
-fn percent(share: f64) -> String {
+pub(super) fn percent(share: f64) -> String {
     format!("{:.1}%", share * 100.0)
 }
 
@@ -23,6 +23,7 @@ pub(crate) fn rows(ledger: &UsageLedger, fleet: &Fleet) -> Vec<(&'static str, St
         ("  in progress", ledger.running),
         ("  failed", ledger.failed),
         ("  interrupted", ledger.interrupted),
+        ("    of which saved", ledger.saved),
         ("  canceled", ledger.canceled),
         ("  timed out", ledger.timed_out),
         ("  stranded", ledger.stranded),

@@ -5,6 +5,7 @@ pub(crate) mod compare_table;
 pub(crate) mod events;
 pub(crate) mod explanation;
 pub(crate) mod explanation_json;
+pub(crate) mod goodput;
 pub(crate) mod incident_page;
 pub(crate) mod incident_scores;
 pub(crate) mod inspect_json;

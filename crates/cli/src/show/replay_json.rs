@@ -32,6 +32,8 @@ struct Figures<'a> {
     bounded_slowdown_rule: String,
     utilisation_rule: &'a str,
     usage: serde_json::Value,
+    #[serde(flatten)]
+    goodput: Option<serde_json::Value>,
     #[serde(skip_serializing_if = "Option::is_none")]
     metrics_horizon: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -80,6 +82,9 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         bounded_slowdown_rule: options.slowdown.definition(),
         utilisation_rule: options.utilisation.definition(),
         usage: super::ledger::json(&computed.replayed.ledger, fleet),
+        goodput: setting.conditions.as_ref().zip(computed.replayed.goodput.as_ref()).map(
+            |(conditions, goodput)| super::goodput::json(conditions, goodput, computed.replayed.stopped),
+        ),
         metrics_horizon: metrics.map(|metrics| metrics.options.horizon.definition()),
         metrics: metrics.map(|metrics| metrics::figures(metrics, &workload.jobs)),
     };

@@ -2,7 +2,7 @@
 
 use switchyard_model::{JobId, SimDuration};
 
-use super::{ledger, metrics};
+use super::{goodput, ledger, metrics};
 use crate::commands::replay::{Figures, ReplayArgs};
 use crate::fleet::described;
 use crate::setting::Setting;
@@ -39,7 +39,10 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
         rows.push(("preemptions", summary.preemptions.to_string()));
     }
     rows.extend(ledger::rows(&figures.replayed.ledger, fleet));
-    let table = super::table(&rows);
+    let mut table = super::table(&rows);
+    if let (Some(conditions), Some(results)) = (&setting.conditions, &figures.replayed.goodput) {
+        table += &format!("\n\n{}", goodput::page(conditions, results, figures.replayed.stopped, fleet));
+    }
     match &figures.metrics {
         Some(all) => format!("{table}\n\n{}", metrics::page(all, &workload.jobs)),
         None => table,

@@ -4,11 +4,13 @@ use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::trial::Trial;
 use switchyard_experiment::{csv, digest};
 use switchyard_model::RunDigest;
+use switchyard_scheduler::Conditions;
 
 use super::points::{PARTS, Point};
 use super::table;
 use crate::experiment::Experiment;
 use crate::experiment::axis::Axis;
+use crate::show::goodput;
 
 /// Columns that identify a run, but for those of varied parameters.
 const IDENTITY: [&str; 21] = [
@@ -74,12 +76,20 @@ impl<'a> Plan<'a> {
         for run in 0..plan.runs() {
             digest.absorb(table::line(&plan.identity(run)).as_bytes());
         }
+        for conditions in experiments.iter().filter_map(|experiment| experiment.conditions.as_ref()) {
+            let Conditions { hardware, profiles, reliability, seed, until, .. } = conditions;
+            digest.absorb(digest::of(&(hardware, profiles, reliability, seed, until)).as_bytes());
+        }
         plan.digest = digest.to_string();
         plan
     }
 
     pub(crate) fn runs(&self) -> usize {
         self.points.len() * self.replicates().len()
+    }
+
+    fn has_conditions(&self) -> bool {
+        self.experiments.iter().any(|experiment| experiment.conditions.is_some())
     }
 
     /// There are as many on all machines.
@@ -110,6 +120,7 @@ impl<'a> Plan<'a> {
                 varied,
                 csv::summary_columns().map(str::to_owned).collect(),
                 metrics,
+                owned(if self.has_conditions() { &goodput::COLUMNS } else { &[] }),
             ]
             .concat(),
         )
@@ -165,8 +176,10 @@ impl<'a> Plan<'a> {
             row.value.map(|value| value.to_string()).unwrap_or_default()
         };
         let metrics: Vec<String> = trial.metrics.iter().map(metric).collect();
+        let goodput = if self.has_conditions() { goodput::cells(trial).to_vec() } else { Vec::new() };
         table::line(
-            &[key.to_vec(), self.identity(run), csv::summary_cells(trial).collect(), metrics].concat(),
+            &[key.to_vec(), self.identity(run), csv::summary_cells(trial).collect(), metrics, goodput]
+                .concat(),
         )
     }
 }

@@ -70,7 +70,7 @@ impl Points {
 }
 
 fn is_of_machines(axis: &Axis) -> bool {
-    MachineArgs::VARIED.contains(&axis.key.as_str())
+    MachineArgs::varied().any(|key| key == axis.key)
 }
 
 /// Refuses what is said twice.
@@ -103,7 +103,7 @@ fn check(args: &SweepArgs, has_conf: bool) -> Result<(), Failure> {
         ("shake", args.input.change.shake.is_some()),
         ("limits", args.input.limits != switchyard_workload::LimitModel::AsGiven),
     ];
-    let machines = MachineArgs::VARIED.map(|key| (key, args.machine.has(key)));
+    let machines = MachineArgs::varied().map(|key| (key, args.machine.has(key)));
     let parts =
         set.into_iter().chain(machines).filter(|(_, set)| *set).map(|(key, _)| (key, format!("--{key}")));
     let params = changes.params.iter().map(|(key, _)| (key.as_str(), "--param".to_owned()));

@@ -61,6 +61,7 @@ fn files(args: &SweepArgs) -> impl Iterator<Item = &Path> {
         .chain([machine.site.as_ref(), fleet, args.changes.scheduler_config.as_ref()].into_iter().flatten())
         .chain(machine.slurm.files())
         .map(PathBuf::as_path)
+        .chain(machine.conditions.files())
         .chain(args.varied_files())
 }
 

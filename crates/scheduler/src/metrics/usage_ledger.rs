@@ -23,6 +23,8 @@ pub struct UsageLedger {
     pub failed: ResourceTime,
     /// Used by attempts that were preempted, lost a node, or were requeued by an operator.
     pub interrupted: ResourceTime,
+    /// The part of `interrupted` whose work checkpoints saved. It is only counted in runs that model checkpoints.
+    pub saved: ResourceTime,
     /// Used by attempts that were canceled.
     pub canceled: ResourceTime,
     /// Used by attempts that were killed at their time limit.
@@ -91,19 +93,19 @@ impl UsageLedger {
         ]
     }
 
-    /// Work that was thrown away: failed, interrupted and canceled attempts.
+    /// Work that was thrown away: failed, interrupted and canceled attempts, except what checkpoints saved.
     pub fn lost(&self) -> ResourceTime {
-        self.failed + self.interrupted + self.canceled
+        self.failed + (self.interrupted - self.saved) + self.canceled
     }
 
-    /// What the cluster gave to jobs without taking it away again: completed, running, failed and timed-out attempts.
+    /// What the cluster gave to jobs without taking it away again: completed, running, failed and timed-out attempts, and saved work.
     pub fn delivered(&self) -> ResourceTime {
-        self.completed + self.running + self.failed + self.timed_out
+        self.completed + self.running + self.failed + self.timed_out + self.saved
     }
 
     /// The time of all attempts, whatever became of them.
     pub fn allocated(&self) -> ResourceTime {
-        self.delivered() + self.interrupted + self.canceled
+        self.delivered() + (self.interrupted - self.saved) + self.canceled
     }
 
     /// [`delivered`](Self::delivered) as a fraction of the capacity.

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::sync::Arc;
 
 use switchyard_model::{
-    CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, Outcome, PreemptMode,
-    Progress, Rate, SimDuration, SimTime,
+    CompactPlacement, Dependency, DependencyKind, FailureCause, Fleet, Job, JobConstraints, JobId, Outcome,
+    PreemptMode, Progress, Rate, SimDuration, SimTime,
 };
 
+use super::environment::Environment;
 use super::ledger::Unused;
 use super::overrun::Planned;
 use super::{ReplayError, ReplayOptions, Run, Span};
@@ -28,7 +29,7 @@ pub(super) struct Live {
     /// It has to make room: what becomes of it then.
     pub(super) preempted: Option<PreemptMode>,
     /// The work that it has saved by then.
-    checkpoint: SimDuration,
+    pub(super) checkpoint: SimDuration,
 }
 
 #[derive(Debug)]
@@ -42,8 +43,8 @@ pub(super) struct Driver {
     pub(super) submitted: usize,
     pub(super) started: usize,
     pub(super) live: BTreeMap<JobId, Live>,
-    /// The progress of the running jobs whose rate was set. That of the others follows from their start.
-    progress: BTreeMap<JobId, Progress>,
+    /// The progress of the running jobs whose rate was set, or of all under conditions. That of the others follows from their start.
+    pub(super) progress: BTreeMap<JobId, Progress>,
     /// One that is no longer in `live` with this end is void.
     pub(super) ends: BinaryHeap<Reverse<(SimTime, JobId)>>,
     pub(super) spans: Vec<Span>,
@@ -58,6 +59,8 @@ pub(super) struct Driver {
     /// A pass is made then even if nothing happens, and none before.
     pub(super) first_pass: Option<SimTime>,
     pub(super) unused: Unused,
+    /// Only in a replay under conditions.
+    pub(super) environment: Option<Box<Environment>>,
 }
 
 impl Driver {
@@ -108,6 +111,7 @@ impl Driver {
             stirred: SimTime::ZERO,
             first_pass: None,
             unused: Unused::default(),
+            environment: None,
         }
     }
 
@@ -126,12 +130,19 @@ impl Driver {
 
     /// Goes to the next moment up to `until` at which something happens; `false` when there is none.
     pub(super) fn advance(&mut self, until: SimTime) -> Result<bool, ReplayError> {
-        let Some(now) = self.next_instant().filter(|now| *now <= until) else { return Ok(false) };
-        self.count_stranded(now);
+        let due = self.next_instant();
+        let Some(now) = self.next_under_conditions(due)?.filter(|now| *now <= until) else {
+            return Ok(false);
+        };
+        if self.stop_before(now) {
+            return Ok(false);
+        }
+        self.count_unused(now);
         (self.now, self.first_pass) = (now, None);
         self.end_jobs()?;
+        self.change_hardware()?;
         self.submit_jobs()?;
-        while self.pass()? {}
+        while self.pass()? || (self.follow_fabric()? && self.stopped().is_none()) {}
         Ok(true)
     }
 
@@ -147,6 +158,8 @@ impl Driver {
         }
         let submit = self.jobs.get(self.submitted).map(|job| job.spec.submit);
         let end = self.ends.peek().map(|&Reverse((end, _))| end);
+        // A job without a network path ends at the end of time. Under conditions, it waits for a repair instead.
+        let end = end.filter(|end| *end < SimTime::MAX || self.environment.is_none());
         let happens = [submit, end].into_iter().flatten().min();
         let wake = self.scheduler.wake_at(&self.cluster, self.now);
         match (happens, wake) {
@@ -167,7 +180,8 @@ impl Driver {
             .unwrap_or_default();
         let reserved = self.cluster.site().reservations.iter().map(|reservation| reservation.end).max();
         let opening = not_before.max(reserved.unwrap_or_default());
-        self.stirred.max(opening) + self.policy().longest_timer().saturating_mul(2)
+        let changed = self.environment.as_ref().map(|environment| environment.changed_at).unwrap_or_default();
+        self.stirred.max(opening).max(changed) + self.policy().longest_timer().saturating_mul(2)
     }
 
     fn end_jobs(&mut self) -> Result<(), ReplayError> {
@@ -236,7 +250,17 @@ impl Driver {
         };
         let (attempt, eligible) = (pending.attempt, pending.eligible().max(self.freed(&pending.spec.terms)));
         let (submit, deadline) = (planned.spec.submit, planned.deadline(now));
-        let (end, outcome) = planned.ending(&planned.progress(now), deadline);
+        let eligible = eligible.max(planned.interrupted_at);
+        let progress = match &mut self.environment {
+            Some(environment) => {
+                let tier = || self.cluster.fleet().tier(&placement);
+                let progress = environment.start(planned, attempt, &placement, tier, now);
+                self.progress.insert(job, progress);
+                progress
+            }
+            None => planned.progress(now),
+        };
+        let (end, outcome) = planned.ending(&progress, deadline);
         if self.policy().charge() == Some(Charge::AtDispatch) {
             let cpu_seconds = f64::from(placement.total().cpus) * end.since(now).as_secs_f64();
             self.scheduler.charge(&planned.spec, cpu_seconds, now);
@@ -339,8 +363,9 @@ impl Driver {
     }
 
     /// A job leaves its nodes now: for good, or to go back to the queue.
-    fn release(&mut self, job: JobId, live: Live) -> Result<(), ReplayError> {
+    pub(super) fn release(&mut self, job: JobId, live: Live) -> Result<(), ReplayError> {
         let now = self.now;
+        let saved = self.close_attempt(job, live, FailureCause::Other, false);
         self.live.remove(&job);
         self.progress.remove(&job);
         let Some(&Span { start, outcome, preempted_at, .. }) = self.spans.get(live.span) else {
@@ -354,7 +379,7 @@ impl Driver {
         }
         let rules = self.policy().preempt.clone().unwrap_or_default();
         if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get_mut(place)) {
-            planned.checkpoint = live.checkpoint;
+            planned.checkpoint = saved;
             planned.time_used += rules.checkpoint.of(preempted_at.unwrap_or(now).since(start));
         }
         // A requeued job counts as submitted now; in the second in which it came, a second later.
@@ -370,9 +395,15 @@ impl Driver {
         ReplayError::ImpossiblePlan { policy: Arc::clone(&self.policy().name), source }
     }
 
-    pub(super) fn finish(self) -> Run {
+    pub(super) fn finish(mut self) -> Run {
+        self.wind_up();
         let last = self.spans.iter().map(|span| span.end).max().unwrap_or_default();
-        let waiting = Scheduler::new(self.policy().clone()).plan(&self.cluster, last.max(self.now)).waiting;
+        let mut waiting =
+            Scheduler::new(self.policy().clone()).plan(&self.cluster, last.max(self.now)).waiting;
+        if self.stopped().is_some() {
+            waiting
+                .retain(|waiting| self.cluster.pending_job(waiting.job).is_some_and(|job| job.attempt == 1));
+        }
         Run {
             policy: Arc::clone(&self.policy().name),
             capacity: self.cluster.capacity(),

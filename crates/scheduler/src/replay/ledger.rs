@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use switchyard_fabric::Fabric;
 use switchyard_model::{JobId, NodeId, Outcome, SimTime};
 
 use super::driver::Driver;
 use super::{Run, StepwiseReplay};
-use crate::metrics::{Resource, ResourceTime, UsageLedger, Window};
+use crate::metrics::{Goodput, GoodputTally, Resource, ResourceTime, UsageLedger, Window};
 
 /// What the ledger needs that the spans don't show.
 #[derive(Debug, Default)]
@@ -15,24 +16,34 @@ pub(super) struct Unused {
     stranded: ResourceTime,
     /// Held since then. It only counts once another job runs, because the period ends with the last job.
     stranded_since: ResourceTime,
+    /// Under conditions: out of service up to the last moment at which a job was running, and since then.
+    down: ResourceTime,
+    down_since: ResourceTime,
     /// When the unavailable nodes of a resumed replay went out of service.
     pub(super) down_from: SimTime,
 }
 
 impl Driver {
-    /// Counts what bound pods hold from the last instant until `next`.
-    pub(super) fn count_stranded(&mut self, next: SimTime) {
+    /// Counts what bound pods hold, and what is out of service, from the last instant until `next`.
+    pub(super) fn count_unused(&mut self, next: SimTime) {
         let resource = Resource::main(&self.cluster.capacity());
         let pods = self.scheduler.bound_pods().flat_map(|(_, pods)| pods);
         let held = pods.map(|pod| resource.amount(&pod.share.resources())).sum();
         self.unused.stranded_since += ResourceTime::of(held, next.since(self.now));
+        if let Some(environment) = self.environment.as_ref().filter(|_| self.submitted > 0) {
+            self.unused.down_since += ResourceTime::of(environment.out_of_service, next.since(self.now));
+        }
         if !self.live.is_empty() {
+            self.unused.down += std::mem::take(&mut self.unused.down_since);
             self.unused.stranded += std::mem::take(&mut self.unused.stranded_since);
         }
     }
 
     /// The unallocated time of nodes that are out of service.
     fn down_time(&self, resource: Resource, window: Window) -> ResourceTime {
+        if self.environment.is_some() {
+            return self.unused.down;
+        }
         let window = Window { from: window.from.max(self.unused.down_from), ..window };
         let nodes = self.cluster.fleet().nodes().iter();
         let out: BTreeMap<NodeId, u64> = nodes
@@ -47,6 +58,22 @@ impl Driver {
         }
         down
     }
+
+    /// From the first submission to the last end, or to now while jobs are running.
+    fn window(&self) -> Window {
+        // A snapshot may show a start before the submission.
+        let from = self.spans.iter().map(|span| span.submit.min(span.start)).min().unwrap_or_default();
+        let to = self.spans.iter().map(|span| span.end).max().unwrap_or_default().min(self.now);
+        Window { from, to }
+    }
+
+    /// The sums over all attempts, including those that are running. `None` in a replay without conditions.
+    fn tally(&self) -> Option<GoodputTally> {
+        let mut tally = self.environment.as_ref()?.tally.clone();
+        let running = self.live.iter().filter_map(|(job, live)| self.usage(*job, *live, None));
+        running.for_each(|(usage, _)| tally.add(&usage));
+        Some(tally)
+    }
 }
 
 impl StepwiseReplay<'_> {
@@ -56,10 +83,7 @@ impl StepwiseReplay<'_> {
         let driver = &self.driver;
         let (capacity, spans) = (driver.cluster.capacity(), &driver.spans);
         let resource = Resource::main(&capacity);
-        // A snapshot may show a start before the submission.
-        let from = spans.iter().map(|span| span.submit.min(span.start)).min().unwrap_or_default();
-        let to = spans.iter().map(|span| span.end).max().unwrap_or_default().min(driver.now);
-        let window = Window { from, to };
+        let window = driver.window();
         let repeated = spans.iter().filter(|span| span.attempt > 1);
         let last: BTreeMap<JobId, u32> = repeated.map(|span| (span.job, span.attempt)).collect();
         let mut ledger = UsageLedger::default();
@@ -86,8 +110,19 @@ impl StepwiseReplay<'_> {
                 ledger.cut_off.add_timeout(&job.spec, job.runtime - job.limit, resource);
             }
         }
+        ledger.saved =
+            driver.environment.as_ref().map(|environment| environment.tally.saved).unwrap_or_default();
         let down = driver.down_time(resource, window);
         ledger.balanced(resource.amount(&capacity), window.length(), driver.unused.stranded, down)
+    }
+
+    /// What failures, checkpoints and placements have cost in the period of the [`ledger`](Self::ledger). `None` unless the replay
+    /// runs [`under`](Self::under) conditions.
+    pub fn goodput(&self) -> Option<Goodput> {
+        let driver = &self.driver;
+        let hardware = driver.environment.as_ref()?.fabric.as_ref().map(Fabric::hardware);
+        let nodes = driver.cluster.nodes().len() as u32;
+        Some(driver.tally()?.report(&self.ledger(), driver.window().length(), nodes, hardware))
     }
 }
 

@@ -1,9 +1,12 @@
-//! A trace against a policy, as fast as the machine goes: no network, no consensus, no faults.
+//! A trace against a policy, as fast as the machine goes: no control plane and no messages.
 //!
 //! At one instant all ends come first, then all submissions, then one scheduling pass (rule 1 of the reference rules); another
-//! one if that pass freed nodes at once by preemption.
+//! one if that pass freed nodes at once by preemption. Under [`Conditions`], repairs and failures come between the ends and the
+//! submissions, and speeds are updated after the pass.
 
+mod conditions;
 mod driver;
+mod environment;
 mod forecast;
 mod hand_over;
 mod ledger;
@@ -12,17 +15,21 @@ mod resume;
 mod run;
 mod snapshot;
 mod stepwise;
+mod stopping;
 
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, JobId, SimTime, Site};
+use switchyard_fabric::{HardwareError, PartError};
+use switchyard_model::{Fleet, Job, JobId, ReliabilityError, SimTime, Site};
 use thiserror::Error;
 
 use crate::metrics::UsageLedger;
 use crate::{ClusterError, Policy};
 
+pub use conditions::{Conditions, PartFault, Stopped};
 use driver::Driver;
+pub use environment::abort_cause;
 pub use forecast::Forecast;
 pub use overrun::Overrun;
 pub use run::{Run, Span};
@@ -82,6 +89,18 @@ pub enum ReplayError {
         /// What was wrong with it.
         source: ClusterError,
     },
+    /// The settings for failures and checkpoints are impossible.
+    #[error(transparent)]
+    Reliability(#[from] ReliabilityError),
+    /// The cluster can't be made of the hardware.
+    #[error(transparent)]
+    Hardware(#[from] HardwareError),
+    /// A fault names a part that doesn't exist.
+    #[error(transparent)]
+    Part(#[from] PartError),
+    /// There are faults of parts, but no hardware that has parts.
+    #[error("faults of single parts require a hardware description")]
+    PartFaultsWithoutHardware,
 }
 
 /// Runs `jobs` on `fleet` under `policy` until all that can run have ended.

@@ -33,13 +33,31 @@ pub(super) struct Planned {
     pub(super) checkpoint: SimDuration,
     /// The time that the saved work took, which counts toward the limit.
     pub(super) time_used: SimDuration,
+    /// Whether the limit counts work instead of time, so that writes, restarts and slowdowns don't use it up.
+    pub(super) limits_work: bool,
+    /// When a failure last interrupted it.
+    pub(super) interrupted_at: SimTime,
 }
 
 impl Planned {
     /// A job that completes, however long that takes.
     pub(super) const fn unlimited(spec: Arc<JobSpec>, runtime: SimDuration) -> Planned {
         let (checkpoint, time_used) = (SimDuration::ZERO, SimDuration::ZERO);
-        Planned { spec, runtime, fails: false, limit: SimDuration::MAX, checkpoint, time_used }
+        Planned {
+            spec,
+            runtime,
+            fails: false,
+            limit: SimDuration::MAX,
+            checkpoint,
+            time_used,
+            limits_work: false,
+            interrupted_at: SimTime::ZERO,
+        }
+    }
+
+    /// The work that it does before it ends, if its limit counts work.
+    pub(super) fn work(&self) -> SimDuration {
+        self.runtime.min(self.limit)
     }
 
     /// The progress of an attempt that starts at `start` and keeps the nominal rate.
@@ -49,7 +67,7 @@ impl Planned {
 
     /// When an attempt that starts at `start` reaches the time limit.
     pub(super) fn deadline(&self, start: SimTime) -> SimTime {
-        start + (self.limit - self.time_used)
+        if self.limits_work { SimTime::MAX } else { start + (self.limit - self.time_used) }
     }
 
     /// When and how an attempt ends if its rate stays as it is.
@@ -57,6 +75,9 @@ impl Planned {
         let end = progress.ends_at();
         if end > deadline || (end == SimTime::MAX && progress.rate() == Rate::ZERO) {
             return (deadline, Outcome::TimeLimit);
+        }
+        if self.limits_work && self.runtime > self.limit {
+            return (end, Outcome::TimeLimit);
         }
         (end, if self.fails { Outcome::Failed } else { Outcome::Completed })
     }

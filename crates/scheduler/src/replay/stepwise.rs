@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_model::{Fleet, InitialState, Job, JobId, Rate, SimTime};
 
-use super::{Driver, Progress, ReplayError, ReplayOptions, Run, Span};
+use super::{Conditions, Driver, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, Stopped};
 use crate::{Cluster, Plan, Policy};
 
 /// After so many starts the progress is told.
@@ -32,6 +32,37 @@ impl<'a> StepwiseReplay<'a> {
             return Err(ReplayError::PerPod { policy: Arc::clone(&policy.name) });
         }
         Ok(Self { driver: Driver::new(fleet, jobs, policy, &options)?, progress: options.progress })
+    }
+
+    /// Like [`new`](Self::new), with failures, checkpoints and speeds that follow from `conditions`.
+    ///
+    /// Time limits then count a job's work, so that checkpoint writes, restarts and slowdowns never cut off a job that fits its limit.
+    ///
+    /// # Errors
+    /// As for `new`, and when the conditions are invalid or don't fit the cluster.
+    pub fn under(
+        fleet: Arc<Fleet>,
+        jobs: &[Job],
+        policy: &Policy,
+        options: ReplayOptions<'a>,
+        conditions: &Conditions,
+    ) -> Result<Self, ReplayError> {
+        let mut replay = Self::new(fleet, jobs, policy, options)?;
+        replay.driver.set_conditions(jobs, conditions)?;
+        Ok(replay)
+    }
+
+    /// Why a replay [`under`](Self::under) conditions has ended before its jobs did, if it has.
+    pub fn stopped(&self) -> Option<Stopped> {
+        self.driver.stopped()
+    }
+
+    /// Runs a replay in which nothing has happened yet up to `at`, as [`replay_until`](super::replay_until) does.
+    ///
+    /// # Errors
+    /// When the policy makes an impossible choice.
+    pub fn snapshot(self, at: SimTime) -> Result<Snapshot, ReplayError> {
+        Snapshot::take(self, at)
     }
 
     /// The cluster is as `initial` says. The first pass comes a second later, when jobs end that are overdue.

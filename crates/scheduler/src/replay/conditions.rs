@@ -1,0 +1,119 @@
+//! The hardware and failures that a replay runs under, and why such a replay may stop early.
+
+use std::fmt;
+
+use switchyard_fabric::{Hardware, Health, Part, Profiles};
+use switchyard_model::{JobId, Reliability, SimDuration, SimTime};
+
+/// What decides how fast jobs run and when they are interrupted. By default, jobs keep their runtimes and nothing fails.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Conditions {
+    /// What the nodes and the network are made of.
+    pub hardware: Option<Hardware>,
+    /// Which jobs communicate, and how. Profiles only have an effect on `hardware`.
+    pub profiles: Profiles,
+    /// Node failures, spares and checkpoints.
+    pub reliability: Reliability,
+    /// Decides which nodes fail, and when.
+    pub seed: u64,
+    /// Faults and repairs of single parts of `hardware`. Those at the same moment apply in this order.
+    pub part_faults: Vec<PartFault>,
+    /// When to stop the replay, even if jobs are left.
+    pub until: Option<SimTime>,
+}
+
+impl Conditions {
+    /// Whether a replay under these conditions has the same schedule as one without.
+    pub fn is_off(&self) -> bool {
+        self.hardware.is_none()
+            && self.reliability.is_off()
+            && self.part_faults.is_empty()
+            && self.until.is_none()
+    }
+}
+
+/// A part of the hardware fails, degrades or is repaired.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PartFault {
+    /// When.
+    pub at: SimTime,
+    /// Which part.
+    pub part: Part,
+    /// Its health from then on.
+    pub health: Health,
+}
+
+impl PartFault {
+    /// `part` has this `health` from `at` on.
+    pub const fn new(at: SimTime, part: Part, health: Health) -> Self {
+        PartFault { at, part, health }
+    }
+}
+
+/// Why a replay ended before its jobs did.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Stopped {
+    /// It reached [`Conditions::until`].
+    Until,
+    /// A job is interrupted so often that it would practically never finish.
+    NoProgress {
+        /// The job.
+        job: JobId,
+        /// How often it has been interrupted.
+        interruptions: u32,
+        /// The work that it has saved.
+        saved: SimDuration,
+        /// The work that it has to do in all.
+        work: SimDuration,
+    },
+    /// A job fits the cluster, but too many nodes are always under repair.
+    TooFewNodes {
+        /// The job.
+        job: JobId,
+        /// How long no job has been running.
+        waited: SimDuration,
+        /// How many nodes are under repair at the end.
+        down: u32,
+    },
+    /// A job is blocked by a failed part that is never repaired.
+    FailedPart {
+        /// The job.
+        job: JobId,
+    },
+    /// The replay has simulated as many node failures as it allows.
+    TooManyFailures {
+        /// That number.
+        failures: u64,
+    },
+}
+
+impl fmt::Display for Stopped {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Stopped::Until => f.write_str("The run reached its stop time before all jobs had finished."),
+            Stopped::NoProgress { job, interruptions, saved, work } => {
+                let saved = if saved.is_zero() { "none".to_owned() } else { format!("only {saved}") };
+                write!(
+                    f,
+                    "Job {job} would practically never finish: after {interruptions} interruptions, it has saved {saved} of its {work} of work."
+                )
+            }
+            Stopped::TooFewNodes { job, waited, down } => write!(
+                f,
+                "Job {job} would practically never finish: it waited {waited} for enough healthy nodes, and {down} are still under repair."
+            ),
+            Stopped::FailedPart { job } => {
+                write!(f, "Job {job} can't finish, because it needs a failed part that is never repaired.")
+            }
+            Stopped::TooManyFailures { failures } => {
+                write!(
+                    f,
+                    "The run reached the limit of {failures} node failures before all jobs had finished."
+                )
+            }
+        }
+    }
+}

@@ -1,0 +1,128 @@
+//! When a replay under conditions ends. Random failures go on forever, so running out of events is not enough.
+
+use switchyard_model::{GpuSet, JobId, NodeId, Outcome, SimDuration, SimTime};
+
+use super::driver::Driver;
+use super::{Forecast, ReplayError, Stopped};
+use crate::{Cluster, Scheduler};
+
+/// A job's pace is judged once it has been interrupted this often.
+const PACE_SAMPLE: u32 = 1_000;
+/// A job that would need more attempts than this practically never finishes.
+const MAX_ATTEMPTS: u128 = 50_000;
+/// How long a cluster on which no job runs waits for enough healthy nodes, while others keep failing.
+const PATIENCE: SimDuration = SimDuration::from_secs(365 * 86_400);
+/// This bounds the time that a replay with an extreme failure rate takes.
+const MAX_NODE_FAILURES: u64 = 2_000_000;
+
+impl Driver {
+    /// The next instant under conditions, given when a job or the scheduler is next `due`. `None` once the replay is over.
+    pub(super) fn next_under_conditions(
+        &mut self,
+        due: Option<SimTime>,
+    ) -> Result<Option<SimTime>, ReplayError> {
+        let Some(environment) = &self.environment else { return Ok(due) };
+        if environment.stopped.is_some() {
+            return Ok(None);
+        }
+        let change = environment.next_at();
+        let (failures, down) = (environment.tally.node_failures, environment.down.len() as u32);
+        let is_endless = environment.reliability.failure_rate > 0.0;
+        let is_idle = self.live.is_empty() && self.submitted == self.jobs.len();
+        if is_idle && change.is_none() && self.cluster.broken_in_service() == 0 {
+            return Ok(due);
+        }
+        let blocked = if is_idle { self.job_awaiting_repair()? } else { self.live.keys().next().copied() };
+        let waited = self.now.since(self.stirred);
+        let stopped = match (due.into_iter().chain(change).min(), blocked) {
+            (_, None) if is_idle => return Ok(None),
+            (None, Some(job)) => Stopped::FailedPart { job },
+            (_, Some(job)) if is_idle && is_endless && down > 0 && waited > PATIENCE => {
+                Stopped::TooFewNodes { job, waited, down }
+            }
+            _ if failures >= MAX_NODE_FAILURES => Stopped::TooManyFailures { failures },
+            (next, _) => return Ok(next),
+        };
+        self.stop(stopped);
+        Ok(None)
+    }
+
+    /// Stops the replay at [`Conditions::until`](super::Conditions::until) if `next` is later. Returns whether it did.
+    pub(super) fn stop_before(&mut self, next: SimTime) -> bool {
+        let until = self.environment.as_ref().map_or(SimTime::MAX, |environment| environment.until);
+        if next <= until {
+            return false;
+        }
+        if !self.live.is_empty() || self.cluster.waiting() > 0 || self.submitted < self.jobs.len() {
+            self.count_unused(until);
+            self.now = until;
+            self.stop(Stopped::Until);
+        }
+        true
+    }
+
+    /// Stops the replay if `job`, which has just been interrupted, saves too little work per attempt.
+    pub(super) fn check_pace(&mut self, job: JobId, attempts: u32) {
+        let Some(planned) = self.planned(job).filter(|_| attempts >= PACE_SAMPLE) else { return };
+        let (saved, work) = (planned.checkpoint, planned.work());
+        if u128::from(attempts) * u128::from(work.as_micros()) >= MAX_ATTEMPTS * u128::from(saved.as_micros())
+        {
+            self.stop(Stopped::NoProgress { job, interruptions: attempts, saved, work });
+        }
+    }
+
+    pub(super) fn stopped(&self) -> Option<Stopped> {
+        self.environment.as_ref()?.stopped
+    }
+
+    fn stop(&mut self, why: Stopped) {
+        if let Some(environment) = &mut self.environment {
+            environment.stopped.get_or_insert(why);
+        }
+    }
+
+    /// On an idle cluster, a pending job that could start if everything were repaired.
+    fn job_awaiting_repair(&mut self) -> Result<Option<JobId>, ReplayError> {
+        let Some(environment) = self.environment.as_ref().filter(|_| self.cluster.waiting() > 0) else {
+            return Ok(None);
+        };
+        let stamp = self.spans.len() + self.submitted;
+        if let Some((_, job)) = environment.awaits_repair.filter(|(known, _)| *known == stamp) {
+            return Ok(job);
+        }
+        let mut healthy = self.cluster.clone();
+        repair(&mut healthy, environment.reliability.spares);
+        let scheduler = Scheduler::without_reasons(self.scheduler.policy().clone());
+        let mut forecast = Forecast::new(&scheduler, &healthy, self.now, SimDuration::ZERO);
+        forecast.next_pass_at(self.now);
+        while forecast.starts().is_empty() && forecast.advance()? {}
+        let job = forecast.starts().keys().next().copied();
+        if let Some(environment) = &mut self.environment {
+            environment.awaits_repair = Some((stamp, job));
+        }
+        Ok(job)
+    }
+
+    /// Prepares the schedule for its last look at the queue. Attempts that are still running in a stopped replay count as canceled.
+    pub(super) fn wind_up(&mut self) {
+        let Some(environment) = &self.environment else { return };
+        if environment.stopped.is_none() {
+            // A job that can never start shouldn't be blamed on the nodes that happen to be down.
+            return repair(&mut self.cluster, environment.reliability.spares);
+        }
+        for live in self.live.values() {
+            if let Some(span) = self.spans.get_mut(live.span) {
+                (span.end, span.outcome) = (self.now, Outcome::Cancelled);
+            }
+        }
+    }
+}
+
+/// Puts the cluster back as it began, with its last `spares` nodes set aside.
+fn repair(cluster: &mut Cluster, spares: u32) {
+    let nodes = cluster.nodes().len() as u32;
+    for node in (0..nodes).map(NodeId) {
+        cluster.set_available(node, node.0 + spares < nodes);
+        cluster.set_broken(node, GpuSet::default());
+    }
+}
