@@ -26,6 +26,7 @@ mod browser {
     pub(crate) mod link;
     pub(crate) mod now;
     pub(crate) mod panels;
+    pub(crate) mod planner;
     pub(crate) mod redraw;
     pub(crate) mod render;
     pub(crate) mod scene;

@@ -16,7 +16,7 @@ use switchyard_model::SimTime;
 use switchyard_run::import::Moments;
 use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_run::scenario_file;
-use switchyard_sim::{Command, World as SimWorld};
+use switchyard_sim::{Command, WorkloadSource, World as SimWorld};
 use switchyard_view::summary::RunSummary;
 
 use super::{Notice, Purpose, Simulation, StartRun};
@@ -24,7 +24,7 @@ use crate::scene::Selected;
 
 /// The run that a visitor arrives at: its first picture already has a queue.
 pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
-    let mut first = Simulation::new(RunSource::yard(None, FIRST_SEED))?;
+    let mut first = Simulation::new(RunSource::first())?;
     if has_link {
         (first.is_placeholder, first.playback.playing) = (true, false);
     } else {
@@ -128,7 +128,7 @@ pub(super) fn start(
         StartRun { source, at, paused: !simulation.playback.playing }
     });
     let Some(StartRun { source, at, paused }) = requests.read().last().or(late.as_ref()) else { return };
-    if source.from.is_some() && source.files().next().is_some() {
+    if (source.from.is_some() || !source.is_at_hand()) && source.files().next().is_some() {
         return simulation
             .intake
             .request(source.clone(), Purpose::Run(Start::At { at: *at, paused: *paused }));
@@ -191,10 +191,21 @@ fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {
 }
 
 fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
-    let mut next = Simulation::new(RunSource::new(run.scenario().0, JobSource::Yard { nodes: run.nodes }))?;
+    let source = match &run.plan {
+        Some(plan) => {
+            let mut source =
+                RunSource::planned(plan, &default()).map_err(|(_, why)| IntentError::CannotRun(why))?;
+            source.scenario.timing.lease_micros =
+                run.lease_micros.unwrap_or(source.scenario.timing.lease_micros);
+            source.scenario.interventions.clone_from(&run.interventions);
+            source
+        }
+        None => RunSource::new(run.scenario().0, JobSource::Yard { nodes: run.nodes }),
+    };
+    let mut next = Simulation::new(source)?;
     // The world has them in its plan; to all else they are the visitor's acts.
     next.source.scenario.interventions.clear();
-    if (run.seed, run.nodes) == (FIRST_SEED, None) {
+    if run.plan.is_some() || (run.seed, run.nodes) == (FIRST_SEED, None) {
         next.opened_at = FIRST_MOMENT;
     }
     next.playback.hurry_to(SimTime::from_micros(run.at_micros), run.paused);
@@ -220,7 +231,7 @@ pub(super) fn imported(
     Ok(())
 }
 
-/// On a yard the seed draws the jobs, too.
+/// On a generated cluster, the seed draws the jobs too.
 fn source_again(current: &Simulation, seed: u64) -> RunSource {
     if let JobSource::Yard { nodes } = current.source.jobs
         && current.source.from.is_none()
@@ -232,6 +243,11 @@ fn source_again(current: &Simulation, seed: u64) -> RunSource {
     }
     let mut source = current.source.clone();
     source.scenario.seed = seed;
+    if let (Some(_), WorkloadSource::Generate { seed: own, .. }) =
+        (&source.planned, source.scenario.jobs_mut())
+    {
+        *own = seed;
+    }
     source
 }
 

@@ -4,15 +4,8 @@ use bevy::platform::time::Instant;
 use js_sys::Uint8Array;
 use switchyard_run::import::{Answer, Output, Reader, Receiver, Reply, Request};
 use switchyard_run::run_source::RunSource;
-use wasm_bindgen::prelude::*;
 
-use crate::worker::{Service, Worker};
-
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(js_name = postMessage)]
-    fn post(message: JsValue);
-}
+use crate::worker::{Service, Worker, post};
 
 impl Service for Reader {
     const NAME: &str = "reader";

@@ -8,7 +8,7 @@ use bevy::prelude::*;
 use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
 use serde_json::json;
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_actions::sizes::{FIRST_MOMENT, FIRST_SEED};
+use switchyard_actions::sizes::FIRST_MOMENT;
 use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticket};
 use switchyard_lessons::lab::{Effect, Lab, LabList, LabView, Session};
 use switchyard_link::Base;
@@ -245,11 +245,7 @@ fn take_input(
                 (labs.current, labs.investigation) = (None, None);
                 look.write(LookAt::Home);
                 simulation.playback.set_speed(Playback::default().speed);
-                runs.write(StartRun {
-                    source: RunSource::yard(None, FIRST_SEED),
-                    at: FIRST_MOMENT,
-                    paused: false,
-                });
+                runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
             }
             (Intent::SameStartAgain, Some(current)) if crate::link::figure_start().is_none() => {
                 let (name, session) = (current.name.clone(), current.session.again());

@@ -1,10 +1,12 @@
 //! The link of what is shown. It follows every frame as data, and becomes text only when somebody asks.
 
 use std::cell::{Cell, RefCell};
+use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
+use switchyard_run::planner::{Planned, Question};
 
 use super::{Opener, address, shell};
 use crate::camera::Orbit;
@@ -51,6 +53,20 @@ pub(super) fn for_address() -> String {
     if has_file && is_private() { String::new() } else { fragment() }
 }
 
+/// Opens the Share dialog with a link to a cluster that hasn't been started.
+pub(crate) fn share_plan(planned: Planned, what_if: Option<Question>, report: &str) {
+    let origin = Origin { base: Base::Plan(Arc::new(planned)), ..default() };
+    let about = if origin.base.needs_files() {
+        origin.about()
+    } else {
+        "The link opens this form with your settings and your question."
+    };
+    match Writer::default().write(&Link { origin, what_if, ..default() }) {
+        Ok(fragment) => shell::share(&fragment, about, report),
+        Err(why) => shell::share("", &why.to_string(), report),
+    }
+}
+
 pub(super) fn set(link: Option<Link>) {
     if SHOWN.with_borrow(|shown| *shown != link) {
         TEXT.take();
@@ -91,6 +107,7 @@ pub(super) fn follow(
         let origin = Origin::of(source, Files::of(&simulation.intake.import, labs.last()));
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             Some(Base::Yard(_) | Base::Lab(_) | Base::Incident(_)) => false,
+            Some(base @ Base::Plan(_)) => base.needs_files(),
             Some(Base::Trace(..)) | None => true,
             Some(base) => !base.is_variant_of(&opener.linked_base),
         });

@@ -12,7 +12,7 @@ use std::cell::RefCell;
 use bevy::prelude::*;
 use wasm_bindgen::prelude::*;
 
-pub(crate) use current::{fragment, is_private};
+pub(crate) use current::{fragment, is_private, share_plan};
 pub(crate) use open::Opener;
 pub(crate) use shell::{has_manual, open_manual};
 

@@ -15,6 +15,7 @@ use crate::compare::Comparison;
 use crate::driver::Simulation;
 use crate::labs::Labs;
 use crate::panels::Page;
+use crate::planner::Planning;
 use crate::redraw::RedrawState;
 use crate::scene::Selected;
 
@@ -142,16 +143,19 @@ pub(super) struct Shown<'w> {
     labs: ResMut<'w, Labs>,
     comparison: ResMut<'w, Comparison>,
     page: ResMut<'w, Page>,
+    planning: ResMut<'w, Planning>,
     selected: ResMut<'w, Selected>,
     look: MessageWriter<'w, LookAt>,
 }
 
 impl Shown<'_> {
     fn take(&mut self, opening: Opening, lab: Option<(Base, Arc<Lab>)>) {
-        let Link { display, compared, .. } = opening.link.clone();
+        let Link { display, compared, what_if, .. } = opening.link.clone();
         let session = self.simulation.take_link(opening, &mut self.selected);
         self.labs.take_link(lab, session, self.simulation.run);
         self.comparison.take_link(compared);
+        self.page.0.apply(&Intent::ShowNewCluster(what_if.is_some()));
+        self.planning.take_link(what_if);
         self.simulation.scene_builder.colour_by(display.colours.unwrap_or(Display::COLOURS));
         self.page.0.set_dock(display.tab);
         for intent in [

@@ -94,7 +94,7 @@ impl PendingLink {
         }
         let intake = &mut simulation.intake;
         let revision = intake.import.revision();
-        let has_files = matches!(self.link.origin.base, Base::Trace(..));
+        let has_files = self.link.origin.base.needs_files();
         if has_files && intake.is_busy() {
             // A scenario file that the link has asked for starts a run of its own.
             self.missing = self.missing.map(|(words, _)| (words, u32::MAX));
@@ -179,7 +179,7 @@ impl PendingLink {
         let (share, words) = self.opening.as_ref().map_or_else(missing, Opening::progress);
         let quiet = if *holds_picture { QUIET_AT_START_SECS } else { QUIET_SECS };
         let kind = match (&self.opening, &self.link.origin.base) {
-            (None, Base::Trace(..)) => "trace",
+            (None, base) if base.needs_files() => "trace",
             _ if self.began.elapsed().as_secs_f64() < quiet => return String::new(),
             (None, _) => "fetch",
             (Some(opening), _) if opening.can_stop() => "progress",

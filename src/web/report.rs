@@ -72,7 +72,12 @@ fn renew(
         report.push_str(&format!("{} {}\n", record.at, sentence(world, &record.event)));
     }
     REPORT.with_borrow_mut(|kept| *kept = report);
-    let run = match simulation.source.jobs {
+    let source = &simulation.source;
+    let plan = source.plan().filter(|planned| planned.files.is_empty()).map(|planned| Box::new(planned.plan));
+    let run = match source.jobs {
+        _ if plan.is_some() && source.from.is_none() => {
+            json(serde_json::to_string(&KeptRun { plan, ..KeptRun::of(world, None) }))
+        }
         JobSource::Yard { nodes } if simulation.source.from.is_none() => {
             json(serde_json::to_string(&KeptRun::of(world, nodes)))
         }

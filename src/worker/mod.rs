@@ -38,6 +38,13 @@ extern "C" {
     fn stop(id: u32);
 }
 
+#[wasm_bindgen]
+extern "C" {
+    /// In a worker, sends a share that is done or a chunk of bytes ahead of the reply.
+    #[wasm_bindgen(js_name = postMessage)]
+    pub(crate) fn post(message: JsValue);
+}
+
 /// The page's end of a worker. Dropping it stops the work and frees its memory.
 pub(crate) struct Worker<S> {
     id: u32,

@@ -9,6 +9,7 @@ use switchyard_view::now::Forecaster;
 use wasm_bindgen::prelude::*;
 
 use super::{Service, json, parse};
+use crate::planner::WhatIf;
 
 type Handler = dyn FnMut(&str, Vec<Uint8Array>) -> String;
 
@@ -31,6 +32,7 @@ impl WorkerService {
             Replayer::NAME => start::<Replayer>(source),
             Runner::NAME => start::<Runner>(source),
             Forecaster::NAME => start::<Forecaster>(source),
+            WhatIf::NAME => start::<WhatIf>(source),
             _ => Err(format!("unknown worker service {name}")),
         }
     }

@@ -1,39 +1,84 @@
-// The New cluster dialog: another size, with the same jobs or with a workload that fits it.
+// New cluster and What if, used as a cluster engineer would.
 
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { test } from 'node:test';
+import { promisify } from 'node:util';
 import { useBrowser } from './harness/browser.mjs';
+import { CHECKOUT, CLI } from './harness/first-yard.mjs';
 import { linkOf, openLink } from './harness/links.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
+/** @import { Visit } from './harness/visit.mjs' */
+
 useBrowser();
 
-const DIALOG = 'New cluster';
+/** @param {Visit} visited @param {string} question */
+async function answerTo(visited, question) {
+  const { planner } = await visited.until(`the answer to ${question}`, ({ planner }) => planner?.question === question && planner.stage === 'done');
+  return planner ?? assert.fail();
+}
 
-test('keeping the workload runs the same jobs on more nodes, and otherwise the workload grows with the cluster', async (t) => {
-  const visited = await visitReady(t, { hash: 'v=1&t=900&speed=1&paused=1' });
-  const before = await visited.until('00:15', (state) => state.now_micros === 900e6 && !state.opening);
+test('an engineer describes 64 DGX H100 nodes and answers three questions', async (t) => {
+  const visited = await visitReady(t);
+  await visited.press(/^Cluster:/);
+  await visited.press('New cluster');
+  await visited.untilText(/Hardware: DGX H100/);
+  await visited.press(/^Workload:/);
+  await visited.press('Large training run');
+  await visited.fill('Nodes', '6400');
+  await visited.untilText(/Enter a whole number from 1 to 2,048/);
+  await visited.fill('Nodes', '64');
+  await visited.press(/^Failure rate:/);
+  await visited.press('As in Meta\'s RSC-1');
+  await visited.press('Checkpoints: 4 h');
 
-  /** Starts a run on 256 nodes, and returns its state at 00:15. @param {RegExp} workload */
-  async function start(workload) {
-    await visited.press(/^Cluster:/);
-    await visited.press('New cluster');
-    for (const control of ['256', workload, 'Start']) await visited.press(control, DIALOG);
-    await visited.until('the new run', (state) => state.nodes.length === 256 && state.now_micros < before.now_micros);
-    await visited.page.evaluate((micros) => {
-      window.wasmBindings.switchyard_stop_at(micros);
-      window.wasmBindings.switchyard_seek(micros);
-    }, before.now_micros);
-    return visited.until('00:15', (state) => state.now_micros === before.now_micros && !state.playing);
-  }
+  assert.match((await answerTo(visited, 'nodes=+8')).words, /^With 8 more nodes, the mean wait drops from/);
+  await visited.press('No failures');
+  const failures = await answerTo(visited, 'failure-rate=0');
+  assert.match(failures.words, /^Failures add .* to the training run\.$/);
+  const [program, ...args] = [...CLI, ...failures.command.split(' ').slice(1).map((word) => word.replaceAll('\'', '')), '--json'];
+  const { stdout } = await promisify(execFile)(program, args, { cwd: CHECKOUT });
+  assert.deepEqual(JSON.parse(stdout).headline, failures.words);
 
-  const kept = await start(/^Keep the .*32-node cluster/);
-  assert.deepEqual([kept.seed, kept.jobs, kept.submitted], [before.seed, before.jobs, before.submitted]);
-  assert.ok(kept.pending < before.pending, `${kept.pending} pending, and ${before.pending} before`);
+  await visited.press('Best checkpoint');
+  await visited.press('Cancel');
+  await visited.press('Run again');
+  assert.match((await answerTo(visited, 'checkpoint=best')).words, /^Checkpoint every [12] h /);
+  await visited.untilText(/Training time by checkpoint interval/);
+  await visited.press(/^Use [12] h$/);
+
+  await visited.press('Start cluster');
+  await visited.until('the new run', (state) => state.nodes.length === 64 && state.now_micros >= 600e6 && !state.planner);
+  await visited.act('pause');
+  const { digest } = await visited.until('a pause', (state) => !state.playing);
   const link = await linkOf(visited);
+  assert.match(link, /^v=1&hardware=dgx-h100&nodes=64&workload=training&failure_rate=6.5&checkpoint=[12]h&/);
+  await openLink(visited, 'v=1&nodes=1&t=0');
+  assert.equal((await openLink(visited, link)).digest, digest);
+  assertNoErrors(visited);
+});
 
-  const scaled = await start(/^Scale the workload/);
-  assert.ok(scaled.submitted > before.submitted, `${scaled.submitted} submitted, and ${before.submitted} before`);
-  assert.equal((await openLink(visited, link)).digest, kept.digest);
+test('a slurm.conf without a trace gets generated jobs', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&t=0&paused=1' });
+  await visited.dropBytes('slurm.conf', 'ClusterName=c\nNodeName=gpu[1-6] CPUs=32 Gres=gpu:4\nPartitionName=batch Nodes=gpu[1-6]\n');
+  await visited.press('Use in a new cluster');
+  await visited.untilText(/Policy: As in slurm.conf/);
+  await visited.press('Start cluster');
+  const state = await visited.until('the new run', (state) => state.nodes.length === 6 && state.running > 0);
+  assert.deepEqual([state.nodes[0].name, state.policy], ['gpu1', 'slurm-conf']);
+  assertNoErrors(visited);
+});
+
+test('a kept run and a link with a question bring the form back', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&hardware=pcie&nodes=4&workload=small&failure_rate=900&paused=1&what_if=checkpoint:1h' });
+  assert.equal((await answerTo(visited, 'checkpoint=1h')).cluster, '1 rack, 4 nodes, 32 GPUs');
+  await visited.press('Back to the cluster');
+  await visited.settle();
+  const { digest } = await visited.state();
+  const kept = JSON.parse(await visited.page.evaluate(() => window.wasmBindings.switchyard_run()));
+  await openLink(visited, 'v=1&nodes=1&t=0');
+  await visited.act({ take_up: { ...kept, paused: true } });
+  await visited.until('the kept run', (state) => state.digest === digest);
   assertNoErrors(visited);
 });

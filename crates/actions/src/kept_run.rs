@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_sim::{Intervention, Scenario, Timing, World};
 use switchyard_workload::Workload;
 
+use crate::cluster_plan::ClusterPlan;
 use crate::sizes::yard_of;
 
 /// The run of a yard. A run of somebody's trace is not kept: the trace is theirs.
@@ -26,6 +27,9 @@ pub struct KeptRun {
     pub lease_micros: Option<u64>,
     /// The policy with which it began. A run that was kept without it had the yard's.
     pub policy: Option<Arc<str>>,
+    /// The New cluster form that describes it. If there is one, it says the seed, the nodes and the policy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub plan: Option<Box<ClusterPlan>>,
 }
 
 impl KeptRun {
@@ -39,10 +43,11 @@ impl KeptRun {
             paused: false,
             lease_micros: Some(world.timing().lease_micros),
             policy: Some(Arc::clone(&world.policies().first().policy)),
+            plan: None,
         }
     }
 
-    /// The scenario that plays it again, with its workload where that has to be made anew.
+    /// The scenario that plays it again if it has no plan, with its workload where that has to be made anew.
     pub fn scenario(&self) -> (Scenario, Option<Workload>) {
         let (mut scenario, workload) = yard_of(self.nodes, self.seed);
         scenario.timing.lease_micros = self.lease_micros.unwrap_or(Timing::default().lease_micros);

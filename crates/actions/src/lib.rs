@@ -6,6 +6,7 @@
 
 pub mod accounts;
 pub mod camera;
+pub mod cluster_plan;
 pub mod commands;
 pub mod daemons;
 pub mod entry;

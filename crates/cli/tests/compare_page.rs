@@ -5,9 +5,11 @@
 mod common;
 #[path = "compare_page/sites.rs"]
 mod sites;
+#[path = "compare_page/what_if.rs"]
+mod what_if;
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
@@ -18,6 +20,18 @@ use switchyard_run::input_file::InputFile;
 use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::LimitModel::AsGiven;
+
+/// What a command line prints in this folder.
+fn shell(folder: &Path, line: &str) -> String {
+    let script = format!("switchyard() {{ \"$0\" \"$@\"; }}; {line}");
+    let output = Command::new("sh")
+        .args(["-c", &script, env!("CARGO_BIN_EXE_switchyard")])
+        .current_dir(folder)
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{script}: {}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).unwrap()
+}
 
 /// The tab's results, and a folder with all files that it offers.
 struct Saved {
@@ -58,14 +72,7 @@ impl Saved {
     }
 
     fn shell(&self, more: &str) -> String {
-        let script = format!("switchyard() {{ \"$0\" \"$@\"; }}; {} {more}", self.finished.command);
-        let output = Command::new("sh")
-            .args(["-c", &script, env!("CARGO_BIN_EXE_switchyard")])
-            .current_dir(&self.folder)
-            .output()
-            .unwrap();
-        assert!(output.status.success(), "{script}: {}", String::from_utf8_lossy(&output.stderr));
-        String::from_utf8(output.stdout).unwrap()
+        shell(&self.folder, &format!("{} {more}", self.finished.command))
     }
 
     fn read(&self, name: &str) -> String {

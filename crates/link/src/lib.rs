@@ -12,6 +12,8 @@ mod limits;
 mod opening;
 mod origin;
 mod packing;
+#[cfg(test)]
+mod plan_tests;
 mod read;
 mod share;
 #[cfg(test)]
@@ -30,6 +32,7 @@ use switchyard_lessons::lab::{Move, Session};
 use switchyard_model::SimTime;
 use switchyard_run::baseline::{Swap, visitor_acts};
 use switchyard_run::compare::Compared;
+use switchyard_run::planner::Question;
 use switchyard_sim::{Intervention, Scenario};
 
 pub use error::LinkError;
@@ -60,6 +63,8 @@ pub struct Link {
     pub paused: Option<bool>,
     pub display: Display,
     pub compared: Option<Compared>,
+    /// The New cluster form opens with this question.
+    pub what_if: Option<Question>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

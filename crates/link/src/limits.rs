@@ -2,6 +2,7 @@
 //!
 //! They bound the work that can't be split over frames. Links are kept for ever: a limit may be raised, and never lowered.
 
+use switchyard_actions::cluster_plan::DEFAULT_NODES;
 use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::{Lab, Move};
 use switchyard_model::SimTime;
@@ -33,8 +34,9 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
     require(link.path.len() <= 1_000, "more than 1,000 moves in a lab")?;
     let nodes = match &link.origin.base {
         Base::Yard(nodes) => u64::from(*nodes),
+        Base::Plan(planned) if planned.files.is_empty() => planned.plan.nodes.unwrap_or(DEFAULT_NODES).into(),
         Base::Lab(_) | Base::Incident(_) => 256,
-        Base::Trace(..) => MOST_NODES,
+        Base::Plan(_) | Base::Trace(..) => MOST_NODES,
         Base::Scenario(scenario) => check_scenario(scenario, &mut commands)?,
         Base::LabFile(lab) => check_lab(lab, &mut commands)?,
     };
@@ -94,6 +96,10 @@ fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -
     require(nodes <= MOST_NODES, "more than 2,048 nodes")?;
     // Each node has a copy.
     require(classes().all(|class| class.name.len() <= 64), "node class names longer than 64 bytes")?;
+    let failures = scenario.reliability().map_or(0.0, |settings| {
+        settings.failure_rate * (1.0 + settings.lemon_share * (settings.lemon_factor - 1.0))
+    });
+    require(failures * nodes as f64 <= 1_000.0 * MOST_NODES as f64, "more than 2,048 node failures a day")?;
     let timing = &scenario.timing;
     require(timing.latency_micros > 0, "a network with zero latency")?;
     let timers = [timing.tick_micros, timing.client_retry_micros, timing.accounting_retry_micros];

@@ -9,6 +9,7 @@ use switchyard_model::SimTime;
 use switchyard_run::compare::Subject;
 use switchyard_run::import::Import;
 use switchyard_run::input_file::{InputFile, joint_checksum};
+use switchyard_run::planner::{Given, Planned};
 use switchyard_run::run_source::{BrowserClock, JobSource, RunSource};
 use switchyard_run::slurm_conf::SiteImport;
 use switchyard_sim::{Command, Scenario, WorkloadSource};
@@ -25,6 +26,8 @@ const YARD_OPENS_AT: SimTime = SimTime::from_secs(600);
 pub enum Base {
     /// Of so many nodes.
     Yard(u32),
+    /// What the New cluster form describes.
+    Plan(Arc<Planned>),
     /// One of the site.
     Lab(Arc<str>),
     LabFile(Arc<Lab>),
@@ -38,6 +41,7 @@ impl PartialEq for Base {
     fn eq(&self, other: &Base) -> bool {
         match (self, other) {
             (Base::Yard(a), Base::Yard(b)) => a == b,
+            (Base::Plan(a), Base::Plan(b)) => Arc::ptr_eq(a, b) || a == b,
             (Base::Lab(a), Base::Lab(b)) => a == b,
             (Base::LabFile(a), Base::LabFile(b)) => a == b,
             (Base::Scenario(a), Base::Scenario(b)) => Arc::ptr_eq(a, b) || a == b,
@@ -52,6 +56,14 @@ impl Base {
     /// Whether a link to it contains a whole file.
     pub const fn is_file(&self) -> bool {
         matches!(self, Base::LabFile(_) | Base::Scenario(_))
+    }
+
+    /// Whether its recipient needs the sender's files.
+    pub fn needs_files(&self) -> bool {
+        match self {
+            Base::Plan(planned) => !planned.files.is_empty(),
+            base => matches!(base, Base::Trace(..)),
+        }
     }
 
     /// Whether it is `other` but for what `seed`, `policy` and `lease` change.
@@ -109,6 +121,8 @@ pub struct Files<'a> {
     pub snapshot: Option<&'a RunSource>,
     pub scenario: Option<&'a (InputFile, Scenario)>,
     pub lab: Option<&'a (Base, Arc<Lab>)>,
+    /// All of them, for a planned cluster.
+    pub import: Option<&'a Import>,
 }
 
 impl<'a> Files<'a> {
@@ -119,6 +133,7 @@ impl<'a> Files<'a> {
             site: import.cluster_files(),
             snapshot: import.read_snapshot(),
             scenario: import.scenario(),
+            import: Some(import),
             lab,
         }
     }
@@ -195,7 +210,11 @@ impl Origin {
 
     /// The moment of a link that names none.
     pub(super) fn opens_at(&self, files: Files<'_>) -> SimTime {
-        let of_yard = matches!(self.base, Base::Yard(_)).then_some(YARD_OPENS_AT);
+        let is_generated = match &self.base {
+            Base::Plan(planned) => planned.files.trace.is_none(),
+            base => matches!(base, Base::Yard(_)),
+        };
+        let of_yard = is_generated.then_some(YARD_OPENS_AT);
         self.from.or(of_yard).or_else(|| self.lab(files)?.first_moment()).unwrap_or_default()
     }
 
@@ -203,7 +222,7 @@ impl Origin {
     pub fn is_scenario(&self) -> bool {
         self.from.is_none()
             && match self.base {
-                Base::Yard(_) | Base::Incident(_) => false,
+                Base::Plan(_) | Base::Yard(_) | Base::Incident(_) => false,
                 Base::Trace(_, machines) => matches!(machines, Machines::Scenario(_)),
                 _ => true,
             }
@@ -215,6 +234,15 @@ impl Origin {
         let mut source = match &self.base {
             &Base::Yard(nodes) => {
                 with_defaults(RunSource::yard((nodes != NODES).then_some(nodes), self.seed.unwrap_or(SEED)))
+            }
+            Base::Plan(planned) => {
+                let at_hand = files.import.filter(|_| !planned.files.is_empty()).map(Import::given);
+                let given = at_hand.unwrap_or_else(Given::default).matching(planned.files)?;
+                let mut source = RunSource::planned(&planned.plan, &given).map_err(
+                    |_| "The link's settings are impossible with these files. Ask the sender for a new link.",
+                )?;
+                source.scenario.timing.lease_micros = LEASE_SECS * 1_000_000;
+                source
             }
             Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Loading the lab…")?.source(),
             Base::Incident(_) => return Err("Loading the incidents…"),
@@ -240,6 +268,9 @@ impl Origin {
 
     /// The first origin that gives just this run. None if it came from files that others have replaced since.
     pub fn of(source: &RunSource, files: Files<'_>) -> Option<Origin> {
+        if let Some(planned) = source.plan() {
+            return Origin::varied(Base::Plan(Arc::new(planned)), source, files);
+        }
         let trace = if let JobSource::File(file) = &source.jobs { Some(file) } else { None };
         let mut bases = Vec::new();
         match source.jobs {

@@ -2,9 +2,12 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::cluster_plan::{ClusterPlan, Field};
 use switchyard_actions::pace;
 use switchyard_lessons::lab::{Lab, LabList};
 use switchyard_run::compare::Plan;
+use switchyard_run::planner::{FileChecksums, Given, Planned};
+use switchyard_run::run_source::RunSource;
 use switchyard_scheduler::Policy;
 use switchyard_sim::Scenario;
 
@@ -63,6 +66,28 @@ impl Keys {
         self.get(key, CHECKSUM, |text| u32::from_str_radix(text, 16).ok().filter(|_| text.len() == 8))
     }
 
+    /// The built-in cluster has `nodes`, `policy` and `seed` too, so only the form's other keys make a link a plan.
+    fn planned(&self) -> Result<Option<Planned>, LinkError> {
+        let mut own = Field::KEYS
+            .iter()
+            .filter(|(field, _)| ![Field::Nodes, Field::Policy, Field::Seed].contains(field));
+        if own.all(|(_, key)| self.text(key).is_none()) {
+            return Ok(None);
+        }
+        let plan = ClusterPlan::read(|key| self.text(key))?;
+        let files = FileChecksums {
+            site: self.checksum("trace_conf")?,
+            snapshot: self.checksum("trace_snapshot")?,
+            trace: self.checksum("trace")?,
+        };
+        if files.is_empty() {
+            RunSource::planned(&plan, &Given::default()).map_err(|(field, problem)| {
+                format!("the value of {} is impossible; {problem}", field.key())
+            })?;
+        }
+        Ok(Some(Planned { plan, files }))
+    }
+
     fn base(&self) -> Result<Base, LinkError> {
         let lab = |name: &str| LabList::path_of(name).ok().map(|_| Base::Lab(name.into()));
         if let Some(lab) = self.get("lab", "a name containing only letters, digits, - and _", lab)? {
@@ -75,6 +100,9 @@ impl Keys {
             return Ok(Base::Scenario(Arc::new(
                 Scenario::from_json(text).map_err(|error| error.to_string())?,
             )));
+        }
+        if let Some(planned) = self.planned()? {
+            return Ok(Base::Plan(Arc::new(planned)));
         }
         if let Some(trace) = self.checksum("trace")? {
             let machines = match (self.checksum("trace_scenario")?, self.checksum("trace_conf")?) {
@@ -92,7 +120,10 @@ impl Keys {
     }
 
     fn origin(&self) -> Result<Origin, LinkError> {
-        let (base, policy) = (self.base()?, self.text("policy"));
+        let base = self.base()?;
+        // A plan has its own seed and policy.
+        let is_plan = matches!(base, Base::Plan(_));
+        let policy = self.text("policy").filter(|_| !is_plan);
         if let (Base::Yard(_), Some(name)) = (&base, policy) {
             Policy::named(name).map_err(|error| error.to_string())?;
         }
@@ -103,7 +134,7 @@ impl Keys {
             })?,
             instant: matches!(base, Base::Trace(..)) && self.flag("trace_instant")? == Some(true),
             base,
-            seed: self.get("seed", WHOLE, whole)?,
+            seed: self.get("seed", WHOLE, whole)?.filter(|_| !is_plan),
             policy: policy.map(Arc::from),
             lease_secs: self.get("lease", WHOLE, whole)?.map(|secs| secs.clamp(11, 86_400)),
             from: self.get("from", SECONDS, moment)?,
@@ -188,6 +219,7 @@ impl Link {
             paused: keys.flag("paused")?,
             display: keys.display(),
             compared: keys.compared()?,
+            what_if: keys.get("what_if", "a question, such as nodes:40", |text| text.parse().ok())?,
         };
         if !keys.is_known.get() && !keys.pairs.is_empty() {
             return Err(LinkError::NoKeys);

@@ -11,9 +11,9 @@ const MOST_LISTED: usize = 50;
 
 impl Origin {
     /// What the link carries, for whoever is about to send it.
-    pub const fn about(&self) -> &'static str {
+    pub fn about(&self) -> &'static str {
         match self.base {
-            Base::Yard(_) => {
+            Base::Yard(_) | Base::Plan(_) if !self.base.needs_files() => {
                 "The link opens this run as it was when you pressed Share, including all your changes."
             }
             Base::Lab(_) => {
@@ -30,7 +30,7 @@ impl Origin {
                 "Your trace stays private. The link contains only its checksum and your changes, including any drain \
                  reasons you typed. It has no file names, users or accounts. The recipient needs the same file."
             }
-            Base::Trace(..) => {
+            _ => {
                 "Your job and cluster files stay private. The link contains only their checksums and your changes, \
                  including any drain reasons you typed. It has no file names, users or accounts. The recipient needs \
                  the same files."
@@ -43,6 +43,10 @@ impl Origin {
 pub fn report(origin: Option<&Origin>, world: &World) -> String {
     let name = match origin.map(|origin| &origin.base) {
         Some(Base::Yard(_)) => "built-in cluster".to_owned(),
+        Some(Base::Plan(planned)) => format!(
+            "new cluster ({})",
+            planned.plan.hardware.as_ref().map_or("no hardware model", |hardware| &hardware.title)
+        ),
         Some(Base::Lab(name)) => format!("lab {name}"),
         Some(Base::Incident(ticket)) => format!("incident {ticket}"),
         Some(Base::LabFile(lab)) => format!("lab {}", lab.title),

@@ -1,5 +1,7 @@
 //! From a link to text: readable keys, and one compressed key for values that are long or not plain.
 
+use switchyard_run::planner::Question;
+
 use super::limits::{self, MOST_CHARS, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, TOO_LONG};
 use super::origin::NODES;
 use super::packing::deflate;
@@ -45,6 +47,12 @@ impl Parts {
         let hex = |checksum: &u32| Some(format!("{checksum:08x}"));
         match base {
             Base::Yard(nodes) => self.number("nodes", (*nodes != NODES).then_some(u64::from(*nodes))),
+            Base::Plan(planned) => {
+                planned.plan.entries().for_each(|(key, value)| self.put(key, Some(value)));
+                self.put("trace", planned.files.trace.as_ref().and_then(hex));
+                self.put("trace_conf", planned.files.site.as_ref().and_then(hex));
+                self.put("trace_snapshot", planned.files.snapshot.as_ref().and_then(hex));
+            }
             Base::Lab(name) => self.put("lab", Some(name.to_string())),
             Base::Incident(ticket) => self.put("incident", Some(ticket.to_string())),
             Base::LabFile(lab) => self.put("lab_file", Some(lab.text.clone())),
@@ -91,6 +99,7 @@ impl Parts {
             parts.number("compare_yard", on_yard.then_some(1));
             parts.number("results", (!has_results).then_some(0));
         }
+        parts.put("what_if", link.what_if.as_ref().map(Question::for_link));
         parts.list("tab", display.tab.map(|tab| tab.iter().map(text_of).collect()));
         parts.put("lanes", display.lanes.as_ref().map(text_of));
         parts.put("events", display.events.as_ref().map(text_of));

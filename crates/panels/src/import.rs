@@ -84,6 +84,13 @@ fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
     if below.is_empty() && dialog.progress.is_none() {
         ui.label(view.hint);
     }
+    if view.can_plan && dialog.progress.is_none() {
+        let button = if below.is_empty() { gold_button } else { intent_button };
+        let about = "Generate what the files don't describe, and ask what-if questions";
+        if button(ui, "Use in a new cluster", Intent::ShowNewCluster(true), out).explained(about).clicked() {
+            out.push(Intent::CloseImport);
+        }
+    }
     let height = ui.cursor().top() - top;
     ui.data_mut(|data| data.insert_temp(foot, height));
 }

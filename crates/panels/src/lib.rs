@@ -64,6 +64,7 @@ pub use annotations::{Annotations, paint_annotations};
 pub use egui::Theme;
 pub use hover_tag::{HoverTag, hover_tag_ui};
 pub use labels::{LabelSpace, ScreenLabel, paint_labels};
+pub use new_cluster::new_cluster_ui;
 pub use outbox::Outbox;
 pub use overflow::take_overflows;
 pub use page::{Drawn, PageUi, PageView, Stage};

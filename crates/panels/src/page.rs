@@ -32,7 +32,7 @@ use crate::import::import_ui;
 use crate::lab::{has_many_buttons, has_worksheet, worksheet_ui};
 use crate::menu::menu_ui;
 use crate::metrics::metrics_ui;
-use crate::new_cluster::ClusterForm;
+
 use crate::outbox::Outbox;
 use crate::panel_layout::{Contents, DETAILS_WIDTH, Form, PanelLayout, places};
 use crate::policy::cluster_menu;
@@ -95,12 +95,11 @@ pub struct PageUi {
     details_width: f32,
     /// The greatest height of the worksheet in this step and at this width, so that the scene doesn't move with each word.
     worksheet: (Id, f32),
-    new_cluster: Option<ClusterForm>,
 }
 
 impl Default for PageUi {
     fn default() -> Self {
-        PageUi { details_width: DETAILS_WIDTH, worksheet: (Id::NULL, 120.0), new_cluster: None }
+        PageUi { details_width: DETAILS_WIDTH, worksheet: (Id::NULL, 120.0) }
     }
 }
 
@@ -216,11 +215,7 @@ impl PageUi {
                 import_ui(ui, import, out);
             }
         });
-        if view.state.new_cluster {
-            self.new_cluster.get_or_insert_with(|| ClusterForm::of(&view.bar)).ui(ctx, out);
-        } else {
-            self.new_cluster = None;
-        }
+
         if let Some(menu) = &view.menu {
             menu_ui(ctx, menu, out);
         }

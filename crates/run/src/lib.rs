@@ -7,6 +7,7 @@ pub mod baseline;
 pub mod compare;
 pub mod import;
 pub mod input_file;
+pub mod planner;
 pub mod prepared;
 pub mod run_source;
 pub mod scenario_file;

@@ -43,7 +43,15 @@ impl Prepared {
         let fleet = spec.build().map_err(|error| error.to_string())?;
         let (origin, mut report, mut policy) = (trace.origin, Report::default(), None);
         let environment;
-        if !source.site.is_empty() {
+        if source.planned.is_some() {
+            let (given, own) = (scenario.environment(), source.policy()?);
+            let fitted = fit(trace, &Form::default(), None, &fleet, &given.site, own)
+                .map_err(|error| error.to_string())?;
+            // A policy that follows the calendar has been given that of these jobs.
+            policy = Policy::named(&fitted.policy.name).is_err().then_some(fitted.policy);
+            (trace, report.notes) = (fitted.workload, fitted.notes);
+            environment = Some(Environment { unix_start: trace.unix_start, instant: true, ..given });
+        } else if !source.site.is_empty() {
             let files = SiteImport::read(&source.site)?.read;
             let (site, notes) =
                 files.site(&fleet, scenario.fleet.is_none()).map_err(|error| error.to_string())?;
@@ -114,7 +122,8 @@ impl Prepared {
     pub fn completed(&self, scenario: &Scenario) -> Scenario {
         let mut scenario = scenario.clone();
         if let Some(policy) = &self.policy {
-            scenario.policies = vec![policy.clone()];
+            scenario.policies.retain(|own| own.name != policy.name);
+            scenario.policies.push(policy.clone());
         }
         scenario.with_environment(self.environment.clone().unwrap_or_default())
     }

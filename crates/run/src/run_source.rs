@@ -12,6 +12,7 @@ use switchyard_sim::{Environment, Intervention, LateStart, Scenario, WorkloadSou
 use switchyard_workload::{Workload, read};
 
 use crate::input_file::InputFile;
+use crate::planner::Planned;
 use crate::prepared::Prepared;
 use crate::slurm_conf::SiteImport;
 
@@ -38,6 +39,8 @@ pub struct RunSource {
     pub clock: Option<BrowserClock>,
     /// Faults that the page must not show.
     pub hidden: Vec<Intervention>,
+    /// The New cluster form that describes it.
+    pub planned: Option<Arc<Planned>>,
     /// What came of all files, once they are read.
     #[serde(skip)]
     pub prepared: Option<Arc<Prepared>>,
@@ -50,6 +53,8 @@ pub enum JobSource {
     Scenario,
     /// They are those of the yard of so many nodes, or of the usual one.
     Yard { nodes: Option<u32> },
+    /// They are generated from the workload mix of the run's plan.
+    Mix,
     /// They are those of an incident.
     Incident(Ticket, Jobs),
     /// They are read from a trace.
@@ -68,6 +73,7 @@ impl RunSource {
             instant: false,
             clock: None,
             hidden: Vec::new(),
+            planned: None,
             prepared: None,
         }
     }
@@ -110,7 +116,7 @@ impl RunSource {
         Self::new(Scenario { workload, fleet: None, ..page_scenario(seed) }, JobSource::Snapshot(files))
     }
 
-    fn adopt(&mut self, policy: &Policy) {
+    pub(crate) fn adopt(&mut self, policy: &Policy) {
         self.scenario.policy = Arc::clone(&policy.name);
         self.scenario.policies.extend(Policy::named(&policy.name).is_err().then(|| policy.clone()));
     }
@@ -124,7 +130,7 @@ impl RunSource {
         let of_jobs = match &self.jobs {
             JobSource::File(file) => std::slice::from_ref(file),
             JobSource::Snapshot(files) => files,
-            JobSource::Scenario | JobSource::Yard { .. } | JobSource::Incident(..) => &[],
+            JobSource::Mix | JobSource::Scenario | JobSource::Yard { .. } | JobSource::Incident(..) => &[],
         };
         of_jobs.iter().chain(&self.site)
     }
@@ -134,7 +140,9 @@ impl RunSource {
         let of_jobs = match &mut self.jobs {
             JobSource::File(file) => std::slice::from_mut(file),
             JobSource::Snapshot(files) => files,
-            JobSource::Scenario | JobSource::Yard { .. } | JobSource::Incident(..) => &mut [],
+            JobSource::Mix | JobSource::Scenario | JobSource::Yard { .. } | JobSource::Incident(..) => {
+                &mut []
+            }
         };
         of_jobs.iter_mut().chain(&mut self.site)
     }
@@ -201,6 +209,7 @@ impl RunSource {
         match &self.jobs {
             JobSource::Scenario => Ok(None),
             JobSource::Yard { nodes } => Ok(yard_of(*nodes, self.scenario.seed).1),
+            JobSource::Mix => self.mix_jobs().map(Some),
             JobSource::Incident(_, jobs) => Ok(Some(jobs.workload())),
             JobSource::File(file) => read(&file.name, &file.bytes[..], &InputFile::options())
                 .map(|(workload, _)| Some(workload))

@@ -43,6 +43,7 @@ export interface State {
   reading: number | null;
   selected: string | Record<string, number | number[]> | null;
   baseline: { since_micros: number; at_micros: number; swapped: boolean; sentence: string; with: Course; without: Course } | null;
+  planner: { stage: 'running' | 'canceled' | 'refused' | 'done'; words: string; question: string; cluster: string; command: string } | null;
   compare: { stage: 'idle' | 'running' | 'done'; words: string; command: string; tables: string[][][] };
   incident: { number: string; step: string; ready: boolean } | null;
   lab: { name: string; step: string; ready: boolean } | null;

@@ -1,5 +1,7 @@
 //! `switchyard compare`: policies side by side on the same workloads.
 
+mod what_if;
+
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
@@ -40,6 +42,9 @@ pub(crate) struct CompareArgs {
     #[command(flatten)]
     pub(crate) replicates: ReplicateArgs,
 
+    #[command(flatten)]
+    what_if: what_if::WhatIfArgs,
+
     /// Print the results as JSON
     ///
     /// Times are in seconds, and utilization is a fraction from 0 to 1.
@@ -69,6 +74,10 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
         &paths::read_by(&args.input, &args.machine, &args.changes),
         &[("--html", args.html.as_deref())],
     )?;
+    args.what_if.check()?;
+    if let Some(question) = &args.what_if.what_if {
+        return what_if::run(args, question);
+    }
     let mut said = Once::default();
     let machine_options = MachineOptions::read(&args.machine)?;
     let cells = cells(args, &machine_options, &mut said)?;
@@ -77,6 +86,9 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     cells.iter().try_for_each(|cell| experiment.say_about_qos(cell, &mut said))?;
     let trials = trials(args, &experiment, &cells)?;
     say_never_started(&experiment, &cells, &trials);
+    if let Some(why) = trials.iter().flatten().find_map(|trial| show::goodput::given_up(trial.stopped)) {
+        show::say(&why);
+    }
     let nothing_ran = trials.iter().flatten().all(|trial| trial.summary.jobs == 0);
     if nothing_ran && !args.json {
         show::say("No job could run, so there is nothing to compare.");

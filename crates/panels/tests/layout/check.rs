@@ -12,7 +12,7 @@ use switchyard_view::embed::Controls;
 
 use crate::harness::{Screen, Shown, show};
 
-const SIZES: [(f32, f32); 8] = [
+pub(crate) const SIZES: [(f32, f32); 8] = [
     (320.0, 568.0),
     (360.0, 640.0),
     (390.0, 844.0),
@@ -85,13 +85,18 @@ fn collect<'a>(shape: &'a Shape, clip: Rect, texts: &mut Vec<Text<'a>>) {
 }
 
 fn defects(page: &Page) -> Vec<String> {
+    [pointer_defects(page), text_defects(page, page.state().drawn.unwrap().caption.unwrap())].concat()
+}
+
+/// Text within `caption` must be whole.
+pub(crate) fn text_defects<State>(page: &Harness<'_, State>, caption: Rect) -> Vec<String> {
     let (mut texts, window) = (Vec::new(), page.ctx.content_rect());
     for clipped in &page.output().shapes {
         collect(&clipped.shape, clipped.clip_rect.intersect(window), &mut texts);
     }
-    let mut defects = pointer_defects(page);
+    let mut defects = Vec::new();
     defects.extend((texts.len() < 4).then(|| "almost no text is painted".to_owned()));
-    let caption = page.state().drawn.unwrap().caption.unwrap();
+
     for (place, text) in texts.iter().enumerate() {
         let (galley, clip) = (&text.shape.galley, text.clip.expand(TOLERANCE));
         let (words, middle) = (galley.text(), text.lines[0].center());
@@ -119,7 +124,7 @@ fn defects(page: &Page) -> Vec<String> {
     defects
 }
 
-fn is_on_button(page: &Page, at: Pos2) -> bool {
+fn is_on_button<State>(page: &Harness<'_, State>, at: Pos2) -> bool {
     [Role::Button, Role::CheckBox]
         .into_iter()
         .any(|role| page.query_all_by_role(role).any(|button| button.rect().contains(at)))

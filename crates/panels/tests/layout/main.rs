@@ -5,6 +5,7 @@ mod check;
 #[path = "../harness/mod.rs"]
 mod harness;
 mod labs;
+mod new_cluster;
 
 use std::sync::Arc;
 

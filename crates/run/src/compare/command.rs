@@ -2,7 +2,7 @@
 
 use switchyard_experiment::site_files::OF_CONF;
 use switchyard_experiment::text::quoted;
-use switchyard_model::FleetSpec;
+use switchyard_model::{FleetSpec, Repair, SimDuration};
 use switchyard_scheduler::Policy;
 
 use super::{Plan, Subject};
@@ -10,11 +10,66 @@ use crate::input_file::InputFile;
 use crate::slurm_conf::SiteImport;
 
 pub(super) const JOBS_FILE: &str = "switchyard-jobs.json";
-pub(super) const FLEET_FILE: &str = "switchyard-fleet.json";
+pub(crate) const FLEET_FILE: &str = "switchyard-fleet.json";
+
+/// The size of a cluster that is just so many nodes of its hardware.
+fn hardware_nodes(subject: &Subject) -> Option<u32> {
+    let scenario = &subject.source().scenario;
+    let fleet = scenario.fleet.as_ref()?;
+    let nodes = fleet.classes.first()?.count;
+    (scenario.hardware()?.fleet(nodes).ok()? == *fleet).then_some(nodes)
+}
+
+/// The options for the run's hardware, failures and checkpoints.
+fn condition_flags(subject: &Subject) -> Vec<(&'static str, String)> {
+    let (conditions, mut flags) = (subject.source().conditions(), Vec::new());
+    if let Some(hardware) = &conditions.hardware {
+        flags.push((
+            "--hardware",
+            if hardware.is_preset() { hardware.name.to_string() } else { "hardware.json".to_owned() },
+        ));
+        flags.extend(hardware_nodes(subject).map(|nodes| ("--nodes", nodes.to_string())));
+        flags.extend(
+            (!conditions.profiles.is_default()).then(|| ("--profiles", conditions.profiles.to_string())),
+        );
+    }
+    let (reliability, secs) =
+        (&conditions.reliability, |time: SimDuration| format!("{}s", time.as_secs_f64()));
+    if reliability.has_failures() {
+        flags.push(if reliability.fault_trace.is_empty() {
+            ("--failure-rate", reliability.failure_rate.to_string())
+        } else {
+            ("--fault-trace", "faults.csv".to_owned())
+        });
+        flags.push((
+            "--repair",
+            match reliability.repair {
+                Repair::Fixed(time) => secs(time),
+                Repair::Median(time) => format!("median:{}", secs(time)),
+                _ => "typical".to_owned(),
+            },
+        ));
+        flags.extend(subject.recipe().is_none().then(|| ("--failure-seed", conditions.seed.to_string())));
+        let lemons = format!("{}%:{}", reliability.lemon_share * 100.0, reliability.lemon_factor);
+        flags.extend((reliability.lemon_share > 0.0).then_some(("--lemons", lemons)));
+    }
+    if let Some(interval) = reliability.checkpoint {
+        flags.extend([
+            ("--checkpoint", secs(interval)),
+            ("--checkpoint-write", secs(reliability.checkpoint_write)),
+        ]);
+    }
+    flags.extend((!reliability.restart.is_zero()).then(|| ("--restart", secs(reliability.restart))));
+    flags.extend((reliability.spares > 0).then(|| ("--spares", reliability.spares.to_string())));
+    flags
+}
 
 /// What `--fleet` takes; none where the command derives the same machines, or has them from dropped files.
 pub(super) fn fleet(subject: &Subject) -> Option<&'static str> {
     if subject.source().is_snapshot() || !subject.source().site.is_empty() {
+        return None;
+    }
+    if hardware_nodes(subject).is_some() {
         return None;
     }
     let chosen = &subject.source().scenario.fleet;
@@ -22,7 +77,7 @@ pub(super) fn fleet(subject: &Subject) -> Option<&'static str> {
     named.or_else(|| (chosen.is_some() || subject.is_listed()).then_some(FLEET_FILE))
 }
 
-fn path(file: &InputFile) -> String {
+pub(crate) fn path(file: &InputFile) -> String {
     format!("{}{}", if file.name.starts_with('-') { "./" } else { "" }, file.name)
 }
 
@@ -47,6 +102,9 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
     }
     if let Some(fleet) = fleet(subject) {
         add(&["--fleet", fleet]);
+    }
+    for (flag, value) in condition_flags(subject) {
+        add(&[flag, &value]);
     }
     if subject.is_scaled() {
         add(&["--scale"]);
@@ -107,5 +165,12 @@ pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
         .then(|| "Save the scenario's \"site\" as a file, and add it with --site.".to_owned());
     let initial =
         environment.initial.map(|_| "The command can't start from the scenario's initial state.".to_owned());
-    files.into_iter().chain(site).chain(initial).chain(own).collect()
+    let conditions = subject.source().conditions();
+    let hardware = conditions
+        .hardware
+        .filter(|hardware| !hardware.is_preset())
+        .map(|_| "Save the scenario's \"hardware\" as hardware.json.".to_owned());
+    let faults = (!conditions.reliability.fault_trace.is_empty())
+        .then(|| "The command needs the scenario's fault trace as faults.csv.".to_owned());
+    files.into_iter().chain(site).chain(hardware).chain(faults).chain(initial).chain(own).collect()
 }

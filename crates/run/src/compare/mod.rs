@@ -2,7 +2,7 @@
 //!
 //! [`CompareState`] lives in the page and [`Runner`] in a web worker; [`Request`] and [`Reply`] go between them.
 
-mod command;
+pub(crate) mod command;
 mod plan;
 mod results;
 mod runner;

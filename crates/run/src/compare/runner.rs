@@ -9,7 +9,7 @@ use switchyard_actions::words::{counted, grouped};
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
 use switchyard_experiment::figure::usual_slowdown;
 use switchyard_experiment::form::Form;
-use switchyard_experiment::replay::{Replayed, jobs_of, replay};
+use switchyard_experiment::replay::{Replayed, jobs_of, replay, replay_under};
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::site_files::{Fitted, fit};
 use switchyard_experiment::trial::Trial;
@@ -17,7 +17,7 @@ use switchyard_experiment::waits::{GroupWaits, JobSize};
 use switchyard_experiment::{chart, csv, report};
 use switchyard_model::{FleetSpec, SimTime};
 use switchyard_scheduler::metrics::{Curves, CutOff, Series};
-use switchyard_scheduler::{Overrun, ReplayOptions, Run, StepwiseReplay};
+use switchyard_scheduler::{Conditions, Overrun, ReplayOptions, Run, StepwiseReplay};
 use switchyard_sim::Environment;
 use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{Recipe, SlurmConf, Workload, WriteFormat, write};
@@ -82,6 +82,8 @@ pub(super) struct Work {
     pub(super) pods: Option<PodTrace>,
     pub(super) environment: Environment,
     conf: Option<SlurmConf>,
+    /// If the run has hardware, failures or checkpoints.
+    conditions: Option<Conditions>,
     /// What a generator is told about the machines.
     processors: Option<u32>,
     /// Of each variant.
@@ -144,6 +146,7 @@ impl Work {
             fleet_spec,
             pods,
             environment,
+            conditions: Some(source.conditions()).filter(|conditions| !conditions.is_off()),
             conf: subject.site()?.and_then(|site| site.read.conf),
             processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
             forms: variants.iter().map(form).collect(),
@@ -188,15 +191,22 @@ impl Work {
             site: Arc::clone(site),
             ..ReplayOptions::default()
         };
-        let mut replayed = match initial {
-            Some(initial) => {
+        let mut replayed = match (initial, self.conditions.clone()) {
+            (Some(initial), _) => {
                 let mut replay =
                     StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?;
                 while replay.advance(SimTime::MAX)? {}
                 let ledger = replay.ledger();
                 Replayed::from((replay.finish(), ledger))
             }
-            None => replay(fleet, &jobs, self.pods.as_ref(), &policy, options)?,
+            (None, Some(mut conditions)) => {
+                // As on the command line, each workload has its own failures.
+                let own = replicates.get(workload).and_then(|one| one.seed().or(one.slice().map(u64::from)));
+                let first = if self.design.trace.is_some() { conditions.seed } else { 0 };
+                conditions.seed = first.wrapping_add(own.unwrap_or(0));
+                replay_under(fleet, &jobs, self.pods.as_ref(), &policy, options, &conditions)?
+            }
+            (None, None) => replay(fleet, &jobs, self.pods.as_ref(), &policy, options)?,
         };
         // Sentences take its name from there.
         replayed.run.policy = self.titles.get(variant).map_or("", String::as_str).into();

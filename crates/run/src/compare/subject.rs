@@ -23,7 +23,7 @@ impl Subject {
         Subject(if named {
             RunSource { scenario, from: None, hidden: Vec::new(), ..source.clone() }
         } else {
-            RunSource::new(scenario, JobSource::Scenario)
+            RunSource { planned: source.planned.clone(), ..RunSource::new(scenario, JobSource::Scenario) }
         })
     }
 

@@ -34,6 +34,8 @@ pub struct FilesView {
     pub offers: Vec<FleetOffer>,
     /// What to do while there is no offer.
     pub hint: &'static str,
+    /// Whether the New cluster form can use any of the files.
+    pub can_plan: bool,
 }
 
 #[derive(Debug, PartialEq, Eq, Serialize)]
@@ -97,13 +99,16 @@ impl Import {
         let offers: Vec<FleetOffer> = combined().flatten().chain(plain).cloned().collect();
         let hint = match &self.site {
             Some(Err(_)) => "Add the missing or corrected file, or remove the one that can't be read.",
-            _ if self.site().is_some() => "Add a job trace or a queue snapshot to run on this cluster.",
+            _ if self.site().is_some() => {
+                "Add a job trace or a queue snapshot, or generate jobs for this cluster."
+            }
             _ => {
                 "Add a trace (sacct, SWF, CSV or JSON), a slurm.conf with its folder, a queue snapshot, a \
                  scenario or a lab. Your files never leave the browser."
             }
         };
-        FilesView { problems, rows, sections: self.sections(&offers), offers, hint }
+        let can_plan = !offers.is_empty() || self.site().is_some() || self.hardware().is_some();
+        FilesView { problems, rows, sections: self.sections(&offers), offers, hint, can_plan }
     }
 
     fn row(&self, Entry { file, kind, .. }: &Entry) -> FileRow {
@@ -147,6 +152,9 @@ impl Import {
             },
             Some(Kind::Lab) if Incident::is_incident(&file.bytes) => unused("An incident.", Some("Play")),
             Some(Kind::Lab) => unused("A lab.", Some("Play")),
+            Some(Kind::Hardware(title)) => {
+                (Standing::Used, format!("Hardware for a new cluster: {title}."), None)
+            }
             Some(Kind::Site | Kind::Fleet | Kind::Refused(_)) => self.site_row(file),
         };
         FileRow { name: Arc::clone(&file.name), standing, role, action }

@@ -5,6 +5,7 @@ use std::io::Read;
 use flate2::bufread::MultiGzDecoder;
 use serde::{Deserialize, Serialize};
 use switchyard_experiment::site_files::is_site_file;
+use switchyard_fabric::Hardware;
 use switchyard_incident::Incident;
 use switchyard_workload::snapshot::{Part, part_of};
 use switchyard_workload::{FileKind, kind_of, text_of};
@@ -23,6 +24,8 @@ pub enum Kind {
     /// It describes a cluster, or a part of one; the files beside it decide which.
     Site,
     Fleet,
+    /// With its title.
+    Hardware(String),
     /// With what it holds.
     Snapshot(Scope, String),
     Scenario,
@@ -54,6 +57,18 @@ pub fn is_lab(bytes: &[u8]) -> bool {
     keys.trim_start().starts_with("\"lab\"") || has("\"steps\"") && has("\"scenario\"")
 }
 
+/// Whether a text is meant as a hardware file, valid or not. A scenario may have the same keys, but not at its top level.
+fn is_hardware(text: &str) -> bool {
+    let keys = serde_json::from_str::<serde_json::Map<_, _>>(&switchyard_workload::plain_json(text));
+    keys.is_ok_and(|keys| keys.contains_key("base") || keys.contains_key("interconnect"))
+}
+
+pub(super) fn hardware_of(file: &InputFile) -> Result<Hardware, String> {
+    let text = file.text()?;
+    Hardware::from_json(&switchyard_workload::plain_json(&text))
+        .map_err(|error| format!("{}: {error}", file.name))
+}
+
 /// Nothing if it is to be read as a trace.
 pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String> {
     let (name, bytes) = (&*file.name, &*file.bytes);
@@ -67,6 +82,9 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String>
     let Ok(head) = text_of(name, &head) else { return Ok(None) };
     if bytes.len() <= MOST_IN_PAGE && (is_lab(bytes) || Incident::is_incident(bytes)) {
         return Ok(Some(Kind::Lab));
+    }
+    if is_hardware(&head) {
+        return hardware_of(file).map(|hardware| Some(Kind::Hardware(hardware.title.to_string())));
     }
     if let Some(part) = part_of(&head) {
         let scope = match part {

@@ -16,9 +16,11 @@ mod transfer;
 use std::sync::Arc;
 
 use switchyard_actions::intent::{FleetChoice, ImportIntent};
+use switchyard_fabric::Hardware;
 use switchyard_sim::{Scenario, WorkloadSource};
 
 use crate::input_file::{InputFile, MOST_BYTES, base_name};
+use crate::planner::Given;
 use crate::run_source::{BrowserClock, RunSource};
 use crate::scenario_file;
 use crate::slurm_conf::SiteImport;
@@ -351,6 +353,23 @@ impl Import {
             (FleetChoice::Described, Some(Err(_))) => None,
             _ => Some(RunSource::imported(self.traces.last()?.clone(), fleet, self.site(), seed)),
         }
+    }
+
+    /// The chosen files that a planned cluster can use.
+    pub fn given(&self) -> Given {
+        let trace =
+            self.traces.last().zip(self.trace()).map(|(file, report)| (file.clone(), report.cluster.clone()));
+        Given { site: self.site().cloned(), snapshot: self.read_snapshot().cloned(), trace }
+    }
+
+    /// That of the newest hardware file.
+    pub fn hardware(&self) -> Option<Hardware> {
+        kind::hardware_of(&self.by_age(|kind| matches!(kind, Kind::Hardware(_))).last()?.file).ok()
+    }
+
+    /// Whether the dialog has nothing to warn of.
+    pub fn is_clean(&self) -> bool {
+        self.view.problems.is_empty() && self.view.rows.iter().all(|row| row.standing != Standing::Refused)
     }
 
     /// The traces that were dropped, oldest first.

@@ -4,9 +4,9 @@ use serde::{Deserialize, Serialize};
 use switchyard_actions::intent::FleetChoice;
 use switchyard_actions::words::{counted, grouped, listed, span};
 use switchyard_experiment::text::cut_off_share;
-use switchyard_model::{Fleet, SimTime, Site};
+use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
 use switchyard_scheduler::metrics::{CutOff, Resource};
-use switchyard_workload::{Entry, Format, Report, SkipReason, Workload};
+use switchyard_workload::{Entry, Format, Report, SkipReason, Workload, fleet_for};
 
 use crate::prepared::Prepared;
 use crate::slurm_conf::about;
@@ -55,6 +55,8 @@ pub struct TraceReport {
     pub fleets: Vec<FleetOffer>,
     /// Whether it can be the history of a snapshot.
     pub is_history: bool,
+    /// The cluster that fits it.
+    pub cluster: FleetSpec,
 }
 
 /// What a script is told of the files that came last.
@@ -90,6 +92,7 @@ impl TraceReport {
             },
             notes: report.notes.clone(),
             fleets,
+            cluster: fleet_for(workload),
             is_history: matches!(report.format, Some(Format::Sacct | Format::Csv)),
         }
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_experiment::now::LiveCluster;
-use switchyard_model::{Job, JobSpec, Oracle, SimDuration, SimTime, Truth};
+use switchyard_model::{Job, JobSpec, Oracle, Profile, SimDuration, SimTime, Truth};
 use switchyard_workload::{Workload, WriteFormat, write};
 
 use super::reader::{Answer, Reply, Request, Task};
@@ -19,7 +19,12 @@ pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(),
     for some in jobs.chunks(JOBS_PER_CHUNK) {
         let mut chunk = (jobs.len() as u32).to_le_bytes().to_vec();
         for Job { spec, truth } in some {
-            let packed = postcard::to_stdvec(&(&**spec, oracle.runtime(truth), oracle.fails(truth)));
+            let packed = postcard::to_stdvec(&(
+                &**spec,
+                oracle.runtime(truth),
+                oracle.fails(truth),
+                oracle.profile(truth),
+            ));
             chunk.extend(packed.map_err(|error| error.to_string())?);
         }
         send(&chunk);
@@ -53,8 +58,10 @@ impl Receiver {
         self.promised = u32::from_le_bytes(*count) as usize;
         self.jobs.reserve_exact(self.promised.saturating_sub(self.jobs.len()));
         while !rest.is_empty() {
-            let ((mut spec, runtime, fails), after): ((JobSpec, SimDuration, bool), _) =
-                postcard::take_from_bytes(rest).ok()?;
+            let ((mut spec, runtime, fails, profile), after): (
+                (JobSpec, SimDuration, bool, Option<Profile>),
+                _,
+            ) = postcard::take_from_bytes(rest).ok()?;
             for name in [&mut spec.user, &mut spec.account]
                 .into_iter()
                 .chain(&mut spec.terms.partition)
@@ -66,7 +73,7 @@ impl Receiver {
                 }
             }
             let truth = if fails { Truth::failing(runtime) } else { Truth::new(runtime) };
-            self.jobs.push(Job { spec: Arc::new(spec), truth });
+            self.jobs.push(Job { spec: Arc::new(spec), truth: truth.with_profile(profile) });
             rest = after;
         }
         Some(self.jobs.len() as f32 / self.promised as f32)

@@ -1,0 +1,325 @@
+//! Turns the runs of a baseline and a change into one sentence and a few bars.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+use switchyard_scheduler::metrics::Paired;
+
+use super::cluster::Cluster;
+use super::measure::{Measures, Metric};
+use super::question::{Change, Question};
+use super::words::{amount, count, rounded};
+use super::{Jobs, Study};
+use crate::comparison::ENOUGH;
+use crate::text::{capital, counted, grouped};
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Answer {
+    pub headline: String,
+    /// A supporting sentence. It may be empty.
+    pub detail: String,
+    /// What the baseline and the change are called.
+    pub labels: [String; 2],
+    /// The most important metric comes first.
+    pub bars: Vec<Bar>,
+    /// What a search tried.
+    pub curve: Option<Curve>,
+    /// What else a reader must know, such as jobs that never started.
+    pub notes: Vec<String>,
+    /// How many runs there were, and what varied between them.
+    pub method: String,
+    /// The change that the bars show, spelled as a question.
+    pub change: Option<String>,
+}
+
+/// One metric for the baseline and for the change.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Bar {
+    pub metric: Metric,
+    /// The means over all runs.
+    pub values: [f64; 2],
+    /// The 95% interval of the mean difference.
+    pub interval: Option<[f64; 2]>,
+    /// Whether the difference stands out from the noise.
+    pub is_clear: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Curve {
+    /// What was varied.
+    pub setting: String,
+    pub metric: Metric,
+    pub points: Vec<Point>,
+    /// The index of the point that the search chose.
+    pub chosen: Option<usize>,
+    /// The value that the metric had to stay under.
+    pub target: Option<f64>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Point {
+    /// Nodes or seconds.
+    pub setting: f64,
+    pub label: String,
+    /// The mean over all runs.
+    pub value: f64,
+}
+
+/// The sentences, and the bars and the curve as tables.
+impl fmt::Display for Answer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{}", [&*self.headline, &self.detail].join("\n").trim_end())?;
+        if !self.bars.is_empty() {
+            let [before, after] = &self.labels;
+            let width = before.chars().count().max(after.chars().count()).max(10);
+            writeln!(f, "\n{:20}  {before:>width$}  {after:>width$}", "")?;
+            for bar in &self.bars {
+                let [before, after] = bar.texts();
+                let noise = if bar.is_clear || before == after { "" } else { "  within the noise" };
+                writeln!(f, "{:20}  {before:>width$}  {after:>width$}{noise}", bar.metric.title())?;
+            }
+        }
+        if let Some(curve) = &self.curve {
+            writeln!(f, "\n{:20}  {}", curve.setting, curve.metric.title())?;
+            for (index, point) in curve.points.iter().enumerate() {
+                let mark = if curve.chosen == Some(index) { "  <-" } else { "" };
+                writeln!(f, "{:20}  {}{mark}", point.label, curve.metric.text(point.value))?;
+            }
+        }
+        writeln!(f, "\n{}", self.method)?;
+        self.notes.iter().try_for_each(|note| writeln!(f, "{note}"))
+    }
+}
+
+impl Bar {
+    pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
+        let values = |runs: &[Measures]| runs.iter().map(|run| metric.of(run)).collect::<Vec<_>>();
+        let paired = Paired::of(&values(baseline), &values(changed), metric.better(), metric.title());
+        Bar {
+            metric,
+            values: [metric.mean(baseline), metric.mean(changed)],
+            interval: paired.interval.map(|interval| [interval.low, interval.high]),
+            is_clear: baseline.len() >= ENOUGH
+                && paired.interval.is_some_and(|interval| interval.excludes(0.0)),
+        }
+    }
+
+    /// Whether the difference is both clear and large enough to show in the rounded values.
+    pub fn matters(&self) -> bool {
+        self.is_clear && self.texts()[0] != self.texts()[1]
+    }
+
+    pub fn texts(&self) -> [String; 2] {
+        self.values.map(|value| self.metric.text(value))
+    }
+
+    pub fn is_better(&self) -> bool {
+        self.metric.better().judge(self.values[1] - self.values[0])
+            == switchyard_scheduler::metrics::Verdict::Better
+    }
+
+    /// `the mean wait drops from 20 min to 2 min`.
+    fn movement(&self, runs: usize) -> String {
+        let ([from, to], noun) = (self.texts(), self.metric.noun());
+        let verb = if self.values[1] < self.values[0] { "drops" } else { "rises" };
+        if from == to {
+            format!("{noun} stays at {from}")
+        } else if self.is_clear || runs < ENOUGH {
+            format!("{noun} {verb} from {from} to {to}")
+        } else {
+            format!("the change in {noun} is within the noise")
+        }
+    }
+}
+
+/// The metric that failures and checkpoints are judged by.
+pub(super) fn cost_metric(study: &Study) -> Metric {
+    if study.training_time().is_some() { Metric::TrainingTime } else { Metric::Wasted }
+}
+
+fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
+    let is_training = study.training_time().is_some();
+    let has_waste = [&study.cluster, changed].iter().any(|cluster| !cluster.conditions.reliability.is_off());
+    match change {
+        Change::Checkpoint(_) | Change::FailureRate(_) | Change::Spares(_) if is_training => {
+            vec![Metric::TrainingTime, Metric::TrainingEttr, Metric::Wasted]
+        }
+        Change::Checkpoint(_) | Change::FailureRate(_) => {
+            vec![Metric::Wasted, Metric::MeanWait, Metric::Utilization]
+        }
+        Change::Hardware(_) if is_training => {
+            vec![Metric::TrainingTime, Metric::MeanWait, Metric::Utilization]
+        }
+        _ if is_training => vec![Metric::MeanWait, Metric::Utilization, Metric::TrainingTime],
+        _ => vec![
+            Metric::MeanWait,
+            Metric::Utilization,
+            if has_waste { Metric::Wasted } else { Metric::P95Wait },
+        ],
+    }
+}
+
+/// What a cluster is called next to its bars.
+fn label(cluster: &Cluster, change: &Change) -> String {
+    let reliability = &cluster.conditions.reliability;
+    match change {
+        Change::Nodes(_) | Change::MoreNodes(_) => count(cluster.nodes(), "node"),
+        Change::Hardware(_) => cluster
+            .conditions
+            .hardware
+            .as_ref()
+            .map(|hardware| hardware.title.to_string())
+            .unwrap_or_default(),
+        Change::Policy(_) => cluster.policy.name.split('+').next().unwrap_or_default().to_owned(),
+        Change::Backfill(_) => {
+            if cluster.policy.has_backfill() { "Backfill" } else { "No backfill" }.to_owned()
+        }
+        Change::Checkpoint(_) => {
+            reliability.checkpoint.map_or("No checkpoints".to_owned(), |time| format!("Every {time}"))
+        }
+        Change::FailureRate(_) if !reliability.fault_trace.is_empty() => "Fault trace".to_owned(),
+        Change::FailureRate(_) if reliability.has_failures() => format!("Rate {}", reliability.failure_rate),
+        Change::FailureRate(_) => "No failures".to_owned(),
+        Change::Spares(_) => count(reliability.spares, "spare"),
+    }
+}
+
+/// `With 8 more nodes`.
+fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) -> String {
+    let (before, after) = (baseline.nodes(), changed.nodes());
+    match change {
+        Change::Nodes(_) | Change::MoreNodes(_) if after == before => "With the same nodes".to_owned(),
+        Change::Nodes(_) | Change::MoreNodes(_) => {
+            format!(
+                "With {}",
+                count(after.abs_diff(before), if after > before { "more node" } else { "fewer node" })
+            )
+        }
+        Change::Hardware(hardware) => format!("On {}", hardware.title),
+        Change::Policy(policy) => format!("With {}", policy.name),
+        Change::Backfill(on) => if *on { "With backfill" } else { "Without backfill" }.to_owned(),
+        Change::Checkpoint(None) => "Without checkpoints".to_owned(),
+        Change::Checkpoint(Some(interval)) => format!("With a checkpoint every {interval}"),
+        Change::FailureRate(rate) if *rate > 0.0 => format!("At a failure rate of {rate}"),
+        Change::FailureRate(_) => "Without failures".to_owned(),
+        Change::Spares(spares) => format!("With {}", count(*spares, "hot spare")),
+    }
+}
+
+fn unfinished(runs: &[Measures]) -> usize {
+    runs.iter().filter(|run| run.training.is_some_and(|training| !training.is_finished)).count()
+}
+
+pub(super) fn mean(runs: &[Measures], value: impl Fn(&Measures) -> f64) -> f64 {
+    runs.iter().map(value).sum::<f64>() / runs.len().max(1) as f64
+}
+
+/// What failures cost, if they are all that differs: `[with, without]`.
+fn cost_of_failures(study: &Study, [with, without]: [&[Measures]; 2]) -> Option<(String, String)> {
+    let (cost, waste) = (Bar::of(cost_metric(study), without, with), Bar::of(Metric::Wasted, without, with));
+    let extra = |bar: &Bar| (bar.values[1] - bar.values[0]).max(0.0);
+    let hours = counted(amount(extra(&waste)), "GPU-hour");
+    if study.training_time().is_none() {
+        let jobs = counted(amount(mean(with, |run| run.interruptions as f64)), "job");
+        return cost
+            .is_clear
+            .then(|| (format!("Failures waste {hours}."), format!("They interrupt {jobs} on average.")));
+    }
+    let times =
+        counted(amount(mean(with, |run| run.training.map_or(0.0, |run| run.interruptions.into()))), "time");
+    let detail = format!("It is interrupted {times} on average. Failures waste {hours} across all jobs.");
+    if unfinished(with) > 0 {
+        let remedy = if study.cluster.conditions.reliability.checkpoint.is_none() {
+            " without checkpoints"
+        } else {
+            ""
+        };
+        return Some((format!("Failures keep the training run from finishing{remedy}."), detail));
+    }
+    cost.is_clear.then(|| (format!("Failures add {} to the training run.", rounded(extra(&cost))), detail))
+}
+
+pub(super) fn of_change(
+    study: &Study,
+    change: &Change,
+    changed: &Cluster,
+    runs: &[Vec<Measures>; 2],
+) -> Answer {
+    let ([before, after], count) = (runs, study.seeds.len());
+    let bars: Vec<Bar> =
+        metrics(study, change, changed).into_iter().map(|metric| Bar::of(metric, before, after)).collect();
+    let opening = opening(&study.cluster, change, changed);
+    let mut headline = format!("{opening}, {}.", bars[0].movement(count));
+    let others = || bars[1..].iter().filter(|bar| bar.matters());
+    let trade_off = others().find(|bar| bars[0].matters() && bar.is_better() != bars[0].is_better());
+    let mut detail = match (trade_off, others().next()) {
+        (Some(bar), _) if bars[0].is_better() => format!("The trade-off: {}.", bar.movement(count)),
+        (Some(bar), _) => format!("In return, {}.", bar.movement(count)),
+        (None, Some(bar)) => format!("{}.", capital(&bar.movement(count))),
+        (None, None) => "No other metric changes clearly.".to_owned(),
+    };
+    let never = |runs: &[Measures]| mean(runs, |run| run.never_started as f64);
+    let fails = [&study.cluster, changed].map(|cluster| cluster.conditions.reliability.has_failures());
+    if never(after) > never(before) {
+        headline = format!("{opening}, {} can never start.", counted(amount(never(after)), "job"));
+        detail = "The metrics leave those jobs out, so they look better than they are.".to_owned();
+    } else if fails[0] != fails[1] {
+        let cost = cost_of_failures(study, if fails[0] { [before, after] } else { [after, before] });
+        (headline, detail) = cost.unwrap_or((headline, detail));
+    } else if bars[0].metric == Metric::TrainingTime {
+        match (unfinished(before), unfinished(after)) {
+            (0, 0) => {}
+            (_, 0) => headline = format!("{opening}, the training run finishes in {}.", bars[0].texts()[1]),
+            _ => headline = format!("{opening}, the training run may never finish."),
+        }
+    }
+    let labels = [&study.cluster, changed].map(|cluster| label(cluster, change));
+    let mut notes = notes(study, &labels, runs);
+    if let Change::Hardware(_) = change {
+        notes.push(
+            "Assumed: computing speeds up with the GPU's peak TFLOP/s. Real jobs often gain less.".to_owned(),
+        );
+    }
+    let change = Some(Question::Change(change.clone()).to_string());
+    Answer { headline, detail, labels, bars, curve: None, notes, method: method(study, before), change }
+}
+
+fn notes(study: &Study, labels: &[String; 2], runs: &[Vec<Measures>; 2]) -> Vec<String> {
+    let (mut notes, count) = (Vec::new(), study.seeds.len());
+    for (label, runs) in labels.iter().zip(runs) {
+        if let Some(why) = runs.iter().find_map(|run| run.why_never.as_ref()) {
+            let jobs = counted(amount(mean(runs, |run| run.never_started as f64)), "job");
+            notes.push(format!("{label}: {jobs} never started. {why}"));
+        }
+        if unfinished(runs) > 0 {
+            notes.push(format!(
+                "{label}: the training run was stopped unfinished in {} of {count} runs, so its time is a lower bound.", unfinished(runs) ));
+        } else if let Some(why) = runs.iter().find_map(|run| run.stopped.as_ref()) {
+            notes.push(format!("{label}: a run was given up, so its metrics are incomplete. {why}"));
+        }
+    }
+    let timed_out = runs.each_ref().map(|runs| mean(runs, |run| run.timed_out as f64));
+    if timed_out.iter().any(|jobs| *jobs > 0.0) {
+        notes.push(format!(
+            "Jobs cut off at their time limit: {} before, {} after.",
+            amount(timed_out[0]),
+            amount(timed_out[1])
+        ));
+    }
+    if count < ENOUGH {
+        notes.push(format!("It takes at least {ENOUGH} runs to tell a difference from noise."));
+    }
+    notes
+}
+
+pub(super) fn method(study: &Study, baseline: &[Measures]) -> String {
+    let jobs = grouped(mean(baseline, |run| run.jobs as f64).round() as u64);
+    let runs = counted(study.seeds.len(), "run");
+    let failures = if study.cluster.conditions.reliability.has_failures() { " and failures" } else { "" };
+    match study.jobs {
+        Jobs::Trace(_) => {
+            format!("Mean of {runs} of the same {jobs} jobs{failures}, with submit times varied.")
+        }
+        _ => format!("Mean of {runs}, each with the same {jobs} jobs{failures} on both sides."),
+    }
+}

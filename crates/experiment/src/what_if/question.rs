@@ -1,0 +1,106 @@
+//! The questions that can be asked, and their spelling in links and on the command line.
+
+use std::fmt;
+use std::str::FromStr;
+
+use switchyard_fabric::Hardware;
+use switchyard_model::SimDuration;
+use switchyard_scheduler::Policy;
+
+use super::resize::MOST_NODES;
+use super::words::{self, compact};
+
+/// The one thing that differs from the baseline.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Change {
+    Nodes(u32),
+    /// Negative for fewer.
+    MoreNodes(i32),
+    /// The same number of GPUs of this preset.
+    Hardware(Hardware),
+    Policy(Box<Policy>),
+    Backfill(bool),
+    /// `None` turns checkpoints off.
+    Checkpoint(Option<SimDuration>),
+    /// Per 1,000 node-days.
+    FailureRate(f64),
+    Spares(u32),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Question {
+    Change(Change),
+    /// The fewest nodes that keep the 95th percentile wait under this time.
+    FewestNodes(SimDuration),
+    BestCheckpoint,
+}
+
+impl FromStr for Question {
+    type Err = String;
+
+    /// Reads `KEY=VALUE`. Links use a colon instead, and `more-nodes:8` since they can't hold a plus sign.
+    fn from_str(text: &str) -> Result<Self, String> {
+        let (key, value) = text.split_once(['=', ':']).unwrap_or((text, ""));
+        let (key, value) = (key.trim().to_ascii_lowercase().replace('_', "-"), value.trim());
+        let nodes = |text| words::whole(text, 1, MOST_NODES);
+        Ok(Question::Change(match (key.as_str(), value.split_at_checked(1)) {
+            ("nodes", Some(("+", count))) => Change::MoreNodes(nodes(count)? as i32),
+            ("nodes", Some(("-", count))) => Change::MoreNodes(-(nodes(count)? as i32)),
+            ("more-nodes", _) => Change::MoreNodes(nodes(value)? as i32),
+            ("nodes", _) => Change::Nodes(nodes(value)?),
+            ("hardware", _) => Change::Hardware(
+                Hardware::preset(&value.to_ascii_lowercase())
+                    .ok_or_else(|| format!("choose one of {}", Hardware::PRESETS.join(", ")))?,
+            ),
+            ("policy", _) => {
+                Change::Policy(Box::new(Policy::named(value).map_err(|error| error.to_string())?))
+            }
+            ("backfill", _) => Change::Backfill(match value.to_ascii_lowercase().as_str() {
+                "on" => true,
+                "off" => false,
+                _ => return Err("choose on or off".to_owned()),
+            }),
+            ("checkpoint", _) if value.eq_ignore_ascii_case("best") => return Ok(Question::BestCheckpoint),
+            ("checkpoint", _) => Change::Checkpoint(words::interval(value)?),
+            ("failure-rate", _) => Change::FailureRate(words::failure_rate(value)?),
+            ("spares", _) => Change::Spares(words::whole(value, 0, MOST_NODES)?),
+            ("p95-wait", _) => return Ok(Question::FewestNodes(words::duration(value)?)),
+            _ => {
+                return Err(
+                    "expected KEY=VALUE, where KEY is nodes, hardware, policy, backfill, checkpoint, \
+                            failure-rate, spares or p95-wait"
+                        .to_owned(),
+                );
+            }
+        }))
+    }
+}
+
+impl fmt::Display for Question {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Question::FewestNodes(wait) => write!(f, "p95-wait={}", compact(*wait)),
+            Question::BestCheckpoint => f.write_str("checkpoint=best"),
+            Question::Change(Change::Nodes(nodes)) => write!(f, "nodes={nodes}"),
+            Question::Change(Change::MoreNodes(more)) => write!(f, "nodes={more:+}"),
+            Question::Change(Change::Hardware(hardware)) => write!(f, "hardware={}", hardware.name),
+            Question::Change(Change::Policy(policy)) => write!(f, "policy={}", policy.name),
+            Question::Change(Change::Backfill(on)) => {
+                write!(f, "backfill={}", if *on { "on" } else { "off" })
+            }
+            Question::Change(Change::Checkpoint(None)) => f.write_str("checkpoint=off"),
+            Question::Change(Change::Checkpoint(Some(interval))) => {
+                write!(f, "checkpoint={}", compact(*interval))
+            }
+            Question::Change(Change::FailureRate(rate)) => write!(f, "failure-rate={rate}"),
+            Question::Change(Change::Spares(spares)) => write!(f, "spares={spares}"),
+        }
+    }
+}
+
+impl Question {
+    /// Its spelling in a link.
+    pub fn for_link(&self) -> String {
+        self.to_string().replace("nodes=+", "more-nodes=").replace('=', ":")
+    }
+}

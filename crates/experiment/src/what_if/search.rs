@@ -1,0 +1,186 @@
+//! Searches for the fewest nodes that meet a wait target, and for the best checkpoint interval.
+
+use std::collections::BTreeMap;
+
+use switchyard_model::SimDuration;
+
+use super::answer::{self, Answer, Bar, Curve, Point, cost_metric, mean};
+use super::measure::{Measures, Metric};
+use super::question::Change;
+use super::resize::MOST_NODES;
+use super::words::{count, rounded};
+use super::{Executor, Study};
+
+/// The checkpoint intervals that are tried, in minutes.
+pub(super) const INTERVALS: [u64; 10] = [5, 10, 20, 30, 60, 120, 180, 240, 480, 1_440];
+/// The search for nodes gives up at this many times the cluster's size.
+const MOST_GROWTH: u32 = 8;
+
+struct NodeSearch<'a> {
+    study: &'a Study,
+    target: f64,
+    /// `None` for a size that the cluster can't have.
+    tried: BTreeMap<u32, Option<Vec<Measures>>>,
+}
+
+impl NodeSearch<'_> {
+    /// The runs on this many nodes, unless it leaves jobs out that the baseline runs.
+    fn runs(&self, nodes: u32) -> Option<&Vec<Measures>> {
+        let never = |runs: &Vec<Measures>| mean(runs, |run| run.never_started as f64);
+        let baseline = self.tried.get(&self.study.cluster.nodes())?.as_ref()?;
+        self.tried.get(&nodes)?.as_ref().filter(|runs| never(runs) <= never(baseline))
+    }
+
+    fn meets_target(&mut self, nodes: u32, executor: Executor<'_>) -> Result<bool, String> {
+        if !self.tried.contains_key(&nodes) {
+            let cluster = self.study.cluster.changed(&Change::Nodes(nodes)).ok();
+            let runs = cluster.map(|cluster| self.study.measure(&cluster, executor)).transpose()?;
+            self.tried.insert(nodes, runs);
+        }
+        Ok(self.runs(nodes).is_some_and(|runs| Metric::P95Wait.mean(runs) <= self.target))
+    }
+
+    /// Steps away from the current size in growing strides, then bisects. Small clusters have long queues and replay slowly,
+    /// so it tries none that is far below the answer.
+    fn find(&mut self, executor: Executor<'_>) -> Result<Option<u32>, String> {
+        let now = self.study.cluster.nodes();
+        let most = now.saturating_mul(MOST_GROWTH).min(MOST_NODES);
+        let (mut too_few, mut enough, mut stride) = (now, now, now.div_ceil(8));
+        if self.meets_target(now, executor)? {
+            while too_few > 0 && self.meets_target(too_few, executor)? {
+                (enough, too_few) = (too_few, too_few.saturating_sub(stride.min(too_few.div_ceil(2))));
+                stride *= 2;
+            }
+        } else {
+            while !self.meets_target(enough, executor)? {
+                if enough >= most {
+                    return Ok(None);
+                }
+                (too_few, enough) = (enough, (enough + stride).min(most));
+                stride *= 2;
+            }
+        }
+        while enough - too_few > 1 {
+            let middle = too_few.midpoint(enough);
+            *if self.meets_target(middle, executor)? { &mut enough } else { &mut too_few } = middle;
+        }
+        // One more point beyond the answer shows how flat the curve is there.
+        if self.tried.range(enough + 1..).next().is_none() {
+            self.meets_target(enough + now.div_ceil(8), executor)?;
+        }
+        Ok(Some(enough))
+    }
+}
+
+pub(super) fn fewest_nodes(
+    study: &Study,
+    wait: SimDuration,
+    executor: Executor<'_>,
+) -> Result<Answer, String> {
+    let (now, target) = (study.cluster.nodes(), wait.as_secs_f64());
+    let baseline = study.measure(&study.cluster, executor)?;
+    let mut search = NodeSearch { study, target, tried: BTreeMap::from([(now, Some(baseline.clone()))]) };
+    let found = search.find(executor)?;
+    let sizes: Vec<_> =
+        search.tried.keys().filter_map(|nodes| Some((*nodes, search.runs(*nodes)?))).collect();
+    let point = |(nodes, runs): &(u32, &Vec<Measures>)| Point {
+        setting: f64::from(*nodes),
+        label: crate::text::grouped((*nodes).into()),
+        value: Metric::P95Wait.mean(runs),
+    };
+    let chosen = sizes.iter().position(|(nodes, _)| Some(*nodes) == found);
+    let curve = Curve {
+        setting: "Nodes".to_owned(),
+        metric: Metric::P95Wait,
+        points: sizes.iter().map(point).collect(),
+        chosen,
+        target: Some(target),
+    };
+    let Some(&(nodes, runs)) = chosen.map(|index| &sizes[index]) else {
+        let most = count(sizes.last().map_or(now, |size| size.0), "node");
+        return Ok(Answer {
+            headline: format!("Even {most} can't keep the 95th percentile wait under {wait}."),
+            detail: "Something other than the number of nodes holds these jobs back.".to_owned(),
+            curve: Some(curve),
+            method: answer::method(study, &baseline),
+            ..Answer::default()
+        });
+    };
+    let change = Change::Nodes(nodes);
+    let met = runs.iter().filter(|run| run.p95_wait_secs <= target).count();
+    let relative = match nodes.abs_diff(now) {
+        0 => "That is the current size".to_owned(),
+        difference => format!("That is {difference} {} than now", if nodes > now { "more" } else { "fewer" }),
+    };
+    Ok(Answer {
+        headline: format!("It takes {} to keep the 95th percentile wait under {wait}.", count(nodes, "node")),
+        detail: format!("{relative}. The target holds on average, and in {met} of {} runs.", runs.len()),
+        curve: Some(curve),
+        ..answer::of_change(study, &change, &study.cluster.changed(&change)?, &[baseline, runs.clone()])
+    })
+}
+
+pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<Answer, String> {
+    let reliability = &study.cluster.conditions.reliability;
+    if !reliability.has_failures() {
+        return Err("without failures, checkpoints only cost time; choose a failure rate first".to_owned());
+    }
+    if reliability.checkpoint_write.is_zero() {
+        return Err(
+            "checkpoints that take no time can't be too frequent; set their write time first".to_owned()
+        );
+    }
+    let (metric, baseline) = (cost_metric(study), study.measure(&study.cluster, executor)?);
+    let mut tried = Vec::new();
+    for interval in INTERVALS.map(|minutes| SimDuration::from_secs(minutes * 60)) {
+        let runs = study.measure(&study.cluster.changed(&Change::Checkpoint(Some(interval)))?, executor)?;
+        if runs
+            .iter()
+            .all(|run| run.stopped.is_none() && run.training.is_none_or(|training| training.is_finished))
+        {
+            tried.push((interval, runs));
+        }
+    }
+    let best =
+        (0..tried.len()).min_by(|a, b| metric.mean(&tried[*a].1).total_cmp(&metric.mean(&tried[*b].1)));
+    let best =
+        best.ok_or("the jobs don't finish with any interval; lower the failure rate or the restart time")?;
+    let (interval, runs) = &tried[best];
+    let is_as_good = |(_, other): &&(SimDuration, Vec<Measures>)| !Bar::of(metric, runs, other).is_clear;
+    let shortest =
+        tried[..best].iter().rev().take_while(is_as_good).last().map_or(*interval, |other| other.0);
+    let longest = tried[best + 1..].iter().take_while(is_as_good).last().map_or(*interval, |other| other.0);
+    let mut detail = match shortest == longest {
+        _ if runs.len() < crate::comparison::ENOUGH => String::new(),
+        true => "The neighboring intervals are clearly worse. ".to_owned(),
+        false => format!("From {shortest} to {longest}, the difference is within the noise. "),
+    };
+    if let super::Jobs::Mix(mix) = &study.jobs
+        && mix.training_time().is_some()
+        && let Some(young) = reliability.young_interval(mix.training_nodes(&study.cluster.pool()?))
+    {
+        detail += &format!("Young's formula gives {}.", rounded(young.as_secs_f64()));
+    }
+    let point = |(interval, runs): &(SimDuration, Vec<Measures>)| Point {
+        setting: interval.as_secs_f64(),
+        label: rounded(interval.as_secs_f64()),
+        value: metric.mean(runs),
+    };
+    let value = metric.text(metric.mean(runs));
+    let change = Change::Checkpoint(Some(*interval));
+    Ok(Answer {
+        headline: match metric {
+            Metric::TrainingTime => format!("Checkpoint every {interval} to finish soonest, in {value}."),
+            _ => format!("Checkpoint every {interval} to waste the fewest GPU-hours: {value}."),
+        },
+        detail: detail.trim_end().to_owned(),
+        curve: Some(Curve {
+            setting: "Checkpoint interval".to_owned(),
+            metric,
+            points: tried.iter().map(point).collect(),
+            chosen: Some(best),
+            target: None,
+        }),
+        ..answer::of_change(study, &change, &study.cluster.changed(&change)?, &[baseline, runs.clone()])
+    })
+}

@@ -1,0 +1,99 @@
+//! Reads and writes the durations and numbers of questions and answers.
+
+use switchyard_model::SimDuration;
+
+use crate::text::{counted, grouped};
+
+const UNITS: [(&[&str], u64); 4] = [
+    (&["d", "day", "days"], 86_400),
+    (&["h", "hr", "hour", "hours"], 3_600),
+    (&["min", "m", "mins", "minute", "minutes"], 60),
+    (&["s", "sec", "secs", "second", "seconds"], 1),
+];
+const LONGEST_SECS: f64 = 365.0 * 86_400.0;
+
+/// Reads `90s`, `15 min`, `1.5h` or `1 h 30 min`, to the nearest second. Only zero needs no unit.
+pub fn duration(text: &str) -> Result<SimDuration, String> {
+    let expected = || "enter a time with its unit, such as 30 s, 15 min or 2 h".to_owned();
+    let text = text.replace(char::is_whitespace, "").to_ascii_lowercase();
+    if text == "0" {
+        return Ok(SimDuration::ZERO);
+    }
+    let (mut rest, mut secs) = (text.as_str(), 0.0);
+    loop {
+        let (number, after) = rest.split_at(rest.find(char::is_alphabetic).ok_or_else(expected)?);
+        let (unit, after) = after.split_at(after.find(|c: char| !c.is_alphabetic()).unwrap_or(after.len()));
+        let number = number.parse().ok().filter(|number: &f64| *number >= 0.0).ok_or_else(expected)?;
+        let (_, length) = UNITS.iter().find(|(names, _)| names.contains(&unit)).ok_or_else(expected)?;
+        secs += number * *length as f64;
+        rest = after;
+        if rest.is_empty() {
+            break;
+        }
+    }
+    if secs > LONGEST_SECS {
+        return Err("the longest time is 365 days".to_owned());
+    }
+    Ok(SimDuration::from_secs(secs.round() as u64))
+}
+
+/// `90min`: exact to the second, and safe in a link or a shell.
+pub fn compact(time: SimDuration) -> String {
+    let secs = time.as_micros() / 1_000_000;
+    let unit = UNITS.iter().find(|(_, length)| secs > 0 && secs.is_multiple_of(*length));
+    unit.map_or_else(|| "0s".to_owned(), |(names, length)| format!("{}{}", secs / length, names[0]))
+}
+
+/// `20 min`, `3.5 h` or `31.2 days`: as precise as a mean over a few runs is.
+pub fn rounded(secs: f64) -> String {
+    let tenths = |value: f64| format!("{value:.1}").trim_end_matches(".0").to_owned();
+    match secs {
+        ..59.5 => format!("{secs:.0} s"),
+        ..570.0 => format!("{} min", tenths(secs / 60.0)),
+        ..3_570.0 => format!("{:.0} min", secs / 60.0),
+        ..172_800.0 => format!("{} h", tenths(secs / 3_600.0)),
+        _ => format!("{} days", tenths(secs / 86_400.0)),
+    }
+}
+
+/// `0.4`, `12` or `3,100`.
+pub fn amount(value: f64) -> String {
+    if value < 9.95 {
+        format!("{value:.1}").trim_end_matches(".0").to_owned()
+    } else {
+        grouped(value.round() as u64)
+    }
+}
+
+/// `1,024 nodes`.
+pub fn count(number: u32, noun: &str) -> String {
+    counted(grouped(number.into()), noun)
+}
+
+/// Reads a whole number in a range. It may have commas between its thousands.
+pub fn whole(text: &str, least: u32, most: u32) -> Result<u32, String> {
+    let text = text.trim();
+    let number = text.replace(',', "").parse::<u32>().ok();
+    let number = number.filter(|number| !text.contains(',') || grouped((*number).into()) == text);
+    number.filter(|number| (least..=most).contains(number)).ok_or_else(|| {
+        format!("enter a whole number from {} to {}", grouped(least.into()), grouped(most.into()))
+    })
+}
+
+/// Reads a checkpoint interval, or `off`.
+pub fn interval(text: &str) -> Result<Option<SimDuration>, String> {
+    if ["off", "none"].iter().any(|word| text.trim().eq_ignore_ascii_case(word)) {
+        return Ok(None);
+    }
+    let interval = duration(text)?;
+    if interval < SimDuration::from_secs(60) {
+        return Err("the shortest interval is 1 min; enter off for no checkpoints".to_owned());
+    }
+    Ok(Some(interval))
+}
+
+/// Reads failures per 1,000 node-days.
+pub fn failure_rate(text: &str) -> Result<f64, String> {
+    let rate = text.trim().parse().ok().filter(|rate: &f64| (0.0..=1_000.0).contains(rate));
+    rate.map(f64::abs).ok_or_else(|| "enter 0 to 1,000 failures per 1,000 node-days, such as 6.5".to_owned())
+}

@@ -1,0 +1,61 @@
+//! Links to clusters that the New cluster form describes.
+#![allow(clippy::unwrap_used)]
+
+use switchyard_run::import::Import;
+use switchyard_run::input_file::InputFile;
+use switchyard_run::planner::Planner;
+use switchyard_run::run_source::RunSource;
+
+use super::tests::open;
+use super::*;
+
+fn link_to(source: &RunSource, files: Files<'_>) -> String {
+    Writer::default().write(&Link { origin: Origin::of(source, files).unwrap(), ..Link::default() }).unwrap()
+}
+
+#[test]
+fn a_new_visit_names_its_hardware_and_an_earlier_link_has_none() {
+    assert_eq!(link_to(&RunSource::first(), Files::default()), "v=1&hardware=dgx-h100");
+    assert_eq!(open("v=1&hardware=dgx-h100&t=0").unwrap().source.scenario, RunSource::first().scenario);
+    assert!(open("v=1&nodes=8&seed=3&policy=fcfs&t=0").unwrap().time.world().fabric().is_none());
+}
+
+/// A link stores only the name of a mix, so these digests hold its jobs in place.
+#[test]
+fn released_plans_keep_their_digests() {
+    let links = [
+        "v=1&hardware=dgx-h100",
+        "v=1&hardware=gb200-nvl72&nodes=18&workload=distributed&load=80&seed=3",
+        "v=1&hardware=none&nodes=3&policy=seed-lab&weight_age=5&workload=small",
+        "v=1&hardware=dgx-b200&nodes=8&workload=training&run_days=2&failure_rate=900&checkpoint=5min&repair=1h&spares=1",
+    ];
+    let digests = links.map(|link| {
+        let opened = open(link).unwrap();
+        assert_eq!(link_to(&opened.source, Files::default()), link);
+        opened.time.world().digest().to_string()
+    });
+    assert_eq!(digests, ["", "", "", ""]);
+}
+
+#[test]
+fn a_question_is_kept_and_an_impossible_plan_is_refused() {
+    let text = "v=1&hardware=pcie&what_if=more-nodes:8";
+    assert_eq!(Writer::default().write(&Link::read(text).unwrap()).unwrap(), text);
+    let refusal = |text| Link::read(text).unwrap_err().to_string();
+    assert!(refusal("v=1&nodes=4&spares=4").contains("spares is impossible"));
+    assert!(refusal("v=1&hardware=dgx-h100&nodes=99999").contains("from 1 to 2,048"));
+}
+
+#[test]
+fn a_link_to_a_slurm_conf_has_only_its_checksum_and_asks_for_the_file() {
+    let mut import = Import::default();
+    import
+        .add(vec![InputFile::new("slurm.conf", b"ClusterName=c\nNodeName=secret[1-4] CPUs=8 Gres=gpu:2\n")]);
+    import.read_at_once();
+    let source = Planner::new(&RunSource::first(), 32, &import).source().unwrap();
+    let text = link_to(&source, Files::of(&import, None));
+    assert!(text.starts_with("v=1&hardware=none&trace_conf=") && text.len() < 40, "{text}");
+    let origin = Link::read(&text).unwrap().origin;
+    assert!(origin.source(Files::default()).unwrap_err().contains("slurm.conf"));
+    assert_eq!(origin.source(Files::of(&import, None)).unwrap().scenario, source.scenario);
+}

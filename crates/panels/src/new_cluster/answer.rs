@@ -1,0 +1,192 @@
+//! Draws an answer: its sentence, and its bars or the curve of a search.
+
+use egui::{Align, Align2, FontId, Pos2, Rect, RichText, Sense, Shape, Stroke, Ui, pos2, vec2};
+use switchyard_actions::intent::{Intent, PlannerIntent};
+use switchyard_run::planner::{Answer, Bar, Curve};
+
+use super::line;
+use super::what_if::chip_height;
+use crate::access::Accessible;
+use crate::control::{
+    Control, Look, put_text, take_bottom, take_left, take_right, take_top, text_width, wrapped,
+};
+use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
+use crate::widgets::{medium_font, muted, paint_label, strong_font};
+
+const BAR_ROW: f32 = 26.0;
+const BARS_HEIGHT: f32 = 22.0 + 2.0 * BAR_ROW + 18.0;
+const CURVE_HEIGHT: f32 = 126.0;
+/// In a narrower card, the metrics stand below each other.
+const SIDE_BY_SIDE: f32 = 480.0;
+
+pub(super) fn answer_ui(ui: &mut Ui, answer: &Answer, adopt: Option<&str>, out: &mut Outbox) {
+    let (colors, width) = (UiColours::of(ui), ui.available_width());
+    let fits = |size: &f32| text_width(ui, &answer.headline, strong_font(*size)) <= width;
+    let size = [22.0, 21.0, 20.0, 19.0].into_iter().find(fits).unwrap_or(18.0);
+    ui.label(RichText::new(&answer.headline).font(strong_font(size)).color(colors.text));
+    ui.add_space(3.0);
+    ui.label(muted(ui, &answer.detail).size(if width < SIDE_BY_SIDE { 14.0 } else { 15.0 }));
+    ui.add_space(if answer.curve.is_some() { 6.0 } else { 16.0 });
+    match &answer.curve {
+        Some(curve) => curve_ui(ui, curve),
+        None => {
+            let per_row = if width < SIDE_BY_SIDE { 1 } else { answer.bars.len().max(1) };
+            answer.bars.chunks(per_row).for_each(|bars| bars_ui(ui, &answer.labels, bars));
+        }
+    }
+    for note in &answer.notes {
+        ui.label(RichText::new(note).color(colors.warn));
+    }
+    ui.add_space(4.0);
+    let (_, mut row) = ui.allocate_space(vec2(width, chip_height(ui)));
+    let button = adopt.map(|label| Control::new(label, Look::Raised).size(14.0));
+    let place = take_right(&mut row, button.map_or(0.0, |button| button.width(ui)));
+    let method = wrapped(
+        ui,
+        &answer.method,
+        FontId::proportional(12.5),
+        colors.muted,
+        row.size() + vec2(-8.0, 8.0),
+        Align::Min,
+    );
+    let at = pos2(row.left(), row.center().y - method.size().y / 2.0);
+    put_text(&mut ui.new_child(egui::UiBuilder::new().max_rect(row)), at, method);
+    if let Some(button) = button {
+        button.sends(ui, place, Intent::Planner(PlannerIntent::Adopt), "Copy this change into the form", out);
+    }
+}
+
+fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
+    let (colors, font) = (UiColours::of(ui), medium_font(14.0));
+    let (_, mut rect) = ui.allocate_space(vec2(ui.available_width(), BARS_HEIGHT));
+    let inks = [colors.info, colors.text];
+    let widest = labels.iter().map(|label| text_width(ui, label, font.clone())).fold(0.0, f32::max);
+    let mut names = take_left(&mut rect, widest.min(120.0) + 14.0);
+    take_top(&mut names, 22.0);
+    for (label, ink) in labels.iter().zip(inks) {
+        line(ui, take_top(&mut names, BAR_ROW), label, font.clone(), ink, Align::Min).reads(String::new);
+    }
+    let column_width = rect.width() / bars.len() as f32;
+    for bar in bars {
+        let (mut column, texts) = (take_left(&mut rect, column_width), bar.texts());
+        let is_noise = !bar.is_clear && texts[0] != texts[1];
+        let response = ui
+            .interact(column, ui.id().with(bar.metric.title()), Sense::hover())
+            .on_hover_text(bar.metric.about());
+        response.picture(|| {
+            let noise = if is_noise { " The difference is within the noise." } else { "" };
+            format!(
+                "{}. {}: {}. {}: {}.{noise}",
+                bar.metric.title(),
+                labels[0],
+                texts[0],
+                labels[1],
+                texts[1]
+            )
+        });
+        let title = take_top(&mut column, 22.0);
+        ui.painter().text(title.left_top(), Align2::LEFT_TOP, bar.metric.title(), font.clone(), colors.muted);
+        let text_room =
+            texts.iter().map(|text| text_width(ui, text, font.clone())).fold(0.0, f32::max) + 20.0;
+        let largest = bar.values[0].max(bar.values[1]).max(f64::MIN_POSITIVE);
+        for (index, text) in texts.iter().enumerate() {
+            let row = take_top(&mut column, BAR_ROW).shrink2(vec2(0.0, 4.0));
+            let shape = row.with_max_x(
+                row.left() + ((row.width() - text_room) * (bar.values[index] / largest) as f32).max(2.0),
+            );
+            if index == 0 {
+                let corners = [
+                    shape.left_top(),
+                    shape.right_top(),
+                    shape.right_bottom(),
+                    shape.left_bottom(),
+                    shape.left_top(),
+                ];
+                ui.painter().rect_filled(shape, 0.0, colors.info.gamma_multiply(0.16));
+                ui.painter().extend(Shape::dashed_line(&corners, Stroke::new(1.0, colors.info), 3.0, 2.0));
+            } else {
+                ui.painter().rect_filled(shape, 2.0, colors.text);
+            }
+            ui.painter().text(
+                shape.right_center() + vec2(7.0, 0.0),
+                Align2::LEFT_CENTER,
+                text,
+                font.clone(),
+                inks[index],
+            );
+        }
+        if is_noise {
+            paint_label(ui, column.left_top(), Align2::LEFT_TOP, "Within the noise");
+        }
+    }
+}
+
+fn curve_ui(ui: &mut Ui, curve: &Curve) {
+    let (colors, Curve { points, metric, .. }) = (UiColours::of(ui), curve);
+    let (mut plot, response) =
+        ui.allocate_exact_size(vec2(ui.available_width(), CURVE_HEIGHT), Sense::hover());
+    let (Some(first), Some(last)) = (points.first(), points.last()) else { return };
+    let title = format!("{} by {}", metric.title(), curve.setting.to_lowercase());
+    let describe = |index: usize| format!("{}: {}", points[index].label, metric.text(points[index].value));
+    let response = response
+        .picture(|| format!("{title}. {}.", (0..points.len()).map(describe).collect::<Vec<_>>().join("; ")));
+    paint_label(ui, take_top(&mut plot, 22.0).left_top(), Align2::LEFT_TOP, &title);
+    let axis = take_bottom(&mut plot, 18.0);
+    take_left(&mut plot, 62.0);
+    let plot = plot.shrink2(vec2(18.0, 5.0));
+
+    let values = || points.iter().map(|point| point.value).chain(curve.target);
+    let (low, high) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
+    let height = |value: f64| (value - low) / (high - low).max(f64::MIN_POSITIVE);
+    let y = |value: f64| egui::lerp(plot.bottom()..=plot.top(), height(value) as f32);
+    let x = |setting: f64| {
+        let share =
+            (setting / first.setting).ln() / (last.setting / first.setting).ln().max(f64::MIN_POSITIVE);
+        egui::lerp(plot.x_range(), share as f32)
+    };
+
+    for value in [low, low.midpoint(high), high].into_iter().take(if high > low { 3 } else { 1 }) {
+        ui.painter().hline(plot.x_range().expand(10.0), y(value), Stroke::new(1.0, colors.line));
+        paint_label(ui, pos2(plot.left() - 16.0, y(value)), Align2::RIGHT_CENTER, &metric.text(value));
+    }
+    if let Some(target) = curve.target {
+        let ends = [pos2(plot.left() - 10.0, y(target)), pos2(plot.right() + 10.0, y(target))];
+        ui.painter().extend(Shape::dashed_line(&ends, Stroke::new(1.0, colors.info), 4.0, 3.0));
+        ui.painter().text(
+            ends[1],
+            Align2::RIGHT_BOTTOM,
+            format!("Target: {}", metric.text(target)),
+            medium_font(12.0),
+            colors.info,
+        );
+    }
+    let places: Vec<Pos2> = points.iter().map(|point| pos2(x(point.setting), y(point.value))).collect();
+    ui.painter().add(Shape::line(places.clone(), Stroke::new(2.0, colors.text)));
+
+    // The chosen point gets its label first, and the others where there is room.
+    let mut taken: Vec<Rect> = Vec::new();
+    for index in
+        curve.chosen.into_iter().chain((0..points.len()).filter(|index| Some(*index) != curve.chosen))
+    {
+        let is_chosen = Some(index) == curve.chosen;
+        let (font, ink) = if is_chosen {
+            (strong_font(13.0), colors.leader_text)
+        } else {
+            (medium_font(12.0), colors.muted)
+        };
+        ui.painter().circle_filled(places[index], 3.0, colors.text);
+        let label = ui.painter().layout_no_wrap(points[index].label.clone(), font, ink);
+        let place = Rect::from_center_size(pos2(places[index].x, axis.center().y + 2.0), label.size());
+        if taken.iter().all(|other| !other.expand(4.0).intersects(place)) {
+            taken.push(place);
+            ui.painter().galley(place.min.round(), label, ink);
+        }
+    }
+    if let Some(chosen) = curve.chosen {
+        ui.painter().circle(places[chosen], 6.0, colors.accent, Stroke::new(2.0, colors.panel));
+    }
+    let distance = |index: &usize| response.hover_pos().map_or(0.0, |at| (places[*index].x - at.x).abs());
+    let nearest = (0..places.len()).min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(0);
+    response.on_hover_text_at_pointer(describe(nearest));
+}

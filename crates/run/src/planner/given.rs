@@ -1,0 +1,79 @@
+//! What the visitor's files contribute to a planned cluster.
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::FleetSpec;
+
+use crate::input_file::{InputFile, joint_checksum};
+use crate::run_source::RunSource;
+use crate::slurm_conf::SiteImport;
+
+/// The files of a plan. A link holds only their checksums.
+#[derive(Clone, Debug, Default)]
+pub struct Given {
+    /// A `slurm.conf`, a fleet or a site, with the files beside them.
+    pub site: Option<SiteImport>,
+    /// A `kubectl` dump or another snapshot. Only its nodes and its kind of scheduler are used.
+    pub snapshot: Option<RunSource>,
+    /// A trace, with the cluster that fits it.
+    pub trace: Option<(InputFile, FleetSpec)>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FileChecksums {
+    pub site: Option<u32>,
+    pub snapshot: Option<u32>,
+    pub trace: Option<u32>,
+}
+
+impl FileChecksums {
+    pub fn is_empty(self) -> bool {
+        self == Self::default()
+    }
+}
+
+impl Given {
+    pub fn checksums(&self) -> FileChecksums {
+        let snapshot = |source: &RunSource| joint_checksum(&source.files().cloned().collect::<Vec<_>>());
+        FileChecksums {
+            site: self.site.as_ref().map(|site| joint_checksum(&site.files)),
+            snapshot: self.snapshot.as_ref().map(snapshot),
+            trace: self.trace.as_ref().map(|(file, _)| file.checksums.lf),
+        }
+    }
+
+    /// Just the files that a link names.
+    ///
+    /// # Errors
+    /// Says which one is missing.
+    pub fn matching(&self, wanted: FileChecksums) -> Result<Given, &'static str> {
+        let own = self.checksums();
+        let differs = |wanted: Option<u32>, own| wanted.is_some() && wanted != own;
+        if differs(wanted.site, own.site) {
+            return Err("Drop the slurm.conf that the sender used, along with its related files.");
+        } else if differs(wanted.snapshot, own.snapshot) {
+            return Err("Drop the kubectl dump or snapshot that the sender used.");
+        } else if differs(wanted.trace, own.trace) {
+            return Err("Drop the trace that the sender used.");
+        }
+        Ok(Given {
+            site: wanted.site.and_then(|_| self.site.clone()),
+            snapshot: wanted.snapshot.and_then(|_| self.snapshot.clone()),
+            trace: wanted.trace.and_then(|_| self.trace.clone()),
+        })
+    }
+
+    /// The nodes that the files list.
+    pub(super) fn fleet(&self) -> Option<&FleetSpec> {
+        let of_snapshot = || Some(&self.snapshot.as_ref()?.live()?.fleet_spec);
+        self.site.as_ref().and_then(|site| site.fleet.as_ref()).or_else(of_snapshot)
+    }
+
+    /// The name of the main file that describes the cluster.
+    pub(super) fn cluster_file(&self) -> Option<&str> {
+        let of_site = self.site.as_ref().and_then(|site| {
+            let flags = site.flags();
+            flags.iter().find(|(flag, _)| *flag == "--slurm-conf").or(flags.first()).map(|(_, file)| *file)
+        });
+        of_site.or_else(|| self.snapshot.as_ref()?.files().next()).map(InputFile::base_name)
+    }
+}

@@ -1,0 +1,82 @@
+//! The what-if questions that the form offers for a cluster.
+
+use switchyard_actions::policy::policy_title;
+use switchyard_experiment::what_if::{Change, Cluster};
+use switchyard_fabric::Hardware;
+use switchyard_model::Reliability;
+
+use super::{Choice, Planner, QuestionsView, Stage};
+
+/// The questions that have a text field: their key, their title in the menu, the first value, and the field's label.
+const EDITABLE: [(&str, &str, &str, &str); 5] = [
+    ("nodes", "More or fewer nodes", "-8", "Nodes, such as +8, -4 or 72"),
+    ("p95-wait", "Fewest nodes", "1 h", "Longest 95th percentile wait"),
+    ("checkpoint", "Checkpoint interval", "30 min", "Checkpoint interval, or off"),
+    ("failure-rate", "Failure rate", "13", "Failures per 1,000 node-days"),
+    ("spares", "Hot spares", "2", "Hot spares"),
+];
+const POLICIES: [&str; 6] =
+    ["easy-machine", "conservative-machine", "slurm", "seed-lab", "kubernetes", "kubernetes-pack"];
+
+pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsView {
+    let plan = &planner.plan;
+    let usual = vec![
+        Choice::new("nodes=+8", "+8 nodes", "What would eight more nodes buy?"),
+        match plan.reliability.has_failures() {
+            true => Choice::new("failure-rate=0", "No failures", "What do failures cost?"),
+            false => Choice::new(
+                format!("failure-rate={}", Reliability::RSC1_RATE),
+                "With failures",
+                "What would failures cost, at the rate of Meta's RSC-1?",
+            ),
+        },
+        Choice::new("checkpoint=best", "Best checkpoint", "How often should jobs checkpoint?"),
+    ];
+    let current = planner.question.clone();
+    let key = current.split('=').next().unwrap_or_default();
+    let is_fixed = usual[1..].iter().any(|choice| choice.value == current);
+    let mut others: Vec<Choice> = EDITABLE
+        .iter()
+        .map(|(own, title, first, _)| {
+            let value = if *own == key && usual.iter().all(|choice| choice.value != current) {
+                current.clone()
+            } else {
+                format!("{own}={first}")
+            };
+            Choice::new(value, *title, if *own == "p95-wait" { "that meet a wait target" } else { "" })
+        })
+        .collect();
+    if let Some(policy) = cluster.map(|cluster| &cluster.policy) {
+        if !policy.discipline.binds_pods() {
+            let (value, title) = if policy.has_backfill() {
+                ("backfill=off", "No backfill")
+            } else {
+                ("backfill=on", "With backfill")
+            };
+            others.push(Choice::new(value, title, ""));
+        }
+        let policies = POLICIES.into_iter().filter(|name| **name != *policy.name);
+        others.extend(
+            policies.map(|name| Choice::new(format!("policy={name}"), policy_title(name), "scheduler")),
+        );
+    }
+    let presets = Hardware::PRESETS.into_iter().filter_map(Hardware::preset);
+    let presets = presets.filter(|preset| plan.hardware.as_ref().is_some_and(|own| own != preset));
+    others.extend(
+        presets
+            .map(|preset| Choice::new(format!("hardware={}", preset.name), &*preset.title, "as many GPUs")),
+    );
+    let argument = EDITABLE.iter().find(|row| row.0 == key && !is_fixed).map(|row| row.3);
+    QuestionsView { current, usual, others, argument }
+}
+
+pub(super) fn adopt_label(change: &Change, stage: &Stage) -> Option<String> {
+    let Stage::Done(answer) = stage else { return None };
+    Some(match change {
+        Change::Nodes(_) | Change::MoreNodes(_) | Change::Hardware(_) | Change::Spares(_) => {
+            format!("Use {}", answer.labels[1])
+        }
+        Change::Checkpoint(Some(interval)) => format!("Use {interval}"),
+        _ => "Use this setting".to_owned(),
+    })
+}

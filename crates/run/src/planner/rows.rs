@@ -1,0 +1,370 @@
+//! The fields of the New cluster form: their labels, choices and problems.
+
+use switchyard_actions::cluster_plan::{DEFAULT_NODES, DEFAULT_POLICY, Field, MOST_NODES};
+use switchyard_actions::policy::policy_title;
+use switchyard_experiment::what_if::words::{amount, count, rounded};
+use switchyard_experiment::what_if::{Cluster, Mix, MixKind, Pool};
+use switchyard_fabric::Hardware;
+use switchyard_model::{Reliability, Repair, SimDuration};
+use switchyard_scheduler::Policy;
+
+use super::planned::base_policy;
+use super::view::sentence;
+use super::{CLUSTER_KEY, Choice, FILES, Given, Input, Planner, Refusal, Row};
+
+/// The node counts that the slider stops at. The text field takes any number in between.
+const NODE_STOPS: [u32; 24] = [
+    1, 2, 3, 4, 6, 8, 12, 16, 18, 24, 32, 36, 40, 48, 64, 72, 96, 128, 192, 256, 384, 512, 1_024, MOST_NODES,
+];
+
+struct Form<'a> {
+    planner: &'a Planner,
+    given: &'a Given,
+    refusal: Option<&'a Refusal>,
+    nodes: u32,
+    pool: Option<Pool>,
+}
+
+/// The main rows in their groups, and the rows under More.
+pub(super) fn all(
+    planner: &Planner,
+    given: &Given,
+    cluster: &Result<Cluster, Refusal>,
+) -> (Vec<Vec<Row>>, Vec<Row>) {
+    let listed =
+        || given.fleet().map_or(DEFAULT_NODES, |fleet| fleet.classes.iter().map(|class| class.count).sum());
+    let nodes = cluster.as_ref().map_or_else(|_| planner.plan.nodes.unwrap_or_else(listed), Cluster::nodes);
+    let pool = cluster.as_ref().ok().and_then(|cluster| cluster.pool().ok());
+    let form = Form { planner, given, refusal: cluster.as_ref().err(), nodes, pool };
+    let more = [form.training_rows(), form.reliability_rows(), form.weight_rows()].concat();
+    (vec![form.hardware_rows(), form.scheduler_rows(), form.workload_rows(), form.failure_rows()], more)
+}
+
+/// The fields that can be edited now.
+pub(super) fn fields(planner: &Planner) -> Vec<Field> {
+    let (groups, more) = all(planner, &planner.given(), &planner.cluster());
+    let rows = groups.iter().flatten().chain(&more).filter(|row| row.input != Input::Fixed);
+    rows.filter_map(|row| Field::named(row.key)).collect()
+}
+
+pub(super) fn hardware_note(hardware: &Hardware) -> String {
+    let (gpus, racks) = (count(hardware.node.gpus, "GPU"), count(hardware.node.per_rack, "node"));
+    format!("{gpus} per node, {racks} per rack")
+}
+
+pub(super) fn is_kubernetes(name: &str) -> bool {
+    Policy::named(name).is_ok_and(|policy| policy.discipline.binds_pods())
+}
+
+impl Form<'_> {
+    fn row(&self, field: Field, label: &'static str, about: &'static str, input: Input, text: String) -> Row {
+        let invalid = self.planner.invalid.get(&field);
+        let is_typed = matches!(input, Input::Slider { .. } | Input::Text(_));
+        // The failure rate and the interval have a menu as well as a text field, and only the text can be wrong.
+        let has_twin = matches!(field, Field::FailureRate | Field::Checkpoint) && !is_typed;
+        let refused = self.refusal.filter(|refusal| refusal.0 == field).map(|refusal| &refusal.1);
+        let problem = invalid
+            .map(|invalid| &invalid.1)
+            .or(refused)
+            .filter(|_| !has_twin)
+            .map(|problem| sentence(problem));
+        let text = invalid.filter(|_| is_typed).map_or(text, |invalid| invalid.0.clone());
+        Row { key: field.key(), label, about, input, text, problem }
+    }
+
+    fn choice_row(&self, field: Field, label: &'static str, about: &'static str, input: Input) -> Row {
+        self.row(field, label, about, input, self.planner.plan.get(field))
+    }
+
+    fn hardware_rows(&self) -> Vec<Row> {
+        let mut rows = Vec::new();
+        if let Some(file) = self.planner.files.cluster_file() {
+            rows.push(Row {
+                key: CLUSTER_KEY,
+                label: "Cluster",
+                about: "Take the nodes and the scheduler from your files, or generate them",
+                input: Input::Segments(vec![
+                    Choice::new(FILES, file, ""),
+                    Choice::new("generated", "Generated", ""),
+                ]),
+                text: if self.planner.uses_cluster_files { FILES } else { "generated" }.to_owned(),
+                problem: None,
+            });
+        }
+        let known = Hardware::PRESETS
+            .into_iter()
+            .filter_map(Hardware::preset)
+            .chain(self.planner.own_hardware.clone());
+        let choice = |hardware: Hardware| {
+            let plan = switchyard_actions::cluster_plan::ClusterPlan {
+                hardware: Some(hardware.clone()),
+                ..Default::default()
+            };
+            Choice::new(plan.get(Field::Hardware), &*hardware.title, hardware_note(&hardware))
+        };
+        let has_own_nodes = self.given.fleet().is_some() || self.given.trace.is_some();
+        let plain = Choice::new(
+            "none",
+            if has_own_nodes { "As in your files" } else { "Generic" },
+            "placement doesn't affect speed",
+        );
+        let about = "The GPUs and the network. They decide how fast a job runs where it is placed.";
+        rows.push(self.choice_row(
+            Field::Hardware,
+            "Hardware",
+            about,
+            Input::Menu(known.map(choice).chain([plain]).collect()),
+        ));
+        let slider = Input::Slider { stops: NODE_STOPS.to_vec(), value: self.nodes };
+        rows.push(self.row(
+            Field::Nodes,
+            "Nodes",
+            "Any number from 1 to 2,048",
+            slider,
+            self.nodes.to_string(),
+        ));
+        rows
+    }
+
+    fn scheduler_rows(&self) -> Vec<Row> {
+        let plan = &self.planner.plan;
+        let of_conf = self.given.site.as_ref().is_some_and(|site| site.read.policy.is_some());
+        let current = match base_policy(plan, self.given) {
+            Ok(policy) if plan.policy.is_some() || !of_conf => policy.name.to_string(),
+            _ => String::new(),
+        };
+        let on_kubernetes = is_kubernetes(&current);
+        let systems = vec![
+            Choice::new(
+                if !on_kubernetes {
+                    &current
+                } else if of_conf {
+                    ""
+                } else {
+                    DEFAULT_POLICY
+                },
+                "Slurm",
+                "",
+            ),
+            Choice::new(if on_kubernetes { &current } else { "kubernetes" }, "Kubernetes", ""),
+        ];
+        let named = Policy::all_names().filter(|name| is_kubernetes(name) == on_kubernetes);
+        let own = (of_conf && !on_kubernetes).then(|| Choice::new("", "As in slurm.conf", ""));
+        let mut policies: Vec<_> =
+            own.into_iter().chain(named.map(|name| Choice::new(name, policy_title(name), ""))).collect();
+        if policies.iter().all(|choice| choice.value != current) {
+            policies.push(Choice::new(&current, &current, ""));
+        }
+        let about =
+            "Slurm starts a job when all its nodes are free. Kubernetes places its pods one at a time.";
+        let scheduler =
+            self.row(Field::Policy, "Scheduler", about, Input::Segments(systems), current.clone());
+        let about = "How the queue is ordered, and which jobs may start early";
+        vec![
+            Row { problem: None, ..scheduler },
+            self.row(Field::Policy, "Policy", about, Input::Menu(policies), current),
+        ]
+    }
+
+    fn workload_rows(&self) -> Vec<Row> {
+        let mix = self.planner.plan.mix;
+        let choice = |kind: MixKind| {
+            let mix = if kind == mix.kind { mix } else { Mix { kind, ..mix } };
+            let jobs = self.pool.as_ref().map_or("jobs".to_owned(), |pool| count(mix.job_count(pool), "job"));
+            let (title, note) = match (kind, &self.pool) {
+                (MixKind::Research, _) => ("Mixed research", format!("{jobs}, mostly small")),
+                (MixKind::Training, Some(pool)) => {
+                    let (nodes, days) = (count(mix.training_nodes(pool), "node"), count(mix.run_days, "day"));
+                    ("Large training run", format!("{nodes} for {days}, and smaller jobs"))
+                }
+                (MixKind::Training, None) => ("Large training run", "and smaller jobs".to_owned()),
+                (MixKind::Distributed, _) => ("Distributed jobs", format!("{jobs} of 8 to 128 GPUs")),
+                (MixKind::Small, _) => ("Small jobs", format!("{jobs} of 1 to 4 GPUs")),
+            };
+            Choice::new(kind.name(), title, note)
+        };
+        let trace = self
+            .planner
+            .files
+            .trace
+            .iter()
+            .map(|(file, _)| Choice::new(FILES, file.base_name(), "your trace"));
+        let menu = Input::Menu(trace.chain(MixKind::ALL.map(choice)).collect());
+        let about = "The GPU time that jobs request, as a share of what the cluster has. Above 100%, the queue keeps growing.";
+        let (workload, load) = if self.given.trace.is_some() {
+            (
+                FILES,
+                self.row(Field::Load, "GPU load", about, Input::Fixed, "As recorded in the trace".to_owned()),
+            )
+        } else {
+            let slider =
+                Input::Slider { stops: (Mix::LOADS.0..=Mix::LOADS.1).step_by(5).collect(), value: mix.load };
+            (mix.kind.name(), self.row(Field::Load, "GPU load", about, slider, format!("{}%", mix.load)))
+        };
+        vec![
+            self.row(Field::Workload, "Workload", "The jobs that are submitted", menu, workload.to_owned()),
+            load,
+        ]
+    }
+
+    fn failure_rows(&self) -> Vec<Row> {
+        let reliability = &self.planner.plan.reliability;
+        let choice = |(rate, title): (f64, &str)| {
+            let per_day = rate * f64::from(self.nodes) / 1_000.0;
+            let note = match per_day {
+                _ if rate <= 0.0 => String::new(),
+                ..2.0 => format!("one every {} in this cluster", rounded(86_400.0 / per_day)),
+                _ => format!("{} a day in this cluster", amount(per_day)),
+            };
+            Choice::new(rate.to_string(), title, note)
+        };
+        let rates = [
+            (0.0, "No failures"),
+            (Reliability::LLAMA3_RATE, "As in Llama 3 training"),
+            (Reliability::RSC1_RATE, "As in Meta's RSC-1"),
+            (33.0, "Once a month per node"),
+        ];
+        let mut rates = rates.map(choice).to_vec();
+        let rate = reliability.failure_rate;
+        if rates.iter().all(|choice| choice.value != rate.to_string()) {
+            rates.push(choice((rate, &format!("{rate} per 1,000 node-days"))));
+        }
+        let mut intervals =
+            [None, Some(900), Some(3_600), Some(14_400)].map(|secs| secs.map(SimDuration::from_secs));
+        if !intervals.contains(&reliability.checkpoint) {
+            // Another interval takes the place of the nearest longer one, so that the order holds.
+            let place = intervals.iter().position(|usual| *usual > reliability.checkpoint).unwrap_or(3);
+            intervals[place] = reliability.checkpoint;
+        }
+        let interval = |interval: Option<SimDuration>| match interval {
+            Some(time) => {
+                Choice::new(switchyard_experiment::what_if::words::compact(time), time.to_string(), "")
+            }
+            None => Choice::new("off", "Off", ""),
+        };
+        vec![
+            self.choice_row(
+                Field::FailureRate,
+                "Failure rate",
+                "How often nodes fail. A failure interrupts every job on the node.",
+                Input::Menu(rates),
+            ),
+            self.choice_row(
+                Field::Checkpoint,
+                "Checkpoints",
+                "How long jobs compute between checkpoints. An interrupted job resumes from its last one.",
+                Input::Segments(intervals.map(interval).to_vec()),
+            ),
+        ]
+    }
+
+    fn training_rows(&self) -> Vec<Row> {
+        let mix = &self.planner.plan.mix;
+        if mix.training_time().is_none() || self.given.trace.is_some() {
+            return Vec::new();
+        }
+        let nodes = mix.run_nodes.or(self.pool.as_ref().map(|pool| mix.training_nodes(pool)));
+        let nodes = nodes.map(|nodes| nodes.to_string()).unwrap_or_default();
+        vec![
+            self.row(
+                Field::RunNodes,
+                "Run size",
+                "By default, three quarters of the nodes",
+                Input::Text("nodes for the training run"),
+                nodes,
+            ),
+            self.choice_row(
+                Field::RunDays,
+                "Run length",
+                "Without failures and checkpoints",
+                Input::Text("days of computing"),
+            ),
+        ]
+    }
+
+    fn reliability_rows(&self) -> Vec<Row> {
+        let reliability = &self.planner.plan.reliability;
+        let time = |field, label, about, after, time: Option<SimDuration>| {
+            let text = time.map_or_else(
+                || self.planner.plan.get(field),
+                |time| if time.is_zero() { "0 s".to_owned() } else { time.to_string() },
+            );
+            self.row(field, label, about, Input::Text(after), text)
+        };
+        let repair = if let Repair::Fixed(time) = reliability.repair { Some(time) } else { None };
+        vec![
+            self.choice_row(
+                Field::FailureRate,
+                "Exact rate",
+                "Llama 3 training had 3.79, and Meta's RSC-1 had 6.5",
+                Input::Text("failures per 1,000 node-days"),
+            ),
+            time(
+                Field::Checkpoint,
+                "Exact interval",
+                "A time such as 90 min, or off",
+                "between checkpoints",
+                reliability.checkpoint,
+            ),
+            time(
+                Field::CheckpointWrite,
+                "Write time",
+                "A job doesn't compute while it writes a checkpoint",
+                "per checkpoint",
+                Some(reliability.checkpoint_write),
+            ),
+            time(
+                Field::Restart,
+                "Restart time",
+                "How long an interrupted job holds its new nodes before it computes again",
+                "after each interruption",
+                Some(reliability.restart),
+            ),
+            time(
+                Field::Repair,
+                "Repair time",
+                "A fixed time, or typical: a median of 20 h with a long tail, as in production",
+                "until a failed node is back",
+                repair,
+            ),
+            self.choice_row(
+                Field::Spares,
+                "Hot spares",
+                "Nodes that stay idle until one takes the place of a failed node",
+                Input::Text("of the nodes"),
+            ),
+            self.choice_row(
+                Field::Seed,
+                "Random seed",
+                "Another seed draws other jobs and other failures",
+                Input::Text(""),
+            ),
+        ]
+    }
+
+    fn weight_rows(&self) -> Vec<Row> {
+        let policy = base_policy(&self.planner.plan, self.given).ok();
+        let Some(usual) =
+            policy.as_ref().and_then(|policy| policy.order.multifactor()).map(|rules| rules.weights)
+        else {
+            let text = "Choose a Multifactor policy to set them".to_owned();
+            return vec![self.row(
+                Field::AgeWeight,
+                "Priority weights",
+                "What counts toward a job's priority",
+                Input::Fixed,
+                text,
+            )];
+        };
+        let rows = [
+            ("Age weight", "PriorityWeightAge", "favors jobs that have waited", usual.age),
+            ("Share weight", "PriorityWeightFairshare", "favors teams below their share", usual.fairshare),
+            ("Size weight", "PriorityWeightJobSize", "favors large jobs", usual.job_size),
+        ];
+        let row = |(index, (label, about, after, usual)): (usize, (_, _, _, u32))| {
+            let text = self.planner.plan.weights[index].unwrap_or(usual).to_string();
+            self.row(Field::WEIGHTS[index], label, about, Input::Text(after), text)
+        };
+        rows.into_iter().enumerate().map(row).collect()
+    }
+}

@@ -1,0 +1,134 @@
+//! The form: what its fields and the visitor's files make of it.
+#![allow(clippy::unwrap_used)]
+
+use switchyard_actions::sizes::FIRST_MOMENT;
+use switchyard_model::SimTime;
+use switchyard_sim::{Command, Scenario, World};
+
+use super::*;
+use crate::input_file::InputFile;
+
+const CONF: &str = "ClusterName=c\nNodeName=gpu[01-06] CPUs=32 Gres=gpu:4\nPartitionName=batch Nodes=gpu[01-06] MaxTime=1-00:00:00\n";
+
+fn form(files: &[(&str, &str)], fields: &[(&str, &str)]) -> Planner {
+    let mut import = Import::default();
+    import.add(files.iter().map(|(name, text)| InputFile::new(name, text.as_bytes())).collect());
+    import.read_at_once();
+    let mut planner = Planner::new(&RunSource::first(), 32, &import);
+    fields.iter().for_each(|(key, text)| planner.set(key, text).unwrap());
+    planner
+}
+
+fn problems(planner: &Planner) -> Vec<String> {
+    let view = planner.view();
+    let rows = view.groups.iter().flatten().chain(&view.more);
+    let problems: Vec<_> =
+        rows.filter_map(|row| Some(format!("{}: {}", row.label, row.problem.as_ref()?))).collect();
+    assert_eq!((view.can_start, planner.source().is_ok()), (problems.is_empty(), problems.is_empty()));
+    problems
+}
+
+fn at(source: &RunSource, moment: SimTime) -> World {
+    let mut world = source.world().unwrap();
+    world.run_until(moment, u64::MAX);
+    world
+}
+
+#[test]
+fn the_first_screen_is_busy_on_dgx_h100_and_answers_the_backfill_switch() {
+    let mut with = at(&RunSource::first(), FIRST_MOMENT);
+    assert_eq!(&*with.fabric().unwrap().hardware().name, "dgx-h100");
+    assert!(with.busy_units() * 10 >= with.units() * 9 && with.counts().pending >= 3, "{:?}", with.counts());
+    let mut without = with.clone();
+    without.apply(Command::SetBackfill(false)).unwrap();
+    for world in [&mut with, &mut without] {
+        world.run_until(SimTime::from_secs(1_800), u64::MAX);
+    }
+    assert!(
+        without.counts().pending >= with.counts().pending + 5,
+        "{:?} {:?}",
+        with.counts(),
+        without.counts()
+    );
+}
+
+#[test]
+fn each_impossible_setting_is_explained_next_to_its_field() {
+    let training = ("workload", "training");
+    for (fields, expected) in [
+        (&[("nodes", "lots")][..], "Nodes: Enter a whole number from 1 to 2,048."),
+        (&[("spares", "32")], "Hot spares: This must be less than the number of nodes, which is 32."),
+        (
+            &[training, ("spares", "9")],
+            "Hot spares: The training run needs 24 nodes, and these spares leave 23.",
+        ),
+        (&[training, ("run_nodes", "33")], "Run size: The training run can use at most 32 nodes."),
+        (
+            &[training, ("load", "50")],
+            "GPU load: The training run alone is a load of 75%; raise the load or shrink the run.",
+        ),
+        (
+            &[("checkpoint", "10 s")],
+            "Exact interval: The shortest interval is 1 min; enter off for no checkpoints.",
+        ),
+    ] {
+        assert_eq!(problems(&form(&[], fields)), [expected]);
+    }
+    assert_eq!(problems(&form(&[], &[training, ("run_days", "?"), ("workload", "small")])), [""; 0]);
+    let too_long = problems(&form(&[("slurm.conf", CONF)], &[training]));
+    assert_eq!(too_long, ["Run length: The training run must fit the partition's time limit of 1 d."]);
+    assert!(
+        problems(&form(&[("slurm.conf", CONF)], &[("hardware", "dgx-h100")]))[0].starts_with("Hardware: ")
+    );
+}
+
+#[test]
+fn a_slurm_conf_alone_runs_generated_jobs() {
+    let mut planner = form(&[("slurm.conf", CONF)], &[]);
+    let world = at(&planner.source().unwrap(), FIRST_MOMENT);
+    assert_eq!(
+        (&*world.fleet().nodes()[0].name, world.units(), &*world.policy().name),
+        ("gpu01", 24, "slurm-conf")
+    );
+    assert!(world.busy_units() > 12);
+    planner.set("cluster", "generated").unwrap();
+    assert_eq!(planner.source().unwrap().scenario, RunSource::first().scenario);
+}
+
+#[test]
+fn a_hardware_file_and_a_trace_fill_in_their_parts() {
+    let files = [
+        ("ours.json", r#"{"base": "pcie", "title": "Ours"}"#),
+        ("jobs.csv", "submit,runtime,nodes,gpus\n0,60,2,16\n"),
+    ];
+    let world = at(&form(&files, &[("nodes", "3")]).source().unwrap(), SimTime::from_secs(30));
+    assert_eq!(&*world.fabric().unwrap().hardware().title, "Ours");
+    assert_eq!((world.jobs().len(), world.busy_units(), world.units()), (1, 16, 24));
+}
+
+#[test]
+fn a_planned_scenario_survives_its_file() {
+    let fields = [
+        ("nodes", "5"),
+        ("policy", "seed-lab"),
+        ("weight_age", "7"),
+        ("failure_rate", "900"),
+        ("checkpoint", "5min"),
+    ];
+    let source = form(&[], &fields).source().unwrap();
+    let scenario = Scenario::from_json(&source.scenario.to_json()).unwrap();
+    let (mut again, _) = World::from_scenario(&scenario, source.trace().unwrap()).unwrap();
+    again.run_until(FIRST_MOMENT, u64::MAX);
+    assert_eq!(again.digest(), at(&source, FIRST_MOMENT).digest());
+    assert_eq!(again.policy().order.multifactor().unwrap().weights.age, 7);
+}
+
+#[test]
+fn adopting_more_nodes_keeps_the_demand() {
+    let mut planner = form(&[], &[("load", "100")]);
+    let labels = ["32 nodes", "40 nodes"].map(str::to_owned);
+    planner.receive(Ok(Answer { labels, change: Some("nodes=+8".to_owned()), ..Answer::default() }));
+    assert_eq!(planner.view().adopt.as_deref(), Some("Use 40 nodes"));
+    planner.adopt();
+    assert_eq!((planner.plan.nodes, planner.plan.mix.load, planner.is_working()), (Some(40), 80, true));
+}
