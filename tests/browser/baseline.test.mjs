@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
-import { onTheCommandLine } from './harness/first-yard.mjs';
+import { FIRST_SCREEN, onTheCommandLine } from './harness/first-yard.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -40,9 +40,9 @@ test('backfill off and on again: the page says the difference that the command l
     await visited.press('Backfill');
     done.push({ at: `${from} s`, do: { set_backfill: from > 600 } });
     const page = await compareAt(visited, to);
-    const { baseline } = await onTheCommandLine(done, to, '--baseline');
+    const { baseline } = await onTheCommandLine(FIRST_SCREEN, done, to, '--baseline');
     assert.deepEqual([page.sentence, page.with, page.without], [baseline.sentence, baseline.with, baseline.without]);
-    assert.equal(page.without.digest, (await onTheCommandLine(done.slice(0, -1), to)).digest);
+    assert.equal(page.without.digest, (await onTheCommandLine(FIRST_SCREEN, done.slice(0, -1), to)).digest);
     await visited.untilText(from === 600 ? /20 jobs are pending\. With backfill, it would be 4\./ : /Without backfill, it would be \d+\./);
   }
   assertNoErrors(visited);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
-import { onTheCommandLine } from './harness/first-yard.mjs';
+import { BUILT_IN, onTheCommandLine } from './harness/first-yard.mjs';
 import { visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -56,7 +56,7 @@ async function inTheBrowser(t, speeds, reschedule = (visited) => visited.act('to
 test('one run, three ways: command line, from 1x up, fast throughout', async (t) => {
   const at = 12 * SECOND;
   const commands = [{ at, do: { crash_replica: 'A' } }, { at, do: { crash_node: 'n3' } }, { at, do: { set_backfill: false } }];
-  const { digest: native } = await onTheCommandLine(commands, END_SECS);
+  const { digest: native } = await onTheCommandLine(BUILT_IN, commands, END_SECS);
   assert.match(native, /^[0-9a-f]{16}$/);
   assert.equal(await inTheBrowser(t, [1, 30, 300]), native);
   assert.equal(await inTheBrowser(t, [3600, 3600, 3600]), native);
@@ -65,7 +65,7 @@ test('one run, three ways: command line, from 1x up, fast throughout', async (t)
 test('the same under Kubernetes, chosen in the cluster menu', async (t) => {
   const at = 12 * SECOND;
   const commands = [{ at, do: { crash_replica: 'A' } }, { at, do: { crash_node: 'n3' } }, { at, do: { set_policy: 'kubernetes' } }];
-  const { digest: native } = await onTheCommandLine(commands, END_SECS);
+  const { digest: native } = await onTheCommandLine(BUILT_IN, commands, END_SECS);
   const chooseKubernetes = async (/** @type {Visit} */ visited) => {
     await visited.press(/^Cluster:/);
     await visited.press('Scheduler: Kubernetes');

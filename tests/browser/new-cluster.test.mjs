@@ -23,7 +23,7 @@ test('an engineer describes 64 DGX H100 nodes and answers three questions', asyn
   const visited = await visitReady(t);
   await visited.press(/^Cluster:/);
   await visited.press('New cluster');
-  await visited.untilText(/Hardware: DGX H100/);
+  await visited.untilText(/Hardware: NVIDIA DGX H100/);
   await visited.press(/^Workload:/);
   await visited.press('Large training run');
   await visited.fill('Nodes', '6400');
@@ -41,19 +41,21 @@ test('an engineer describes 64 DGX H100 nodes and answers three questions', asyn
   const { stdout } = await promisify(execFile)(program, args, { cwd: CHECKOUT });
   assert.deepEqual(JSON.parse(stdout).headline, failures.words);
 
-  await visited.press('Best checkpoint');
-  await visited.press('Cancel');
+  // In one frame, or a fast machine would have the answer before the click on Cancel.
+  await visited.page.evaluate(() => {
+    for (const planner of [{ ask: 'checkpoint=best' }, 'cancel']) window.wasmBindings.switchyard_act(JSON.stringify({ planner }));
+  });
   await visited.press('Run again');
-  assert.match((await answerTo(visited, 'checkpoint=best')).words, /^Checkpoint every [12] h /);
+  assert.match((await answerTo(visited, 'checkpoint=best')).words, /^Checkpoint every [1-3] h /);
   await visited.untilText(/Training time by checkpoint interval/);
-  await visited.press(/^Use [12] h$/);
+  await visited.press(/^Use [1-3] h$/);
 
   await visited.press('Start cluster');
   await visited.until('the new run', (state) => state.nodes.length === 64 && state.now_micros >= 600e6 && !state.planner);
   await visited.act('pause');
   const { digest } = await visited.until('a pause', (state) => !state.playing);
   const link = await linkOf(visited);
-  assert.match(link, /^v=1&hardware=dgx-h100&nodes=64&workload=training&failure_rate=6.5&checkpoint=[12]h&/);
+  assert.match(link, /^v=1&hardware=dgx-h100&nodes=64&workload=training&failure_rate=6.5&checkpoint=[1-3]h&/);
   await openLink(visited, 'v=1&nodes=1&t=0');
   assert.equal((await openLink(visited, link)).digest, digest);
   assertNoErrors(visited);

@@ -77,7 +77,7 @@ pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, I
 
 /// Whether an intent that concerns the world is allowed while faults are hidden: a test job is.
 pub const fn only_looks(intent: &Intent) -> bool {
-    matches!(intent, Intent::Do(Command::Submit { .. }) | Intent::SetSpeed(_))
+    matches!(intent, Intent::Do(Command::Submit { .. } | Command::SubmitJob(_)) | Intent::SetSpeed(_))
 }
 
 fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, IntentError> {

@@ -139,7 +139,10 @@ pub(super) fn cost_metric(study: &Study) -> Metric {
 
 fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
     let is_training = study.training_time().is_some();
-    let has_waste = [&study.cluster, changed].iter().any(|cluster| !cluster.conditions.reliability.is_off());
+    let has_waste = [&study.cluster, changed]
+        .iter()
+        .map(|cluster| &cluster.conditions.reliability)
+        .any(|own| own.has_failures() || own.checkpoint.is_some());
     match change {
         Change::Checkpoint(_) | Change::FailureRate(_) | Change::Spares(_) if is_training => {
             vec![Metric::TrainingTime, Metric::TrainingEttr, Metric::Wasted]

@@ -62,7 +62,7 @@ fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
     let (_, mut rect) = ui.allocate_space(vec2(ui.available_width(), BARS_HEIGHT));
     let inks = [colors.info, colors.text];
     let widest = labels.iter().map(|label| text_width(ui, label, font.clone())).fold(0.0, f32::max);
-    let mut names = take_left(&mut rect, widest.min(120.0) + 14.0);
+    let mut names = take_left(&mut rect, widest.min(150.0) + 14.0);
     take_top(&mut names, 22.0);
     for (label, ink) in labels.iter().zip(inks) {
         line(ui, take_top(&mut names, BAR_ROW), label, font.clone(), ink, Align::Min).reads(String::new);

@@ -20,8 +20,8 @@ use crate::ui_colours::UiColours;
 use crate::widgets::{has_keys, medium_font, rule};
 
 const LABEL_WIDTH: f32 = 112.0;
-/// In a narrower column, a label stands above its control.
-const SIDE_BY_SIDE: f32 = 330.0;
+/// In a narrower column on a phone, a label stands above its control.
+const SIDE_BY_SIDE: f32 = 400.0;
 const GAP: f32 = 12.0;
 const RADIUS: f32 = 6.0;
 
@@ -33,9 +33,9 @@ pub(super) fn control_height(ui: &Ui) -> f32 {
 pub(super) fn form_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
     for rows in &view.groups {
         rows.iter().for_each(|row| row_ui(ui, row, out));
-        ui.add_space(2.0);
+        ui.add_space(4.0);
         rule(ui);
-        ui.add_space(GAP + 2.0);
+        ui.add_space(GAP + 4.0);
     }
     let id = Id::new("more settings");
     let has_problem = view.more.iter().any(|row| row.problem.is_some());
@@ -66,9 +66,9 @@ pub(super) fn form_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
 
 fn row_ui(ui: &mut Ui, row: &Row, out: &mut Outbox) {
     let (colors, width) = (UiColours::of(ui), ui.available_width());
-    let above = (width < SIDE_BY_SIDE).then(|| ui.allocate_space(vec2(width, 22.0)).1);
+    let above = (width < SIDE_BY_SIDE && !has_keys(ui)).then(|| ui.allocate_space(vec2(width, 22.0)).1);
     let (_, mut rect) = ui.allocate_space(vec2(width, control_height(ui)));
-    let (label_width, size) = if width < 420.0 { (LABEL_WIDTH - 14.0, 14.0) } else { (LABEL_WIDTH, 15.0) };
+    let (label_width, size) = if width < 420.0 { (LABEL_WIDTH - 12.0, 14.0) } else { (LABEL_WIDTH, 15.0) };
     let label = above.unwrap_or_else(|| take_left(&mut rect, label_width));
     line(ui, label, row.label, medium_font(size), colors.text, Align::Min)
         .on_hover_text(row.about)

@@ -21,11 +21,12 @@ use crate::outbox::Outbox;
 use crate::page::scrolling;
 use crate::style::CARD_RADIUS;
 use crate::ui_colours::UiColours;
-use crate::widgets::{rule, strong_font};
+use crate::widgets::strong_font;
 
 const SUBTITLE: &str = "Choose the hardware and the workload, then test a change before you make it.";
 /// A narrower page has one column.
 const TWO_COLUMNS: f32 = 760.0;
+const SMALL_PREVIEW: f32 = 140.0;
 /// The cards don't grow beyond this.
 const LARGEST: egui::Vec2 = vec2(1_320.0, 640.0);
 
@@ -55,8 +56,8 @@ fn page_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
         scrolled(ui, "all", rest.shrink2(vec2(16.0, 1.0)), &mut |ui| {
             ui.add_space(12.0);
             fields::form_ui(ui, view, out);
-            rule(ui);
-            preview::preview_ui(ui, view, 150.0);
+
+            preview::preview_ui(ui, view, SMALL_PREVIEW);
             ui.add_space(12.0);
             what_if::what_if_ui(ui, view, out);
             ui.add_space(12.0);
@@ -68,12 +69,20 @@ fn page_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
         let left_width = (cards.width() * 0.44).max(360.0).round();
         let left = take_left(&mut cards, left_width);
         take_left(&mut cards, if is_roomy { 24.0 } else { 12.0 });
-        let padding = if is_roomy { vec2(24.0, 18.0) } else { vec2(12.0, 10.0) };
+        let padding = if is_roomy { vec2(24.0, 20.0) } else { vec2(12.0, 10.0) };
         card_ui(ui, "Settings", left, padding, &mut |ui| fields::form_ui(ui, view, out));
         card_ui(ui, "Preview and What if", cards, padding, &mut |ui| {
-            preview::preview_ui(ui, view, (cards.height() - 2.0 * padding.y - what_if::HEIGHT).max(64.0));
-            ui.add_space(12.0);
+            // On a low page, the answer comes first and the preview is scrolled to.
+            let room = cards.height() - 2.0 * padding.y - what_if::HEIGHT;
+            if room >= SMALL_PREVIEW {
+                preview::preview_ui(ui, view, room);
+                ui.add_space(12.0);
+            }
             what_if::what_if_ui(ui, view, out);
+            if room < SMALL_PREVIEW {
+                ui.add_space(12.0);
+                preview::preview_ui(ui, view, SMALL_PREVIEW);
+            }
         });
     }
     footer_ui(ui, footer, margin, view, out);

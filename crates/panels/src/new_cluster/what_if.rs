@@ -16,7 +16,7 @@ use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, strong_font};
 
 /// The height that an ordinary answer needs, with the questions above it.
-pub(super) const HEIGHT: f32 = 292.0;
+pub(super) const HEIGHT: f32 = 278.0;
 const GAP: f32 = 6.0;
 
 pub(super) fn what_if_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {

@@ -197,7 +197,7 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         }
         [Command::SetDaemon { .. }] => with("the automation change"),
         [Command::Order(_)] => with("your command"),
-        [Command::Submit { .. }] => with("your job"),
+        [Command::Submit { .. } | Command::SubmitJob(_)] => with("your job"),
         _ if all(Mark::Cut) => with("the partition"),
         _ if all(Mark::Cross) => with("the fault"),
         _ if all(Mark::Mended) => with("the repair"),
