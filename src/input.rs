@@ -115,11 +115,12 @@ fn read_keys(
     }
 }
 
-/// Whether a dialog, a menu or the pen is there for Escape to put away.
+/// Whether a dialog, a menu, an open node or the pen is there for Escape to put away.
 fn has_overlay(ctx: &egui::Context, Page(page): &Page) -> bool {
     page.help
         || page.policies
         || page.new_cluster
+        || page.open_node.is_some()
         || page.menu.is_some()
         || page.pen.is_some()
         || egui::Popup::is_any_open(ctx)

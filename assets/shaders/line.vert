@@ -42,7 +42,8 @@ void main() {
     world = at_b ? b : a;
     across = vec2(reach * side, half_width);
     colour = vec4(encoded(paint.rgb), paint.a * (at_b ? look.z : look.y) * min(wanted / half_width, 1.0));
-    // Lines would compete with an arrow, so they fade more than surfaces. The wall of a partition is never background.
-    if (material_of(look) != WALL) colour.a *= max(1.0 - 1.4 * max(dim_share(a), dim_share(b)), 0.0);
+    // Lines would compete with an arrow, so they fade more than surfaces. Walls and traffic are never background.
+    bool is_vivid = material_of(look) == WALL || material_of(look) == TRAFFIC || material_of(look) == TRAFFIC + 1;
+    if (!is_vivid) colour.a *= max(1.0 - 1.4 * max(dim_share(a), dim_share(b)), 0.0);
     dash = vec2(at_b ? measures.z : measures.y, measures.w);
 }

@@ -10,8 +10,8 @@ out vec3 shadow;
 out float alpha;
 out float dim;
 
-void paint(vec3 at, vec3 normal, int material, float opacity, float dimmed) {
-    vec3 base = paints.colour[material].rgb;
+void paint(vec3 at, vec3 normal, int material, float opacity, float brightness, float dimmed) {
+    vec3 base = paints.colour[material].rgb * brightness;
     vec4 part = paints.part[material];
     vec3 lit = base * part.x / 3.14159265;
     float facing = max(dot(normal, eye.to_light.xyz), 0.0);

@@ -5,7 +5,9 @@ use bevy::prelude::*;
 use switchyard_actions::camera::{DISTANCE, View};
 use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, Thing};
 use switchyard_link::Camera;
+use switchyard_model::NodeId;
 use switchyard_view::captions::Shot;
+use switchyard_view::layout::drawer::Drawer;
 use switchyard_view::layout::measures::RACK_RADIUS;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::racks::{rack_places, row_radius};
@@ -58,6 +60,8 @@ pub(crate) struct Orbit {
     framed: Option<Thing>,
     /// How much farther than a link says the camera stands, so that a narrow canvas cuts nothing off.
     link_scale: f32,
+    /// How far the last row of racks is behind the first. The camera may go there.
+    depth: f32,
 }
 
 #[derive(Debug)]
@@ -94,6 +98,7 @@ impl Default for Orbit {
             fitted: None,
             framed: None,
             link_scale: 1.0,
+            depth: 0.0,
         }
     }
 }
@@ -109,7 +114,7 @@ impl Orbit {
     pub(crate) fn is_zoomed(&self) -> bool {
         let is_close_up = |fitted: Fitted| match fitted.shot {
             Shot::Cluster => false,
-            Shot::ControlPlane => true,
+            Shot::ControlPlane | Shot::Node(_) | Shot::Network(_) => true,
             Shot::Rack(_) => fitted.racks > RACKS_IN_FIRST_ROW,
         };
         !self.at_home || self.framed.is_some() || self.fitted.is_some_and(is_close_up)
@@ -176,7 +181,7 @@ impl Orbit {
         let goal = &mut self.goal;
         goal.yaw_deg = goal.yaw_deg.clamp(YAW.0, YAW.1);
         goal.pitch_deg = goal.pitch_deg.clamp(PITCH.0, PITCH.1);
-        let reach = WANDER.max(goal.distance * 0.5);
+        let reach = (WANDER + self.depth).max(goal.distance * 0.5);
         goal.target = goal.target.clamp(Vec3::new(-reach, 0.0, -reach * 2.0), Vec3::new(reach, 4.0, reach));
     }
 }
@@ -200,6 +205,7 @@ fn steer(
     scene: Res<CurrentScene>,
     free: Res<FreeRect>,
     window: Single<&Window>,
+    mut was_open: Local<Option<NodeId>>,
 ) {
     let canvas = Vec2::new(window.width(), window.height());
     let link_scale = (LINK_ASPECT * canvas.y / canvas.x.max(1.0)).clamp(1.0, 4.0);
@@ -209,7 +215,22 @@ fn steer(
         orbit.goal.distance = (orbit.goal.distance * change).clamp(DISTANCE.0, DISTANCE.1);
     }
     // A camera that the visitor has not moved frames what the caption is about.
-    let shot = if reduced.0 { Shot::Cluster } else { captions.shown().focus.shot };
+    let hardware = &scene.0.hardware;
+    let shot = match (hardware.open_node(), &hardware.network) {
+        (Some(node), _) => Shot::Node(node),
+        (None, Some(network)) => Shot::Network(network.job),
+        _ if reduced.0 => Shot::Cluster,
+        _ => captions.shown().focus.shot,
+    };
+    // Opening or closing a node takes the camera along, wherever the visitor had put it.
+    if std::mem::replace(&mut *was_open, hardware.open_node()) != hardware.open_node() {
+        orbit.at_home |= orbit.framed.is_none() || hardware.open.is_some();
+        orbit.framed = orbit.framed.filter(|_| hardware.open.is_none());
+        orbit.fitted = orbit
+            .fitted
+            .map(|old| Fitted { shot: if shot == Shot::Cluster { old.shot } else { Shot::Cluster }, ..old });
+    }
+    orbit.bypass_change_detection().depth = depth(&scene.0);
     let fitted = Fitted {
         free: free_rect(&free, canvas),
         canvas,
@@ -225,6 +246,11 @@ fn steer(
             Shot::Cluster => home::home(&scene.0, size, canvas.y),
             Shot::ControlPlane => home::control_plane(&scene.0, size, canvas.y),
             Shot::Rack(rack) => home::rack_and_queue(&scene.0, rack, size, canvas.y),
+            Shot::Node(_) => match Drawer::open(&scene.0) {
+                Some(drawer) => home::open_node(&drawer, size, canvas.y),
+                None => home::home(&scene.0, size, canvas.y),
+            },
+            Shot::Network(_) => home::network(&scene.0, size, canvas.y),
         };
         let framed = orbit.framed.and_then(|thing| view_of(&scene.0, thing));
         let view = framed.map_or(whole, |bounds| home::frame(&bounds, &whole, size, canvas.y));

@@ -2,11 +2,13 @@
 
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
+use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_view::layout::pick::pick;
 
 use super::{InputCapture, LookAt, Sight};
 use crate::app::AppSystems;
+use crate::driver::IntentMessage;
 use crate::scene::{CurrentScene, Hovered};
 
 /// How far the pointer may move between press and release of a click, in pixels.
@@ -110,12 +112,14 @@ fn touch(
     }
 }
 
-/// The second click on a thing frames it; on the empty floor it shows everything.
+/// The second click on a node opens it, and on anything else frames it. On the empty floor it shows everything.
 fn double_click(
     mut clicks: MessageReader<Clicked>,
     time: Res<Time<Real>>,
     mut last: Local<Option<(Clicked, f32)>>,
+    scene: Res<CurrentScene>,
     mut requests: MessageWriter<LookAt>,
+    mut intents: MessageWriter<IntentMessage>,
 ) {
     for click in clicks.read().filter(|click| click.button == MouseButton::Left && !click.adds) {
         let now = time.elapsed_secs();
@@ -123,8 +127,12 @@ fn double_click(
             now - at < DOUBLE && first.thing == click.thing && first.at.distance(click.at) <= 2.0 * STILL
         });
         *last = (!again).then_some((*click, now));
-        if again {
-            requests.write(click.thing.map_or(LookAt::Home, LookAt::Thing));
+        match (click.thing, click.thing.and_then(Thing::node)) {
+            _ if !again => {}
+            (_, Some(node)) if scene.0.hardware.open_node() == Some(node) => {}
+            (_, Some(node)) => drop(intents.write(IntentMessage(Intent::OpenNode(Some(node))))),
+            (Some(thing), None) => drop(requests.write(LookAt::Thing(thing))),
+            (None, _) => drop(intents.write(IntentMessage(Intent::Home))),
         }
     }
 }

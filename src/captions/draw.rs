@@ -5,9 +5,11 @@ use bevy_egui::{EguiContexts, EguiPrimaryContextPass, egui};
 use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{
-    Annotations, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_labels,
+    Annotations, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_callouts,
+    paint_labels,
 };
 use switchyard_view::captions::{Anchor, Shot, anchor_bounds};
+use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::labels::{Label, labels, overview_labels};
 use switchyard_view::layout::pick::Bounds;
 
@@ -17,7 +19,7 @@ use crate::app::AppSystems;
 use crate::camera::{FreeRect, Sight};
 use crate::labs::Labs;
 use crate::panels::{Drawing, Page};
-use crate::scene::{CurrentScene, Flights, Ringed, Spotlight};
+use crate::scene::{CurrentScene, Flights, Ringed, Sliding, Spotlight};
 use crate::web::StateExtras;
 
 /// A lower scene has too little floor for most labels, in logical pixels.
@@ -27,6 +29,7 @@ const ROOMY: f32 = 260.0;
 pub(crate) struct Drawn {
     /// Where the caption is.
     pub(crate) band: Option<egui::Rect>,
+    pub(crate) breadcrumb: Option<egui::Rect>,
     notes: Vec<(String, egui::Rect)>,
     labels: Vec<(String, egui::Rect)>,
 }
@@ -41,7 +44,7 @@ fn draw(
     mut contexts: EguiContexts,
     (scene, flights, spotlight): (Res<CurrentScene>, Res<Flights>, Res<Spotlight>),
     (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
-    (captions, explanation): (Res<Captions>, Res<Explanation>),
+    (captions, explanation, sliding): (Res<Captions>, Res<Explanation>, Res<Sliding>),
     mut drawn: ResMut<Drawn>,
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
@@ -57,6 +60,20 @@ fn draw(
         subjects: spotlight.boxes.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
     };
     drawn.notes = paint_annotations(&painter, free, &annotations);
+    // The parts of a node are named once they have arrived.
+    let is_sliding = scene.0.hardware.open.is_some() && !sliding.is_out();
+    let close_up = close_up_labels(&scene.0).map(|labels| if is_sliding { Vec::new() } else { labels });
+    if close_up.is_some() && !is_sliding {
+        let boxes = callout_obstacles(&scene.0);
+        let mut obstacles: Vec<egui::Rect> =
+            boxes.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect();
+        obstacles.extend(drawn.breadcrumb);
+        let callouts: Vec<_> = callouts(&scene.0)
+            .into_iter()
+            .filter_map(|callout| Some((sight.on_page(callout.at)?, callout)))
+            .collect();
+        paint_callouts(&painter, (free, &obstacles), &callouts, &mut drawn.notes);
+    }
 
     // Racks and queue positions are named only for those who are reading about them, and only where there is room.
     let (is_election, in_lab) = (focus.shot == Shot::ControlPlane, labs.view().is_some());
@@ -73,9 +90,12 @@ fn draw(
         Some(_) => focus.lit.is_empty() || is_election || in_lab,
         None => focus.lit.is_empty() && is_roomy,
     };
-    let labels: Vec<ScreenLabel> =
-        labels.iter().filter(is_relevant).filter_map(|label| screen_label(label, &sight)).collect();
-    let notes: Vec<egui::Rect> = drawn.notes.iter().map(|(_, rect)| *rect).collect();
+    let labels = close_up.unwrap_or_else(|| {
+        let names = if focus.lit.is_empty() { node_names(&scene.0) } else { Vec::new() };
+        labels.iter().filter(is_relevant).cloned().chain(names).collect()
+    });
+    let labels: Vec<ScreenLabel> = labels.iter().filter_map(|label| screen_label(label, &sight)).collect();
+    let notes: Vec<egui::Rect> = drawn.notes.iter().map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect();
     let replicas: Vec<egui::Rect> = scene
         .0
         .replicas
@@ -109,10 +129,16 @@ fn screen_label(label: &Label, sight: &Sight) -> Option<ScreenLabel> {
 
 fn publish(
     (captions, drawn, explanation): (Res<Captions>, Res<Drawn>, Res<Explanation>),
-    (rings, spotlight): (Res<Ringed>, Res<Spotlight>),
+    (rings, spotlight, scene): (Res<Ringed>, Res<Spotlight>, Res<CurrentScene>),
     mut extras: ResMut<StateExtras>,
 ) {
     let edges = |rect: &egui::Rect| [rect.left(), rect.top(), rect.right(), rect.bottom()];
+    extras.set("hardware", || {
+        let hardware = &scene.0.hardware;
+        let network =
+            hardware.network.as_ref().map(|shown| json!({ "job": shown.job, "flows": shown.flows.len() }));
+        json!({ "open": hardware.open_node(), "network": network })
+    });
     extras.set("card", || captions.story().text().into());
     extras.set("captions", || {
         let caption = captions.shown();

@@ -10,7 +10,7 @@ use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
 use switchyard_view::announce;
 use switchyard_view::captions::{
-    Caption, Context, Cost, Focus, Narrator, Offer, Reader, Topic, headline, ringed, story,
+    Caption, Context, Cost, Focus, Narrator, Offer, Reader, Topic, headline, inside_node, ringed, story,
 };
 use switchyard_view::embed::Controls;
 
@@ -91,7 +91,7 @@ fn note_goal(simulation: Res<Simulation>, mut jumping: ResMut<Jumping>) {
 
 /// A caption doesn't outlive a jump in time, and makes way for whatever the visitor does.
 fn notice_interruptions(
-    (simulation, jumping, selected): (Res<Simulation>, Res<Jumping>, Res<Selected>),
+    (simulation, jumping, selected, page): (Res<Simulation>, Res<Jumping>, Res<Selected>, Res<Page>),
     mut intents: MessageReader<IntentMessage>,
     mut notices: MessageReader<Notice>,
     mut before: Local<Option<Position>>,
@@ -103,7 +103,7 @@ fn notice_interruptions(
         asked = true;
         seeks |=
             matches!(intent, Intent::Seek { .. } | Intent::GoLive | Intent::RunTo(_) | Intent::SwapBaseline);
-        selects |= matches!(intent, Intent::Select(_) | Intent::SelectAlso(_));
+        selects |= matches!(intent, Intent::Select(_) | Intent::SelectAlso(_) | Intent::OpenNode(_));
         dismisses |=
             matches!(intent, Intent::Dismiss | Intent::Lab(_) | Intent::ExplainNext | Intent::ToggleCaptions);
     }
@@ -119,7 +119,7 @@ fn notice_interruptions(
         seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now;
     let acted = asked && now.interventions != before.interventions;
     if selects || now.course.0 != before.course.0 {
-        captions.is_selection_newer = !selected.0.is_empty();
+        captions.is_selection_newer = !selected.0.is_empty() || page.0.open_node.is_some();
     } else if acted {
         captions.is_selection_newer = false;
     }
@@ -179,7 +179,11 @@ fn narrate(
         .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
         .or_else(|| explanation.caption(&scene.0))
         .or_else(|| labs.view().map(|lab| lab_step(lab, playing)))
-        .or_else(|| inspector.filter(|_| captions.is_selection_newer).map(Caption::of_selection))
+        .or_else(|| {
+            let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));
+            let inside = || Some(inside_node(world, page.0.open_node?, window.width() < MIDDLE));
+            selection.or_else(inside).filter(|_| captions.is_selection_newer)
+        })
         .unwrap_or_else(|| if page.0.captions() { captions.story.clone() } else { headline });
     if controls == Controls::None {
         wanted.offers.clear();

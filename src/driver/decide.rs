@@ -3,8 +3,9 @@
 use bevy::prelude::*;
 use switchyard_actions::intent::{ImportIntent, Intent};
 use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_actions::resolve::{Action, Situation, known, resolve};
 use switchyard_actions::selection;
+use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
 use switchyard_run::baseline::{act_name, undo};
 use switchyard_sim::{Command, Intervention, World as SimWorld};
@@ -69,6 +70,11 @@ fn carry_out(
             look.write(LookAt::Thing(selection::visible(world, selection::last(&selected.0)?)?));
         }
         Intent::Show(thing) => drop(look.write(LookAt::Thing(selection::visible(world, *thing)?))),
+        Intent::OpenNode(Some(node)) => {
+            known(world, Thing::Node(*node))?;
+            // The first look is at the whole node. A job stays selected, since the node shows its traffic.
+            selected.0.retain(|thing| matches!(thing, Thing::Job(_) | Thing::Part(_)));
+        }
         Intent::Home => drop(look.write(LookAt::Home)),
         Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),
         Intent::OpenFilePicker => web::pick_file(),

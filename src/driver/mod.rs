@@ -22,11 +22,13 @@ use switchyard_run::baseline::Swap;
 use switchyard_run::run_source::{LiveCluster, RunSource};
 use switchyard_sim::World as SimWorld;
 use switchyard_view::layout::racks::has_far_racks;
-use switchyard_view::scene_builder::SceneBuilder;
+use switchyard_view::scene_builder::{SceneBuilder, Subject};
 use switchyard_view::summary::RunSummary;
 
 use crate::app::AppSystems;
-use crate::scene::CurrentScene;
+use crate::captions::Captions;
+use crate::panels::Page;
+use crate::scene::{CurrentScene, Selected};
 
 pub(crate) use check_cost::CheckCost;
 pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot, take_files};
@@ -156,6 +158,7 @@ struct Source {
     run: u64,
     branch: usize,
     colours: Colouring,
+    subject: Subject,
     messages: bool,
 }
 
@@ -168,12 +171,18 @@ const SELDOM: u32 = 4;
 fn update_scene(
     mut simulation: ResMut<Simulation>,
     mut scene: ResMut<CurrentScene>,
+    (page, selected, captions): (Res<Page>, Res<Selected>, Res<Captions>),
     mut settled: Local<Option<Source>>,
     mut frames: Local<u32>,
     mut shown_run: Local<u64>,
 ) {
     let Simulation { time, playback, scene_builder, run, .. } = &mut *simulation;
     let (world, messages) = (time.world(), playback.shows_messages());
+    // A caption about a leaf or a spine brings the network into view, just as selecting one does.
+    let focus = &captions.shown().focus;
+    let pointed_at = focus.lit.iter().copied().find(|thing| thing.part().is_some() && thing.node().is_none());
+    let subject = Subject { open: page.0.open_node, thing: selected.thing().or(pointed_at) };
+    let looks_elsewhere = std::mem::replace(&mut scene_builder.subject, subject) != subject;
     let source = Source {
         steps: world.steps(),
         now: world.now(),
@@ -181,6 +190,7 @@ fn update_scene(
         run: *run,
         branch: time.history().current(),
         colours: scene_builder.job_colours().by,
+        subject,
         messages,
     };
     if settled.as_ref() == Some(&source) {
@@ -190,7 +200,13 @@ fn update_scene(
     let seldom = has_far_racks(world.fleet().racks().len()) || playback.pace > FAST;
     // A link's camera looks for its thing in the first picture of the run.
     let is_new = std::mem::replace(&mut *shown_run, *run) != *run;
-    if seldom && !is_new && playback.playing && !messages && !frames.is_multiple_of(SELDOM) {
+    if seldom
+        && !is_new
+        && !looks_elsewhere
+        && playback.playing
+        && !messages
+        && !frames.is_multiple_of(SELDOM)
+    {
         return;
     }
     let now = scene_builder.scene(world, messages);

@@ -9,6 +9,7 @@ use switchyard_panels::{PageView, TabView};
 use switchyard_run::scenario_file;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
+use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
@@ -16,6 +17,7 @@ use switchyard_view::legend::{LegendView, marks_of};
 use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
+use switchyard_view::scene_builder::Subject;
 use switchyard_view::tape::TapeView;
 
 use super::forecast::ForecastSteps;
@@ -105,6 +107,10 @@ pub(super) fn refresh(
         _ => {
             let accounts = simulation.scene_builder.accounts();
             let inspector = InspectorView::of_selection(world, accounts, &selected.0);
+            let subject = Subject { open: page.0.open_node, thing: selected.thing() };
+            let lit = &captions.story().focus.lit;
+            let in_caption =
+                lit.iter().find_map(|thing| if let Thing::Job(job) = thing { Some(*job) } else { None });
             let before = view.take().and_then(|view| view.tab);
             *view = Some(PageView {
                 state: page.0,
@@ -149,6 +155,7 @@ pub(super) fn refresh(
                     view
                 }),
                 inspector,
+                cards: Cards::of(world, simulation.scene_builder.job_colours(), subject, in_caption),
                 import,
                 menu: page.0.menu.map(|place| MenuView::of(world, place)),
             });

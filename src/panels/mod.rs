@@ -14,6 +14,7 @@ use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
 use bevy_egui::{EguiContexts, EguiPlugin, EguiPrimaryContextPass, egui};
 use switchyard_actions::intent::{Intent, MenuPlace, Tab};
+use switchyard_actions::thing::Thing;
 use switchyard_actions::words::side_name;
 use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, Theme, draw_digits, pen_ui};
 use switchyard_run::run_source::JobSource;
@@ -115,6 +116,9 @@ fn carry_out(
                     commands.write_message(IntentMessage(next));
                 }
             }
+            Intent::OpenNode(Some(node)) if simulation.world().fleet().node(*node).is_none() => {}
+            // The cards beside the scene explain such a job, and need the room.
+            Intent::Select(Some(Thing::Job(_))) if has_cards(simulation.world()) => {}
             // A lab has the caption, so its selection is explained in Details.
             Intent::Select(Some(_)) if labs.view().is_some() => {
                 page.0.apply(&Intent::OpenTab(Tab::Selected));
@@ -129,7 +133,11 @@ fn carry_out(
             intent if page.0.apply(intent) => {}
             Intent::Dismiss => {
                 let reported = simulation.intake.dialog().is_some();
-                let next = if reported { Intent::CloseImport } else { Intent::Select(None) };
+                let next = match page.0.open_node {
+                    _ if reported => Intent::CloseImport,
+                    Some(_) if selected.0.is_empty() => Intent::OpenNode(None),
+                    _ => Intent::Select(None),
+                };
                 commands.write_message(IntentMessage(next));
             }
             _ => {}
@@ -138,6 +146,10 @@ fn carry_out(
     if std::mem::replace(&mut *had_selection, !selected.0.is_empty()) && selected.0.is_empty() {
         page.0.stop_inspecting();
     }
+}
+
+fn has_cards(world: &switchyard_sim::World) -> bool {
+    world.fabric().is_some() || world.reliability().is_some()
 }
 
 /// Tells the camera and the keyboard which part of this frame's input is not theirs. It asks for the places of pointer and
@@ -191,6 +203,7 @@ fn draw(
     let drawn = page_ui.ui(ctx, view, captions.shown(), stage, &mut intents.0);
     let free = drawn.free;
     (captions.is_hovered, drawn_caption.band) = (drawn.is_caption_hovered, drawn.caption);
+    drawn_caption.breadcrumb = drawn.breadcrumb;
     if let Some(how) = drawn.enlarge {
         enlarge(how);
     }

@@ -58,6 +58,12 @@ impl Block {
             look: look(material, alpha),
         }
     }
+
+    /// The same, with this share of its brightness gone at its foot.
+    pub(crate) fn with_dark_foot(mut self, share: f32) -> Self {
+        self.look[2] = byte(share);
+        self
+    }
 }
 
 /// A triangle. Its corners lie one after the other, each with a place, the face's normal and a look.

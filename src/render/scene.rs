@@ -56,9 +56,10 @@ macro_rules! shader {
 impl Programs {
     fn new(gl: &Gl) -> Result<Self, String> {
         let head = format!(
-            "#version 300 es\n#define HUES {MATERIAL_COUNT}\n#define SPOTS {MOST_SPOTS}\n#define FLOOR {}\n#define WALL {}\n",
+            "#version 300 es\n#define HUES {MATERIAL_COUNT}\n#define SPOTS {MOST_SPOTS}\n#define FLOOR {}\n#define WALL {}\n#define TRAFFIC {}\n",
             MaterialId::Floor.index(),
-            MaterialId::CutWall.index()
+            MaterialId::CutWall.index(),
+            MaterialId::Traffic.index()
         );
         let text = |parts: &[&str]| head.clone() + &parts.concat();
         let program = |vertex: &[&str], fragment: &[&str]| gl.program(&text(vertex), &text(fragment));

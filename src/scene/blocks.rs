@@ -1,8 +1,10 @@
 //! Far racks of a big fleet: one block each, whose bands are the shares of its jobs' colours and whose frame is what is free.
 
 use bevy::prelude::*;
-use switchyard_view::layout::measures::{RACK, RACK_PLINTH};
-use switchyard_view::layout::racks::{RackPlace, is_far, rack_places};
+use switchyard_view::layout::measures::RACK_PLINTH;
+use switchyard_view::layout::parts::rack_bounds;
+use switchyard_view::layout::pick::Bounds;
+use switchyard_view::layout::racks::{Showing, placed_racks};
 use switchyard_view::layout::shares::{Shares, shares};
 use switchyard_view::scene_state::Health;
 
@@ -23,40 +25,32 @@ pub(super) fn plugin(app: &mut App) {
 #[derive(Default)]
 struct Group {
     zone: Zone,
-    drawn: Vec<Shares>,
+    drawn: Vec<(Bounds, Shares)>,
 }
 
-fn draw(
-    scene: Res<CurrentScene>,
-    mut picture: ResMut<Picture>,
-    mut groups: Local<Vec<Group>>,
-    mut count: Local<usize>,
-) {
-    let racks = &scene.0.racks;
-    if *count != racks.len() {
-        *count = racks.len();
-        groups.drain(..).for_each(|group| picture.remove(group.zone));
-    }
-    let places = rack_places(racks.len());
-    let far: Vec<_> = places.iter().zip(racks).filter(|(place, _)| is_far(place, racks.len())).collect();
+fn draw(scene: Res<CurrentScene>, mut picture: ResMut<Picture>, mut groups: Local<Vec<Group>>) {
+    let mut far = placed_racks(&scene.0);
+    far.retain(|placed| placed.showing == Showing::Block);
+    let kept = groups.len().min(far.len().div_ceil(TOGETHER));
+    groups.drain(kept..).for_each(|group| picture.remove(group.zone));
     groups.resize_with(far.len().div_ceil(TOGETHER), Group::default);
     for (group, racks) in groups.iter_mut().zip(far.chunks(TOGETHER)) {
-        let now: Vec<Shares> = racks.iter().map(|(_, rack)| shares(rack)).collect();
+        let now: Vec<_> = racks.iter().map(|placed| (rack_bounds(placed), shares(placed.rack))).collect();
         if group.drawn == now {
             continue;
         }
         let mut draw_list = DrawList::default();
-        racks.iter().zip(&now).for_each(|((place, _), shares)| block(&mut draw_list, place, shares));
+        now.iter().for_each(|(rack, shares)| block(&mut draw_list, rack, shares));
         picture.print(&mut group.zone, &draw_list);
         group.drawn = now;
     }
 }
 
-fn block(draw_list: &mut DrawList, place: &RackPlace, shares: &Shares) {
-    let frame = Frame::from(place.pose);
-    let (wide, deep) = (RACK.x * 0.9, RACK.z * 0.9);
-    draw_list.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.0, MaterialId::RackPlinth);
-    let (mut y, whole) = (RACK_PLINTH, RACK.y - RACK_PLINTH);
+fn block(draw_list: &mut DrawList, rack: &Bounds, shares: &Shares) {
+    let (frame, size) = (Frame::from(rack.pose), rack.size);
+    let (wide, deep) = (size.x * 0.9, size.z * 0.9);
+    draw_list.block(&frame, Vec3::new(size.x, RACK_PLINTH, size.z), 0.0, MaterialId::RackPlinth);
+    let (mut y, whole) = (RACK_PLINTH, size.y - RACK_PLINTH);
     let bands = shares.colours.iter().map(|&(colour, share)| (MaterialId::Run(colour), share));
     for (material, share) in bands.chain([(MaterialId::TrayDown, shares.down)]) {
         if share > 0.0 {
@@ -64,22 +58,22 @@ fn block(draw_list: &mut DrawList, place: &RackPlace, shares: &Shares) {
             y += whole * share;
         }
     }
-    if RACK.y - y > 0.02 {
-        let free = Vec3::new(wide, RACK.y - y, deep);
+    if size.y - y > 0.02 {
+        let free = Vec3::new(wide, size.y - y, deep);
         draw_list.outline(&frame.moved(Vec3::Y * y), free, Pen::new(MaterialId::RackPost, 1.1).alpha(0.7));
     }
     if let Some(colour) = shares.reserved {
-        let whole = Vec3::new(RACK.x, RACK.y - RACK_PLINTH, RACK.z);
+        let whole = Vec3::new(size.x, size.y - RACK_PLINTH, size.z);
         draw_list.outline(
             &frame.moved(Vec3::Y * RACK_PLINTH),
             whole,
             Pen::new(MaterialId::Reserved(colour), 2.2),
         );
     }
-    mark(draw_list, &frame.moved(Vec3::Y * (RACK.y + 0.12)), shares);
+    mark(draw_list, &frame.moved(Vec3::Y * (size.y + 0.12)), shares);
 }
 
-/// The worst that is wrong in a rack stands on top of it, in the shape that it has on a tray.
+/// The worst that is wrong in a rack stands on top of it, in the shape that it has on a node.
 fn mark(draw_list: &mut DrawList, top: &Frame, shares: &Shares) {
     let middle = top.moved(Vec3::Y * 0.4);
     match shares.worst {

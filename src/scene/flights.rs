@@ -146,7 +146,7 @@ pub(super) fn fly(
         let at = block.way.at(t);
         let yaw = block.from_yaw + (block.to.yaw - block.from_yaw) * t;
         let frame = Frame::from(Pose { at, yaw });
-        draw_list.block(&frame, GPU, 0.016, MaterialId::Run(block.colour));
+        draw_list.block(&frame, GPU, 0.01, MaterialId::Run(block.colour));
         let tail: Vec<Vec3> = (0..8).map(|k| block.way.at((t - 0.025 * k as f32).max(0.0))).collect();
         draw_list.fading(&tail, Pen::new(MaterialId::Run(block.colour), 2.4).alpha(0.5), (1.0, 0.04));
         if i % 8 == 0 {

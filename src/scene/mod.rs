@@ -8,6 +8,8 @@ mod changes;
 mod control;
 mod cuts;
 mod draw_list;
+mod drawer;
+mod fabric;
 mod flights;
 mod materials;
 mod messages;
@@ -27,6 +29,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
 use switchyard_view::scene_state::SceneState;
 
+pub(crate) use self::drawer::Sliding;
 pub(crate) use self::flights::Flights;
 pub(crate) use self::spotlight::Spotlight;
 
@@ -69,7 +72,7 @@ pub(crate) fn plugin(app: &mut App) {
         yard::plugin,
         network::plugin,
         flights::plugin,
-        racks::plugin,
+        (racks::plugin, drawer::plugin, fabric::plugin),
         blocks::plugin,
         control::plugin,
         queue::plugin,
@@ -78,6 +81,13 @@ pub(crate) fn plugin(app: &mut App) {
         selection::plugin,
         services::plugin,
     ));
+}
+
+/// Moves a value towards a target by a step; says whether it moved.
+fn approach(value: &mut f32, target: f32, step: f32) -> bool {
+    let before = *value;
+    *value = if target > before { (before + step).min(target) } else { (before - step).max(target) };
+    (*value - before).abs() > 0.0
 }
 
 /// Eases a share from 0 to 1: fast first, then slow, without overshoot.

@@ -1,10 +1,11 @@
 //! Ports of the switches and the cables from spine to leaf: the brighter, the more traffic; cut ones hang loose.
 
 use bevy::prelude::*;
-use switchyard_view::layout::measures::{LEAF, SPINE};
+use switchyard_view::layout::face::RackShape;
+use switchyard_view::layout::measures::SPINE;
 use switchyard_view::layout::paths::{cable, spine_plug};
-use switchyard_view::layout::racks::{is_far, leaf_at, rack_places, spine_poses};
-use switchyard_view::scene_state::{Rack, SceneState};
+use switchyard_view::layout::racks::{PlacedRack, RackPlace, full_racks, spine_poses};
+use switchyard_view::scene_state::SceneState;
 
 use super::CurrentScene;
 use super::draw_list::{CachedZone, DrawList, Frame, Pen};
@@ -12,7 +13,7 @@ use crate::app::AppSystems;
 use crate::theme::palette::MaterialId;
 
 /// Ports on the front of a leaf switch.
-const LEAF_PORTS: usize = 10;
+const LEAF_PORTS: usize = 14;
 /// Ports on the front of a spine switch.
 const SPINE_PORTS: usize = 16;
 
@@ -30,6 +31,8 @@ struct Shown {
 /// A leaf switch with its cables.
 #[derive(PartialEq, Clone, Copy)]
 struct Leaf {
+    place: RackPlace,
+    shape: RackShape,
     traffic: u8,
     /// Its rack is cut off.
     cut: bool,
@@ -41,13 +44,24 @@ impl Shown {
     fn of(scene: &SceneState) -> Self {
         let step = |traffic: f32| (traffic.clamp(0.0, 1.0) * 16.0).round() as u8;
         let cut = scene.is_cut();
-        let leaf = |rack: &Rack| {
+        let leaf = |PlacedRack { rack, place, shape, .. }| {
             let dead = scene.dead_leaves.contains(&rack.id);
-            Leaf { traffic: if dead { 0 } else { step(rack.traffic) }, cut: cut && rack.is_apart(), dead }
+            Leaf {
+                place,
+                shape,
+                traffic: if dead { 0 } else { step(rack.traffic) },
+                cut: cut && rack.is_apart(),
+                dead,
+            }
         };
         Self {
-            leaves: scene.racks.iter().map(leaf).collect(),
-            spines: scene.spines.iter().map(|&traffic| step(traffic)).collect(),
+            leaves: full_racks(scene).map(leaf).collect(),
+            spines: scene
+                .spines
+                .iter()
+                .filter(|_| scene.shows_gantry())
+                .map(|&traffic| step(traffic))
+                .collect(),
         }
     }
 }
@@ -61,16 +75,14 @@ fn switches(draw_list: &mut DrawList, now: &Shown) {
     for (pose, &traffic) in spines.iter().zip(&now.spines) {
         ports(draw_list, &Frame::from(*pose), SPINE, SPINE_PORTS, traffic);
     }
-    let count = now.leaves.len();
-    let near = rack_places(count).into_iter().zip(&now.leaves).filter(|(place, _)| !is_far(place, count));
-    for (place, &Leaf { traffic, cut, dead }) in near {
-        let leaf = Frame::from(place.pose).moved(leaf_at());
-        ports(draw_list, &leaf, LEAF, LEAF_PORTS, traffic);
+    for &Leaf { place, shape, traffic, cut, dead } in &now.leaves {
+        let (rack, switch) = (Frame::from(place.pose), shape.top_switch());
+        let leaf = rack.moved(Vec3::Y * (switch.middle.y - switch.size.y / 2.0));
+        ports(draw_list, &leaf, switch.size.extend(shape.size.z + 0.02), LEAF_PORTS, traffic);
         if dead {
-            let front = leaf.moved(Vec3::new(0.0, LEAF.y / 2.0, LEAF.z / 2.0 + 0.03));
-            draw_list.cross(&front, (0.16, 0.08), 0.035);
+            draw_list.cross(&rack.moved(switch.point(0.04)), (0.16, 0.08), 0.035);
         }
-        let socket = leaf.point(Vec3::new(0.0, LEAF.y, 0.0));
+        let socket = rack.point(Vec3::Y * shape.size.y);
         for (pose, &carried) in spines.iter().zip(&now.spines) {
             let plug = spine_plug(pose, place.angle);
             strand(draw_list, plug, socket, traffic.min(carried), cut || dead);

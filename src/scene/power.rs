@@ -3,7 +3,7 @@
 use bevy::prelude::*;
 use switchyard_view::layout::measures::{RACK, RACK_SPACING};
 use switchyard_view::layout::paths::arc;
-use switchyard_view::layout::racks::{is_far, rack_places, row_radius};
+use switchyard_view::layout::racks::{has_far_racks, rack_places, row_radius};
 use switchyard_view::scene_state::{Feed, SceneState};
 
 use super::CurrentScene;
@@ -28,8 +28,11 @@ fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<Feed>>) {
 /// The rail of a feed; one for each row, where its racks stand in two.
 fn rails(draw_list: &mut DrawList, scene: &SceneState, feed: &Feed) {
     let places = rack_places(scene.racks.len());
-    let near =
-        places.get(feed.racks.clone()).into_iter().flatten().filter(|place| !is_far(place, places.len()));
+    let near = places
+        .get(feed.racks.clone())
+        .into_iter()
+        .flatten()
+        .filter(|place| place.row == 0 || !has_far_racks(places.len()));
     let near: Vec<_> = near.collect();
     for racks in near.chunk_by(|one, next| one.row == next.row) {
         if let (Some(first), Some(last)) = (racks.first(), racks.last()) {

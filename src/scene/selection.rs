@@ -2,7 +2,8 @@
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
-use switchyard_view::layout::pick::{bounds_of, slots_of_job};
+use switchyard_view::layout::parts::slots_of_job;
+use switchyard_view::layout::pick::bounds_of;
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::scene_state::SceneState;
 
@@ -20,7 +21,19 @@ pub(super) fn plugin(app: &mut App) {
 }
 
 fn draw(scene: Res<CurrentScene>, selected: Res<Selected>, mut zone: CachedZone<Vec<Outline>>) {
-    let outlines = selected.0.iter().flat_map(|thing| outlines(&scene.0, *thing)).collect();
+    // An open node and a job with its traffic stand out already.
+    let hardware = &scene.0.hardware;
+    let stands_out = |thing: &Thing| match *thing {
+        Thing::Node(node) => hardware.open_node() == Some(node),
+        Thing::Job(job) => hardware.network.as_ref().is_some_and(|network| network.job == Some(job)),
+        _ => false,
+    };
+    let outlines = selected
+        .0
+        .iter()
+        .filter(|thing| !stands_out(thing))
+        .flat_map(|thing| outlines(&scene.0, *thing))
+        .collect();
     show_outlines(&mut zone, outlines, MaterialId::Selected);
 }
 
@@ -37,14 +50,14 @@ pub(super) fn show_outlines(zone: &mut CachedZone<Vec<Outline>>, all: Vec<Outlin
 
 /// The boxes about a thing: a job has one on each of its GPUs.
 pub(super) fn outlines(scene: &SceneState, thing: Thing) -> Vec<Outline> {
-    let margin = Vec3::splat(0.03);
+    let margin = Vec3::splat(0.02);
     if let Some(bounds) = bounds_of(scene, thing) {
-        return vec![(bounds.pose, bounds.size + margin)];
+        return vec![(bounds.pose.child(Vec3::Y * -margin.y / 2.0), bounds.size + margin)];
     }
     match thing {
         Thing::Job(job) => {
             let slots = slots_of_job(scene, job).into_iter();
-            slots.map(|slot| (slot.pose, slot.size + Vec3::splat(0.02))).collect()
+            slots.map(|slot| (slot.pose.child(Vec3::Y * -margin.y / 2.0), slot.size + margin)).collect()
         }
         _ => Vec::new(),
     }

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
-use switchyard_view::captions::lit_bounds;
+use switchyard_view::captions::{close_up_bounds, lit_bounds};
 use switchyard_view::layout::pick::Bounds;
 
 use super::{CurrentScene, ReducedMotion};
@@ -23,6 +23,8 @@ pub(crate) struct Spotlight {
     lit: Vec<Thing>,
     /// Where the lit things are.
     pub(crate) boxes: Vec<Bounds>,
+    /// An open node and a job's traffic dim the rest too.
+    dims: bool,
     strength: f32,
 }
 
@@ -41,12 +43,15 @@ fn follow(
     if spotlight.lit != *lit || scene.is_changed() {
         spotlight.lit.clone_from(lit);
         spotlight.boxes = lit_bounds(&scene.0, lit, MOST_SPOTS - 1);
+        let mut boxes = close_up_bounds(&scene.0, MOST_SPOTS - 1);
+        boxes.extend(with_messages(&spotlight.boxes, lit));
+        spotlight.dims = !boxes.is_empty();
         // While the dimming fades out, what was lit stays lit.
-        if !spotlight.boxes.is_empty() {
-            picture.dimming = Dimming::around(&with_messages(&spotlight.boxes, lit), MARGIN);
+        if spotlight.dims {
+            picture.dimming = Dimming::around(&boxes, MARGIN);
         }
     }
-    let wanted = if spotlight.boxes.is_empty() { 0.0 } else { STRENGTH };
+    let wanted = if spotlight.dims { STRENGTH } else { 0.0 };
     let most = if reduced.0 { STRENGTH } else { STRENGTH * time.delta_secs() / FADE_SECS };
     let step = (wanted - spotlight.strength).clamp(-most, most);
     if step.abs() > f32::EPSILON {

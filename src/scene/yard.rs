@@ -1,15 +1,15 @@
-//! What never moves: racks, platforms, the gantry with its spine switches, the tracks, the signal's mast.
+//! What never moves: platforms, the gantry with its spine switches, the tracks, the signal's mast.
 
 use bevy::prelude::*;
 use switchyard_view::layout::control::replica_angle;
 use switchyard_view::layout::lane::lane_pose;
 use switchyard_view::layout::measures::{
-    CONTROL_RADIUS, LANE_DEPTH, LANE_LENGTH, LEAF, PLATFORM_DEPTH, PLATFORM_HEIGHT, RACK, RACK_PLINTH,
-    RACK_POST, RACK_SPACING, SIGNAL, SIGNAL_HEIGHT, SPINE, SPINE_BEHIND, SPINE_HEIGHT, TRACK_GAUGE,
+    CONTROL_RADIUS, LANE_DEPTH, LANE_LENGTH, PLATFORM_DEPTH, PLATFORM_HEIGHT, RACK, RACK_SPACING, SIGNAL,
+    SIGNAL_HEIGHT, SPINE, SPINE_BEHIND, SPINE_HEIGHT, TRACK_GAUGE,
 };
 use switchyard_view::layout::paths::{arc, opening, track};
 use switchyard_view::layout::pose::Pose;
-use switchyard_view::layout::racks::{is_far, leaf_at, rack_places, row_radius, spine_poses};
+use switchyard_view::layout::racks::{rack_places, row_radius, spine_poses};
 use switchyard_view::scene_state::{SceneState, Signal};
 
 use super::CurrentScene;
@@ -30,18 +30,23 @@ struct Counts {
     racks: usize,
     replicas: usize,
     spines: usize,
+    has_gantry: bool,
 }
 
 fn build(scene: Res<CurrentScene>, mut zone: CachedZone<Counts>) {
     let SceneState { racks, replicas, spines, .. } = &scene.0;
-    let counts = Counts { racks: racks.len(), replicas: replicas.len(), spines: spines.len() };
+    let counts = Counts {
+        racks: racks.len(),
+        replicas: replicas.len(),
+        spines: spines.len(),
+        has_gantry: scene.0.shows_gantry(),
+    };
     zone.show(counts, |draw_list, &counts| {
-        for place in rack_places(counts.racks).iter().filter(|place| !is_far(place, counts.racks)) {
-            rack(draw_list, &place.pose);
-        }
         if counts.racks > 0 {
             aprons(draw_list, counts.racks);
-            gantry(draw_list, counts);
+            if counts.has_gantry {
+                gantry(draw_list, counts);
+            }
             tracks(draw_list, counts.racks);
         }
         if counts.replicas > 0 {
@@ -50,25 +55,6 @@ fn build(scene: Res<CurrentScene>, mut zone: CachedZone<Counts>) {
         lane(draw_list);
         mast(draw_list);
     });
-}
-
-/// Posts, back, plinth and leaf switch of a rack.
-fn rack(draw_list: &mut DrawList, pose: &Pose) {
-    let frame = Frame::from(*pose);
-    draw_list.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.012, MaterialId::RackPlinth);
-    let post = Vec3::new(RACK_POST, leaf_at().y - RACK_PLINTH, RACK_POST);
-    let (x, z) = ((RACK.x - RACK_POST) / 2.0, (RACK.z - RACK_POST) / 2.0);
-    for (sx, sz) in [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)] {
-        draw_list.block(
-            &frame.moved(Vec3::new(sx * x, RACK_PLINTH, sz * z)),
-            post,
-            0.006,
-            MaterialId::RackPost,
-        );
-    }
-    let back = Vec3::new(RACK.x - 2.0 * RACK_POST, post.y, RACK_POST * 0.7);
-    draw_list.block(&frame.moved(Vec3::new(0.0, RACK_PLINTH, -z)), back, 0.0, MaterialId::RackBack);
-    draw_list.block(&frame.moved(leaf_at()), LEAF, 0.012, MaterialId::SwitchBox);
 }
 
 /// The strip of platform on which each row of racks stands.

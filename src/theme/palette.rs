@@ -19,11 +19,11 @@ pub(crate) enum MaterialId {
     RackPlinth,
     /// Leaf and spine switches.
     SwitchBox,
-    /// Trays of nodes.
+    /// The bodies of nodes.
     Tray,
-    /// Front lips of trays.
-    TrayLip,
-    /// A tray without power.
+    /// The frames of racks, and the front plates of nodes.
+    Chassis,
+    /// A node without power.
     TrayDown,
     GpuIdle,
     /// A GPU without power.
@@ -88,6 +88,16 @@ pub(crate) enum MaterialId {
     /// The whole of an election timeout.
     TimerRingBack,
     LeaderRing,
+    /// The panel behind the GPUs on a node's face.
+    FacePanel,
+    IdleOutline,
+    Copper,
+    /// A job's traffic on a cable.
+    Traffic,
+    /// The same at its bottleneck. The shader for lines expects it right after `Traffic`.
+    Bottleneck,
+    /// The circuit board of an open node.
+    Board,
     /// A GPU on which a job runs, by the number of the job's colour.
     Run(u8),
     /// A job block in the lane.
@@ -99,7 +109,7 @@ pub(crate) enum MaterialId {
 }
 
 /// Materials that are neither of a job nor of a term.
-const PLAIN: usize = 43;
+const PLAIN: usize = 49;
 /// Length of the table.
 pub(crate) const MATERIAL_COUNT: usize = PLAIN + 3 * ACCOUNTS + TERMS;
 
@@ -119,7 +129,7 @@ impl MaterialId {
             Self::RackPlinth => 4,
             Self::SwitchBox => 5,
             Self::Tray => 6,
-            Self::TrayLip => 7,
+            Self::Chassis => 7,
             Self::TrayDown => 8,
             Self::GpuIdle => 9,
             Self::GpuDead => 10,
@@ -155,6 +165,12 @@ impl MaterialId {
             Self::TimerRing => 40,
             Self::TimerRingBack => 41,
             Self::LeaderRing => 42,
+            Self::FacePanel => 43,
+            Self::IdleOutline => 44,
+            Self::Copper => 45,
+            Self::Traffic => 46,
+            Self::Bottleneck => 47,
+            Self::Board => 48,
             Self::Run(a) => PLAIN + account(a),
             Self::Block(a) => PLAIN + ACCOUNTS + account(a),
             Self::Reserved(a) => PLAIN + 2 * ACCOUNTS + account(a),
@@ -234,12 +250,12 @@ const PLAIN_MATERIALS: [(Material, Material); PLAIN] = [
     (Material::new(0x22_2D3F, 1.0, 0.0, 1.0), Material::new(0xF7_F6F2, 1.0, 0.0, 1.0)), // RackBack
     (Material::new(0x2A_3548, 1.0, 0.0, 1.0), Material::new(0xDA_D8D1, 1.0, 0.0, 1.0)), // RackPlinth
     (Material::new(0x43_526D, 1.0, 0.0, 1.0), Material::new(0xC9_CBD0, 1.0, 0.0, 1.0)), // SwitchBox
-    (Material::new(0x2E_3A4E, 1.0, 0.0, 1.0), Material::new(0xFB_FAF7, 1.0, 0.0, 1.0)), // Tray
-    (Material::new(0x3C_4A61, 1.0, 0.0, 1.0), Material::new(0xE5_E3DD, 1.0, 0.0, 1.0)), // TrayLip
+    (Material::new(0x24_2F44, 1.0, 0.0, 1.0), Material::new(0xE2_E1DC, 1.0, 0.0, 1.0)), // Tray
+    (Material::new(0x38_4762, 1.0, 0.0, 1.0), Material::new(0xCB_CDD2, 1.0, 0.0, 1.0)), // Chassis
     (Material::new(0x10_151D, 1.0, 0.0, 1.0), Material::new(0x8C_8B88, 1.0, 0.0, 1.0)), // TrayDown
     (Material::new(0x4A_5770, 1.0, 0.0, 1.0), Material::new(0xCF_CDC6, 1.0, 0.0, 1.0)), // GpuIdle
     (Material::new(0x17_1D27, 1.0, 0.0, 1.0), Material::new(0x6C_6C6B, 1.0, 0.0, 1.0)), // GpuDead
-    (Material::new(0x85_93AB, 1.0, 0.0, 1.0), Material::new(0x8E_96A3, 1.0, 0.0, 1.0)), // NvSwitch
+    (Material::new(0xB6_C2D8, 0.7, 0.22, 1.0), Material::new(0xA9_B2C2, 0.9, 0.1, 1.0)), // NvSwitch
     (Material::new(0x5B_6880, 1.0, 0.05, 1.0), Material::new(0xB4_B8BF, 1.0, 0.02, 1.0)), // Head
     (Material::new(0xE9_EEF6, 1.0, 0.12, 1.0), Material::new(0x30_384A, 1.0, 0.05, 1.0)), // HeadLeader
     (Material::new(0x33_3E50, 1.0, 0.0, 1.0), Material::new(0x77_777A, 1.0, 0.0, 1.0)), // HeadDown
@@ -271,6 +287,12 @@ const PLAIN_MATERIALS: [(Material, Material); PLAIN] = [
     (Material::new(0xDD_E6F3, 0.0, 1.0, 1.0), Material::new(0x2A_3342, 0.0, 1.0, 1.0)), // TimerRing
     (Material::new(0x43_506A, 0.0, 1.0, 1.0), Material::new(0xBD_BAB1, 0.0, 1.0, 1.0)), // TimerRingBack
     (Material::new(0xF4_C550, 0.0, 1.0, 1.0), Material::new(0xE0_A310, 0.0, 1.0, 1.0)), // LeaderRing
+    (Material::new(0x11_1825, 1.0, 0.0, 1.0), Material::new(0xF9_F8F5, 1.0, 0.12, 1.0)), // FacePanel
+    (Material::new(0x66_7692, 0.0, 1.0, 1.0), Material::new(0x8B_909A, 0.0, 1.0, 1.0)), // IdleOutline
+    (Material::new(0xC9_8554, 0.8, 0.3, 1.0), Material::new(0xC0_7440, 0.9, 0.1, 1.0)), // Copper
+    (Material::new(0x7D_BBFF, 0.0, 1.0, 1.0), Material::new(0x1F_62C8, 0.0, 1.0, 1.0)), // Traffic
+    (Material::new(0xFF_6A55, 0.0, 1.0, 1.0), Material::new(0xCF_3A24, 0.0, 1.0, 1.0)), // Bottleneck
+    (Material::new(0x16_2131, 1.0, 0.0, 1.0), Material::new(0xF1_F0EB, 1.0, 0.0, 1.0)), // Board
 ];
 
 /// What of a theme is neither paint nor line: light, fog, floor.

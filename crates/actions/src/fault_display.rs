@@ -5,7 +5,8 @@ use switchyard_model::{Fleet, Node};
 use switchyard_sim::World;
 use switchyard_sim::faults::{Component, Fault, FaultKind, Scope};
 
-use crate::thing::{Thing, gpus_of_slot};
+use crate::slots::Slots;
+use crate::thing::Thing;
 use crate::words::{capitalised, gpu_name, node_name, rack_name};
 
 /// The injected faults that are active and may be shown, oldest first.
@@ -93,7 +94,7 @@ fn aimed_at(world: &World, kind: FaultKind, thing: Thing) -> Option<Fault> {
     match (kind.scope(), thing) {
         (Scope::Node | Scope::AnyNodes | Scope::Host, Thing::Node(node)) => fault.node = Some(node),
         (Scope::Gpu, Thing::Slot(node, slot)) => {
-            (fault.node, fault.gpu) = (Some(node), Some(gpus_of_slot(world, node, slot).start));
+            (fault.node, fault.gpu) = (Some(node), Slots::of(world, node).units(slot).first().copied());
         }
         (Scope::Job, Thing::Job(job)) => fault.job = Some(job),
         (Scope::Account, Thing::Job(job)) => fault.account = Some(world.job(job)?.spec.account.clone()),

@@ -70,7 +70,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "Operations: Automation"),
     row(Key::Char('d'), Intent::ToggleDock, "Open or close Details"),
     row(Key::Char('?'), Intent::ToggleHelp, "Show these shortcuts"),
-    row(Key::Escape, Intent::Dismiss, "Close a menu or dialog, or clear the selection"),
+    row(Key::Escape, Intent::Dismiss, "Close a menu or dialog, clear the selection, or close the open node"),
 ];
 
 /// What moves the camera: keys, pointer, touch. The camera reads these itself.
@@ -81,7 +81,7 @@ pub const CAMERA: [(&str, &str); 7] = [
     ("Shift + click", "Add to the selection"),
     ("Right-click, long press", "Open the actions menu"),
     ("Wheel, pinch", "Zoom (embedded: Ctrl + wheel)"),
-    ("Double-click", "Zoom to an object"),
+    ("Double-click", "Open a node, or zoom to another object"),
 ];
 
 /// How panels are used without a pointer. egui reads these itself.

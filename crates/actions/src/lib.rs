@@ -27,6 +27,7 @@ pub mod quorum;
 pub mod resolve;
 pub mod selection;
 pub mod sizes;
+pub mod slots;
 pub mod switch;
 #[cfg(any(test, feature = "testing"))]
 pub mod testing;

@@ -1,28 +1,27 @@
 //! The parts of a cluster that can be selected and acted on.
 
 use serde::{Deserialize, Serialize};
+use switchyard_fabric::Part;
 use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
-use switchyard_sim::World;
 
-/// GPU places on a tray: a 3 x 3 grid whose middle is the NVSwitch.
+/// The GPUs that a node's face has room for.
 pub const SLOTS_PER_NODE: usize = 8;
 
 /// What a pointer can point at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Thing {
-    /// A node (its tray).
     Node(NodeId),
-    /// A slot of a node: what stands on it, or its empty plate.
+    /// A GPU of a node, or a share of its CPUs: see [`Slots`](crate::slots::Slots).
     Slot(NodeId, u8),
     /// A replica of the control plane.
     Replica(ReplicaId),
     /// A pending job in the lane.
     Job(JobId),
     Rack(RackId),
-    /// The leaf switch of a rack.
+    /// The switch on top of a rack, which carries heartbeats and commands.
     Leaf(RackId),
-    /// A spine switch, from 0.
+    /// A switch between those, from 0.
     Spine(u8),
     /// The signal before the queue.
     Signal,
@@ -30,22 +29,41 @@ pub enum Thing {
     Storage,
     /// The accounting daemon and its database.
     Accounting,
+    /// A part of a hardware preset other than a GPU: an NVSwitch, a GPU's NVLinks, a NIC, or a leaf or spine of the compute network.
+    Part(Part),
+    /// A MIG instance, by its number among the GPUs that the scheduler sees on its node.
+    Mig(NodeId, u8),
 }
 
-/// The GPUs that a slot of the picture stands for.
-pub fn gpus_of_slot(world: &World, id: NodeId, slot: u8) -> std::ops::Range<u32> {
-    units_of_slot(world.fleet().node(id).map_or(0, |node| node.capacity.gpus), slot)
-}
-
-/// The units that a slot of the picture stands for: one, or a share of many.
-pub fn units_of_slot(units: u32, slot: u8) -> std::ops::Range<u32> {
-    let slots = SLOTS_PER_NODE as u32;
-    if units <= slots {
-        return u32::from(slot)..u32::from(slot) + 1;
+impl Thing {
+    pub const fn of_part(part: Part) -> Self {
+        match part {
+            Part::Gpu(node, gpu) => Thing::Slot(node, gpu as u8),
+            _ => Thing::Part(part),
+        }
     }
-    let at =
-        |slot: u32| u32::try_from(u64::from(units) * u64::from(slot) / u64::from(slots)).unwrap_or(units);
-    at(u32::from(slot))..at(u32::from(slot) + 1)
+
+    /// The part of a hardware preset that it would be.
+    pub const fn part(self) -> Option<Part> {
+        match self {
+            Thing::Slot(node, slot) => Some(Part::Gpu(node, slot as u32)),
+            Thing::Part(part) => Some(part),
+            _ => None,
+        }
+    }
+
+    /// The node that it is, or is in.
+    pub const fn node(self) -> Option<NodeId> {
+        match self {
+            Thing::Node(node)
+            | Thing::Slot(node, _)
+            | Thing::Mig(node, _)
+            | Thing::Part(
+                Part::Gpu(node, _) | Part::NvSwitch(node, _) | Part::NvLink(node, _) | Part::Nic(node, _),
+            ) => Some(node),
+            _ => None,
+        }
+    }
 }
 
 pub const RACKS_IN_FIRST_ROW: usize = 8;

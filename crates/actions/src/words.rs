@@ -237,6 +237,18 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
         Thing::Replica(replica) => format!("Replica {}", replica.letter()),
         Thing::Job(JobId(job)) => format!("Job {job}"),
         Thing::Rack(rack) => format!("Rack {}", rack_name(rack)),
+        // With a hardware preset, "leaf" and "spine" are the switches of the compute network.
+        Thing::Leaf(rack) if world.fabric().is_some() => format!("Top-of-rack switch in {}", rack_name(rack)),
+        Thing::Spine(number) if world.fabric().is_some() => {
+            format!("Management switch {}", u32::from(number) + 1)
+        }
+        Thing::Part(part) => capitalised(&crate::fault_display::part_name(fleet, part)),
+        Thing::Mig(node, unit) => {
+            let device = world.fabric().and_then(|fabric| fabric.device(node, unit.into()));
+            let name =
+                device.and_then(|device| Some(format!("{} in GPU {}", device.mig?.profile, device.gpu)));
+            format!("MIG {} on {}", name.unwrap_or_else(|| "instance".to_owned()), node_name(fleet, node))
+        }
         Thing::Leaf(rack) => format!("Leaf switch in rack {}", rack_name(rack)),
         Thing::Spine(number) => format!("Spine switch {}", u32::from(number) + 1),
         Thing::Signal => "Scheduler".to_owned(),

@@ -34,6 +34,8 @@ pub(crate) enum Look {
     Plain,
     /// The same, in a quieter color.
     Quiet,
+    /// The same, in the color of links.
+    Link,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -96,6 +98,7 @@ impl<'a> Control<'a> {
         let ink = match self.look {
             Look::Gold => colors.on_accent,
             Look::Quiet if !response.hovered() => colors.muted,
+            Look::Link => colors.info,
             _ => colors.text,
         };
         paint_frame(ui, &response, self.look);
@@ -160,7 +163,7 @@ pub(crate) fn paint_frame(ui: &Ui, response: &Response, look: Look) {
         Look::Raised => {
             (colors.panel_alt.lerp_to_gamma(colors.text, lift), Stroke::new(1.0, colors.line_strong))
         }
-        Look::Plain | Look::Quiet => (colors.text.gamma_multiply(lift), Stroke::NONE),
+        Look::Plain | Look::Quiet | Look::Link => (colors.text.gamma_multiply(lift), Stroke::NONE),
     };
     ui.painter().rect(response.rect, RADIUS, fill, edge, StrokeKind::Inside);
 }

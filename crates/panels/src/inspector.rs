@@ -39,6 +39,9 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) 
         facts(ui, view, out);
         rule(ui);
         ui.horizontal_wrapped(|ui| {
+            if let Some(node) = view.opens {
+                intent_button(ui, "Open node", Intent::OpenNode(Some(node)), out);
+            }
             for act in &view.acts {
                 intent_button(ui, &act.words, act.intent.clone(), out);
             }

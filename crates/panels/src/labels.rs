@@ -54,7 +54,11 @@ pub fn paint_labels(
     let (letters, others): (Vec<_>, Vec<_>) =
         labels.iter().partition(|label| matches!(label.kind, LabelKind::Leader | LabelKind::Replica));
     let mut candidates = replica_labels(painter, space, &letters);
-    candidates.extend(others.iter().filter_map(|label| place(painter, space, label, &label.words)));
+    candidates.extend(others.iter().filter_map(|label| {
+        // A part that is too small for "NVSwitch 2" may have room for "2".
+        let last_word = label.words.rsplit_once(' ').filter(|_| matches!(label.kind, LabelKind::OnPart(_)));
+        place(painter, space, label, &label.words).or_else(|| place(painter, space, label, last_word?.1))
+    }));
     // In a small picture, the less important labels make way.
     candidates.sort_by_key(|label| match label.kind {
         LabelKind::Tag | LabelKind::Trouble(_) => 0,
@@ -95,6 +99,7 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
     let is_narrow = free.width() < ASIDES;
     let font = match kind {
         LabelKind::Leader | LabelKind::Replica | LabelKind::Head => strong_font(13.0),
+        LabelKind::OnPart(_) => strong_font(if label.room > 40.0 { 14.0 } else { 12.0 }),
         LabelKind::Part => medium_font(14.0),
         LabelKind::Row | LabelKind::Aside if !is_narrow => medium_font(14.0),
         _ => medium_font(12.0),
@@ -117,6 +122,7 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
         LabelKind::More => Rect::from_center_size(more_position(free, at), size),
         LabelKind::Position => centered.expand2(vec2(3.0, 0.0)),
         LabelKind::Part | LabelKind::Rack | LabelKind::Head => centered,
+        LabelKind::OnPart(_) => Some(centered).filter(|_| size.x <= 2.0 * label.room)?,
         LabelKind::Tag => {
             let size = text.size() + 2.0 * TAG_PADDING;
             let room = Some(free.shrink2(size / 2.0 + Vec2::splat(4.0))).filter(Rect::is_positive)?;
@@ -155,6 +161,7 @@ fn paint(painter: &Painter, label: &Placed, colors: &UiColours) {
                 paint_mark(painter, Rect::from_center_size(at, Vec2::splat(11.0)), mark, colors);
             }
         }
+        LabelKind::OnPart(_) => {}
         // A thin outline in the background's color keeps the text readable over lines.
         _ => {
             for offset in [Vec2::LEFT, Vec2::RIGHT, Vec2::UP, Vec2::DOWN] {
@@ -164,6 +171,8 @@ fn paint(painter: &Painter, label: &Placed, colors: &UiColours) {
     }
     let ink = match kind {
         LabelKind::Leader => colors.leader_text,
+        LabelKind::OnPart(true) => colors.on_accent,
+        LabelKind::OnPart(false) => colors.text,
         LabelKind::Replica | LabelKind::Head | LabelKind::Tag | LabelKind::Trouble(_) => colors.text,
         _ => colors.muted,
     };

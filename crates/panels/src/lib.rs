@@ -9,7 +9,9 @@ mod action_bar;
 mod annotations;
 mod automation;
 mod baseline;
+mod callouts;
 mod caption;
+mod cards;
 mod charts;
 pub mod colours;
 pub mod compare;
@@ -61,6 +63,7 @@ mod widgets;
 
 pub use action_bar::Enlarge;
 pub use annotations::{Annotations, paint_annotations};
+pub use callouts::paint_callouts;
 pub use egui::Theme;
 pub use hover_tag::{HoverTag, hover_tag_ui};
 pub use labels::{LabelSpace, ScreenLabel, paint_labels};

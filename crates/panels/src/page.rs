@@ -13,6 +13,7 @@ use switchyard_run::baseline::BaselineView;
 use switchyard_run::import::Dialog;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::captions::Caption;
+use switchyard_view::cards::Cards;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
@@ -24,6 +25,7 @@ use switchyard_view::tape::TapeView;
 
 use crate::action_bar::{BarOutput, Enlarge, action_bar_ui};
 use crate::caption::{CaptionRoom, caption_ui};
+use crate::cards::{CardPlaces, cards_ui};
 use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::header::{navigation_ui, navigation_width, paint_brand};
@@ -56,6 +58,7 @@ pub struct PageView {
     pub legend: LegendView,
     pub selected: Option<Thing>,
     pub inspector: Option<InspectorView>,
+    pub cards: Cards,
     /// The view in Details; none while that is closed.
     pub tab: Option<TabView>,
     pub baseline: Option<BaselineView>,
@@ -84,6 +87,7 @@ pub struct Drawn {
     /// What is left to the scene.
     pub free: Rect,
     pub caption: Option<Rect>,
+    pub breadcrumb: Option<Rect>,
     pub is_caption_hovered: bool,
     /// What the visitor has asked of the browser.
     pub enlarge: Option<Enlarge>,
@@ -145,7 +149,10 @@ impl PageUi {
             area(ctx, "navigation", place, Frame::NONE, |ui| navigation_ui(ui, view, layout.form, out));
             ctx.set_sublayer(layer("caption"), layer("navigation"));
         }
-        if let Some(place) = layout.metrics {
+        let mut metrics = layout.metrics;
+        let has_tools = view.tab.is_some() && layout.form == Form::Desktop && view.lab.is_none();
+        let cards = CardPlaces::of(&view.cards, &mut free, &mut metrics);
+        if let Some(place) = metrics {
             let is_opaque = stage.is_zoomed || place.top() >= free.bottom();
             let fill =
                 colors.backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
@@ -158,10 +165,17 @@ impl PageUi {
                     self.resize_ui(ui, place);
                 }
             });
-            if layout.form == Form::Desktop && view.lab.is_none() {
-                free = scene_tools_ui(ctx, view, free, out);
-            }
         }
+        if has_tools {
+            free = scene_tools_ui(ctx, view, free, out);
+        }
+        let breadcrumb = cards_ui(
+            ctx,
+            (&view.cards, view.legend.by.palette()),
+            (cards, free),
+            controls != Controls::None,
+            out,
+        );
         if view.state.policies && !bar.has_cluster_menu {
             let corner = Area::new(Id::new("cluster menu")).order(Order::Middle).fixed_pos(pos2(12.0, 8.0));
             corner.show(ctx, |ui| {
@@ -172,7 +186,7 @@ impl PageUi {
         self.dialogs(ctx, view, out);
         let is_caption_hovered =
             ctx.pointer_hover_pos().is_some_and(|at| band.is_some_and(|band| band.contains(at)));
-        Drawn { free, caption: band, is_caption_hovered, enlarge: bar.enlarge }
+        Drawn { free, caption: band, breadcrumb, is_caption_hovered, enlarge: bar.enlarge }
     }
 
     fn worksheet_area(&mut self, ctx: &Context, lab: &LabView, place: Rect, out: &mut Outbox) {

@@ -1,18 +1,18 @@
 //! The menu beside a thing: what can be done to it now, and nothing else.
 
-use std::ops::Range;
-
 use switchyard_actions::fault_display;
 use switchyard_actions::intent::{CutDirection, Intent, MenuPlace};
 use switchyard_actions::resolve::{Action, Situation, resolve, side_of};
+use switchyard_actions::slots::Slots;
 use switchyard_actions::switch::SwitchView;
-use switchyard_actions::thing::{Thing, gpus_of_slot};
+use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{node_name, thing_name};
+use switchyard_fabric::Part;
 use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId, SimDuration};
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Command, DiskFault, Order, World};
 
-use crate::inspector::{Act, act, command_act, job_on};
+use crate::inspector::{Act, act, command_act, job_of, part};
 
 /// How much longer a slow disk takes for a write.
 const SLOW: SimDuration = SimDuration::from_millis(100);
@@ -39,20 +39,29 @@ impl MenuView {
     /// The menu for what lies at `place`.
     pub fn of(world: &World, place: MenuPlace) -> Self {
         let mut groups = match place.on {
-            None | Some(Thing::Spine(_)) => vec![cluster()],
-            Some(Thing::Slot(node, slot)) => {
-                let job = job_on(world, node, slot).map(|job| of_job(world, job));
-                let gpus = of_gpus(
-                    world,
-                    node,
-                    thing_name(world, Thing::Slot(node, slot)),
-                    gpus_of_slot(world, node, slot),
-                );
+            None | Some(Thing::Spine(_)) => vec![cluster(world)],
+            Some(thing @ Thing::Slot(node, slot)) => {
+                let job = job_of(world, thing).map(|job| of_job(world, job));
+                let mut gpus =
+                    of_gpus(world, node, thing_name(world, thing), &Slots::of(world, node).units(slot));
+                gpus.acts.extend(thing.part().into_iter().flat_map(|gpu| of_part(world, gpu).acts));
                 job.into_iter().chain([gpus, of_node(world, node)]).collect()
             }
+            Some(thing @ Thing::Mig(node, unit)) => {
+                let job = job_of(world, thing).map(|job| of_job(world, job));
+                job.into_iter()
+                    .chain([of_gpus(world, node, thing_name(world, thing), &[unit.into()])])
+                    .collect()
+            }
+            Some(thing @ Thing::Part(part)) => [of_part(world, part)]
+                .into_iter()
+                .chain(thing.node().map(|node| of_node(world, node)))
+                .collect(),
             Some(Thing::Node(node)) => {
-                let gpus = format!("GPUs on {}", node_name(world.fleet(), node));
-                vec![of_node(world, node), of_gpus(world, node, gpus, 0..u32::MAX)]
+                let title = format!("GPUs on {}", node_name(world.fleet(), node));
+                let gpus: Vec<u32> =
+                    (0..world.fleet().node(node).map_or(0, |node| node.capacity.gpus)).collect();
+                vec![of_node(world, node), of_gpus(world, node, title, &gpus)]
             }
             Some(Thing::Job(job)) => vec![of_job(world, job)],
             Some(Thing::Rack(rack) | Thing::Leaf(rack)) => vec![of_hosts(world, Thing::Rack(rack), [])],
@@ -109,7 +118,12 @@ fn of_hosts(world: &World, thing: Thing, commands: impl IntoIterator<Item = Comm
         fault_commands(world, thing, true).chain(commands).map(|command| command_act(world, command)),
     );
     acts.push(act(Intent::Show(thing), "Zoom to"));
+    acts.extend(thing.node().map(|node| act(Intent::OpenNode(Some(node)), "Open node")));
     MenuGroup { title: thing_name(world, thing), acts }
+}
+
+fn of_part(world: &World, part: Part) -> MenuGroup {
+    command_group(world, thing_name(world, Thing::of_part(part)), part::fault_commands(world, part))
 }
 
 fn of_node(world: &World, node: NodeId) -> MenuGroup {
@@ -117,9 +131,9 @@ fn of_node(world: &World, node: NodeId) -> MenuGroup {
 }
 
 /// What can befall one of these GPUs of a node, the first that a job runs on if there is any; and which can be reset.
-fn of_gpus(world: &World, node: NodeId, title: String, gpus: Range<u32>) -> MenuGroup {
+fn of_gpus(world: &World, node: NodeId, title: String, gpus: &[u32]) -> MenuGroup {
     let all = world.fleet().node(node).map_or(0, |node| node.capacity.gpus);
-    let gpus = gpus.start..gpus.end.min(all);
+    let gpus = gpus.iter().copied().filter(move |gpu| *gpu < all);
     let Some(agent) = world.agents().get(node.index()) else { return MenuGroup { title, acts: Vec::new() } };
     let faults = agent.gpus();
     let is_busy = |gpu: &u32| agent.running().any(|part| part.share.gpus.contains(*gpu));
@@ -178,14 +192,17 @@ fn service(world: &World, thing: Thing) -> MenuGroup {
     group
 }
 
-fn cluster() -> MenuGroup {
-    let acts = vec![
+fn cluster(world: &World) -> MenuGroup {
+    let mut acts = vec![
         (Intent::Home, "Reset the view"),
         (Intent::ExplainNext, "Guided tour"),
         (Intent::TakePen(Some(CutDirection::Both)), "Draw a partition"),
         (Intent::Heal, "Heal the network"),
         (Intent::ShowNewCluster(true), "New cluster"),
     ];
+    if world.fabric().is_some() {
+        acts.insert(2, (Intent::Select(Some(Thing::Part(Part::Leaf(0)))), "Show the network"));
+    }
     group("Cluster".to_owned(), acts)
 }
 
@@ -208,7 +225,7 @@ mod tests {
         let mut world = world(4, vec![], 30);
         let node = Thing::Node(NodeId(1));
         let gpus = ["Inject memory error in GPU 0", "Disconnect GPU 0"];
-        let usual = ["Kill", "Isolate", "Pause process", "Drain", "Zoom to"];
+        let usual = ["Kill", "Isolate", "Pause process", "Drain", "Zoom to", "Open node"];
         let silent = ["Hung driver", "Faulty fabric port", "Missing telemetry"];
         assert_eq!(words(&world, node), [&usual[..], &gpus, &silent].concat());
         world.apply(Command::Order(Order::Drain(NodeId(1)))).unwrap();
@@ -217,7 +234,7 @@ mod tests {
         world.apply(Command::CrashNode(NodeId(1))).unwrap();
         assert_eq!(
             words(&world, node),
-            [&["Restart", "Heal partition", "Resume", "Zoom to"][..], &silent].concat()
+            [&["Restart", "Heal partition", "Resume", "Zoom to", "Open node"][..], &silent].concat()
         );
     }
 

@@ -4,6 +4,8 @@ use switchyard_actions::events::EventFilter;
 use switchyard_actions::intent::{CutDirection, Intent, LaneOf, MenuPlace, Tab};
 use switchyard_actions::queue::{QueueFilter, Sort};
 
+use switchyard_model::NodeId;
+
 use crate::embed::Controls;
 
 /// What of the page is open.
@@ -15,6 +17,8 @@ pub struct PageState {
     /// Whether Details shows the selection. The view behind it comes back when the selection is cleared.
     inspecting: bool,
     pub new_cluster: bool,
+    /// The node that has been pulled out of its rack.
+    pub open_node: Option<NodeId>,
     /// How much of the page is shown around the scene.
     pub controls: Controls,
     /// Whether keys and marks are shown.
@@ -69,6 +73,8 @@ impl PageState {
             Intent::OpenTab(tab) => (self.tab, self.open, self.inspecting) = (*tab, Some(true), false),
             Intent::ToggleDock => (self.open, self.inspecting) = (Some(self.open_tab().is_none()), false),
             Intent::ShowNewCluster(show) => (self.new_cluster, self.policies) = (*show, false),
+            Intent::OpenNode(node) => self.open_node = *node,
+            Intent::Home => self.open_node = None,
             Intent::ToggleHelp => self.help = !self.help,
             Intent::ToggleCaptions => self.captions_off = !self.captions_off,
             Intent::ToggleProjector => {
@@ -95,7 +101,7 @@ impl PageState {
 
     /// Another run has begun: its accounts and messages are numbered anew.
     pub const fn forget_run(&mut self) {
-        (self.part, self.message, self.menu) = (QueueFilter::All, None, None);
+        (self.part, self.message, self.menu, self.open_node) = (QueueFilter::All, None, None, None);
     }
 
     /// The selection was cleared.

@@ -11,6 +11,8 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
 use switchyard_sim::Endpoint;
 
+use crate::scene_hardware::HardwareState;
+
 /// Log entries drawn under a replica's head.
 pub const SLABS_SHOWN: usize = 11;
 
@@ -21,6 +23,7 @@ pub struct SceneState {
     pub palette: Palette,
     /// Racks in the order of their ids.
     pub racks: Vec<Rack>,
+    pub hardware: HardwareState,
     /// The host names of the nodes, in the order of their ids.
     pub node_names: Vec<Arc<str>>,
     /// Replicas of the control plane, in the order of their ids.
@@ -63,6 +66,11 @@ impl SceneState {
         self.node_names.get(id.index()).map_or_else(|| format!("node {id}"), ToString::to_string)
     }
 
+    /// Whether the switches that carry heartbeats between the racks are drawn. They make way for close-ups of the hardware.
+    pub const fn shows_gantry(&self) -> bool {
+        self.hardware.network.is_none() && self.hardware.open.is_none()
+    }
+
     /// Whether a cut separates two groups of hosts.
     pub fn is_cut(&self) -> bool {
         let hosts = self.racks.iter().flat_map(|rack| rack.nodes.iter().map(|node| node.apart));
@@ -101,7 +109,7 @@ pub enum Passes {
     Out,
 }
 
-/// A rack: its nodes as trays from below, and its leaf switch on top.
+/// A rack: its nodes from below, and its switch on top.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rack {
     pub id: RackId,
@@ -120,7 +128,7 @@ impl Rack {
     }
 }
 
-/// A node: one tray.
+/// A node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
     pub id: NodeId,
@@ -159,7 +167,7 @@ pub enum Health {
     Down,
 }
 
-/// One place for a GPU on a tray.
+/// One place for a GPU on a node's face.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Slot {
     /// The job on it.

@@ -3,6 +3,7 @@
 //! The scene is drawn in zones (a rack, the control plane, the lane ...). A zone that changed is drawn anew as plain
 //! lists; one that did not is not touched.
 
+mod front;
 mod line;
 mod solid;
 

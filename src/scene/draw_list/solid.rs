@@ -55,6 +55,11 @@ impl DrawList {
         self.blocks.push(Block::new(frame.at, frame.turn, size, chamfer, material, 1.0));
     }
 
+    /// A box that darkens toward its foot, as a fin does between its neighbors.
+    pub(crate) fn fin(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
+        self.blocks.push(Block::new(frame.at, frame.turn, size, chamfer, material, 1.0).with_dark_foot(0.84));
+    }
+
     /// A see-through box with this opacity.
     pub(crate) fn ghost(&mut self, frame: &Frame, size: Vec3, material: MaterialId, alpha: f32) {
         self.ghosts.push(Block::new(frame.at, frame.turn, size, 0.0, material, alpha));

@@ -1,113 +1,170 @@
-//! What stands in the racks: trays, GPUs about their NVSwitch, and the marks of nodes that are not well.
+//! The racks that are near enough to show their nodes.
 
-mod tray;
+mod cabinet;
+mod face;
+mod marks;
+
+use std::collections::BTreeMap;
 
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
-use switchyard_model::JobId;
-use switchyard_view::layout::racks::{RackPlace, is_far, rack_places, tray_at, tray_scale};
+use switchyard_fabric::Part;
+use switchyard_model::{JobId, NodeId, RackId};
+use switchyard_view::layout::face::RackShape;
+use switchyard_view::layout::pose::Pose;
+use switchyard_view::layout::racks::{PlacedRack, full_racks};
+use switchyard_view::scene_hardware::{Build, Condition, Instance};
 use switchyard_view::scene_state::{Health, Node, Rack, Run, SceneState, Slot};
 
-use self::tray::Tray;
+use self::face::NodeFace;
 use super::draw_list::{DrawList, Frame};
+use super::drawer::{Sliding, slide};
 use super::flights::{Flights, fly};
-use super::{CurrentScene, Hovered, ReducedMotion, ease_out};
+use super::{CurrentScene, Hovered, ReducedMotion, approach};
 use crate::app::AppSystems;
+use crate::camera::Sight;
 use crate::render::{Picture, Zone};
+use crate::theme::palette::MaterialId;
 
-/// How long a GPU takes to stand up and to lie down, and a tray to drop, in seconds.
+/// How long a GPU takes to fill and to drain, and a dead node's cross to appear, in seconds.
 const RISE: f32 = 0.26;
 const SINK: f32 = 0.32;
 const FALL: f32 = 0.5;
 /// Part of each second for which the mark of a suspect is bright.
 const BRIGHT: f32 = 0.6;
-/// How far a tray without power hangs, in degrees.
-const HANG_DEG: f32 = 4.3;
+/// A rack gets its fine details at the first of these widths, in pixels, and loses them at the second. The gap prevents flicker.
+const CLOSE: (f32, f32) = (160.0, 138.0);
 
 pub(super) fn plugin(app: &mut App) {
     // A slot must not show a job while its block is still in the air.
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).after(fly));
+    app.add_systems(Update, draw.in_set(AppSystems::Mirror).after(fly).after(slide));
 }
 
 /// A rack as it was drawn last.
+#[derive(Default)]
 struct RackView {
     zone: Zone,
-    place: RackPlace,
     drawn: Option<Drawn>,
-    lifted: Option<JobId>,
     nodes: Vec<NodeView>,
 }
 
-/// What a rack was drawn from.
+/// What a rack is drawn from.
 #[derive(PartialEq)]
 struct Drawn {
+    pose: Pose,
+    shape: RackShape,
+    build: Build,
     nodes: Vec<Node>,
+    faults: Vec<(Part, Condition)>,
+    instances: Vec<Instance>,
+    is_apart: bool,
+    /// The node whose bay is empty, because its drawer is out.
+    open: Option<NodeId>,
+    /// The job under the pointer.
+    lifted: Option<JobId>,
     /// Whether the marks of suspects are bright.
     bright: bool,
+    is_close: bool,
+}
+
+/// What all racks are drawn with in this frame.
+#[derive(Clone, Copy, PartialEq)]
+struct Surroundings {
+    open: Option<NodeId>,
+    lifted: Option<JobId>,
+    bright: bool,
+}
+
+impl Drawn {
+    fn of(scene: &SceneState, placed: &PlacedRack<'_>, around: Surroundings, is_close: bool) -> Self {
+        let (rack, hardware) = (placed.rack, &scene.hardware);
+        let is_here = |id: &NodeId| rack.nodes.iter().any(|node| node.id == *id);
+        let faults = hardware
+            .faults
+            .iter()
+            .filter(|(part, _)| Thing::Part(*part).node().as_ref().is_some_and(is_here));
+        Drawn {
+            pose: placed.place.pose,
+            shape: placed.shape,
+            build: hardware.build.clone(),
+            nodes: rack.nodes.clone(),
+            faults: faults.copied().collect(),
+            instances: rack.nodes.iter().flat_map(|node| hardware.instances_on(node.id)).cloned().collect(),
+            is_apart: rack.is_apart(),
+            open: around.open.filter(is_here),
+            lifted: around.lifted.filter(|job| runs_here(rack, *job)),
+            bright: around.bright || !rack.nodes.iter().any(|node| node.health == Health::Suspect),
+            is_close,
+        }
+    }
+
+    fn condition(&self, part: Part) -> Option<Condition> {
+        self.faults.iter().find(|(broken, _)| *broken == part).map(|(_, condition)| *condition)
+    }
+}
+
+/// The color of a part in this condition.
+pub(super) const fn part_material(condition: Option<Condition>, healthy: MaterialId) -> MaterialId {
+    match condition {
+        None => healthy,
+        Some(Condition::Slow) => MaterialId::Warn,
+        Some(Condition::Dead) => MaterialId::Bad,
+    }
 }
 
 /// A node between two states.
 #[derive(Clone, Default)]
 struct NodeView {
     slots: Vec<SlotView>,
-    /// How far its tray has dropped, 0 to 1.
+    /// How far the cross of a dead node has appeared, 0 to 1.
     fall: f32,
 }
 
 /// A slot between two states.
 #[derive(Clone, Copy, Default)]
 struct SlotView {
-    /// What stands on it, also while it sinks.
+    /// The job on it, also while it drains.
     run: Option<Run>,
-    /// How far it has risen, 0 to 1.
+    /// How far it has filled, 0 to 1.
     level: f32,
     /// Whether a job is on its way to it.
     awaits: Option<u8>,
 }
 
 fn draw(
-    scene: Res<CurrentScene>,
-    hovered: Res<Hovered>,
-    flights: Res<Flights>,
-    reduced: Res<ReducedMotion>,
+    (scene, sight, sliding): (Res<CurrentScene>, Res<Sight>, Res<Sliding>),
+    (hovered, flights, reduced): (Res<Hovered>, Res<Flights>, Res<ReducedMotion>),
     time: Res<Time<Real>>,
     mut picture: ResMut<Picture>,
-    mut views: Local<Vec<RackView>>,
-    mut count: Local<usize>,
+    mut views: Local<BTreeMap<RackId, RackView>>,
+    mut before: Local<Option<Surroundings>>,
 ) {
     let seconds = if reduced.0 { f32::INFINITY } else { time.delta_secs().min(0.1) };
-    let racks = &scene.0.racks;
-    if *count != racks.len() {
-        *count = racks.len();
-        for view in views.drain(..) {
-            picture.remove(view.zone);
+    let around = Surroundings {
+        open: sliding.node(),
+        lifted: hovered_job(&scene.0, hovered.0),
+        bright: reduced.0 || time.elapsed_secs().fract() < BRIGHT,
+    };
+    let may_differ = before.replace(around) != Some(around) || scene.is_changed();
+    let mut gone = std::mem::take(&mut *views);
+    for placed in full_racks(&scene.0) {
+        let mut view = gone.remove(&placed.rack.id).unwrap_or_default();
+        let was_close = view.drawn.as_ref().map(|drawn| drawn.is_close);
+        let moves =
+            view.step(placed.rack, &flights, if was_close.is_none() { f32::INFINITY } else { seconds });
+        let is_close = sight.pixels_per_meter(placed.place.pose.at)
+            > if was_close == Some(true) { CLOSE.1 } else { CLOSE.0 };
+        if moves || may_differ || was_close != Some(is_close) {
+            let drawn = Drawn::of(&scene.0, &placed, around, is_close);
+            if moves || view.drawn.as_ref() != Some(&drawn) {
+                let draw_list = view.draw_list(&drawn);
+                picture.print(&mut view.zone, &draw_list);
+                view.drawn = Some(drawn);
+            }
         }
-        for place in rack_places(racks.len()).into_iter().filter(|place| !is_far(place, racks.len())) {
-            // Far racks are blocks; the first row comes first, so all near ones have their views.
-            views.push(RackView {
-                zone: Zone::default(),
-                place,
-                drawn: None,
-                lifted: None,
-                nodes: Vec::new(),
-            });
-        }
+        views.insert(placed.rack.id, view);
     }
-    let lifted = hovered_job(&scene.0, hovered.0);
-    let bright = reduced.0 || time.elapsed_secs().fract() < BRIGHT;
-    for (view, rack) in views.iter_mut().zip(racks) {
-        let lifted = lifted.filter(|&job| runs_here(rack, job));
-        let fresh = view.drawn.is_none();
-        let moves = view.step(rack, &flights, if fresh { f32::INFINITY } else { seconds });
-        let bright = bright || !rack.nodes.iter().any(|node| node.health == Health::Suspect);
-        let same = |drawn: &Drawn| drawn.bright == bright && drawn.nodes == rack.nodes;
-        if moves || view.lifted != lifted || !view.drawn.as_ref().is_some_and(same) {
-            view.lifted = lifted;
-            let draw_list = view.draw_list(rack, bright);
-            picture.print(&mut view.zone, &draw_list);
-            view.drawn = Some(Drawn { nodes: rack.nodes.clone(), bright });
-        }
-    }
+    gone.into_values().for_each(|view| picture.remove(view.zone));
 }
 
 /// The job under the pointer, if it runs.
@@ -138,37 +195,16 @@ impl RackView {
         moved
     }
 
-    fn draw_list(&self, rack: &Rack, bright: bool) -> DrawList {
-        let mut draw_list = DrawList::default();
-        let frame = Frame::from(self.place.pose);
-        let count = rack.nodes.len();
-        for (i, (node, view)) in rack.nodes.iter().zip(&self.nodes).enumerate() {
-            let tray = Tray {
-                frame: frame.moved(tray_at(i, count)).turned(hang(view.fall)),
-                node,
-                view,
-                scale: tray_scale(count),
-                lifted: self.lifted,
-                bright,
-                parted: node.apart != rack.is_apart(),
-            };
-            tray.draw(&mut draw_list);
+    fn draw_list(&self, rack: &Drawn) -> DrawList {
+        let (mut draw_list, frame) = (DrawList::default(), Frame::from(rack.pose));
+        cabinet::draw(&mut draw_list, &frame, rack);
+        for (place, (node, view)) in rack.nodes.iter().zip(&self.nodes).enumerate() {
+            if rack.open != Some(node.id) {
+                NodeFace { frame, rack, face: rack.shape.face(place), node, view }.draw(&mut draw_list);
+            }
         }
         draw_list
     }
-}
-
-/// A tray without power hangs down at the front and to the side.
-fn hang(fall: f32) -> Quat {
-    let angle = (HANG_DEG * ease_out(fall)).to_radians();
-    Quat::from_rotation_x(angle * 0.8) * Quat::from_rotation_z(-angle)
-}
-
-/// Moves a value towards a target by a step; says whether it moved.
-fn approach(value: &mut f32, target: f32, step: f32) -> bool {
-    let before = *value;
-    *value = if target > before { (before + step).min(target) } else { (before - step).max(target) };
-    (*value - before).abs() > 0.0
 }
 
 impl SlotView {

@@ -6,6 +6,7 @@ mod parts;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_model::NodeId;
 use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 
 use crate::events::EventFilter;
@@ -135,6 +136,8 @@ pub enum Intent {
     Frame,
     /// The camera shows this.
     Show(Thing),
+    /// This node slides out of its rack, and the camera looks into it. Without one, the open node slides back.
+    OpenNode(Option<NodeId>),
     /// The list of keys appears or goes away.
     ToggleHelp,
     /// Dark or light.
@@ -213,7 +216,7 @@ pub enum FleetChoice {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use switchyard_model::{NodeId, ReplicaId};
+    use switchyard_model::ReplicaId;
 
     #[test]
     fn intents_are_written_as_the_host_page_and_the_tests_write_them() {

@@ -24,7 +24,7 @@ pub(super) fn partition(world: &World, side: BTreeSet<Endpoint>) -> Result<Comma
 pub fn side_of(world: &World, thing: Thing) -> Result<BTreeSet<Endpoint>, IntentError> {
     let side: BTreeSet<Endpoint> = match known(world, thing)? {
         Thing::Replica(id) => BTreeSet::from([Endpoint::Replica(id)]),
-        Thing::Node(id) | Thing::Slot(id, _) => BTreeSet::from([Endpoint::Node(id)]),
+        Thing::Node(id) | Thing::Slot(id, _) | Thing::Mig(id, _) => BTreeSet::from([Endpoint::Node(id)]),
         Thing::Rack(rack) | Thing::Leaf(rack) => {
             nodes_of(world, rack).iter().copied().map(Endpoint::Node).collect()
         }
@@ -33,7 +33,9 @@ pub fn side_of(world: &World, thing: Thing) -> Result<BTreeSet<Endpoint>, Intent
             let nodes = record.into_iter().flat_map(|record| record.placement.nodes());
             nodes.map(Endpoint::Node).collect()
         }
-        Thing::Spine(_) | Thing::Signal | Thing::Storage | Thing::Accounting => BTreeSet::new(),
+        Thing::Part(_) | Thing::Spine(_) | Thing::Signal | Thing::Storage | Thing::Accounting => {
+            BTreeSet::new()
+        }
     };
     if side.is_empty() {
         return Err(IntentError::NotCuttable { thing: thing_name(world, thing) });

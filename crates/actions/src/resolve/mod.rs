@@ -17,6 +17,7 @@ use crate::intent::Intent;
 use crate::intent_error::IntentError;
 use crate::past::BOUNDS;
 use crate::policy::policy_wanted;
+use crate::slots::Slots;
 use crate::switch::backfill_wanted;
 use crate::thing::Thing;
 use crate::timeline::StopCondition;
@@ -96,10 +97,7 @@ fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Int
         Intent::Faster => Action::SetSpeed(pace::faster(now.speed)),
         Intent::Slower => Action::SetSpeed(pace::slower(now.speed)),
         Intent::KillNode => {
-            let selected = now.selection.last().and_then(|thing| match *thing {
-                Thing::Node(node) | Thing::Slot(node, _) => Some(node),
-                _ => None,
-            });
+            let selected = now.selection.last().and_then(|thing| thing.node());
             let selected = selected.filter(|node| has_power(now.world, Thing::Node(*node)));
             let node = selected.or_else(|| victim::node_to_kill(now.world)).ok_or(IntentError::NoNodeIsUp)?;
             Action::Apply(vec![Command::CrashNode(node)])
@@ -160,6 +158,12 @@ pub fn known(world: &World, thing: Thing) -> Result<Thing, IntentError> {
         Thing::Rack(id) | Thing::Leaf(id) => ((id.0 as usize) < fleet.racks().len(), "rack"),
         Thing::Spine(_) | Thing::Signal => (true, "switch"),
         Thing::Storage | Thing::Accounting => (true, "service"),
+        Thing::Mig(node, unit) => (Slots::of(world, node).is_instance(unit.into()), "MIG instance"),
+        // All nodes of an NVL72 share its NVSwitches, which have one name each.
+        Thing::Part(part) => {
+            let part = world.fabric().and_then(|fabric| fabric.check(part).ok());
+            return part.map(Thing::of_part).ok_or(IntentError::NoSuchThing { kind: "part" });
+        }
     };
     if there { Ok(thing) } else { Err(IntentError::NoSuchThing { kind }) }
 }

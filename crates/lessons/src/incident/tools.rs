@@ -82,12 +82,14 @@ pub(super) fn rows(case: &Case) -> Vec<(String, Vec<Control>)> {
 /// For the inspector of a thing.
 pub fn of_thing(world: &World, thing: Thing) -> Vec<(&'static str, Intent)> {
     match thing {
-        Thing::Node(node) | Thing::Slot(node, _) => filled(NODE, &node_name(world.fleet(), node)),
+        Thing::Node(node) | Thing::Slot(node, _) | Thing::Mig(node, _) => {
+            filled(NODE, &node_name(world.fleet(), node))
+        }
         Thing::Job(job) => filled(JOB, &job.to_string()),
         Thing::Replica(_) => filled(CONTROLLER, ""),
         Thing::Accounting => [filled(&RECORDS[..1], ""), filled(DATABASE, "")].concat(),
         Thing::Storage => [filled(&CONTROLLER[2..3], ""), filled(&DATABASE[2..3], "")].concat(),
         Thing::Signal => [filled(&SLURM[2..], ""), filled(&RECORDS[2..], "")].concat(),
-        Thing::Rack(_) | Thing::Leaf(_) | Thing::Spine(_) => filled(ALL_NODES, ""),
+        Thing::Rack(_) | Thing::Leaf(_) | Thing::Spine(_) | Thing::Part(_) => filled(ALL_NODES, ""),
     }
 }

@@ -15,6 +15,7 @@ use switchyard_terminal::Session;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
 use switchyard_view::captions::{Caption, Context, headline, story};
+use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::inspector::InspectorView;
@@ -114,6 +115,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     let cost = story.as_ref().and_then(|story| story.cost.clone());
     let caption = inspector.as_ref().map(Caption::of_selection).or(story);
     let view = PageView {
+        cards: Cards::default(),
         state,
         bar: ActionBarView::of(world, Pace { playing: false, speed: 60.0, reached: 60.0 }),
         metrics: MetricsView { cost, ..MetricsView::of(world, baseline) },

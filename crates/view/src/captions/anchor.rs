@@ -8,11 +8,14 @@ use switchyard_model::{JobId, NodeId};
 
 use super::caption::Anchor;
 use crate::layout::control::{CROWN, LogLevels};
+use crate::layout::drawer::Drawer;
+use crate::layout::fabric::SwitchRows;
 use crate::layout::labels::rest_of_queue;
 use crate::layout::measures::HEAD_HEIGHT;
-use crate::layout::pick::{Bounds, bounds_of, rack_bounds};
+use crate::layout::parts::rack_bounds;
+use crate::layout::pick::{Bounds, bounds_of};
 use crate::layout::pose::Pose;
-use crate::layout::racks::{is_far, rack_places};
+use crate::layout::racks::{Showing, placed_racks};
 use crate::scene_state::{Node, SceneState};
 
 /// The box around an anchor. A pending job that is too far back to be drawn is at the end of the queue.
@@ -44,13 +47,26 @@ pub fn lit_bounds(scene: &SceneState, things: &[Thing], most: usize) -> Vec<Boun
     let is_lit = |node: &Node| {
         lit.contains(&Thing::Node(node.id)) || jobs_on(node).any(|job| lit.contains(&Thing::Job(job)))
     };
-    let places = rack_places(scene.racks.len());
-    let racks = places.iter().zip(&scene.racks).filter(|(_, rack)| rack.nodes.iter().any(is_lit));
+    let racks = placed_racks(scene).into_iter().filter(|placed| placed.rack.nodes.iter().any(is_lit));
     let others = things.iter().filter(|thing| !matches!(thing, Thing::Node(_)));
     let mut all: Vec<Bounds> = others.filter_map(|thing| own_box(scene, *thing)).collect();
-    all.extend(racks.map(|(place, _)| rack_bounds(&place.pose)));
+    all.extend(racks.map(|placed| rack_bounds(&placed)));
     // With so much of the cluster involved, dimming the rest would point at nothing.
     if all.len() > most { Vec::new() } else { all }
+}
+
+/// The boxes that stay lit for the open node, or for the network and the job whose traffic it shows.
+pub fn close_up_bounds(scene: &SceneState, most: usize) -> Vec<Bounds> {
+    if let Some(Bounds { pose, size }) = Drawer::open(scene).map(|drawer| drawer.bounds()) {
+        // With the handles, and the cables that run into the rack.
+        return vec![Bounds { pose: pose.child(Vec3::Z * -0.1), size: size + Vec3::new(0.04, 0.0, 0.4) }];
+    }
+    let Some(network) = &scene.hardware.network else { return Vec::new() };
+    let mut boxes = lit_bounds(scene, network.job.map(Thing::Job).as_slice(), most - 1);
+    if network.job.is_none() || !boxes.is_empty() {
+        boxes.push(SwitchRows::of(scene, network).bounds());
+    }
+    boxes
 }
 
 fn jobs_on(node: &Node) -> impl Iterator<Item = JobId> {
@@ -67,11 +83,11 @@ fn boxes(scene: &SceneState, thing: Thing) -> Vec<Bounds> {
         }
         _ => return own_box(scene, thing).into_iter().collect(),
     };
-    let places = rack_places(scene.racks.len());
+    let racks = placed_racks(scene);
     let around = |node: NodeId| {
-        let place = places.get(scene.find_node(node)?.0)?;
-        if is_far(place, scene.racks.len()) {
-            Some(rack_bounds(&place.pose))
+        let placed = racks.get(scene.find_node(node)?.0)?;
+        if placed.showing == Showing::Block {
+            Some(rack_bounds(placed))
         } else {
             bounds_of(scene, Thing::Node(node))
         }

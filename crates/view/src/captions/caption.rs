@@ -4,7 +4,7 @@ use glam::Vec3;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
-use switchyard_model::{RackId, ReplicaId};
+use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
 
 use crate::inspector::InspectorView;
 
@@ -96,6 +96,10 @@ pub enum Shot {
     ControlPlane,
     /// One rack of a large cluster, together with the front of the queue.
     Rack(RackId),
+    /// The inside of the open node.
+    Node(NodeId),
+    /// The racks with the leaves and spines above them, for this job's traffic.
+    Network(Option<JobId>),
 }
 
 /// How the scene points at the subject of a caption.
@@ -175,10 +179,17 @@ impl Caption {
         Self::new(topic, title, body)
     }
 
-    pub fn of_selection(view: &InspectorView) -> Self {
-        let actions = view.acts.iter().filter(|act| act.intent != Intent::Frame).take(1);
-        let mut offers = vec![Offer::new("Zoom to", Intent::Frame)];
-        offers.extend(actions.map(|act| Offer::new(&act.words, act.intent.clone())));
+    /// The first button leads to a closer look. In the `open` node the visitor has one already, which leaves room for another action.
+    pub fn of_selection(view: &InspectorView, open: Option<NodeId>) -> Self {
+        let closer = match view.opens {
+            Some(node) if open == Some(node) => None,
+            Some(node) => Some(Offer::main("Open node", Intent::OpenNode(Some(node)))),
+            None if view.thing.part().is_some() => None,
+            None => Some(Offer::new("Zoom to", Intent::Frame)),
+        };
+        let actions = view.acts.iter().filter(|act| act.intent != Intent::Frame);
+        let actions = actions.map(|act| Offer::new(&act.words, act.intent.clone()));
+        let mut offers: Vec<Offer> = closer.into_iter().chain(actions).take(2).collect();
         offers.push(Offer::new("Inspect", Intent::OpenTab(Tab::Selected)));
         Caption { offers, ..Self::new(Topic::Selection, &view.headline, &view.detail) }
     }

@@ -3,6 +3,8 @@
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
 
+use switchyard_fabric::Part;
+
 use super::caption::{Anchor, Caption};
 use crate::layout::details::{Detail, outlines};
 use crate::scene_state::{Health, Kind, SceneState};
@@ -16,16 +18,41 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
         ),
         Thing::Slot(..) => (
             "GPU",
-            "A busy GPU is raised and has its job's color. An idle one is flat. Nodes without GPUs show their CPUs.",
+            "A busy GPU has its job's color, and an idle one is a gray outline. Nodes without GPUs show their CPUs.",
         ),
         Thing::Node(_) => {
             ("Node", "A node is a server that runs jobs. It sends the leader a heartbeat every few seconds.")
         }
         Thing::Rack(_) => ("Rack", "The nodes in a rack share a network switch and a power feed."),
-        Thing::Leaf(_) => {
-            ("Leaf switch", "A leaf switch connects one rack to the network. More lights mean more traffic.")
+        Thing::Leaf(_) => (
+            "Top-of-rack switch",
+            "This switch connects one rack to the control plane. More lights mean more messages.",
+        ),
+        Thing::Spine(_) => {
+            ("Management network", "These switches connect the racks to each other and to the control plane.")
         }
-        Thing::Spine(_) => ("Spine switch", "Spine switches connect the racks to each other."),
+        Thing::Part(Part::NvSwitch(..)) => (
+            "NVSwitch",
+            "NVSwitches let every GPU exchange data with every other at once, many times faster than PCIe or the network.",
+        ),
+        Thing::Part(Part::NvLink(..)) => {
+            ("NVLink", "NVLinks are the fast connections between a GPU and the NVSwitches.")
+        }
+        Thing::Part(Part::Nic(..)) => {
+            ("NIC", "A network interface card (NIC) connects a GPU to the GPUs in other nodes.")
+        }
+        Thing::Part(Part::Leaf(_)) => (
+            "Leaf switch",
+            "A leaf connects the NIC with the same number in many nodes, so it belongs to a rail and not to a rack.",
+        ),
+        Thing::Part(Part::Spine(_)) => {
+            ("Spine switch", "Spines carry the traffic that goes from one leaf to another.")
+        }
+        Thing::Part(_) => ("Part", "This is a part of the cluster's hardware."),
+        Thing::Mig(..) => (
+            "MIG instance",
+            "Multi-Instance GPU (MIG) splits one GPU into isolated parts, which the scheduler hands out like small GPUs.",
+        ),
         Thing::Replica(_) => (
             "Raft replica",
             "Each brick is an entry in this replica's log. It is hollow until committed, and its color shows the term.",
@@ -80,7 +107,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         ),
         Detail::Cable => (
             "Network cable",
-            "This cable links a rack to a spine switch. It glows with traffic and turns red when it is cut.",
+            "This cable links a rack to the control plane. It glows with traffic and turns red when it is cut.",
         ),
         Detail::Feed => {
             ("Power feed", "This rail powers the racks behind it. If it fails, they all go down together.")
@@ -149,6 +176,8 @@ pub fn tour(scene: &SceneState) -> Vec<Caption> {
         rack.map(|rack| Thing::Rack(rack.id)),
         node.map(|node| Thing::Node(node.id)),
         node.map(|node| Thing::Slot(node.id, 0)),
+        node.filter(|_| scene.hardware.build.has_nvlink())
+            .map(|node| Thing::Part(Part::NvSwitch(node.id, 0))),
         rack.map(|rack| Thing::Leaf(rack.id)),
         Some(Thing::Spine(0)),
         Some(Thing::Storage),

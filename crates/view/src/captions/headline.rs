@@ -1,15 +1,17 @@
 //! The caption before anything has been done: it says what the page is.
 
-use switchyard_actions::words::{counted, counted_are, unit};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::words::{counted, counted_are, node_name, unit};
+use switchyard_model::NodeId;
 use switchyard_sim::World;
 
-use super::caption::{Caption, Topic};
+use super::caption::{Caption, Offer, Topic};
 use crate::embed::Controls;
 
 /// `has_touch` is for pages that are probably used with a finger.
 pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     let unit = unit(world.fleet());
-    let key = format!("Each shelf is a node. Each lit block is a {unit} running a job.");
+    let key = format!("Each colored tile is a {unit} running a job.");
     if let Some(initial) = &world.environment().initial {
         let body =
             "Press Play to see one way it could continue. The Forecast view shows the range of start times.";
@@ -30,6 +32,30 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     Caption::new(
         Topic::Headline,
         title,
-        format!("{key} {} anything.", if has_touch { "Tap" } else { "Click" }),
+        format!("{key} {} a node to look inside.", if has_touch { "Tap" } else { "Click" }),
     )
+}
+
+/// The caption of an open node in which nothing is selected.
+pub fn inside_node(world: &World, node: NodeId, has_touch: bool) -> Caption {
+    let (name, click) = (node_name(world.fleet(), node), if has_touch { "Tap" } else { "Click" });
+    let hint = format!("{click} a part to see what it does, or to break it.");
+    let (title, body) = match world.fabric().map(|fabric| fabric.hardware()) {
+        Some(hardware) if !hardware.has_nvlink() => {
+            (format!("The GPUs in {name} talk over PCIe, without NVSwitches."), hint)
+        }
+        Some(hardware) if hardware.interconnect.nodes > 1 => {
+            (format!("The GPUs in {name} talk through the rack's NVSwitches."), hint)
+        }
+        Some(_) => (format!("The GPUs in {name} talk through its NVSwitches."), hint),
+        None => (
+            format!("This is the inside of {name}."),
+            "This cluster has no hardware preset, so its NVSwitches and network are not simulated."
+                .to_owned(),
+        ),
+    };
+    Caption {
+        offers: vec![Offer::new("Close", Intent::OpenNode(None))],
+        ..Caption::new(Topic::Selection, title, body)
+    }
 }

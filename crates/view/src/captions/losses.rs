@@ -70,7 +70,7 @@ fn lost_hours(world: &World, victims: &[Victim]) -> f64 {
 }
 
 /// `9.1`, or `554` where a decimal would say nothing.
-pub(super) fn hours(amount: f64) -> String {
+pub(crate) fn hours(amount: f64) -> String {
     if amount < 100.0 { format!("{amount:.1}") } else { grouped(amount.round() as u64) }
 }
 
@@ -89,6 +89,11 @@ fn exact_minutes(duration: SimDuration) -> String {
     }
 }
 
+/// Whether an interrupted job resumes from a checkpoint instead of starting over.
+pub(crate) fn has_checkpoints(world: &World) -> bool {
+    world.reliability().is_some_and(|reliability| reliability.checkpoint.is_some())
+}
+
 /// Nothing until the first of them is requeued.
 pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
     let unit = unit(world.fleet());
@@ -96,6 +101,11 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
     let lost = lost_hours(world, victims);
     let detail = match requeued[..] {
         [] => return None,
+        [only] if has_checkpoints(world) && world.cluster_state().job(only.job)?.attempt <= 2 => {
+            let each = SimDuration::from_secs_f64(lost * 3_600.0 / f64::from(only.units.max(1)))?;
+            format!("{} × {} not yet saved", counted(only.units.into(), unit), exact_minutes(each))
+        }
+        _ if has_checkpoints(world) => "Work that no checkpoint had saved".to_owned(),
         [only] => {
             let ran = only.ran()?;
             let this_attempt = f64::from(only.units) * ran.as_secs_f64() / 3_600.0;
@@ -112,12 +122,12 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
         value: hours(lost),
         unit: format!("{unit}-hours"),
         detail,
-        about: "The time that the affected jobs had already used when they were requeued. Without checkpoints, they start over.",
+        about: "The work that the affected jobs had done since their last checkpoint. Without checkpoints, that is all of it.",
         tone: Tone::Bad,
     })
 }
 
-pub(super) fn whole_minutes(duration: SimDuration) -> String {
+pub(crate) fn whole_minutes(duration: SimDuration) -> String {
     let secs = duration.as_secs_f64();
     span(SimDuration::from_secs(if secs < 60.0 { secs.round() } else { (secs / 60.0).round() * 60.0 } as u64))
 }

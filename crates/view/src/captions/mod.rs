@@ -12,15 +12,17 @@ mod losses;
 mod narrator;
 mod nodes;
 mod offers;
+mod parts;
 mod scenario;
 mod scheduling;
 mod story;
 #[cfg(test)]
 mod tests;
 
-pub use anchor::{anchor_bounds, lit_bounds};
+pub use anchor::{anchor_bounds, close_up_bounds, lit_bounds};
 pub use caption::{Anchor, Caption, Cost, Focus, Note, Offer, Shot, Tone, Topic};
-pub use headline::headline;
+pub use headline::{headline, inside_node};
+pub(crate) use losses::{has_checkpoints, hours, whole_minutes};
 pub use narrator::{Narrator, Reader};
 pub use scenario::scenario_caption;
 pub use scheduling::ringed;

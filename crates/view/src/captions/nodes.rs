@@ -9,7 +9,7 @@ use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic};
 use super::election::reaches;
-use super::losses::{Victim, cost, lost_work, victims, whole_minutes};
+use super::losses::{Victim, cost, has_checkpoints, lost_work, victims, whole_minutes};
 
 /// Some nodes as the subject of a sentence, with the words that agree with it.
 struct Subject {
@@ -134,7 +134,13 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
             Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)),
         );
     }
-    let title = format!("{name} {is} down, so {jobs} {} to start over.", if is_one { "has" } else { "have" });
+    let title = match (has_checkpoints(world), is_one) {
+        (true, true) => format!("{name} {is} down, so {jobs} goes back to its last checkpoint."),
+        (true, false) => format!("{name} {is} down, so {jobs} go back to their checkpoints."),
+        (false, _) => {
+            format!("{name} {is} down, so {jobs} {} to start over.", if is_one { "has" } else { "have" })
+        }
+    };
     Some(aftermath(world, title, &victims, (nodes, killed)))
 }
 
@@ -219,17 +225,18 @@ fn aftermath(
     } else if let Some((victim, at)) = victims.iter().find_map(|victim| Some((victim, victim.restarted?))) {
         let (job, when) = (Thing::Job(victim.job), minute(at, world.now()));
         let waited = at.since(victim.requeued.unwrap_or(at));
+        let from = if has_checkpoints(world) { "from saved work" } else { "from scratch" };
         let (title, body) = if is_one && waited.as_secs_f64() < 5.0 {
             (title, format!("Job {} lost {lost} and restarted right away on other nodes.", victim.job))
         } else if is_one {
             let waited = whole_minutes(waited);
             (
-                format!("Job {} restarted from scratch at {when}.", victim.job),
+                format!("Job {} restarted {from} at {when}.", victim.job),
                 format!("It lost {lost} and waited {waited} in the queue."),
             )
         } else {
             (
-                format!("{} have restarted from scratch.", all_of(victims.len(), "job")),
+                format!("{} have restarted {from}.", all_of(victims.len(), "job")),
                 format!("Together they lost {lost}."),
             )
         };

@@ -14,7 +14,7 @@ use switchyard_sim::faults::Phase;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 
 use super::caption::{Caption, Focus, Offer, Topic};
-use super::{election, nodes, offers, scheduling};
+use super::{election, nodes, offers, parts, scheduling};
 use crate::status::status;
 use crate::summary::RunSummary;
 
@@ -146,6 +146,7 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
         }
         Command::SetBackfill(on) => Some(scheduling::backfill_set(world, *on)),
         Command::SetPolicy(name) => Some(scheduling::policy_set(world, name)),
+        Command::Inject(fault) if fault.part().is_some() => parts::broken(world, fault, *at),
         _ => from_catalog(world, command),
     }
 }

@@ -26,7 +26,9 @@ impl InspectorView {
         let (subject, generic) = match self.thing {
             Thing::Job(_) => (name, "This job"),
             Thing::Node(_) => (name, "This node"),
-            Thing::Slot(..) => (name, name.split(" on ").next().unwrap_or(name)),
+            Thing::Slot(..) | Thing::Part(_) | Thing::Mig(..) => {
+                (name, name.split(" on ").next().unwrap_or(name))
+            }
             Thing::Leaf(_) => (name, "This switch"),
             Thing::Signal => ("The scheduler", "It"),
             _ => (name, "It"),

@@ -5,7 +5,8 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::resolve::has_power;
-use switchyard_actions::thing::{SLOTS_PER_NODE, Thing, units_of_slot};
+use switchyard_actions::slots::Slots;
+use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{
     counted, fault_name, grouped, moment, node_name, rack_name, relative, shows_gpus, span, unit, unit_on,
     units_of, units_on,
@@ -20,6 +21,7 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     let agent = world.agents().get(id.index())?;
     let mut view = InspectorView::new(world, Thing::Node(id));
     state(world, id, agent, &mut view);
+    reliability(world, id, &mut view);
     let (busy, all) = usage(world, id);
     view.fact("In use", format!("{busy} of {}", counted(all.into(), unit_on(world.fleet(), id))));
     for part in agent.running() {
@@ -35,7 +37,7 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     for (gpu, fault) in agent.gpus().iter() {
         let known = if knows(world, id, gpu) { "" } else { " (not detected yet)" };
         let words = format!("GPU {gpu}: {}{known}", fault_name(fault));
-        view.link("Failed", words, Thing::Slot(id, slot_of(all, gpu)));
+        view.link("Failed", words, Thing::Slot(id, Slots::of(world, id).of_unit(gpu)));
     }
     if let [only] = agent.running().collect::<Vec<_>>().as_slice() {
         view.account =
@@ -57,6 +59,19 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     let to_reset = agent.gpus().with(GpuFault::MemoryError);
     view.acts.extend(to_reset.slots().map(|gpu| command_act(world, Command::ResetGpu { node: id, gpu })));
     Some(view)
+}
+
+/// A random failure, or the node's role as a hot spare.
+fn reliability(world: &World, id: NodeId, view: &mut InspectorView) {
+    if let Some(failure) = world.node_failure(id) {
+        let (since, until) = (moment(failure.since, world.now()), moment(failure.until, world.now()));
+        view.evidence = format!("{} {}", view.detail, view.evidence).trim_end().to_owned();
+        view.detail =
+            format!("It failed at {since} ({}), and will be repaired at {until}.", failure.cause.label());
+    } else if world.spares().any(|spare| spare == id) {
+        view.say("is a hot spare");
+        view.detail = "It stays idle until it takes the place of a node that fails.".to_owned();
+    }
 }
 
 /// What the control plane holds of the node, and what is true; the two may differ for a while.
@@ -211,11 +226,13 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     let node = fleet.node(id)?;
     let agent = world.agents().get(id.index())?;
     let mut view = InspectorView::new(world, Thing::Slot(id, slot));
-    let units = units_on(fleet, id, &node.capacity);
-    let range = units_of_slot(units, slot);
+    let slots = Slots::of(world, id);
+    let range = slots.units(slot);
     let (mut is, mut has) = ("is", "has");
-    if range.len() > 1 {
-        view.title = format!("{}s {} to {} on {}", unit_on(fleet, id), range.start, range.end - 1, node.name);
+    if let [first, .., last] = range[..]
+        && !slots.is_instance(first)
+    {
+        view.title = format!("{}s {first} to {last} on {}", unit_on(fleet, id), node.name);
         (is, has) = ("are", "have");
     }
     let part = part_on(shows_gpus(fleet, id), agent, &range);
@@ -226,7 +243,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
             world.cluster_state().job(part.job).map(|record| accounts.number(&record.spec.account));
     }
     let held =
-        kubernetes::held_on(world, id).find(|(_, share)| range.clone().any(|gpu| share.gpus.contains(gpu)));
+        kubernetes::held_on(world, id).find(|(_, share)| range.iter().any(|gpu| share.gpus.contains(*gpu)));
     let reservation =
         world.plan().and_then(|plan| plan.head_reservation()).filter(|first| first.nodes.contains(&id));
     if let Some((gpu, fault)) = agent.gpus().iter().find(|(gpu, _)| range.contains(gpu)) {
@@ -272,35 +289,30 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     }
     view.link("Node", node.name.to_string(), Thing::Node(id));
     view.acts_of_hosts(world, is_cut(world, Endpoint::Node(id)));
+    super::part::complete_gpu(world, id, slot, &mut view);
     Some(view)
 }
 
-/// The job on a slot of the picture.
-pub(crate) fn job_on(world: &World, id: NodeId, slot: u8) -> Option<JobId> {
-    let units = units_on(world.fleet(), id, &world.fleet().node(id)?.capacity);
-    let part =
-        part_on(shows_gpus(world.fleet(), id), world.agents().get(id.index())?, &units_of_slot(units, slot))?;
-    Some(part.job)
+/// The job that a thing is, or that runs on it.
+pub(crate) fn job_of(world: &World, thing: Thing) -> Option<JobId> {
+    let (id, units) = match thing {
+        Thing::Job(job) => return Some(job),
+        Thing::Slot(id, slot) => (id, Slots::of(world, id).units(slot)),
+        Thing::Mig(id, unit) => (id, vec![unit.into()]),
+        _ => return None,
+    };
+    Some(part_on(shows_gpus(world.fleet(), id), world.agents().get(id.index())?, &units)?.job)
 }
 
 /// What runs on these units of a node.
-fn part_on(gpus: bool, agent: &Agent, range: &std::ops::Range<u32>) -> Option<RunningPart> {
+fn part_on(gpus: bool, agent: &Agent, units: &[u32]) -> Option<RunningPart> {
     // GPUs have numbers; processors are taken in the order of the jobs.
     let mut before = 0;
     agent.running().find(|part| {
-        if gpus {
-            return range.clone().any(|unit| part.share.gpus.contains(unit));
-        }
-        let mine = before..before + part.share.cpus;
-        before = mine.end;
-        mine.start < range.end && range.start < mine.end
+        let cpus = before..before + part.share.cpus;
+        before = cpus.end;
+        units.iter().any(|unit| if gpus { part.share.gpus.contains(*unit) } else { cpus.contains(unit) })
     })
-}
-
-/// The slot of the picture that stands for this unit.
-fn slot_of(units: u32, unit: u32) -> u8 {
-    let slots = 0..SLOTS_PER_NODE as u8;
-    slots.into_iter().find(|slot| units_of_slot(units, *slot).contains(&unit)).unwrap_or(0)
 }
 
 pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {
@@ -318,7 +330,7 @@ pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {
         .sum();
     view.say(format!("has {up} of {} powered on", counted(rack.nodes.len() as u64, "node")));
     view.detail = in_use(busy, all, unit(world.fleet()));
-    view.evidence = "Its nodes share a power feed and a leaf switch.".to_owned();
+    view.evidence = "Its nodes share a power feed and the switch on top.".to_owned();
     view.fact("In use", format!("{busy} of {}", counted(all.into(), unit(world.fleet()))));
     for node in &rack.nodes {
         let word = match world.node_state(*node) {
@@ -329,7 +341,7 @@ pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {
         };
         view.link("Nodes", format!("{}, {word}", node_name(world.fleet(), *node)), Thing::Node(*node));
     }
-    view.link("Network", "leaf switch", Thing::Leaf(id));
+    view.link("Network", "top-of-rack switch", Thing::Leaf(id));
     let cut = rack.nodes.iter().any(|node| is_cut(world, Endpoint::Node(*node)));
     if cut {
         view.detail = "A network partition separates some or all of its nodes from the leader.".to_owned();
@@ -346,7 +358,10 @@ pub(super) fn leaf(world: &World, id: RackId) -> Option<InspectorView> {
     let works = has_power(world, Thing::Leaf(id));
     if works {
         view.say("is up");
-        view.detail = format!("It connects the nodes in rack {} to the spine switches.", rack_name(id));
+        view.detail = match world.fabric() {
+            Some(_) => "It carries the rack's heartbeats and commands. Jobs exchange their data on a separate network.".to_owned(),
+            None => format!("It connects the nodes in rack {} to the spine switches.", rack_name(id)),
+        };
         view.evidence = "Its cable glows when it carries traffic.".to_owned();
     } else {
         view.chip("failed", Tone::Bad, Some(Mark::Cross));
@@ -366,7 +381,7 @@ pub(super) fn spine(world: &World, number: u8) -> InspectorView {
     let mut view = InspectorView::new(world, Thing::Spine(number));
     let carried: u64 = world.traffic().iter().sum();
     view.say("connects the racks to each other");
-    view.detail = "It links every leaf switch with the control plane and the login host.".to_owned();
+    view.detail = "It links the switch in each rack with the control plane and the login host.".to_owned();
     view.evidence = format!("Network latency is at least {} µs.", grouped(world.timing().latency_micros));
     view.fact(
         "Traffic",
@@ -375,18 +390,4 @@ pub(super) fn spine(world: &World, number: u8) -> InspectorView {
     view.fact("In flight", counted(world.flights().len() as u64, "message"));
     view.fact("Partitions", world.network().partitions().len().to_string());
     view
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_slots_of_a_node_stand_for_all_its_units_and_each_once() {
-        for units in [1, 8, 9, 64, 100] {
-            let slots = 0..(units.min(8) as u8);
-            let all: Vec<u32> = slots.flat_map(|slot| units_of_slot(units, slot)).collect();
-            assert_eq!(all, (0..units).collect::<Vec<_>>());
-        }
-    }
 }

@@ -5,7 +5,9 @@ mod control;
 mod job;
 pub mod limit;
 mod machine;
+pub(crate) mod part;
 mod service;
+mod speed;
 #[cfg(test)]
 mod tests;
 
@@ -18,11 +20,14 @@ use switchyard_actions::mark::Mark;
 use switchyard_actions::resolve::has_power;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{listed, thing_name};
+use switchyard_fabric::Part;
 use switchyard_lessons::incident;
+use switchyard_model::NodeId;
+use switchyard_sim::faults::Fault;
 use switchyard_sim::{Command, World};
 
 pub use self::caption::{DETAIL_CHARS, HEADLINE_CHARS};
-pub(crate) use self::machine::job_on;
+pub(crate) use self::machine::job_of;
 
 /// How a chip looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,6 +110,8 @@ pub struct InspectorView {
     pub facts: Vec<Fact>,
     /// What can be done.
     pub acts: Vec<Act>,
+    /// The node that shows the thing when it is opened.
+    pub opens: Option<NodeId>,
 }
 
 impl InspectorView {
@@ -121,14 +128,27 @@ impl InspectorView {
             Thing::Signal => Some(control::signal(world)),
             Thing::Storage => Some(service::storage(world)),
             Thing::Accounting => Some(service::accounting(world)),
+            Thing::Part(Part::Gpu(node, gpu)) => machine::slot(world, accounts, node, gpu as u8),
+            Thing::Part(part) => part::view(world, part),
+            Thing::Mig(node, unit) => part::instance(world, accounts, node, unit),
         }?;
+        if let Thing::Job(job) = thing {
+            speed::complete(world, job, &mut view);
+        }
         let own = if let Thing::Slot(node, _) = thing { Thing::Node(node) } else { thing };
         // An injected fault takes over the caption, unless there is something more urgent to report.
         let has_ended = matches!(thing, Thing::Job(_)) && view.limit.is_none();
         let looks_normal = !has_ended && view.chips.iter().all(|chip| chip.tone == Tone::Plain);
-        for fault in fault_display::shown(world).filter(|fault| fault_display::thing_of(fault) == Some(own)) {
+        for fault in fault_display::shown(world).filter(|fault| is_on(fault, own)) {
+            // A part explains its own fault.
+            if fault.part().is_some() && own != thing {
+                continue;
+            }
             view.chips.retain(|chip| chip.words != "up");
             view.chip(fault.kind.entry().name, Tone::Bad, Some(Mark::Cross));
+            if let Some(part) = fault.part().map(Thing::of_part) {
+                view.link("Faulty part", thing_name(world, part), part);
+            }
             if looks_normal && own == thing {
                 let what = if fault.kind.entry().announced { "a fault" } else { "a silent fault" };
                 view.say(format!("has {what}: {}", fault.kind.entry().name));
@@ -175,6 +195,7 @@ impl InspectorView {
             limit: limit::LimitView::of(world, thing),
             facts: Vec::new(),
             acts: vec![act(Intent::Frame, "Zoom to")],
+            opens: thing.node(),
         }
     }
 
@@ -205,6 +226,14 @@ impl InspectorView {
         if is_cut {
             self.acts.push(act(Intent::Heal, "Heal"));
         }
+    }
+}
+
+/// The fault of a part is also its node's.
+fn is_on(fault: &Fault, thing: Thing) -> bool {
+    match fault.part() {
+        Some(part) => Thing::Part(part).node().map(Thing::Node) == Some(thing),
+        None => fault_display::thing_of(fault) == Some(thing),
     }
 }
 

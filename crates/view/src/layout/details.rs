@@ -10,12 +10,12 @@ use super::control::{CROWN, LogLevels, replica_angle, replica_pose};
 use super::cut::cut_lines;
 use super::lane::lane_pose;
 use super::measures::{
-    COLUMN, CONTROL_RADIUS, HEAD_HEIGHT, LANE_DEPTH, LANE_LENGTH, LEAF, PLATFORM_HEIGHT, RACK, TIMER_RADIUS,
+    COLUMN, CONTROL_RADIUS, HEAD_HEIGHT, LANE_DEPTH, LANE_LENGTH, PLATFORM_HEIGHT, RACK, TIMER_RADIUS,
     WALL_HEIGHT,
 };
 use super::paths::{Way, arc, cable, spine_plug, track};
 use super::pick::{Ray, pick};
-use super::racks::{is_far, leaf_at, rack_places, spine_poses, tray_at};
+use super::racks::{PlacedRack, full_racks, spine_poses};
 use super::services::service_pipe;
 use crate::scene_state::{Health, Kind, Node, Role, SceneState};
 
@@ -143,16 +143,15 @@ fn of_control_plane(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f
 }
 
 fn of_racks(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f32)) {
-    let (places, spines) = (rack_places(scene.racks.len()), spine_poses(scene.spines.len()));
-    for (place, rack) in places.iter().zip(&scene.racks).filter(|(place, _)| !is_far(place, places.len())) {
+    let spines = spine_poses(scene.spines.len());
+    for placed @ PlacedRack { rack, place, shape, .. } in full_racks(scene) {
         for (i, node) in rack.nodes.iter().enumerate() {
             if let Some(detail) = worn_by(node) {
-                let front = tray_at(i, rack.nodes.len()) + Vec3::new(0.0, 0.2, RACK.z / 2.0);
-                add(detail, vec![place.pose.world(front); 2], THIN);
+                add(detail, vec![placed.node_front(i); 2], THIN);
             }
         }
-        let socket = place.pose.world(leaf_at() + Vec3::Y * LEAF.y);
-        for spine in &spines {
+        let socket = place.pose.world(Vec3::Y * shape.size.y);
+        for spine in spines.iter().filter(|_| scene.shows_gantry()) {
             add(Detail::Cable, cable(spine_plug(spine, place.angle), socket, 6), THIN);
         }
         add(
@@ -182,6 +181,10 @@ fn worn_by(node: &Node) -> Option<Detail> {
 /// The detail that a ray touches, and where.
 pub fn pick_detail(scene: &SceneState, ray: &Ray) -> Option<(Detail, Vec3)> {
     let hit = pick(scene, ray);
+    // The parts of an open node are explained by themselves.
+    if scene.hardware.open.is_some() {
+        return None;
+    }
     if let Some((Thing::Node(node) | Thing::Slot(node, _), distance)) = hit {
         let (rack, place) = scene.find_node(node)?;
         return Some((worn_by(&scene.racks[rack].nodes[place])?, ray.origin + ray.direction * distance));

@@ -5,10 +5,12 @@ use switchyard_actions::camera::{DISTANCE, View};
 use switchyard_model::RackId;
 
 use super::control::replica_pose;
+use super::drawer::{Drawer, WIDTH};
+use super::fabric::SwitchRows;
 use super::lane::{lane_blocks, lane_pose};
 use super::measures::{RACK, SIGNAL, SPINE, SPINE_HEIGHT};
 use super::pick::Bounds;
-use super::racks::{rack_places, spine_poses};
+use super::racks::{PlacedRack, placed_racks, rack_places, spine_poses};
 use crate::scene_state::SceneState;
 
 /// Vertical opening of the lens in degrees: a long lens, so that verticals stay upright.
@@ -79,14 +81,50 @@ pub fn rack_and_queue(scene: &SceneState, rack: RackId, free: Vec2, canvas_heigh
     fit(&points, HOME_YAW_DEG, whole.pitch_deg, free * 0.92, canvas_height)
 }
 
+/// The view into an open node: from the side on a wide canvas, and along the drawer on an upright one.
+pub fn open_node(drawer: &Drawer, free: Vec2, canvas_height: f32) -> View {
+    let (turn, pitch) = if free.x > 1.1 * free.y { (62.0, 47.0) } else { (8.0, 58.0) };
+    // The camera stands on the side that is nearer to where it came from.
+    let facing = drawer.pose.yaw.to_degrees();
+    let yaw = facing + if facing > 14.0 { -turn } else { turn };
+    let corners = [0.1, drawer.length + 0.04].into_iter().flat_map(|z| {
+        [(-0.5, 0.0), (0.5, 0.0), (-0.5, 0.14), (0.5, 0.14)].map(|(x, y)| Vec3::new(x * WIDTH, y, z))
+    });
+    let points: Vec<Vec3> = corners.map(|corner| drawer.pose.world(corner)).collect();
+    fit(&points, yaw, pitch, free * 0.97, canvas_height)
+}
+
+/// The view of the racks from the front, with the leaves and spines above them.
+pub fn network(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
+    let Some(network) = &scene.hardware.network else { return home(scene, free, canvas_height) };
+    let mut points = Vec::new();
+    let has_traffic = |placed: &PlacedRack<'_>| {
+        placed.rack.nodes.iter().any(|node| network.flows.iter().any(|flow| flow.node == node.id))
+    };
+    for placed in
+        placed_racks(scene).iter().filter(|placed| placed.place.row == network.row || has_traffic(placed))
+    {
+        points.extend([-0.6, 0.6].map(|x| placed.place.pose.world(Vec3::new(x, -0.3, RACK.z / 2.0))));
+    }
+    let rows = SwitchRows::of(scene, network);
+    let leaves = network.leaves.iter().filter_map(|leaf| rows.leaf(network, *leaf));
+    for Bounds { pose, size } in
+        leaves.chain(network.spines.iter().filter_map(|spine| rows.spine(network, *spine)))
+    {
+        points.extend([-0.6, 0.6].map(|x| pose.world(size * Vec3::new(x, 3.0, 0.0))));
+    }
+    let pitch = if network.row == 0 { 19.0 } else { 32.0 };
+    fit(&points, 0.0, pitch, free * 0.96, canvas_height)
+}
+
 /// Points that must be seen at home. The far end of a long queue may leave the picture.
 fn yard_points(scene: &SceneState) -> Vec<Vec3> {
     let mut points =
         vec![SIGNAL + Vec3::new(0.35, 0.0, 0.6), lane_pose(0.0).world(Vec3::new(0.0, 0.0, LANE_NUMBERS))];
-    for place in rack_places(scene.racks.len()) {
+    for PlacedRack { place, shape, .. } in placed_racks(scene) {
         for (x, y) in [(-0.5, 0.0), (0.5, 0.0), (-0.5, 1.0), (0.5, 1.0)] {
             // At the ends of a row, the back corners reach the farthest to the side.
-            let corner = |z: f32| place.pose.world(Vec3::new(x * RACK.x, y * RACK.y, z * RACK.z));
+            let corner = |z: f32| place.pose.world(Vec3::new(x, y, z) * shape.size);
             points.extend([corner(0.5), corner(-0.5)]);
         }
     }

@@ -12,7 +12,7 @@ use super::measures::{
     TIMER_RADIUS,
 };
 use super::pose::Pose;
-use super::racks::{is_far, rack_places};
+use super::racks::{PlacedRack, Showing, full_racks, placed_racks, rack_places};
 use super::services::services_platform;
 use crate::scene_state::{Health, Rack, Role, SceneState, Service, ServiceKind, ServiceState};
 
@@ -59,6 +59,8 @@ pub enum LabelKind {
     Tag,
     /// Name of a node that is not up, beside its tray.
     Trouble(Health),
+    /// Written on a component or a node's face. The flag says whether that surface is bright.
+    OnPart(bool),
 }
 
 /// Metres from the last replica to the words about the committed line.
@@ -117,8 +119,8 @@ pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
 /// Words in a box above the rack of a node.
 pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Label> {
     let rack = scene.find_node(node)?.0;
-    let above = Vec3::Y * (RACK.y + 0.24);
-    let at = rack_places(scene.racks.len()).get(rack)?.pose.world(above);
+    let PlacedRack { place, shape, .. } = *placed_racks(scene).get(rack)?;
+    let at = place.pose.world(Vec3::Y * (shape.size.y + 0.24));
     Some(Label { at, text, kind: LabelKind::Tag, thing: None, until: None })
 }
 
@@ -136,13 +138,13 @@ fn reservation(scene: &SceneState) -> Option<Label> {
     tag(scene, rack.nodes.first()?.id, text)
 }
 
-fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
-    let (count, is_cut) = (scene.racks.len(), scene.is_cut());
-    let places = rack_places(count);
-    for (place, rack) in places.iter().zip(&scene.racks).filter(|(place, _)| !is_far(place, count)) {
+pub(super) fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
+    let is_cut = scene.is_cut();
+    for PlacedRack { rack, place, shape, .. } in full_racks(scene) {
         // The floor in front of a back row is hidden by the row before it, so those racks have their names on top.
         let is_front = place.row == 0;
-        let at = place.pose.world(if is_front { Vec3::Z * (RACK.z / 2.0 + 0.3) } else { Vec3::Y * RACK.y });
+        let at =
+            place.pose.world(if is_front { Vec3::Z * (RACK.z / 2.0 + 0.3) } else { Vec3::Y * shape.size.y });
         let thing = Some(Thing::Rack(rack.id));
         let text =
             if is_cut && rack.is_apart() { format!("{} cut off", rack.name) } else { rack.name.to_string() };
@@ -150,8 +152,8 @@ fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
         for (i, node) in
             rack.nodes.iter().enumerate().filter(|(_, node)| is_front && node.health != Health::Up)
         {
-            let lip = super::racks::tray_at(i, rack.nodes.len()) + Vec3::new(0.0, 0.1, RACK.z / 2.0);
-            let edge = place.pose.world(lip - Vec3::X * RACK.x / 2.0);
+            let lip = shape.face(i).0.part(glam::vec2(0.0, -0.3), glam::Vec2::ZERO).point(0.0);
+            let edge = place.pose.world(lip - Vec3::X * shape.size.x / 2.0);
             // Left of the first rack is the floor; the names of others stand on half of their own trays.
             let is_first = rack.id == scene.racks[0].id;
             out.push(Label {
@@ -167,11 +169,12 @@ fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
 
 /// Far racks have no room for names: each row says left of it which ones stand there.
 fn far_rows(scene: &SceneState, out: &mut Vec<Label>) {
-    let places = rack_places(scene.racks.len());
-    let racks: Vec<_> = places.iter().zip(&scene.racks).collect();
-    for row in racks.chunk_by(|a, b| a.0.row == b.0.row).filter(|row| is_far(row[0].0, racks.len())) {
-        let at = row[0].0.pose.world(Vec3::new(-RACK.x * 0.8, 0.0, RACK.z / 2.0));
-        let text = format!("{} to {}", row[0].1.name, row[row.len() - 1].1.name);
+    let racks = placed_racks(scene);
+    for row in
+        racks.chunk_by(|a, b| a.place.row == b.place.row).filter(|row| row[0].showing == Showing::Block)
+    {
+        let at = row[0].place.pose.world(Vec3::new(-RACK.x * 0.8, 0.0, RACK.z / 2.0));
+        let text = format!("{} to {}", row[0].rack.name, row[row.len() - 1].rack.name);
         out.push(Label { at, text, kind: LabelKind::Row, thing: None, until: None });
     }
 }

@@ -20,36 +20,13 @@ pub const RACK_POST: f32 = 0.03;
 /// The leaf switch on top of a rack.
 pub const LEAF: Vec3 = Vec3::new(1.0, 0.11, 0.74);
 
-/// Height of the lowest tray's underside.
-pub const FIRST_TRAY: f32 = 0.18;
-/// Distance from tray to tray in a rack of four.
-pub const TRAY_PITCH: f32 = 0.55;
-/// Trays that fit into a rack at the full pitch.
-pub const TRAYS_AT_FULL_PITCH: usize = 4;
-/// Width, thickness and depth of a tray.
-pub const TRAY: Vec3 = Vec3::new(0.95, 0.045, 0.76);
-/// Height of the lip at the front of a tray.
-pub const TRAY_LIP: f32 = 0.085;
-
-/// Width, height and depth of a GPU that runs.
-pub const GPU: Vec3 = Vec3::new(0.235, 0.15, 0.19);
-/// Height of a GPU that is idle.
-pub const GPU_IDLE: f32 = 0.03;
-/// Height of the outline round a reserved GPU.
-pub const GPU_RESERVED: f32 = 0.195;
-/// Distance of GPU places across the tray.
-pub const GPU_PITCH_X: f32 = 0.285;
-/// Distance of GPU places along the tray.
-pub const GPU_PITCH_Z: f32 = 0.228;
-/// The NVSwitch in the middle of a tray.
-pub const NVSWITCH: Vec3 = Vec3::new(0.215, 0.045, 0.17);
-/// The frame round a wholly reserved node.
-pub const NODE_FRAME: Vec3 = Vec3::new(0.89, 0.225, 0.7);
+/// A GPU on its way from the queue to a node.
+pub const GPU: Vec3 = Vec3::new(0.16, 0.12, 0.1);
 
 /// A spine switch.
 pub const SPINE: Vec3 = Vec3::new(1.5, 0.13, 0.34);
 /// Height of the spine switches' underside.
-pub const SPINE_HEIGHT: f32 = 2.95;
+pub const SPINE_HEIGHT: f32 = 3.05;
 /// How far behind the first row the spine switches hang.
 pub const SPINE_BEHIND: f32 = 0.35;
 /// How deep a cable sags at its middle.

@@ -7,10 +7,15 @@
 pub mod control;
 pub mod cut;
 pub mod details;
+pub mod drawer;
+pub mod fabric;
+pub mod face;
+pub mod hardware_labels;
 pub mod home;
 pub mod labels;
 pub mod lane;
 pub mod measures;
+pub mod parts;
 pub mod paths;
 pub mod pick;
 pub mod pose;

@@ -1,13 +1,13 @@
 //! Lines between things: rails on the floor, cables overhead, and the ways that messages and jobs take.
 
 use glam::Vec3;
-use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_sim::Endpoint;
 
 use super::control::{LogLevels, replica_pose};
+use super::face::RackShape;
 use super::measures::{CABLE_SAG, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRACK_FROM};
 use super::pose::Pose;
-use super::racks::{rack_places, row_radius, slot_at, tray_at};
+use super::racks::{rack_places, row_radius};
 use crate::scene_state::SceneState;
 
 /// A hanging cable from `a` to `b` as `steps` pieces.
@@ -40,7 +40,7 @@ pub fn track(angle: f32) -> (Vec3, Vec3) {
     (Pose::on_arc(TRACK_FROM, angle).at, Pose::on_arc(foot, angle).at)
 }
 
-/// Where a message leaves or arrives: a replica's head, the lip of a node's tray, or the signal for clients.
+/// Where a message leaves or arrives: a replica's head, a node's face, or the signal for clients.
 /// `None` if the scene state has no such host.
 pub fn end_at(scene: &SceneState, levels: &LogLevels, end: Endpoint) -> Option<Vec3> {
     match end {
@@ -53,8 +53,8 @@ pub fn end_at(scene: &SceneState, levels: &LogLevels, end: Endpoint) -> Option<V
         Endpoint::Node(id) => {
             let (rack, place) = scene.find_node(id)?;
             let pose = rack_places(scene.racks.len()).get(rack)?.pose;
-            let tray = tray_at(place, scene.racks[rack].nodes.len());
-            Some(pose.world(tray + Vec3::new(0.0, 0.1, RACK.z / 2.0)))
+            let shape = RackShape::new(&scene.hardware.build, scene.racks[rack].nodes.len());
+            Some(pose.world(shape.face(place).0.point(0.04)))
         }
     }
 }
@@ -95,9 +95,9 @@ impl Way {
 pub fn slot_pose(scene: &SceneState, node: switchyard_model::NodeId, slot: u8) -> Option<Pose> {
     let (rack, place) = scene.find_node(node)?;
     let pose = rack_places(scene.racks.len()).get(rack)?.pose;
-    let nodes = scene.racks[rack].nodes.len();
-    let slots = scene.racks[rack].nodes[place].slots.len().min(SLOTS_PER_NODE);
-    Some(pose.child(tray_at(place, nodes) + slot_at(usize::from(slot), slots)))
+    let nodes = &scene.racks[rack].nodes;
+    let face = RackShape::new(&scene.hardware.build, nodes.len()).face(place);
+    Some(face.tile(usize::from(slot), nodes[place].slots.len()).bounds(&pose, 0.0).pose)
 }
 
 /// The outermost angle of the first row, in radians; the gantry stands outside it.

@@ -2,17 +2,15 @@
 
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
-use switchyard_model::JobId;
 
 use super::control::{CROWN, LogLevels, replica_pose};
 use super::lane::lane_blocks;
-use super::measures::{
-    COLUMN, GPU, GPU_IDLE, HEAD_HEIGHT, HEAD_RADIUS, LEAF, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRAY,
-};
+use super::measures::{COLUMN, HEAD_HEIGHT, HEAD_RADIUS, SIGNAL, SIGNAL_HEIGHT, SPINE};
+use super::parts::{hardware_bounds, pick_hardware, slots_of_job};
 use super::pose::Pose;
-use super::racks::{is_far, leaf_at, rack_places, slot_at, spine_poses, tray_at, tray_pitch, tray_scale};
+use super::racks::spine_poses;
 use super::services::{service_bounds, service_solids};
-use crate::scene_state::{Rack, Role, SceneState};
+use crate::scene_state::{Role, SceneState};
 
 /// A half line.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -65,15 +63,7 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
             best = Some((thing, distance));
         }
     };
-    for (place, rack) in rack_places(scene.racks.len()).iter().zip(&scene.racks) {
-        let whole = rack_bounds(&place.pose).hit(ray);
-        if is_far(place, scene.racks.len()) {
-            offer(Thing::Rack(rack.id), whole);
-        } else if whole.is_some() {
-            let (thing, distance) = pick_in_rack(rack, &place.pose, ray);
-            offer(thing, Some(distance));
-        }
-    }
+    pick_hardware(scene, ray, &mut offer);
     let levels = LogLevels::of(scene);
     for i in 0..scene.replicas.len() {
         let (replica, mut bounds) = (&scene.replicas[i], replica_bounds(scene, &levels, i));
@@ -85,7 +75,8 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
     for block in lane_blocks(&scene.queue) {
         offer(Thing::Job(block.job), Bounds { pose: block.pose(), size: block.size }.hit(ray));
     }
-    for (i, pose) in spine_poses(scene.spines.len()).into_iter().enumerate() {
+    for (i, pose) in spine_poses(scene.spines.len()).into_iter().enumerate().filter(|_| scene.shows_gantry())
+    {
         offer(Thing::Spine(i as u8), Bounds { pose, size: SPINE }.hit(ray));
     }
     offer(Thing::Signal, signal_bounds().hit(ray));
@@ -95,58 +86,6 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
         }
     }
     best
-}
-
-/// The finest thing of a rack that the ray meets; the rack itself if it meets none.
-fn pick_in_rack(rack: &Rack, pose: &Pose, ray: &Ray) -> (Thing, f32) {
-    let whole = rack_bounds(pose).hit(ray).unwrap_or(f32::INFINITY);
-    let mut best = (Thing::Rack(rack.id), f32::INFINITY);
-    if let Some(distance) = leaf_bounds(pose).hit(ray) {
-        best = (Thing::Leaf(rack.id), distance);
-    }
-    for place in 0..rack.nodes.len() {
-        let node = &rack.nodes[place];
-        for slot in 0..node.slots.len() {
-            if let Some(distance) = slot_bounds(rack, pose, place, slot).hit(ray)
-                && distance < best.1
-            {
-                best = (Thing::Slot(node.id, slot as u8), distance);
-            }
-        }
-        if let Some(distance) = tray_bounds(rack, pose, place).hit(ray)
-            && distance < best.1
-        {
-            best = (Thing::Node(node.id), distance);
-        }
-    }
-    if best.1.is_finite() { best } else { (best.0, whole) }
-}
-
-/// The box about a whole rack.
-pub fn rack_bounds(pose: &Pose) -> Bounds {
-    Bounds { pose: *pose, size: RACK }
-}
-
-fn leaf_bounds(pose: &Pose) -> Bounds {
-    Bounds { pose: pose.child(leaf_at()), size: LEAF }
-}
-
-fn tray_bounds(rack: &Rack, pose: &Pose, place: usize) -> Bounds {
-    Bounds { pose: pose.child(tray_at(place, rack.nodes.len())), size: TRAY }
-}
-
-fn slot_bounds(rack: &Rack, pose: &Pose, place: usize, slot: usize) -> Bounds {
-    let node = &rack.nodes[place];
-    let nodes = rack.nodes.len();
-    let height = if node.slots[slot].run.or(node.slots[slot].held).is_some() {
-        GPU.y * tray_scale(nodes)
-    } else {
-        GPU_IDLE
-    };
-    Bounds {
-        pose: pose.child(tray_at(place, nodes) + slot_at(slot, node.slots.len())),
-        size: GPU.with_y(height),
-    }
 }
 
 fn replica_bounds(scene: &SceneState, levels: &LogLevels, place: usize) -> Bounds {
@@ -163,23 +102,13 @@ fn signal_bounds() -> Bounds {
 
 /// The box about a thing, for outlines and for framing; `None` if it is not on the scene state.
 pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
-    let rack = |index: usize| rack_places(scene.racks.len()).get(index).map(|place| place.pose);
-    let rack_index = |id| scene.racks.iter().position(|rack| rack.id == id);
     match thing {
-        Thing::Rack(id) => rack(rack_index(id)?).map(|pose| rack_bounds(&pose)),
-        Thing::Leaf(id) => rack(rack_index(id)?).map(|pose| leaf_bounds(&pose)),
-        Thing::Node(id) => {
-            let (index, place) = scene.find_node(id)?;
-            let nodes = scene.racks[index].nodes.len();
-            let tray = tray_bounds(&scene.racks[index], &rack(index)?, place);
-            Some(Bounds { size: tray.size.with_y(tray_pitch(nodes).min(0.3)), ..tray })
-        }
-        Thing::Slot(id, slot) => {
-            let (index, place) = scene.find_node(id)?;
-            let slot = usize::from(slot);
-            (slot < scene.racks[index].nodes[place].slots.len())
-                .then(|| rack(index).map(|pose| slot_bounds(&scene.racks[index], &pose, place, slot)))?
-        }
+        Thing::Rack(_)
+        | Thing::Leaf(_)
+        | Thing::Node(_)
+        | Thing::Slot(..)
+        | Thing::Mig(..)
+        | Thing::Part(_) => hardware_bounds(scene, thing),
         Thing::Replica(id) => {
             let place = scene.replicas.iter().position(|replica| replica.id == id)?;
             Some(replica_bounds(scene, &LogLevels::of(scene), place))
@@ -198,19 +127,6 @@ pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
             Some(service_bounds(scene, service.kind))
         }
     }
-}
-
-/// The boxes of the slots on which a job runs.
-pub fn slots_of_job(scene: &SceneState, job: JobId) -> Vec<Bounds> {
-    let mut out = Vec::new();
-    for (place, rack) in rack_places(scene.racks.len()).iter().zip(&scene.racks) {
-        for (i, node) in rack.nodes.iter().enumerate() {
-            let slots = node.slots.iter().enumerate();
-            let runs = slots.filter(|(_, slot)| slot.run.is_some_and(|run| run.job == job));
-            out.extend(runs.map(|(slot, _)| slot_bounds(rack, &place.pose, i, slot)));
-        }
-    }
-    out
 }
 
 /// The box that the camera shows of a thing: of a job that runs, the one about all its slots; of one that waits beyond the
@@ -238,7 +154,8 @@ pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
 #[allow(clippy::expect_used)]
 mod tests {
     use super::*;
-    use crate::scene_state::{Health, Node, Run, Service, ServiceKind, ServiceState, Slot, Waiting};
+    use crate::layout::racks::rack_places;
+    use crate::scene_state::{Health, Node, Rack, Run, Service, ServiceKind, ServiceState, Slot, Waiting};
     use switchyard_model::{JobId, NodeId, RackId};
 
     fn down(at: Vec3) -> Ray {
@@ -284,15 +201,15 @@ mod tests {
         assert_eq!(slots_of_job(&scene, JobId(7)).len(), 8);
         let shown = view_of(&scene, Thing::Job(JobId(7))).expect("it runs");
         let rack = rack_places(1)[0].pose.at;
-        assert!(shown.pose.at.with_y(0.0).distance(rack) < 0.2 && shown.size.x > 0.7, "{shown:?}");
+        assert!(shown.pose.at.with_y(0.0).distance(rack) < 0.5 && shown.size.x > 0.7, "{shown:?}");
         assert_eq!(bounds_of(&scene, Thing::Job(JobId(7))), None, "it has no block in the lane");
     }
 
     #[test]
-    fn from_above_the_leaf_hides_the_trays() {
+    fn from_above_the_lid_hides_the_nodes() {
         let scene = scene();
         let rack = rack_places(1)[0].pose.at;
-        assert_eq!(pick(&scene, &down(rack)).map(|hit| hit.0), Some(Thing::Leaf(RackId(0))));
+        assert_eq!(pick(&scene, &down(rack)).map(|hit| hit.0), Some(Thing::Rack(RackId(0))));
     }
 
     #[test]

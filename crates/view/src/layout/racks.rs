@@ -1,17 +1,12 @@
-//! Where racks, trays and GPUs stand: rows on arcs about the centre, the first of eight, the outer ones longer.
+//! Where the racks stand: in rows on arcs around the center. The first row has eight, and the outer rows are longer.
 
 use glam::Vec3;
 use switchyard_actions::thing::RACKS_IN_FIRST_ROW;
 
-use super::measures::{
-    FIRST_TRAY, GPU_PITCH_X, GPU_PITCH_Z, LEAF, RACK, RACK_RADIUS, RACK_ROW, RACK_SPACING, SPINE_BEHIND,
-    SPINE_HEIGHT, TRAY, TRAY_PITCH, TRAYS_AT_FULL_PITCH,
-};
+use super::face::RackShape;
+use super::measures::{RACK_RADIUS, RACK_ROW, RACK_SPACING, SPINE_BEHIND, SPINE_HEIGHT};
 use super::pose::Pose;
-
-/// Places of the GPUs on the 3 x 3 grid of a tray, in slot order: (to the right, to the front).
-const SLOT_GRID: [(f32, f32); 8] =
-    [(-1.0, 1.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 0.0), (1.0, 0.0), (-1.0, -1.0), (0.0, -1.0), (1.0, -1.0)];
+use crate::scene_state::{Rack, SceneState};
 
 /// A rack's place: its row from the front, its angle on the row's arc, and its pose.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -32,9 +27,56 @@ pub const fn has_far_racks(count: usize) -> bool {
     count > ALL_NEAR
 }
 
-/// Whether a rack among `count` is too far to see what stands in it: it is drawn as one block.
-pub fn is_far(place: &RackPlace, count: usize) -> bool {
-    has_far_racks(count) && place.row > 0
+/// On each side of an open node's rack, this many neighbors are drawn in full.
+const NEIGHBORS: usize = 3;
+
+/// How much of a rack is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Showing {
+    Full,
+    /// It is too far away to see its nodes, so it is one block.
+    Block,
+    /// It would be in the way of an open node.
+    Hidden,
+}
+
+/// A rack with all that is needed to draw it.
+#[derive(Clone, Copy, Debug)]
+pub struct PlacedRack<'a> {
+    pub rack: &'a Rack,
+    pub place: RackPlace,
+    pub shape: RackShape,
+    pub showing: Showing,
+}
+
+pub fn placed_racks(scene: &SceneState) -> Vec<PlacedRack<'_>> {
+    let places = rack_places(scene.racks.len());
+    let open = scene.hardware.open_node().and_then(|node| scene.find_node(node));
+    let open = open.map(|(rack, _)| (rack, places[rack].row));
+    let mut placed = Vec::with_capacity(places.len());
+    for (index, (rack, &place)) in scene.racks.iter().zip(&places).enumerate() {
+        let showing = match open {
+            Some((_, row)) if place.row < row => Showing::Hidden,
+            Some((open, _)) if open.abs_diff(index) <= NEIGHBORS => Showing::Full,
+            _ if has_far_racks(places.len()) && place.row > 0 => Showing::Block,
+            _ => Showing::Full,
+        };
+        let shape = RackShape::new(&scene.hardware.build, rack.nodes.len());
+        placed.push(PlacedRack { rack, place, shape, showing });
+    }
+    placed
+}
+
+/// The racks whose nodes are drawn.
+pub fn full_racks(scene: &SceneState) -> impl Iterator<Item = PlacedRack<'_>> {
+    placed_racks(scene).into_iter().filter(|placed| placed.showing == Showing::Full)
+}
+
+impl PlacedRack<'_> {
+    /// The middle of the face of the node at `place`, in the world.
+    pub fn node_front(&self, place: usize) -> Vec3 {
+        self.place.pose.world(self.shape.face(place).0.point(0.0))
+    }
 }
 
 pub fn row_radius(row: usize) -> f32 {
@@ -78,37 +120,6 @@ pub fn rack_places(count: usize) -> Vec<RackPlace> {
     places
 }
 
-/// Height from tray to tray in a rack of `nodes` nodes.
-pub fn tray_pitch(nodes: usize) -> f32 {
-    TRAY_PITCH * TRAYS_AT_FULL_PITCH as f32 / nodes.max(TRAYS_AT_FULL_PITCH) as f32
-}
-
-/// How high things stand on a tray of a rack of `nodes` nodes, relative to a rack of four.
-pub fn tray_scale(nodes: usize) -> f32 {
-    tray_pitch(nodes) / TRAY_PITCH
-}
-
-/// Middle of the underside of tray `place`, in the rack's own frame.
-pub fn tray_at(place: usize, nodes: usize) -> Vec3 {
-    Vec3::new(0.0, FIRST_TRAY + tray_pitch(nodes) * place as f32, 0.01)
-}
-
-/// Middle of the underside of a slot, in the tray's own frame. Trays with few slots centre them in one row.
-pub fn slot_at(slot: usize, slots: usize) -> Vec3 {
-    let (x, z) = match (slots, SLOT_GRID.get(slot)) {
-        (1..=3, _) => (slot as f32 - (slots - 1) as f32 / 2.0, 1.0),
-        (4, _) => ([-1.0, 1.0][slot % 2], [1.0, -1.0][slot / 2 % 2]),
-        (_, Some(&at)) => at,
-        (_, None) => (0.0, 0.0),
-    };
-    Vec3::new(x * GPU_PITCH_X, TRAY.y, z * GPU_PITCH_Z)
-}
-
-/// Middle of the underside of the leaf switch, in the rack's own frame.
-pub fn leaf_at() -> Vec3 {
-    Vec3::new(0.0, RACK.y - LEAF.y, 0.0)
-}
-
 /// Poses of `count` spine switches, on their underside.
 pub fn spine_poses(count: usize) -> Vec<Pose> {
     let radius = RACK_RADIUS + SPINE_BEHIND;
@@ -124,6 +135,7 @@ pub fn spine_poses(count: usize) -> Vec<Pose> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::layout::measures::RACK;
 
     #[test]
     fn eight_racks_make_one_row_and_stand_apart() {
@@ -149,22 +161,6 @@ mod tests {
             for b in &places[..i] {
                 assert!(a.pose.at.distance(b.pose.at) > RACK.x);
             }
-        }
-    }
-
-    #[test]
-    fn trays_stay_inside_the_rack() {
-        for nodes in [1, 4, 9, 16] {
-            let top = tray_at(nodes - 1, nodes).y + tray_pitch(nodes);
-            assert!(top <= leaf_at().y + 0.16, "{nodes} nodes reach {top}");
-        }
-    }
-
-    #[test]
-    fn slots_leave_the_middle_to_the_nvswitch() {
-        for slot in 0..8 {
-            let at = slot_at(slot, 8);
-            assert!(at.x.abs() + at.z.abs() > 0.2);
         }
     }
 }

@@ -59,6 +59,11 @@ impl Sight {
         (clip.w > self.near).then_some((share + 1.0) / 2.0 * self.canvas)
     }
 
+    /// How many logical pixels a meter covers at a place.
+    pub fn pixels_per_meter(&self, at: Vec3) -> f32 {
+        self.canvas.y / (2.0 * Self::half_height() * at.distance(self.position).max(self.near))
+    }
+
     /// What a point of the canvas looks along.
     pub fn ray(&self, at: Vec2) -> Ray {
         let share = at / self.canvas * 2.0 - 1.0;

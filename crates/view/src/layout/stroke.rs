@@ -9,8 +9,8 @@ use glam::{Vec2, Vec3};
 use switchyard_sim::Endpoint;
 
 use super::control::{LogLevels, replica_pose};
-use super::measures::{HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT};
-use super::racks::{rack_places, tray_at, tray_pitch};
+use super::measures::{HEAD_HEIGHT, SIGNAL, SIGNAL_HEIGHT};
+use super::racks::placed_racks;
 use crate::scene_state::SceneState;
 
 /// Shorter strokes are slips of the hand, in pixels.
@@ -22,19 +22,16 @@ const END: f32 = 24.0;
 /// Farther than any canvas reaches, in pixels.
 const FAR: f32 = 20_000.0;
 
-/// Every host with the point that a cut has to pass: the front of its tray, its column, the foot of the signal.
+/// Every host with the point that a cut has to pass: its face, its column, the foot of the signal.
 pub fn hosts(scene: &SceneState) -> Vec<(Endpoint, Vec3)> {
     let levels = LogLevels::of(scene);
     let replicas = scene.replicas.iter().enumerate().map(|(place, replica)| {
         let middle = Vec3::Y * (levels.head(replica) + HEAD_HEIGHT) / 2.0;
         (Endpoint::Replica(replica.id), replica_pose(place, scene.replicas.len()).at + middle)
     });
-    let places = rack_places(scene.racks.len());
-    let nodes = places.iter().zip(&scene.racks).flat_map(|(place, rack)| {
-        let count = rack.nodes.len();
-        let front = Vec3::new(0.0, tray_pitch(count) * 0.3, RACK.z / 2.0);
-        let at = move |i| place.pose.world(tray_at(i, count) + front);
-        rack.nodes.iter().enumerate().map(move |(i, node)| (Endpoint::Node(node.id), at(i)))
+    let nodes = placed_racks(scene).into_iter().flat_map(|placed| {
+        let nodes = placed.rack.nodes.iter().enumerate();
+        nodes.map(move |(place, node)| (Endpoint::Node(node.id), placed.node_front(place)))
     });
     let login = (Endpoint::Login, SIGNAL + Vec3::Y * SIGNAL_HEIGHT / 2.0);
     replicas.chain(nodes).chain([login]).collect()

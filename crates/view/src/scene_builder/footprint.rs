@@ -1,5 +1,6 @@
-//! How much room a job takes in the picture: in the lane while it waits, on the trays when it starts.
+//! How much room a job takes in the picture: in the lane while it waits, on the nodes when it starts.
 
+use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_model::{JobSpec, NodeId, NodeShare, Placement, Shape};
 use switchyard_sim::World;
@@ -24,19 +25,17 @@ pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {
     }
 }
 
-/// The places on the trays to which a starting job flies.
+/// The slots to which a starting job flies.
 pub(super) fn slots_of(world: &World, placement: &Placement) -> Vec<(NodeId, u8)> {
     let of_node = |share: &NodeShare| {
         let node = share.node;
         let capacity = world.fleet().node(node).map(|node| node.capacity).unwrap_or_default();
-        let gpus = capacity.gpus > 0;
-        let units = if gpus { capacity.gpus } else { capacity.cpus }.max(1);
-        let shown = units.min(SLOTS_PER_NODE as u32);
-        let place = move |unit: u32| (node, u8::try_from(unit * shown / units).unwrap_or(u8::MAX));
-        let mut places: Vec<_> = if gpus {
+        let slots = Slots::of(world, node);
+        let place = |unit: u32| (node, slots.of_unit(unit));
+        let mut places: Vec<_> = if capacity.gpus > 0 {
             share.gpus.slots().map(place).collect()
         } else {
-            (0..share.cpus.min(units)).map(place).collect()
+            (0..share.cpus.min(capacity.cpus)).map(place).collect()
         };
         places.dedup();
         places

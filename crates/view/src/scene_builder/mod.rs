@@ -1,6 +1,7 @@
 //! Builds the scene state from the world and from the events since the last frame.
 
 mod footprint;
+mod hardware;
 mod parted;
 
 use std::sync::Arc;
@@ -8,6 +9,7 @@ use std::sync::Arc;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::Colouring;
 use switchyard_actions::kubernetes::held_on;
+use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_actions::words::{deadline, rack_name};
 use switchyard_model::{Job, NodeId, Rack as FleetRack};
@@ -25,6 +27,7 @@ use crate::scene_state::{
 };
 use crate::services::services;
 use footprint::{footprint, slots_of};
+pub use hardware::Subject;
 use parted::{are_parted, passes, reference};
 
 /// Jobs that stand in the lane; the rest is told as a number.
@@ -38,6 +41,8 @@ const FULL_REPLICA: f32 = 1_200.0;
 /// What has to be remembered from one scene state to the next.
 #[derive(Clone, Debug, Default)]
 pub struct SceneBuilder {
+    /// The open node and the selection, whose hardware is drawn in more detail.
+    pub subject: Subject,
     job_colours: JobColours,
     events_seen: u64,
     losses_seen: u64,
@@ -78,6 +83,7 @@ impl SceneBuilder {
         SceneState {
             palette: self.job_colours.by.palette(),
             racks: self.racks(world, reservation, &apart),
+            hardware: hardware::hardware(world, &self.job_colours, self.subject),
             node_names: world.fleet().nodes().iter().map(|node| Arc::clone(&node.name)).collect(),
             replicas: world.replicas().iter().map(|replica| replica_of(world, replica, &apart)).collect(),
             services: services(world),
@@ -146,12 +152,11 @@ impl SceneBuilder {
     fn slots(&self, world: &World, id: NodeId, last: &mut Option<Run>) -> Vec<Slot> {
         let Some(node) = world.fleet().node(id) else { return Vec::new() };
         let gpus = node.capacity.gpus > 0;
-        let units = if gpus { node.capacity.gpus } else { node.capacity.cpus };
-        let mut slots = vec![Slot::default(); (units as usize).min(SLOTS_PER_NODE)];
+        let map = Slots::of(world, id);
+        let mut slots = vec![Slot::default(); map.count()];
         let Some(agent) = world.agents().get(id.index()) else { return slots };
-        // A slot stands for several units where a node has more than there are places on its tray.
         let shown = slots.len();
-        let place = |unit: u32| (unit as usize * shown).checked_div(units as usize).unwrap_or(0);
+        let place = |unit: u32| usize::from(map.of_unit(unit));
         for (unit, fault) in agent.gpus().iter() {
             if let Some(slot) = slots.get_mut(place(unit)) {
                 slot.fault = slot.fault.or(Some(fault));

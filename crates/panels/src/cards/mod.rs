@@ -1,0 +1,158 @@
+//! The breadcrumb and the cards about an open node or a selected job. They take their room from the scene and the metrics.
+
+mod node;
+mod step;
+mod strip;
+
+use egui::{Align2, Color32, Context, FontId, Frame, Rect, Stroke, StrokeKind, Ui, pos2, vec2};
+use switchyard_actions::intent::Palette;
+use switchyard_view::cards::{Cards, Crumb};
+
+use crate::access::Accessible;
+use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width, wrapped};
+use crate::outbox::Outbox;
+use crate::page::area;
+use crate::ui_colours::UiColours;
+use crate::widgets::{medium_font, strong_font};
+
+const COLUMN_WIDTH: f32 = 290.0;
+/// A scene this wide can spare a column.
+const WIDE_SCENE: f32 = 820.0;
+/// Cards below the scene leave it at least this high.
+const LOWEST_SCENE: f32 = 190.0;
+const GAP: f32 = 10.0;
+const PADDING: f32 = 12.0;
+const TRAIL_HEIGHT: f32 = 34.0;
+
+/// Where the cards are.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct CardPlaces {
+    column: Option<Rect>,
+    /// The time per step, where there is no room for a column.
+    low_step: Option<Rect>,
+    strip: Option<Rect>,
+}
+
+impl CardPlaces {
+    /// Takes room from `free`. If the cards need the place of the `metrics`, those are left out.
+    pub(crate) fn of(cards: &Cards, free: &mut Rect, metrics: &mut Option<Rect>) -> Self {
+        let mut places = CardPlaces::default();
+        let is_beside = metrics.map_or(free.width() >= WIDE_SCENE, |metrics| metrics.left() >= free.right());
+        if cards.step.is_some()
+            || (is_beside && cards.node.is_some())
+            || (!is_beside && cards.strip.is_some())
+        {
+            *free = metrics.take().map_or(*free, |metrics| free.union(metrics));
+        }
+        if is_beside && (cards.step.is_some() || cards.node.is_some()) {
+            places.column = Some(take_right(free, COLUMN_WIDTH.min(0.36 * free.width()).round()));
+        }
+        let mut below =
+            |height: f32| (free.height() - height >= LOWEST_SCENE).then(|| take_bottom(free, height));
+        if let Some(card) = cards.step.as_ref().filter(|_| !is_beside) {
+            places.low_step = below(step::low_height(card) + GAP);
+        }
+        places.strip = cards.strip.as_ref().and_then(|_| below(strip::HEIGHT + GAP));
+        places
+    }
+}
+
+/// Returns the breadcrumb's rectangle, which labels in the scene keep clear of.
+pub(crate) fn cards_ui(
+    ctx: &Context,
+    (cards, palette): (&Cards, Palette),
+    (places, free): (CardPlaces, Rect),
+    has_controls: bool,
+    out: &mut Outbox,
+) -> Option<Rect> {
+    let colors = UiColours::of_context(ctx);
+    let color = |number: u8| colors.job(palette, number);
+    if let Some(column) = places.column {
+        let mut rest = Rect::from_min_max(column.min + vec2(0.0, GAP), column.max - vec2(GAP, GAP + 4.0));
+        // The time per step comes first in a column that is too low for both.
+        let for_step = cards.step.as_ref().map_or(0.0, |card| step::low_height(card) + GAP);
+        if let Some(card) =
+            cards.node.as_ref().filter(|card| node::height(card).min(100.0) + for_step <= rest.height())
+        {
+            let height = node::height(card).min(rest.height() - for_step);
+            card_area(ctx, "node card", take_top(&mut rest, height), |ui, rect| {
+                node::ui(ui, rect, card, &color, out)
+            });
+            rest.min.y += GAP;
+        }
+        if let Some(card) = &cards.step {
+            let rect = rest.with_max_y(rest.bottom().min(rest.top() + step::height(ctx, card, rest)));
+            card_area(ctx, "step card", rect, |ui, rect| step::ui(ui, rect, card, color(card.color)));
+        }
+    }
+    let inset = |rect: Rect| Rect::from_min_max(rect.min + vec2(GAP, 0.0), rect.max - vec2(GAP, GAP));
+    if let Some((card, rect)) = cards.step.as_ref().zip(places.low_step) {
+        card_area(ctx, "step card", inset(rect), |ui, rect| step::ui(ui, rect, card, color(card.color)));
+    }
+    if let Some((card, rect)) = cards.strip.as_ref().zip(places.strip) {
+        card_area(ctx, "progress strip", inset(rect), |ui, rect| {
+            strip::ui(ui, rect, card, color(card.color))
+        });
+    }
+    (has_controls && !cards.trail.is_empty()).then(|| trail_ui(ctx, &cards.trail, free, out))
+}
+
+fn card_area(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&Ui, Rect)) {
+    area(ctx, name, rect, Frame::NONE, |ui| {
+        let colors = UiColours::of(ui);
+        ui.painter().rect(rect, 8.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
+        add(ui, rect.shrink2(vec2(PADDING, 8.0)));
+    });
+}
+
+/// One line of text in `rect`, cut off with an ellipsis if it is too long. Returns where it is.
+fn line(ui: &Ui, rect: Rect, align: Align2, text: &str, font: FontId, color: Color32) -> Rect {
+    let galley = wrapped(ui, text, font, color, vec2(rect.width(), 0.0), egui::Align::Min);
+    let place = align.align_size_within_rect(galley.size(), rect);
+    ui.painter().galley(place.min.round(), galley, color);
+    place
+}
+
+fn trail_ui(ctx: &Context, trail: &[Crumb], free: Rect, out: &mut Outbox) -> Rect {
+    const SEPARATOR: f32 = 10.0;
+    let label_width = |crumb: &Crumb| {
+        ctx.fonts_mut(|fonts| {
+            fonts.layout_no_wrap(crumb.label.clone(), strong_font(14.0), Color32::PLACEHOLDER).size().x
+        }) + 20.0
+    };
+    let width: f32 = trail.iter().map(|crumb| label_width(crumb) + SEPARATOR).sum();
+    let size = vec2((width - SEPARATOR + 4.0).min(free.width() - 2.0 * GAP), TRAIL_HEIGHT);
+    let rect = Rect::from_min_size(free.min + vec2(GAP, 8.0), size);
+    area(ctx, "breadcrumb", rect, Frame::NONE, |ui| {
+        let colors = UiColours::of(ui);
+        ui.painter().rect(rect, 8.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
+        let mut row = rect.shrink(2.0);
+        for (index, crumb) in trail.iter().enumerate() {
+            let width = label_width(crumb).min(row.width());
+            let cell = take_left(&mut row, width);
+            if crumb.intents.is_empty() {
+                let align = if text_width(ui, &crumb.label, strong_font(14.0)) < cell.width() {
+                    Align2::CENTER_CENTER
+                } else {
+                    Align2::LEFT_CENTER
+                };
+                line(ui, cell, align, &crumb.label, strong_font(14.0), colors.text);
+                continue;
+            }
+            let button =
+                Control::new(&crumb.label, Look::Link).size(14.0).show(ui, ui.id().with(index), cell);
+            if button.explained("Zoom back out").clicked() {
+                out.extend(crumb.intents.iter().cloned());
+            }
+            let gap = take_left(&mut row, SEPARATOR);
+            ui.painter().text(
+                pos2(gap.center().x, gap.center().y - 1.0),
+                Align2::CENTER_CENTER,
+                ">",
+                medium_font(13.0),
+                colors.faint,
+            );
+        }
+    });
+    rect
+}

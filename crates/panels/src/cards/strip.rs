@@ -1,0 +1,118 @@
+//! A job's progress strip: saved work is solid, checkpoints are bright, and lost work is hatched.
+
+use egui::{Align2, Color32, FontId, Rect, Sense, Shape, Stroke, StrokeKind, Ui, pos2, vec2};
+use switchyard_sim::StretchKind;
+use switchyard_view::cards::{Segment, StripCard};
+
+use super::line;
+use crate::access::Accessible;
+use crate::control::{take_top, text_width};
+use crate::ui_colours::UiColours;
+use crate::widgets::{medium_font, strong_font};
+
+pub(super) const HEIGHT: f32 = 102.0;
+const HATCH: f32 = 7.0;
+
+const ABOUT: &str = "Solid stretches are work that a checkpoint has saved, and the bright ones between them are the checkpoints being written. An interruption loses the work since the last checkpoint, which is hatched.";
+
+pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
+    let (colors, mut rest) = (UiColours::of(ui), whole);
+    let top = take_top(&mut rest, 26.0);
+    let title = line(
+        ui,
+        top,
+        Align2::LEFT_CENTER,
+        &card.title,
+        strong_font(if top.width() < 500.0 { 14.0 } else { 16.0 }),
+        colors.text,
+    );
+    if title.right() + 16.0 + text_width(ui, &card.figures, FontId::proportional(13.0)) < top.right() {
+        line(ui, top, Align2::RIGHT_CENTER, &card.figures, FontId::proportional(13.0), colors.muted);
+    }
+    let (above, bar, below) = (take_top(&mut rest, 20.0), take_top(&mut rest, 21.0), rest);
+    let x = |share: f32| bar.left() + share * bar.width();
+    let place = |segment: &Segment| {
+        Rect::from_x_y_ranges(x(segment.from)..=x(segment.to).max(x(segment.from) + 1.0), bar.y_range())
+    };
+    for segment in &card.segments {
+        paint_segment(ui, place(segment), segment, color);
+    }
+    // Stretches that are too narrow for their words are named above: the losses first, and the latest of each kind first.
+    let mut taken: Vec<Rect> = Vec::new();
+    for (kind, ink) in [
+        (StretchKind::Lost, colors.bad),
+        (StretchKind::Restart, colors.muted),
+        (StretchKind::Checkpoint, colors.muted),
+    ] {
+        for segment in card.segments.iter().rev().filter(|segment| segment.kind == kind).take(3) {
+            put(ui, above, place(segment).center().x, &segment.label, ink, &mut taken);
+        }
+    }
+    ui.painter().vline(x(card.now), bar.y_range().expand(3.0), Stroke::new(2.0, colors.accent));
+    let [start, now, end] = &card.times;
+    taken.clear();
+    for (at, text, ink) in [
+        (x(card.now), now, colors.leader_text),
+        (bar.left(), start, colors.muted),
+        (bar.right(), end, colors.muted),
+    ] {
+        put(ui, below.translate(vec2(0.0, 2.0)), at, text, ink, &mut taken);
+    }
+    let spoken = || format!("{}. {}.", card.title, card.figures);
+    ui.interact(whole, ui.id().with("strip"), Sense::hover()).reads(spoken).explained(ABOUT);
+}
+
+/// Centers a label on `x` within `row`, unless another one is there.
+fn put(ui: &Ui, row: Rect, x: f32, text: &str, ink: Color32, taken: &mut Vec<Rect>) {
+    let width = text_width(ui, text, medium_font(12.0)) + 1.0;
+    let left = (x - width / 2.0).min(row.right() - width).max(row.left());
+    let rect = Rect::from_x_y_ranges(left..=left + width, row.y_range());
+    if taken.iter().all(|other| !other.expand(6.0).intersects(rect)) {
+        taken.push(line(ui, rect, Align2::CENTER_CENTER, text, medium_font(12.0), ink));
+    }
+}
+
+fn paint_segment(ui: &Ui, whole: Rect, segment: &Segment, color: Color32) {
+    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let rect = if whole.width() > 5.0 { whole.shrink2(vec2(0.5, 0.0)) } else { whole };
+    let ink = match segment.kind {
+        StretchKind::Saved => {
+            painter.rect_filled(rect, 2.0, color);
+            if color.intensity() > 0.45 { Color32::BLACK } else { Color32::WHITE }
+        }
+        StretchKind::Unsaved => {
+            painter.rect(rect, 2.0, color.gamma_multiply(0.35), Stroke::new(1.0, color), StrokeKind::Inside);
+            colors.text
+        }
+        StretchKind::Checkpoint => {
+            painter.rect_filled(rect, 1.0, colors.text);
+            return;
+        }
+        StretchKind::Restart => {
+            painter.rect_filled(rect, 1.0, colors.faint);
+            return;
+        }
+        StretchKind::Lost => {
+            let (hatch, stroke) = (painter.with_clip_rect(rect), Stroke::new(2.2, colors.bad));
+            for step in 0..=((rect.width() + rect.height()) / HATCH) as u32 {
+                let x = rect.left() + step as f32 * HATCH;
+                hatch.line_segment([pos2(x, rect.top()), pos2(x - rect.height(), rect.bottom())], stroke);
+            }
+            painter.rect_stroke(rect, 1.0, Stroke::new(1.0, colors.bad), StrokeKind::Inside);
+            return;
+        }
+        StretchKind::Pending => {
+            painter.rect_filled(rect, 2.0, colors.raised);
+            colors.muted
+        }
+        _ => {
+            let corners =
+                [rect.left_top(), rect.right_top(), rect.right_bottom(), rect.left_bottom(), rect.left_top()];
+            painter.extend(Shape::dashed_line(&corners, Stroke::new(1.0, color), 4.0, 3.0));
+            colors.muted
+        }
+    };
+    if text_width(ui, &segment.label, medium_font(12.0)) + 8.0 <= rect.width() {
+        line(ui, rect, Align2::CENTER_CENTER, &segment.label, medium_font(12.0), ink);
+    }
+}

@@ -1,0 +1,104 @@
+//! Captions about a hardware fault: which job it aborted or slowed down.
+
+use std::collections::BTreeSet;
+
+use switchyard_actions::fault_display;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{capitalised, counted, thing_name};
+use switchyard_fabric::{Fabric, Health, Part, Traffic};
+use switchyard_model::{JobId, NodeId, Rate, SimDuration, SimTime};
+use switchyard_sim::World;
+use switchyard_sim::faults::Fault;
+
+use super::caption::{Caption, Cost, Focus, Offer, Tone, Topic};
+use super::losses::{cost, lost_work, victims};
+use crate::hardware_words::{longer, step_time};
+
+/// An aborted job is back in the queue within this time. One that is requeued later has another reason.
+const ABORT_REPORTED: SimDuration = SimDuration::from_secs(60);
+
+pub(super) fn broken(world: &World, fault: &Fault, at: SimTime) -> Option<Caption> {
+    let (fabric, part) = (world.fabric()?, fault.part()?);
+    let (thing, health) = (Thing::of_part(part), fabric.health(part));
+    let name = thing_name(world, thing);
+    let happened = match (health, part) {
+        (Health::Healthy, _) => return None,
+        (Health::Failed, _) => format!("{name} failed"),
+        (_, Part::NvLink(..)) => format!("{name} are slow"),
+        _ => format!("{name} is slow"),
+    };
+    let rule = part.rule(health);
+    let caption =
+        aborted(world, fabric, part, at, &happened).or_else(|| slowed(world, fabric, part, &happened));
+    Some(caption.unwrap_or_else(|| {
+        let body = fault
+            .kind
+            .entry()
+            .caption
+            .map_or(rule.text.to_owned(), |[_, body]| fault_display::text(world.fleet(), fault, body));
+        let lit = thing.node().map(Thing::Node).into_iter().chain([thing]).collect();
+        Caption::new(Topic::Change, format!("{happened}."), body).pointing(Focus::briefly(lit, Vec::new()))
+    }))
+}
+
+fn aborted(world: &World, fabric: &Fabric, part: Part, at: SimTime, happened: &str) -> Option<Caption> {
+    let node = Thing::Part(part).node().filter(|_| fabric.health(part) == Health::Failed)?;
+    let nodes: BTreeSet<NodeId> =
+        if matches!(part, Part::NvSwitch(..)) { fabric.domain_nodes(node).collect() } else { [node].into() };
+    let mut victims = victims(world, &nodes, at).0;
+    victims.retain(|victim| victim.requeued.is_some_and(|requeued| requeued.since(at) <= ABORT_REPORTED));
+    let largest = victims.first()?;
+    let (jobs, they) = match victims.len() {
+        1 => (format!("job {}", largest.job), "it"),
+        count => (counted(count as u64, "job"), "they"),
+    };
+    let why = match part {
+        Part::NvSwitch(..) => "Every GPU has links on that chip. ",
+        _ => "",
+    };
+    let is_pending = victims.iter().any(|victim| victim.is_pending(world));
+    let then = if is_pending { "went back to the queue" } else { "restarted on other GPUs" };
+    let body = format!(
+        "{why}{} lost {} and {then}.",
+        capitalised(if why.is_empty() { they } else { &jobs }),
+        lost_work(world, &victims)
+    );
+    let mut lit: Vec<Thing> = victims.iter().map(|victim| Thing::Job(victim.job)).collect();
+    lit.extend(nodes.into_iter().map(Thing::Node));
+    let topic = if is_pending { Topic::Requeued } else { Topic::Restarted };
+    let caption = Caption::new(topic, format!("{happened}, so {jobs} aborted."), body);
+    Some(caption.pointing(Focus::briefly(lit, Vec::new())).costing(cost(world, &victims)))
+}
+
+/// The largest job that waits for this part.
+fn slowed(world: &World, fabric: &Fabric, part: Part, happened: &str) -> Option<Caption> {
+    let running = world.agents().iter().flat_map(|agent| agent.running()).map(|part| part.job);
+    let slow: BTreeSet<JobId> = running.filter(|job| fabric.rate(*job) < Rate::NOMINAL).collect();
+    let waits = |(_, traffic): &(JobId, Traffic)| {
+        traffic.bottleneck.as_ref().is_some_and(|found| found.part == Some(part))
+    };
+    let waiting = slow.into_iter().filter_map(|job| Some((job, fabric.traffic(job)?))).filter(waits);
+    let (job, traffic) = waiting.max_by_key(|(_, traffic)| traffic.gpus)?;
+    let effect = match longer(&traffic.now, &traffic.repaired) {
+        Some(longer) => format!("takes {longer} per step"),
+        None if traffic.now.total().is_finite() => return None,
+        None => "is stalled".to_owned(),
+    };
+    let caption = Caption::new(
+        Topic::Change,
+        format!("{happened}, so job {job} {effect}."),
+        &traffic.bottleneck.as_ref()?.detail,
+    );
+    let cost = Cost {
+        label: "Time per step",
+        value: step_time(&traffic.now),
+        unit: String::new(),
+        detail: format!("Job {job}; {} without the fault", step_time(&traffic.repaired)),
+        about: "A job computes and then exchanges data between its GPUs, over and over. Its slowest part sets the pace for all of them.",
+        tone: Tone::Bad,
+    };
+    let offers = vec![Offer::new("Show traffic", Intent::Select(Some(Thing::Job(job))))];
+    let focus = Focus::briefly(vec![Thing::Job(job), Thing::of_part(part)], Vec::new());
+    Some(Caption { offers, ..caption }.pointing(focus).costing(Some(cost)))
+}

@@ -1,0 +1,90 @@
+//! Which job has which GPUs of an open node.
+
+use switchyard_actions::slots::Slots;
+use switchyard_actions::words::{counted, shows_gpus};
+use switchyard_model::{JobId, NodeId};
+use switchyard_sim::World;
+
+use crate::job_colors::JobColours;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeCard {
+    /// What kind of node it is.
+    pub title: String,
+    pub tenants: Vec<Tenant>,
+}
+
+/// A job on the node, or the GPUs that have none.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tenant {
+    /// The job, and the number of its color.
+    pub job: Option<(JobId, u8)>,
+    pub label: String,
+    pub share: String,
+    pub is_selected: bool,
+}
+
+impl NodeCard {
+    pub(super) fn of(world: &World, colors: &JobColours, node: NodeId, selected: Option<JobId>) -> Self {
+        let (slots, has_gpus) = (Slots::of(world, node), shows_gpus(world.fleet(), node));
+        let capacity = world.fleet().node(node).map(|node| node.capacity).unwrap_or_default();
+        let title = match world.fabric().map(|fabric| fabric.hardware()) {
+            Some(hardware) => hardware.title.to_string(),
+            None if has_gpus => {
+                format!("{}, {}", counted(capacity.gpus.into(), "GPU"), counted(capacity.cpus.into(), "CPU"))
+            }
+            None => counted(capacity.cpus.into(), "CPU"),
+        };
+        let Some(agent) = world.agents().get(node.index()) else {
+            return NodeCard { title, tenants: Vec::new() };
+        };
+        let mut tenants = Vec::new();
+        let mut free: Vec<u32> = (0..capacity.gpus).collect();
+        for part in agent.running() {
+            let units: Vec<u32> = part.share.gpus.slots().collect();
+            free.retain(|unit| !units.contains(unit));
+            let color =
+                world.cluster_state().job(part.job).map_or(0, |record| colors.of(record, world.now()));
+            tenants.push(Tenant {
+                job: Some((part.job, color)),
+                label: format!("Job {}", part.job),
+                share: if units.is_empty() {
+                    counted(part.share.cpus.into(), "CPU")
+                } else {
+                    gpus(&slots, &units)
+                },
+                is_selected: selected == Some(part.job),
+            });
+        }
+        let (broken, idle): (Vec<u32>, Vec<u32>) =
+            free.into_iter().partition(|unit| !agent.is_up() || agent.gpus().of(*unit).is_some());
+        for (label, units) in
+            [("Idle", idle), ("Unavailable", broken)].into_iter().filter(|(_, units)| !units.is_empty())
+        {
+            tenants.push(Tenant {
+                job: None,
+                label: label.to_owned(),
+                share: gpus(&slots, &units),
+                is_selected: false,
+            });
+        }
+        NodeCard { title, tenants }
+    }
+}
+
+/// `GPU 3`, `GPUs 0–3, 6`, or `Part of GPU 7`.
+fn gpus(slots: &Slots<'_>, units: &[u32]) -> String {
+    let mut numbers: Vec<u8> = units.iter().map(|unit| slots.of_unit(*unit)).collect();
+    numbers.sort_unstable();
+    numbers.dedup();
+    let runs = numbers.chunk_by(|one, next| one + 1 == *next).map(|run| match run {
+        [first, _, .., last] => format!("{first}–{last}"),
+        _ => run.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
+    });
+    let part = if units.iter().all(|unit| slots.is_instance(*unit)) { "Part of " } else { "" };
+    format!(
+        "{part}{} {}",
+        if numbers.len() == 1 { "GPU" } else { "GPUs" },
+        runs.collect::<Vec<_>>().join(", ")
+    )
+}

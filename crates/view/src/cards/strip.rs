@@ -1,0 +1,85 @@
+//! A job's progress along a time axis: saved work, checkpoints, lost work and restarts.
+
+use switchyard_actions::words::{counted, minute, unit};
+use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_sim::{StretchKind, World};
+
+use crate::captions::{has_checkpoints, hours, whole_minutes};
+
+/// The strip reaches at least this far into the future, unless the job ends before.
+const LEAST_AHEAD: SimDuration = SimDuration::from_secs(1_800);
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct StripCard {
+    pub title: String,
+    /// The figures behind the title.
+    pub figures: String,
+    pub color: u8,
+    pub segments: Vec<Segment>,
+    /// Where the present is, from 0 to 1.
+    pub now: f32,
+    /// The times at the left end, at the present, and at the right end.
+    pub times: [String; 3],
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Segment {
+    pub kind: StretchKind,
+    /// Its ends, from 0 to 1.
+    pub from: f32,
+    pub to: f32,
+    pub label: String,
+}
+
+impl StripCard {
+    /// There is a strip for a job that has lost work, and for every job where checkpoints are on.
+    pub(super) fn of(world: &World, job: JobId, color: u8) -> Option<Self> {
+        let (strip, now) = (world.progress_strip(job)?, world.now());
+        let has_checkpoints = strip.checkpoints > 0 || has_checkpoints(world);
+        let lost = strip.lost.as_hours_f64();
+        let start = strip.stretches.iter().find(|stretch| stretch.kind != StretchKind::Pending)?.from;
+        if !has_checkpoints && lost <= 0.0 {
+            return None;
+        }
+        // The past matters more, so the expected remainder is cut short.
+        let ahead = SimDuration::from_micros(now.since(start).as_micros() / 3).max(LEAST_AHEAD);
+        let end = strip.stretches.last()?.until.min(now + ahead);
+        let whole = end.since(start).as_secs_f64().max(1.0);
+        let place = |at: SimTime| (at.min(end).since(start).as_secs_f64() / whole) as f32;
+        let shown = strip.stretches.iter().filter(|stretch| stretch.until > start && stretch.from < end);
+        let segments = shown.map(|stretch| {
+            let length = whole_minutes(stretch.until.since(stretch.from));
+            let label = match stretch.kind {
+                StretchKind::Saved => format!("{length} saved"),
+                StretchKind::Unsaved => format!("{length} unsaved"),
+                StretchKind::Lost => format!("{length} lost"),
+                StretchKind::Checkpoint => "Checkpoint".to_owned(),
+                StretchKind::Restart => "Restart".to_owned(),
+                StretchKind::Pending => "Pending".to_owned(),
+                _ => format!("Ends at {}", minute(stretch.until, now)),
+            };
+            Segment { kind: stretch.kind, from: place(stretch.from), to: place(stretch.until), label }
+        });
+        let title = match (lost > 0.0, has_checkpoints) {
+            (false, _) => {
+                format!("Job {job} has written {}", counted(strip.checkpoints.into(), "checkpoint"))
+            }
+            (true, _) => format!(
+                "Job {job} lost {} {}-hours in {}",
+                hours(lost),
+                unit(world.fleet()),
+                counted(strip.interruptions.max(1).into(), "interruption")
+            ),
+        };
+        let mut figures = counted(strip.units.into(), unit(world.fleet()));
+        match strip.ettr {
+            Some(ettr) if has_checkpoints => {
+                figures += &format!(", {:.0}% of running time productive", 100.0 * ettr)
+            }
+            _ if !has_checkpoints => figures += ", no checkpoints",
+            _ => {}
+        }
+        let times = [minute(start, now), format!("Now {}", minute(now, now)), minute(end, now)];
+        Some(StripCard { title, figures, color, segments: segments.collect(), now: place(now), times })
+    }
+}

@@ -1,0 +1,48 @@
+//! Figures of the hardware and of a job's speed, in words that the scene, the cards and the inspector share.
+
+use switchyard_actions::words::counted;
+use switchyard_fabric::{Bottleneck, Hardware, Step};
+
+/// `18 links per GPU, 450 GB/s each way`.
+pub(crate) fn link_rate(hardware: &Hardware) -> String {
+    let rate = hardware.interconnect.link_gb_per_s;
+    if hardware.has_nvlink() {
+        format!(
+            "{} per GPU, {:.0} GB/s each way",
+            counted(hardware.nvlinks().into(), "link"),
+            rate * f64::from(hardware.nvlinks())
+        )
+    } else {
+        format!("{rate:.0} GB/s each way, shared by way of the CPUs")
+    }
+}
+
+pub(crate) fn nic_rate(hardware: &Hardware) -> String {
+    format!("{:.0} Gb/s each, to the other nodes", hardware.network.nic_gbit_per_s)
+}
+
+pub(crate) fn bottleneck_sentence(bottleneck: &Bottleneck) -> String {
+    match bottleneck.part {
+        Some(_) => format!("Bottleneck: {}. {}", bottleneck.title, bottleneck.detail),
+        None => bottleneck.detail.clone(),
+    }
+}
+
+/// `0.507 s`, with three significant digits.
+pub(crate) fn step_time(step: &Step) -> String {
+    match step.total() {
+        secs if !secs.is_finite() => "stalled".to_owned(),
+        secs if secs < 1.0 => format!("{secs:.3} s"),
+        secs if secs < 10.0 => format!("{secs:.2} s"),
+        secs => format!("{secs:.1} s"),
+    }
+}
+
+/// `63% longer` or `3.1 times as long`. A difference that rounds to zero is none.
+pub(crate) fn longer(step: &Step, than: &Step) -> Option<String> {
+    match step.total() / than.total() {
+        ratio if !ratio.is_finite() || ratio < 1.005 => None,
+        ratio if ratio < 2.0 => Some(format!("{:.0}% longer", 100.0 * (ratio - 1.0))),
+        ratio => Some(format!("{ratio:.1} times as long")),
+    }
+}

@@ -1,0 +1,69 @@
+//! How fast a running job goes on this hardware, and what holds it back.
+
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, moment, relative, span};
+use switchyard_model::{JobId, NodeId};
+use switchyard_sim::{StretchKind, World};
+
+use super::{InspectorView, Tone};
+use crate::hardware_words::{bottleneck_sentence, longer, step_time};
+
+pub(super) fn complete(world: &World, job: JobId, view: &mut InspectorView) {
+    if world.fabric().is_some() || world.reliability().is_some() {
+        progress(world, job, view);
+    }
+    let Some(traffic) = world.fabric().and_then(|fabric| fabric.traffic(job)) else { return };
+    let Some(record) = world.cluster_state().job(job) else { return };
+    let at_fault = traffic.bottleneck.as_ref().and_then(|bottleneck| bottleneck.part).map(Thing::of_part);
+    view.opens = at_fault.and_then(Thing::node).or_else(|| record.placement.nodes().next());
+    view.fact("Profile", traffic.profile.parallelism().title());
+    view.fact("Time per step", format!("{} (at best {})", step_time(&traffic.now), step_time(&traffic.best)));
+    view.about("A job computes and then exchanges data between its GPUs, over and over. The best time is on the fewest nodes, without faults or neighbors.");
+    if let Some((bottleneck, thing)) = traffic.bottleneck.as_ref().zip(at_fault) {
+        view.link("Bottleneck", &bottleneck.title, thing);
+    }
+    // A lost node is more urgent than a slow step.
+    let is_dead = |node: NodeId| world.agents().get(node.index()).is_some_and(|agent| !agent.is_up());
+    if record.placement.nodes().any(is_dead) {
+        return;
+    }
+    let size =
+        format!("{} on {}", counted(traffic.gpus.into(), "GPU"), counted(traffic.nodes.into(), "node"));
+    let (is_stalled, slowdown) = (!traffic.now.total().is_finite(), longer(&traffic.now, &traffic.best));
+    view.evidence = format!("{} {}", view.detail, view.evidence);
+    match (&traffic.bottleneck, slowdown) {
+        (Some(bottleneck), slowdown) if is_stalled || slowdown.is_some() => {
+            view.chip(if is_stalled { "stalled" } else { "slowed down" }, Tone::Warn, None);
+            view.say(slowdown.map_or("is stalled".to_owned(), |longer| format!("takes {longer} per step")));
+            view.detail = bottleneck_sentence(bottleneck);
+        }
+        _ => {
+            view.say("is running at full speed");
+            view.detail = format!("It has {size}, and a time limit of {}.", span(record.spec.limit));
+        }
+    }
+}
+
+/// On such a cluster the time limit counts work, so a job that is slowed down or writes checkpoints may end after start plus limit.
+fn progress(world: &World, job: JobId, view: &mut InspectorView) {
+    let (Some(strip), now) = (world.progress_strip(job), world.now()) else { return };
+    if view.facts.iter().any(|fact| fact.label == "Ends by") {
+        view.facts.retain(|fact| fact.label != "Ends by");
+        view.headline = view
+            .headline
+            .split_once(" and will end by")
+            .map_or(view.headline.clone(), |(state, _)| format!("{state}."));
+        let end =
+            strip.stretches.last().filter(|last| last.kind == StretchKind::Expected).map(|last| last.until);
+        view.fact(
+            "Expected end",
+            end.map_or("not while it is stalled".to_owned(), |end| {
+                format!("{}, {}", moment(end, now), relative(now, end))
+            }),
+        );
+        view.about("At its current speed. The scheduler doesn't know this, and plans with the time limit.");
+    }
+    if strip.checkpoints > 0 {
+        view.fact("Checkpoints", strip.checkpoints.to_string());
+    }
+}
