@@ -116,7 +116,7 @@ fn read_keys(
 }
 
 /// Whether a dialog, a menu, an open node or the pen is there for Escape to put away.
-fn has_overlay(ctx: &egui::Context, Page(page): &Page) -> bool {
+fn has_overlay(ctx: &egui::Context, Page(page, ..): &Page) -> bool {
     page.help
         || page.policies
         || page.new_cluster

@@ -125,6 +125,7 @@ pub(super) fn follow(
         link.display = Display {
             tab: page.0.dock(),
             selection: Some(selected.0.clone()),
+            open: page.0.open_node,
             camera: Some(camera),
             colours: Some(simulation.scene_builder.job_colours().by),
             lanes: Some(page.0.lanes),

@@ -157,6 +157,9 @@ impl Shown<'_> {
         self.page.0.apply(&Intent::ShowNewCluster(what_if.is_some()));
         self.planning.take_link(what_if);
         self.simulation.scene_builder.colour_by(display.colours.unwrap_or(Display::COLOURS));
+        self.page.follow_run(self.simulation.run);
+        self.page.0.open_node =
+            display.open.filter(|node| self.simulation.world().fleet().node(*node).is_some());
         self.page.0.set_dock(display.tab);
         for intent in [
             Intent::GanttBy(display.lanes.unwrap_or(Display::LANES)),

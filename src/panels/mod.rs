@@ -35,9 +35,19 @@ use crate::web::guest::{CurrentSurroundings, enlarge};
 
 pub(crate) use self::mirror::Shown;
 
-/// What of the page is open.
+/// What of the page is open, and the number of the run that it was opened in.
 #[derive(Resource, Default)]
-pub(crate) struct Page(pub(crate) PageState);
+pub(crate) struct Page(pub(crate) PageState, u64);
+
+impl Page {
+    /// Closes what belonged to an earlier run.
+    pub(crate) const fn follow_run(&mut self, run: u64) {
+        if self.1 != run {
+            self.0.forget_run();
+            self.1 = run;
+        }
+    }
+}
 
 /// The system that draws the page; what lies over it is drawn after.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -96,12 +106,9 @@ fn carry_out(
     mut page: ResMut<Page>,
     mut terminal: ResMut<Terminal>,
     mut commands: Commands,
-    mut run: Local<u64>,
     mut had_selection: Local<bool>,
 ) {
-    if std::mem::replace(&mut *run, simulation.run) != simulation.run {
-        page.0.forget_run();
-    }
+    page.follow_run(simulation.run);
     terminal.0.set_snapshot(simulation.live());
     terminal.0.wait(simulation.world());
     for IntentMessage(intent) in intents.read() {

@@ -29,6 +29,7 @@ use switchyard_actions::intent::{Colouring, Intent, LaneOf, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_lessons::lab::{Move, Session};
+use switchyard_model::NodeId;
 use switchyard_model::SimTime;
 use switchyard_run::baseline::{Swap, visitor_acts};
 use switchyard_run::compare::Compared;
@@ -82,6 +83,8 @@ pub struct Display {
     /// `Some(None)` folds the dock.
     pub tab: Option<Option<Tab>>,
     pub selection: Option<Vec<Thing>>,
+    /// The node that is pulled out of its rack.
+    pub open: Option<NodeId>,
     pub camera: Option<Camera>,
     pub colours: Option<Colouring>,
     pub lanes: Option<LaneOf>,

@@ -150,6 +150,7 @@ impl Keys {
                 .text("tab")
                 .and_then(|tab| if tab == "none" { Some(None) } else { value_of(tab).map(Some) }),
             selection: self.text("sel").map(things),
+            open: self.text("open").and_then(value_of),
             camera: self.text("cam").and_then(camera),
             colours: self.text("colour").and_then(value_of),
             lanes: self.text("lanes").and_then(value_of),

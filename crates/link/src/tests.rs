@@ -165,7 +165,7 @@ fn the_links_of_the_manual_open() {
 fn common_links_are_readable_and_long_ones_compressed() {
     let plain = "v=1&nodes=8&seed=5&policy=fcfs&i=1.5:crash_replica:C,2:partition:A.n3,3:order:hold:7,4:heal&baseline=1&t=5.000001\
                  &speed=0.3&paused=1&compare=fcfs,easy&compare_limits=exact,padded:3&compare_seeds=5&compare_yard=1&results=0\
-                 &tab=none&lanes=job&events=raft&colour=wait&sel=slot:3.2,storage&cam=-10,30,12.5,0,1,-2";
+                 &tab=none&lanes=job&events=raft&colour=wait&sel=slot:3.2,part:nvswitch:3.1,storage&open=3&cam=-10,30,12.5,0,1,-2";
     assert_eq!(rewritten(plain), plain);
     let mut acts = commands();
     acts.sort_by_key(|act| act.at);

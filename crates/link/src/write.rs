@@ -108,6 +108,7 @@ impl Parts {
             "sel",
             display.selection.as_ref().map(|all| all.iter().take(MOST_SELECTED).map(text_of).collect()),
         );
+        parts.put("open", display.open.as_ref().map(text_of));
         parts.put("cam", display.camera.map(camera_text));
         parts
     }

@@ -2,6 +2,8 @@
 
 use egui::{Align, Rect, Response, Ui, WidgetInfo, WidgetType, pos2, vec2};
 use switchyard_actions::intent::{CutDirection, ExportIntent, ImportIntent, Intent, LabIntent};
+use switchyard_actions::thing::Thing;
+use switchyard_model::NodeId;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, menu_item, take_left, wrapped};
@@ -72,6 +74,9 @@ pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, form: Form, out: &mut 
             items.push(menu_item(ui, "Learn", Intent::Lab(LabIntent::ShowList), out));
             items.push(menu_item(ui, "Details", Intent::ToggleDock, out));
         }
+        let node = view.selected.and_then(Thing::node).unwrap_or(NodeId(0));
+        let open = menu_item(ui, "Look inside a node", Intent::OpenNode(Some(node)), out);
+        items.push(open.explained("Pull the selected node, or the first one, out of its rack"));
         items.extend(file_items(ui, out));
         ui.separator();
         items.extend(preference_items(ui, view, out));

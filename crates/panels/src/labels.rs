@@ -99,7 +99,7 @@ fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &
     let is_narrow = free.width() < ASIDES;
     let font = match kind {
         LabelKind::Leader | LabelKind::Replica | LabelKind::Head => strong_font(13.0),
-        LabelKind::OnPart(_) => strong_font(if label.room > 40.0 { 14.0 } else { 12.0 }),
+        LabelKind::OnPart(_) => strong_font(if label.room > 52.0 { 14.0 } else { 12.0 }),
         LabelKind::Part => medium_font(14.0),
         LabelKind::Row | LabelKind::Aside if !is_narrow => medium_font(14.0),
         _ => medium_font(12.0),

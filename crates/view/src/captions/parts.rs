@@ -88,7 +88,7 @@ fn slowed(world: &World, fabric: &Fabric, part: Part, happened: &str) -> Option<
     let caption = Caption::new(
         Topic::Change,
         format!("{happened}, so job {job} {effect}."),
-        &traffic.bottleneck.as_ref()?.detail,
+        part.rule(fabric.health(part)).text,
     );
     let cost = Cost {
         label: "Time per step",

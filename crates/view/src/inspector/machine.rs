@@ -52,6 +52,7 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     view.fact("Incarnation", life.to_string());
     view.about("Increases each time the node boots or fences itself.");
     view.link("Rack", rack_name(node.rack), Thing::Rack(node.rack));
+    super::part::list(world, id, &mut view);
     view.acts_of_hosts(world, is_cut(world, Endpoint::Node(id)));
     let drained = world.cluster_state().node(id).is_some_and(|record| record.drained);
     let order = if drained { Order::Resume(id) } else { Order::Drain(id) };

@@ -1,6 +1,7 @@
 //! NVSwitches, NVLinks, NICs, leaves, spines and MIG instances, explained.
 
 use switchyard_actions::accounts::Accounts;
+use switchyard_actions::fault_display::part_name;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
@@ -44,8 +45,40 @@ pub(super) fn view(world: &World, part: Part) -> Option<InspectorView> {
     if let Some(node) = view.thing.node() {
         view.link("Node", node_name(world.fleet(), node), Thing::Node(node));
     }
+    link_next(world, part, &mut view);
     view.acts.extend(fault_acts(world, part));
     Some(view)
+}
+
+/// Links to the first part of each kind. With [`link_next`], that lets the keyboard reach them all.
+pub(super) fn list(world: &World, node: NodeId, view: &mut InspectorView) {
+    let Some(hardware) = world.fabric().map(Fabric::hardware) else { return };
+    let (gpus, nvlinks) = (hardware.node.gpus, hardware.nvlinks() * hardware.node.gpus);
+    for (count, kind, first) in [
+        (gpus, "GPU", Part::Gpu(node, 0)),
+        (hardware.nvswitches(), "NVSwitch", Part::NvSwitch(node, 0)),
+        (nvlinks, "NVLink", Part::NvLink(node, 0)),
+        (hardware.network.nics, "NIC", Part::Nic(node, 0)),
+    ] {
+        if count > 0 {
+            view.link("Parts", counted(count.into(), kind), Thing::of_part(first));
+        }
+    }
+}
+
+fn link_next(world: &World, mut part: Part, view: &mut InspectorView) {
+    match &mut part {
+        Part::Gpu(_, number)
+        | Part::NvSwitch(_, number)
+        | Part::NvLink(_, number)
+        | Part::Nic(_, number)
+        | Part::Leaf(number)
+        | Part::Spine(number) => *number += 1,
+        _ => return,
+    }
+    if world.fabric().is_some_and(|fabric| fabric.check(part).is_ok()) {
+        view.link("Next", part_name(world.fleet(), part), Thing::of_part(part));
+    }
 }
 
 const fn assumed(is_assumed: bool) -> &'static str {
@@ -124,7 +157,7 @@ fn describe(world: &World, fabric: &Fabric, part: Part, view: &mut InspectorView
             view.detail =
                 "Traffic between those NICs stays on this switch. Everything else goes up to a spine."
                     .to_owned();
-            view.fact("Uplinks", format!("to {}", counted(fabric.spines().into(), "spine")));
+            view.link("Uplinks to", counted(fabric.spines().into(), "spine"), Thing::Part(Part::Spine(0)));
         }
         Part::Spine(_) => {
             view.say("connects the leaves to each other");
@@ -201,7 +234,7 @@ pub(super) fn instance(world: &World, accounts: &Accounts, node: NodeId, unit: u
 pub(super) fn complete_gpu(world: &World, node: NodeId, slot: u8, view: &mut InspectorView) {
     let Some(fabric) = world.fabric() else { return };
     let (hardware, part) = (fabric.hardware(), Part::Gpu(node, slot.into()));
-    view.fact("Model", format!("{}, {} GB", hardware.gpu.model, hardware.gpu.memory_gb));
+    view.fact("Model", format!("{}, {} GB", hardware.gpu.model.to_uppercase(), hardware.gpu.memory_gb));
     let own = (0..).zip(fabric.devices(node)).filter(|(_, device)| device.gpu == u32::from(slot));
     let instances: Vec<(u8, _)> = own.filter_map(|(unit, device)| Some((unit, device.mig?))).collect();
     if !instances.is_empty() {
@@ -219,6 +252,7 @@ pub(super) fn complete_gpu(world: &World, node: NodeId, slot: u8, view: &mut Ins
         }
     }
     explain_fault(fabric, part, view);
+    link_next(world, part, view);
     let job = super::job_of(world, view.thing)
         .map(|job| act(Intent::Select(Some(Thing::Job(job))), &format!("Show job {job}")));
     view.acts.splice(1..1, job.into_iter().chain(fault_acts(world, part)));

@@ -67,7 +67,7 @@ fn in_drawer(scene: &SceneState, drawer: &Drawer) -> Vec<Label> {
     for nic in (0..drawer.build.nics).filter(|nic| !is_dead(Part::Nic(drawer.node, (*nic).into()))) {
         let mut component = drawer.nic(nic.into());
         component.at.z -= component.size.z / 4.0;
-        labels.push(on(component, 0.3, format!("NIC {nic}"), true));
+        labels.push(on(component, 0.3, nic.to_string(), true));
     }
     if drawer.build.nics > 0 {
         labels.extend((0..CPUS).map(|index| on(drawer.cpu(index), 0.5, format!("CPU {index}"), false)));
@@ -80,7 +80,7 @@ fn on_switches(scene: &SceneState, network: &Network) -> Vec<Label> {
     let mut labels = Vec::new();
     for leaf in &network.leaves {
         let Some(bounds) = rows.leaf(network, *leaf) else { continue };
-        let on_front = |x: f32| bounds.pose.world(bounds.size * Vec3::new(x, 0.66, 0.5));
+        let on_front = |x: f32| bounds.pose.world(bounds.size * Vec3::new(x, 0.6, 0.5));
         labels.push(on_part(on_front(0.0), on_front(0.5), format!("Leaf {leaf}"), false));
     }
     let middle = network.spines.get(network.spines.len() / 2).and_then(|spine| rows.spine(network, *spine));

@@ -83,7 +83,7 @@ pub fn rack_and_queue(scene: &SceneState, rack: RackId, free: Vec2, canvas_heigh
 
 /// The view into an open node: from the side on a wide canvas, and along the drawer on an upright one.
 pub fn open_node(drawer: &Drawer, free: Vec2, canvas_height: f32) -> View {
-    let (turn, pitch) = if free.x > 1.1 * free.y { (62.0, 47.0) } else { (8.0, 58.0) };
+    let (turn, pitch) = if free.x > 1.1 * free.y { (64.0, 43.0) } else { (8.0, 58.0) };
     // The camera stands on the side that is nearer to where it came from.
     let facing = drawer.pose.yaw.to_degrees();
     let yaw = facing + if facing > 14.0 { -turn } else { turn };
