@@ -18,6 +18,7 @@ mod page;
 mod paths;
 mod problem;
 mod progress;
+mod real_hosts;
 mod run;
 mod serve;
 mod size;

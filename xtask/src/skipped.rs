@@ -11,6 +11,10 @@ pub(crate) struct Skipped {
 }
 
 impl Skipped {
+    pub(crate) fn new(name: &str, reason: &str) -> Self {
+        Self { name: name.to_owned(), reason: reason.to_owned() }
+    }
+
     /// Reads `test kth::head_easy ... ignored, needs a.swf`.
     pub(crate) fn by_cargo(line: &str) -> Option<Self> {
         let (name, reason) = line.strip_prefix("test ")?.split_once(" ... ignored")?;

@@ -6,7 +6,7 @@ use std::time::Instant;
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, cargo, command, run, run_reading, step, step_table};
 use crate::skipped::{self, Skipped};
-use crate::{apt, browsers, build, dist, node, package, paths, size, tidy, tools, trunk};
+use crate::{apt, browsers, build, dist, node, package, paths, real_hosts, size, tidy, tools, trunk};
 
 /// Checks everything, stops at the first failure, and prints how long each step took and what was skipped.
 pub(crate) fn test() -> Outcome {
@@ -35,6 +35,7 @@ fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     step("Linting the app", "about two minutes the first time", lint_page)?;
     let native =
         step("Rust tests", "about ten minutes the first time, then about two", || test_crates(skipped))?;
+    real_hosts::check(skipped)?;
     let switchyard = package::check()?;
     // What is tested is what is published.
     build::build(true)?;

@@ -35,6 +35,7 @@ mod sabotage;
 mod scenario;
 pub mod scenario_syntax;
 pub mod search;
+mod state_machine;
 mod stranding;
 mod timing;
 mod usage_totals;
@@ -72,6 +73,7 @@ pub use scenario::{
     WorkloadSource,
 };
 pub use scenario_syntax::{End, Link, SpellingError};
+pub use state_machine::StateMachine;
 pub use stranding::Stranded;
 pub use switchyard_scheduler::metrics::{CutOff, OutcomeCounts, ResourceTime, UsageLedger};
 pub use timing::Timing;
