@@ -11,7 +11,7 @@ use switchyard_sim::Intervention;
 use super::{Camera, LAST_MOMENT};
 
 /// After these words comes a list, as in `partition:A.B.n7`.
-const LISTS: [&str; 4] = ["partition", "mute", "heal_side", "slot"];
+const LISTS: [&str; 8] = ["partition", "mute", "heal_side", "slot", "mig", "nvswitch", "nvlink", "nic"];
 /// No command is nested deeper.
 const MOST_WORDS: usize = 4;
 
