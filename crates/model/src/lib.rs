@@ -54,7 +54,8 @@ pub use reliability::{RecordedFault, Reliability, ReliabilityError, Repair};
 pub use resources::Resources;
 pub use run_digest::RunDigest;
 pub use site::{
-    AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, ResourceCap, Site,
+    AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, Quota, QuotaHolder,
+    QuotaScope, Quotas, ResourceCap, Site,
 };
 pub use slurm_time::slurm_time;
 pub use slurm_topology::{Topology, TopologyRow, TopologyUnit};

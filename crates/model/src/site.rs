@@ -2,12 +2,16 @@
 //!
 //! The names are Slurm's. The default site has one partition of all nodes, and no limits.
 
+mod quotas;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
 use crate::{JobConstraints, JobSpec, NodeId, Resources, SimDuration, SimTime};
+
+pub use quotas::{Quota, QuotaHolder, QuotaScope, Quotas};
 
 /// The configuration of a cluster, apart from its machines and from how its queue is scheduled.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -16,6 +20,7 @@ pub struct Site {
     /// Empty means one partition of all nodes. A job that names none goes to the first with `default`, else to the first.
     pub partitions: Vec<Partition>,
     /// Qualities of service. A job whose quality is not listed has no rights and no limits by it.
+    /// It also stores the site's [`quotas`](Self::quotas).
     pub qos: Vec<Qos>,
     /// Accounts and users with shares and limits. Who isn't listed has one share and no limits.
     pub associations: Vec<Association>,

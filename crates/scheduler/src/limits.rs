@@ -1,6 +1,12 @@
 //! Limits on what jobs may hold: of one job, of one user's running jobs, of all running jobs together.
 
-use switchyard_model::{Limits, ResourceCap, Resources, SimDuration};
+mod table;
+
+use std::sync::Arc;
+
+use switchyard_model::{GpuSet, NodeId, Placement, Resources, SimDuration};
+
+pub(crate) use table::CapTable;
 
 /// Who has a limit: a place in the site's list of these.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,10 +26,30 @@ pub enum Limited {
     Gpus,
     /// Memory in MiB.
     Memory,
-    /// Nodes; one that two jobs share counts twice.
+    /// Nodes. One that two jobs share counts twice, unless the site has [quotas](switchyard_model::Quotas).
     Nodes,
     /// The time limit in seconds, rounded up.
     Wall,
+    /// GPUs of the model that the job requests.
+    GpusOfModel,
+    /// A generic resource other than GPUs.
+    GenericResource,
+    /// Licenses of one kind.
+    Licenses,
+    /// Slurm's weighted sum of resources.
+    Billing,
+    /// CPUs times the minutes left of the time limit.
+    CpuMinutes,
+    /// GPUs, or another generic resource, times the minutes left.
+    GpuMinutes,
+    /// MiB times the minutes left.
+    MemoryMinutes,
+    /// Nodes times the minutes left.
+    NodeMinutes,
+    /// Billing units times the minutes left.
+    BillingMinutes,
+    /// Licenses times the minutes left.
+    LicenseMinutes,
 }
 
 /// Over what a limit sums up.
@@ -35,6 +61,10 @@ pub enum LimitScope {
     User,
     /// All running jobs.
     Group,
+    /// The running jobs of one account.
+    Account,
+    /// What one job has on one node.
+    Node,
 }
 
 /// A limit that a job would exceed.
@@ -50,133 +80,137 @@ pub struct Excess {
     pub asked: u64,
 }
 
-impl Excess {
-    /// What asking for this comes to, if it is too much.
-    fn of(limited: Limited, most: Option<u64>, used: u64, asked: u64) -> Option<Excess> {
-        let most = most.filter(|&most| used.saturating_add(asked) > most)?;
-        Some(Excess { limited, most, used, asked })
-    }
-}
+/// Slurm updates the minutes that running jobs have left once in each `PriorityCalcPeriod`. This is its default.
+pub(crate) const RUN_MINUTES_PERIOD: SimDuration = SimDuration::from_secs(300);
 
-/// What jobs hold together.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Used {
-    pub(crate) jobs: u32,
+/// What a job holds, or would hold at least.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Used<'a> {
     pub(crate) amount: Resources,
     pub(crate) nodes: u32,
+    /// Where, once that is known.
+    pub(crate) placement: Option<&'a Placement>,
 }
 
-impl Used {
-    pub(crate) const fn plus(&self, other: &Used) -> Used {
-        Used {
-            jobs: self.jobs.saturating_add(other.jobs),
-            amount: self.amount.plus(&other.amount),
-            nodes: self.nodes.saturating_add(other.nodes),
-        }
-    }
-
-    pub(crate) const fn minus(&self, other: &Used) -> Used {
-        Used {
-            jobs: self.jobs.saturating_sub(other.jobs),
-            amount: self.amount.minus(&other.amount),
-            nodes: self.nodes.saturating_sub(other.nodes),
-        }
+impl Used<'_> {
+    /// Its nodes, if they are known.
+    pub(crate) fn node_ids(&self) -> impl Iterator<Item = NodeId> {
+        self.placement.into_iter().flat_map(Placement::nodes)
     }
 }
 
-/// A limit, and the running sum that it is on.
+/// How much a job counts toward a limit.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Measure {
+    Cpus,
+    Gpus,
+    Memory,
+    Nodes,
+    /// Nodes that no other job of the sum is on.
+    DistinctNodes,
+    /// `by_node` has the GPUs of the model. As in Slurm, a job that accepts any model counts only once it has some.
+    GpusOfModel {
+        by_node: Arc<[GpuSet]>,
+        is_requested: bool,
+    },
+    PerNode(u64),
+    PerJob(u64),
+}
+
+/// A limit on one resource, as it applies to one job.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Cap {
     pub(crate) holder: Holder,
     pub(crate) scope: LimitScope,
-    /// The number of the sum; `None` where only the job itself counts.
+    /// The number of the running sum; `None` where only the job itself counts.
     pub(crate) sum: Option<u32>,
-    pub(crate) jobs: Option<u32>,
-    pub(crate) amount: ResourceCap,
+    pub(crate) limited: Limited,
+    pub(crate) measure: Measure,
+    /// The job's time limit, if the amount is multiplied by time. Sums are then in seconds, and `most` is in minutes.
+    pub(crate) length: Option<SimDuration>,
+    /// `None` if the job counts toward the sum, but isn't held to it.
+    pub(crate) most: Option<u64>,
 }
 
 impl Cap {
-    /// The limits of `holder` on what jobs hold.
-    pub(crate) fn of(holder: Holder, limits: &Limits) -> impl Iterator<Item = Cap> {
-        let cap = move |scope, jobs: Option<u32>, amount: Option<ResourceCap>| {
-            let amount = amount.unwrap_or_default();
-            let limits = jobs.is_some() || amount != ResourceCap::default();
-            limits.then_some(Cap { holder, scope, sum: None, jobs, amount })
+    /// The job's amount, without regard to time or to other jobs.
+    pub(crate) fn amount(&self, used: &Used<'_>) -> u64 {
+        let total = match &self.measure {
+            Measure::Cpus => used.amount.cpus.into(),
+            Measure::Gpus => used.amount.gpus.into(),
+            Measure::Memory => used.amount.memory_mib,
+            Measure::Nodes | Measure::DistinctNodes => used.nodes.into(),
+            Measure::GpusOfModel { by_node, is_requested } => match used.placement {
+                Some(placement) => {
+                    let of_model = |node: NodeId| by_node.get(node.index()).copied().unwrap_or_default();
+                    let shares = placement.0.iter();
+                    shares.map(|share| u64::from(share.gpus.intersection(of_model(share.node)).len())).sum()
+                }
+                None => u64::from(*is_requested) * u64::from(used.amount.gpus),
+            },
+            Measure::PerNode(each) => each.saturating_mul(used.nodes.into()),
+            Measure::PerJob(amount) => *amount,
         };
-        let job = cap(LimitScope::Job, None, limits.per_job);
-        let user = cap(LimitScope::User, limits.jobs_per_user, limits.running_per_user);
-        let group = cap(LimitScope::Group, limits.jobs, limits.running);
-        [job, user, group].into_iter().flatten()
+        if self.scope == LimitScope::Node { total.div_ceil(used.nodes.max(1).into()) } else { total }
     }
 
-    /// What is exceeded if a job with this starts beside those.
-    pub(crate) fn exceeded(&self, used: &Used, asked: &Used) -> Option<Excess> {
-        Excess::of(Limited::Jobs, self.jobs.map(u64::from), used.jobs.into(), asked.jobs.into())
-            .or_else(|| beyond(&self.amount, used, asked))
+    /// What the job adds to the sum when it starts.
+    pub(crate) fn charge(&self, used: &Used<'_>) -> u64 {
+        self.amount(used).saturating_mul(self.length.map_or(1, whole_secs))
+    }
+
+    /// What is exceeded if a job that adds `asked` starts beside jobs that have `used`.
+    pub(crate) fn exceeded(&self, used: u64, asked: u64) -> Option<Excess> {
+        let unit = if self.length.is_some() { 60 } else { 1 };
+        let (used, asked) = (used / unit, asked / unit);
+        let most = self.most.filter(|&most| used.saturating_add(asked) > most)?;
+        Some(Excess { limited: self.limited, most, used, asked })
+    }
+
+    /// What the job exceeds even if nothing else runs.
+    pub(crate) fn exceeded_alone(&self, least: &Used<'_>) -> Option<Excess> {
+        // A limit of zero jobs is how an operator pauses a QOS or an account.
+        self.exceeded(0, self.charge(least)).filter(|_| self.limited != Limited::Jobs)
     }
 }
 
-/// What one job alone exceeds: a limit on a job, or a sum even without others.
-pub(crate) fn exceeded_by_one(
-    limits: &Limits,
-    limit: SimDuration,
-    asked: &Used,
-) -> Option<(LimitScope, Excess)> {
-    let secs = |time: SimDuration| time.as_micros().div_ceil(1_000_000);
-    if let Some(wall) = limits.wall.filter(|&wall| limit > wall) {
-        let excess = Excess { limited: Limited::Wall, most: secs(wall), used: 0, asked: secs(limit) };
-        return Some((LimitScope::Job, excess));
-    }
-    let caps = [
-        (LimitScope::Job, limits.per_job),
-        (LimitScope::User, limits.running_per_user),
-        (LimitScope::Group, limits.running),
-    ];
-    caps.into_iter().find_map(|(scope, cap)| Some((scope, beyond(&cap?, &Used::default(), asked)?)))
-}
-
-/// What of `cap` is exceeded, the scarcest first.
-fn beyond(cap: &ResourceCap, used: &Used, asked: &Used) -> Option<Excess> {
-    let (have, want) = (&used.amount, &asked.amount);
-    Excess::of(Limited::Gpus, cap.gpus.map(u64::from), have.gpus.into(), want.gpus.into())
-        .or_else(|| Excess::of(Limited::Cpus, cap.cpus.map(u64::from), have.cpus.into(), want.cpus.into()))
-        .or_else(|| Excess::of(Limited::Memory, cap.memory_mib, have.memory_mib, want.memory_mib))
-        .or_else(|| {
-            Excess::of(Limited::Nodes, cap.nodes.map(u64::from), used.nodes.into(), asked.nodes.into())
-        })
+/// Rounded up.
+pub(crate) const fn whole_secs(time: SimDuration) -> u64 {
+    time.as_micros().div_ceil(1_000_000)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const fn gpus(jobs: u32, gpus: u32) -> Used {
-        Used { jobs, amount: Resources { cpus: gpus, gpus, memory_mib: 0 }, nodes: 1 }
-    }
+    const CAP: Cap = Cap {
+        holder: Holder::Qos(0),
+        scope: LimitScope::Group,
+        sum: None,
+        limited: Limited::Gpus,
+        measure: Measure::Gpus,
+        length: None,
+        most: Some(8),
+    };
+    const FOUR_GPUS: Used<'_> =
+        Used { amount: Resources { cpus: 4, gpus: 4, memory_mib: 0 }, nodes: 2, placement: None };
 
     #[test]
     fn a_sum_may_reach_its_limit_and_not_pass_it() {
-        let amount = ResourceCap { gpus: Some(8), ..ResourceCap::default() };
-        let cap = Cap { holder: Holder::Qos(0), scope: LimitScope::Group, sum: None, jobs: Some(3), amount };
-        assert_eq!(cap.exceeded(&gpus(2, 4), &gpus(1, 4)), None);
-        let excess = Excess { limited: Limited::Gpus, most: 8, used: 4, asked: 5 };
-        assert_eq!(cap.exceeded(&gpus(2, 4), &gpus(1, 5)), Some(excess));
-        let excess = Excess { limited: Limited::Jobs, most: 3, used: 3, asked: 1 };
-        assert_eq!(cap.exceeded(&gpus(3, 3), &gpus(1, 1)), Some(excess));
+        assert_eq!(CAP.exceeded(4, CAP.charge(&FOUR_GPUS)), None);
+        assert_eq!(CAP.exceeded(4, 5), Some(Excess { limited: Limited::Gpus, most: 8, used: 4, asked: 5 }));
+        assert_eq!(Cap { most: None, ..CAP }.exceeded(4, 5), None);
     }
 
     #[test]
     fn a_job_that_alone_exceeds_a_sum_can_never_run() {
-        let cap = Some(ResourceCap { nodes: Some(2), ..ResourceCap::default() });
-        let wall = Some(SimDuration::from_secs(60));
-        let limits = Limits { running_per_user: cap, wall, ..Limits::default() };
-        let asked = Used { nodes: 3, ..gpus(1, 1) };
-        let exceeded = |secs| {
-            let exceeded = exceeded_by_one(&limits, SimDuration::from_secs(secs), &asked);
-            exceeded.map(|(scope, excess)| (scope, excess.limited))
-        };
-        assert_eq!(exceeded(60), Some((LimitScope::User, Limited::Nodes)));
-        assert_eq!(exceeded(61), Some((LimitScope::Job, Limited::Wall)));
-        assert_eq!(exceeded_by_one(&limits, SimDuration::ZERO, &gpus(1, 9)), None);
+        let asked = |cap: Cap| cap.exceeded_alone(&FOUR_GPUS).map(|excess| excess.asked);
+        assert_eq!(asked(Cap { most: Some(3), ..CAP }), Some(4));
+        assert_eq!(asked(Cap { most: Some(3), scope: LimitScope::Node, ..CAP }), None);
+        assert_eq!(asked(Cap { length: Some(SimDuration::from_secs(180)), ..CAP }), Some(12));
+        assert_eq!(
+            asked(Cap { most: Some(0), limited: Limited::Jobs, measure: Measure::PerJob(1), ..CAP }),
+            None
+        );
     }
 }

@@ -1,18 +1,22 @@
 //! What running jobs hold besides CPUs, GPUs and memory: named resources, licenses, parts of limits, places of their arrays.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::OnceLock;
 
-use switchyard_model::{JobId, NamedResources, NodeId, Placement};
+use switchyard_model::{JobId, NamedResources, NodeId, Placement, SimTime};
 
-use super::Rules;
-use crate::limits::{Holder, Used};
+use super::{Cluster, Rules};
+use crate::limits::{Cap, Excess, Measure, Used, whole_secs};
 
 /// What some jobs hold. Costs nothing as long as no job holds anything.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Holdings {
     /// By the number of the sum.
-    sums: BTreeMap<u32, Used>,
+    sums: BTreeMap<u32, u64>,
+    /// For the sums that count a shared node once, how many jobs are on each node.
+    nodes: BTreeMap<u32, BTreeMap<NodeId, u32>>,
+    /// For the sums that are multiplied by time, what the cluster's running jobs have left. Only the holdings of a pass have it.
+    time_left: OnceLock<BTreeMap<u32, u64>>,
     /// By kind.
     licences: BTreeMap<usize, u32>,
     /// Running tasks, by array.
@@ -26,9 +30,14 @@ impl Holdings {
         self.change_named(rules, placement, NamedResources::add_all);
         if !rules.caps.is_empty() {
             let used = used(placement);
-            for number in rules.caps.iter().filter_map(|cap| cap.sum) {
-                let sum = self.sums.entry(number).or_default();
-                *sum = sum.plus(&used);
+            for (cap, number) in rules.caps.iter().filter_map(|cap| Some((cap, cap.sum?))) {
+                if cap.measure == Measure::DistinctNodes {
+                    let nodes = self.nodes.entry(number).or_default();
+                    placement.nodes().for_each(|node| *nodes.entry(node).or_default() += 1);
+                } else {
+                    let sum = self.sums.entry(number).or_default();
+                    *sum = sum.saturating_add(cap.charge(&used));
+                }
             }
         }
         for need in &rules.licences {
@@ -44,9 +53,17 @@ impl Holdings {
         self.change_named(rules, placement, NamedResources::remove_all);
         if !rules.caps.is_empty() {
             let used = used(placement);
-            for number in rules.caps.iter().filter_map(|cap| cap.sum) {
-                let sum = self.sums.entry(number).or_default();
-                *sum = sum.minus(&used);
+            for (cap, number) in rules.caps.iter().filter_map(|cap| Some((cap, cap.sum?))) {
+                if let Some(nodes) = self.nodes.get_mut(&number) {
+                    for node in placement.nodes() {
+                        if let Some(jobs @ 2..) = nodes.remove(&node) {
+                            nodes.insert(node, jobs - 1);
+                        }
+                    }
+                } else {
+                    let sum = self.sums.entry(number).or_default();
+                    *sum = sum.saturating_sub(cap.charge(&used));
+                }
             }
         }
         for need in &rules.licences {
@@ -79,8 +96,39 @@ impl Holdings {
         self.named.get(&node).cloned().unwrap_or_default()
     }
 
-    pub(crate) fn sum(&self, sum: u32) -> Used {
-        self.sums.get(&sum).copied().unwrap_or_default()
+    fn sum(&self, sum: u32) -> u64 {
+        self.sums.get(&sum).copied().unwrap_or(0)
+    }
+
+    /// Whether a job of this sum is on the node.
+    pub(crate) fn counts(&self, sum: u32, node: NodeId) -> bool {
+        self.nodes.get(&sum).is_some_and(|nodes| nodes.contains_key(&node))
+    }
+
+    /// What a job would exceed of `cap` beside the cluster's running jobs and these, which a pass at `now` has started.
+    pub(crate) fn exceeded(
+        &self,
+        cluster: &Cluster,
+        now: SimTime,
+        cap: &Cap,
+        asked: &Used<'_>,
+    ) -> Option<Excess> {
+        let (held, charge) = (cluster.held(), cap.charge(asked));
+        let Some(sum) = cap.sum else { return cap.exceeded(0, charge) };
+        if cap.measure == Measure::DistinctNodes {
+            let added =
+                self.nodes.get(&sum).into_iter().flatten().filter(|(node, _)| !held.counts(sum, **node));
+            let used = (held.nodes.get(&sum).map_or(0, BTreeMap::len) + added.count()) as u64;
+            let is_new = |node: &NodeId| !held.counts(sum, *node) && !self.counts(sum, *node);
+            // Until the job is placed, it may turn out to share all the nodes that are counted already.
+            let new = (asked.node_ids().filter(is_new).count() as u64).max(charge.saturating_sub(used));
+            return cap.exceeded(used, new);
+        }
+        let running = match cap.length {
+            Some(_) => self.time_left.get_or_init(|| time_left(cluster, now)).get(&sum).copied().unwrap_or(0),
+            None => held.sum(sum),
+        };
+        cap.exceeded(running.saturating_add(self.sum(sum)), charge)
     }
 
     pub(crate) fn licences(&self, kind: usize) -> u32 {
@@ -92,18 +140,23 @@ impl Holdings {
     }
 }
 
-/// What a job on these nodes adds to a sum.
-pub(crate) fn used(placement: &Placement) -> Used {
-    Used { jobs: 1, amount: placement.total(), nodes: u32::try_from(placement.0.len()).unwrap_or(u32::MAX) }
+/// What a job on these nodes holds.
+pub(crate) fn used(placement: &Placement) -> Used<'_> {
+    let nodes = u32::try_from(placement.0.len()).unwrap_or(u32::MAX);
+    Used { amount: placement.total(), nodes, placement: Some(placement) }
 }
 
-/// The numbers of the sums: one for each limit's holder, and one for each user of it.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Sums(BTreeMap<(Holder, Option<Arc<str>>), u32>);
-
-impl Sums {
-    pub(super) fn number(&mut self, holder: Holder, user: Option<Arc<str>>) -> u32 {
-        let next = u32::try_from(self.0.len()).unwrap_or(u32::MAX);
-        *self.0.entry((holder, user)).or_insert(next)
+/// For each sum that is multiplied by time, the amounts of the running jobs times the seconds that they have left.
+fn time_left(cluster: &Cluster, now: SimTime) -> BTreeMap<u32, u64> {
+    let mut sums = BTreeMap::<u32, u64>::new();
+    for job in cluster.running() {
+        let caps = job.rules.iter().flat_map(|rules| &rules.caps).filter(|cap| cap.length.is_some());
+        for (cap, number) in caps.filter_map(|cap| Some((cap, cap.sum?))) {
+            let left =
+                cap.amount(&used(&job.placement)).saturating_mul(whole_secs(job.expected_end.since(now)));
+            let sum = sums.entry(number).or_default();
+            *sum = sum.saturating_add(left);
+        }
     }
+    sums
 }

@@ -29,13 +29,13 @@ use switchyard_model::{
 };
 
 use crate::Request;
+use crate::limits::CapTable;
 
 pub(crate) use broken::without;
 pub(crate) use dependencies::Met;
 use dependencies::Past;
 pub use error::ClusterError;
 pub(crate) use hold::HELD;
-use holdings::Sums;
 pub(crate) use holdings::{Holdings, used};
 pub(crate) use jobs::Handle;
 pub use jobs::{Pending, Running};
@@ -94,7 +94,7 @@ pub struct Cluster {
     later: BTreeSet<(SimTime, JobId)>,
     /// The machines for each kind of terms that has been seen.
     machines: MachineSetCache,
-    sums: Sums,
+    caps: CapTable,
     /// What the running jobs hold beside their nodes.
     held: Holdings,
     /// The nodes of the site's advance reservations.
@@ -126,6 +126,7 @@ impl Cluster {
             kept: ReservedWindow::all(&fleet, &site),
             plain_site: site.is_plain(),
             options_seen: OptionsSeen::default(),
+            caps: CapTable::of(&site),
             fleet,
             site,
             unix_start: None,
@@ -137,7 +138,6 @@ impl Cluster {
             places: BTreeMap::new(),
             past: Past::default(),
             later: BTreeSet::new(),
-            sums: Sums::default(),
             held: Holdings::default(),
         }
     }
@@ -311,7 +311,8 @@ impl Cluster {
         if rules::wants_one_domain(spec) {
             request.possible = machines.most_in_one_domain(&spec.shape).min(request.parts());
         }
-        let rules = Rules::of(&self.site, spec, &request, &machines, &mut self.sums);
+        let caps = self.caps.caps((&self.site, &self.fleet), spec, partition);
+        let rules = Rules::of(&self.site, spec, &request, &machines, caps);
         (request, machines, rules)
     }
 

@@ -11,6 +11,7 @@ use super::{
 };
 use crate::Request;
 use crate::consumables::Consumables;
+use crate::limits::RUN_MINUTES_PERIOD;
 
 impl Cluster {
     /// The machines.
@@ -135,7 +136,17 @@ impl Cluster {
     pub(crate) fn next_opening(&self, now: SimTime) -> Option<SimTime> {
         let after = (Excluded((now, JobId(u64::MAX))), Unbounded);
         let begins = self.later.range(after).next().map(|&(begin, _)| begin);
-        [begins, reserved_window::next_turn(&self.kept, now)].into_iter().flatten().min()
+        [begins, reserved_window::next_turn(&self.kept, now), self.next_usage_update(now)]
+            .into_iter()
+            .flatten()
+            .min()
+    }
+
+    /// When the minutes that running jobs have left are next updated, if a limit depends on them.
+    pub(crate) fn next_usage_update(&self, now: SimTime) -> Option<SimTime> {
+        let matters = self.caps.has_run_minutes() && !self.running.is_empty() && !self.queue.is_empty();
+        let periods = now.as_micros() / RUN_MINUTES_PERIOD.as_micros() + 1;
+        matters.then(|| SimTime::ZERO + RUN_MINUTES_PERIOD.saturating_mul(periods))
     }
 
     pub(crate) fn bookmark(&self) -> Bookmark {

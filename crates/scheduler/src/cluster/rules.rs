@@ -2,13 +2,12 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{ArrayTask, Destination, JobSpec, Limits, Partition, Site};
+use switchyard_model::{ArrayTask, Destination, JobSpec, Partition, Site};
 
-use super::holdings::Sums;
 use super::{Machines, NamedNeeds};
 use crate::Request;
 use crate::consumables::LicenceNeed;
-use crate::limits::{Cap, Holder, LimitScope, Used, exceeded_by_one};
+use crate::limits::{Cap, LimitScope, Limited, Used};
 use crate::pass::eligibility::Ineligible;
 
 /// The rules for a job that needs more than room. The default is a job that doesn't.
@@ -54,7 +53,7 @@ impl Rules {
         spec: &JobSpec,
         request: &Request,
         machines: &Machines,
-        sums: &mut Sums,
+        mut caps: Vec<Cap>,
     ) -> Option<Arc<Rules>> {
         let destination = site.destination(&spec.terms);
         let place = match destination {
@@ -65,8 +64,7 @@ impl Rules {
         let reserved = spec.terms.reservation.as_ref();
         let reservation =
             reserved.and_then(|name| site.reservations.iter().position(|other| other.name == *name));
-        let least = Used { jobs: 1, amount: request.total, nodes: machines.least_nodes(request) };
-        let limits = limits_on(site, spec);
+        let least = Used { amount: request.total, nodes: machines.least_nodes(request), placement: None };
         let mut rules = Rules {
             partition: place,
             tier: partition.map_or(0, |partition| partition.tier.saturating_sub(1)),
@@ -82,32 +80,21 @@ impl Rules {
             down: partition.is_some_and(|partition| partition.down),
             never: None,
         };
-        for (holder, limits) in &limits {
-            for mut cap in Cap::of(*holder, limits) {
-                cap.sum = match cap.scope {
-                    LimitScope::Job => None,
-                    LimitScope::User => Some(sums.number(*holder, Some(Arc::clone(&spec.user)))),
-                    LimitScope::Group => Some(sums.number(*holder, None)),
-                };
-                rules.max_nodes = rules.max_nodes.into_iter().chain(cap.amount.nodes).min();
-                rules.caps.push(cap);
-            }
-        }
+        let node_limits = caps.iter().filter(|cap| cap.limited == Limited::Nodes).filter_map(|cap| cap.most);
+        let node_limits = node_limits.map(|most| u32::try_from(most).unwrap_or(u32::MAX));
+        rules.max_nodes = node_limits.chain(rules.max_nodes).min();
         rules.never = match destination {
             Destination::Unknown => Some(Ineligible::UnknownPartition),
-            _ => rules.forbids(site, spec, &least, &limits),
+            _ => rules.forbids(site, spec, &least, &caps),
         };
+        // These two are settled once and for all.
+        caps.retain(|cap| cap.limited != Limited::Wall && cap.scope != LimitScope::Node);
+        rules.caps = caps;
         (rules != Rules::default()).then(|| Arc::new(rules))
     }
 
     /// What forbids the job for good.
-    fn forbids(
-        &self,
-        site: &Site,
-        spec: &JobSpec,
-        least: &Used,
-        limits: &[(Holder, &Limits)],
-    ) -> Option<Ineligible> {
+    fn forbids(&self, site: &Site, spec: &JobSpec, least: &Used<'_>, caps: &[Cap]) -> Option<Ineligible> {
         let partition = self.partition.and_then(|place| site.partitions.get(place));
         if let Some(partition) = partition {
             if partition.max_time.is_some_and(|most| spec.limit > most) {
@@ -128,9 +115,12 @@ impl Rules {
                 Some(_) => {}
             }
         }
-        let exceeded = limits.iter().find_map(|(holder, limits)| {
-            let (scope, excess) = exceeded_by_one(limits, spec.limit, least)?;
-            Some(Ineligible::Limit { holder: *holder, scope, excess })
+        let exceeded = caps.iter().find_map(|cap| {
+            Some(Ineligible::Limit {
+                holder: cap.holder,
+                scope: cap.scope,
+                excess: cap.exceeded_alone(least)?,
+            })
         });
         let known = |name: &Arc<str>| site.licences.get(name).copied().unwrap_or(0);
         let asks = &spec.terms.licences;
@@ -150,29 +140,6 @@ pub(super) fn is_exclusive(spec: &JobSpec, partition: Option<&Partition>) -> boo
 /// Whether a job needs GPUs of a single NVSwitch domain.
 pub(super) fn wants_one_domain(spec: &JobSpec) -> bool {
     spec.terms.one_domain && spec.shape.total().gpus > 0
-}
-
-/// Everyone whose limits count for a job: its quality of service, its user in its account, the account and those above.
-fn limits_on<'a>(site: &'a Site, spec: &JobSpec) -> Vec<(Holder, &'a Limits)> {
-    let mut found = Vec::new();
-    let qos = spec.terms.qos.as_ref();
-    let qos = qos.and_then(|name| (0..).zip(&site.qos).find(|(_, qos)| qos.name == *name));
-    found.extend(qos.map(|(place, qos)| (Holder::Qos(place), &qos.limits)));
-    let mut associations = (0..).zip(&site.associations);
-    let own = associations
-        .find(|(_, own)| own.account == spec.account && own.user.as_ref() == Some(&spec.user))
-        .map(|(place, own)| (Holder::Association(place), &own.limits));
-    found.extend(own);
-    let mut account = Some(&spec.account);
-    // As many steps as there are associations: a circle of parents ends.
-    for _ in &site.associations {
-        let mut associations = (0..).zip(&site.associations);
-        let above = associations.find(|(_, other)| other.user.is_none() && Some(&other.account) == account);
-        let Some((place, above)) = above else { break };
-        found.push((Holder::Association(place), &above.limits));
-        account = above.parent.as_ref();
-    }
-    found
 }
 
 /// The licences that a job needs and the site has, each kind once.

@@ -1,10 +1,10 @@
 //! Checks dependencies, holds, limits and reservations.
 
-use switchyard_model::{Dependency, DependencyKind, JobId};
+use switchyard_model::{Dependency, DependencyKind, JobId, NodeId, Resources};
 
 use crate::Cluster;
 use crate::cluster::{Met, Pending, Rules};
-use crate::limits::{Excess, Holder, LimitScope, Used};
+use crate::limits::{Excess, Holder, LimitScope, Measure, Used};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::pass::free_capacity::{Demand, FreeCapacity, parts_if_empty};
@@ -103,7 +103,7 @@ impl Pass<'_> {
         if let Some(hold) = self.outside_its_reservation(job, rules) {
             return Some(hold);
         }
-        let asked = Used { jobs: 1, amount: job.request.total, nodes: self.least_nodes(job, rules) };
+        let asked = Used { amount: job.request.total, nodes: self.least_nodes(job, rules), placement: None };
         self.exceeds(rules, &asked)
     }
 
@@ -133,13 +133,28 @@ impl Pass<'_> {
     }
 
     /// The limit that a job with this would exceed, alone or with those that run.
-    pub(crate) fn exceeds(&self, rules: &Rules, asked: &Used) -> Option<Ineligible> {
+    pub(crate) fn exceeds(&self, rules: &Rules, asked: &Used<'_>) -> Option<Ineligible> {
         rules.caps.iter().find_map(|cap| {
-            let used = |sum| self.cluster.held().sum(sum).plus(&self.taken.sum(sum));
-            let used = cap.sum.map_or_else(Used::default, used);
-            let excess = cap.exceeded(&used, asked)?;
+            let excess = self.taken.exceeded(self.cluster, self.now, cap, asked)?;
             Some(Ineligible::Limit { holder: cap.holder, scope: cap.scope, excess })
         })
+    }
+
+    /// `cap` without the nodes that would add to a limit on distinct nodes. `None` if the job has no such limit.
+    pub(crate) fn counted_nodes(&self, rules: &Rules, cap: Option<&[Resources]>) -> Option<Vec<Resources>> {
+        let limits =
+            rules.caps.iter().filter(|one| one.measure == Measure::DistinctNodes && one.most.is_some());
+        let sums = limits.filter_map(|one| one.sum);
+        sums.clone().next()?;
+        let is_counted = |node| {
+            sums.clone().all(|sum| self.cluster.held().counts(sum, node) || self.taken.counts(sum, node))
+        };
+        let allowed = (0..).map(NodeId).zip(self.room.nodes()).map(|(node, state)| match cap {
+            _ if !is_counted(node) => Resources::default(),
+            Some(cap) => cap.get(node.index()).copied().unwrap_or_default(),
+            None => state.free,
+        });
+        Some(allowed.collect())
     }
 
     /// Whether the nodes in service are too few even without the jobs that run there.

@@ -142,10 +142,13 @@ impl<'a> Pass<'a> {
             placement = self.on_few_nodes(job, cap).ok_or(PassOutcome::NoRoom)?;
         }
         let Some(hold) = self.exceeds(rules, &used(&placement)) else { return Ok(placement) };
-        match self.on_few_nodes(job, cap) {
-            Some(few) if self.exceeds(rules, &used(&few)).is_none() => Ok(few),
-            _ => Err(PassOutcome::Held(hold)),
-        }
+        let is_allowed = |other: &Placement| self.exceeds(rules, &used(other)).is_none();
+        let on_counted_nodes =
+            || self.on_few_nodes(job, Some(&self.counted_nodes(rules, cap)?)).filter(is_allowed);
+        self.on_few_nodes(job, cap)
+            .filter(is_allowed)
+            .or_else(on_counted_nodes)
+            .ok_or(PassOutcome::Held(hold))
     }
 
     /// The same for a job that may not have more nodes than its rules say.

@@ -117,14 +117,15 @@ impl Pass<'_> {
         self.starts.is_empty() && self.preemptions.is_empty()
     }
 
-    /// Before this, no waiting job comes to reach over the beginning or the end of an advance reservation.
+    /// Before this, no waiting job comes to reach over the beginning or the end of an advance reservation, and
+    /// no limit on run-minutes leaves more room.
     pub(crate) fn next_turn(&self) -> SimTime {
         let edges = self.cluster.kept().iter().flat_map(|kept| [kept.start, kept.end]);
         let turns = edges.filter(|edge| *edge >= self.now).filter_map(|edge| {
             let limits = self.ranking.entries().map(|entry| entry.limit);
             Some(edge - limits.filter(|limit| *limit <= edge.since(self.now)).max()?)
         });
-        turns.min().unwrap_or(SimTime::MAX)
+        turns.chain(self.cluster.next_usage_update(self.now)).min().unwrap_or(SimTime::MAX)
     }
 }
 

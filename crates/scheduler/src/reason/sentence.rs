@@ -170,6 +170,8 @@ fn fmt_limit(f: &mut fmt::Formatter<'_>, of: &LimitOf, scope: LimitScope, excess
         LimitScope::Job => "per job",
         LimitScope::User => "per user",
         LimitScope::Group => "in total",
+        LimitScope::Account => "per account",
+        LimitScope::Node => "per node",
     };
     if excess.asked > excess.most {
         write!(f, "Can never run: the limit for {of} is {most} {whose}.")
@@ -198,5 +200,15 @@ pub(super) fn amount(limited: Limited, n: u64) -> String {
         Limited::Memory => Kind::Memory.count(n),
         Limited::Nodes => counted("node"),
         Limited::Wall => SimDuration::from_secs(n).to_string(),
+        Limited::GpusOfModel => format!("{} of that model", Kind::Gpus.count(n)),
+        Limited::GenericResource => format!("{} of that GRES", counted("unit")),
+        Limited::Licenses => counted("license"),
+        Limited::Billing => counted("billing unit"),
+        Limited::CpuMinutes => counted("CPU-minute"),
+        Limited::GpuMinutes => counted("GRES-minute"),
+        Limited::MemoryMinutes => counted("MiB-minute"),
+        Limited::NodeMinutes => counted("node-minute"),
+        Limited::BillingMinutes => counted("billing-minute"),
+        Limited::LicenseMinutes => counted("license-minute"),
     }
 }

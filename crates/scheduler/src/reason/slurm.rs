@@ -44,8 +44,24 @@ impl Reason {
     }
 }
 
+/// Slurm has the same codes for all generic resources.
+const fn coded(limited: Limited) -> Limited {
+    match limited {
+        Limited::GpusOfModel | Limited::GenericResource => Limited::Gpus,
+        other => other,
+    }
+}
+
 const fn qos_code(scope: LimitScope, limited: Limited) -> &'static str {
-    match (scope, limited) {
+    match (scope, coded(limited)) {
+        (LimitScope::Node, Limited::Cpus) => "QOSMaxCpuPerNode",
+        (LimitScope::Node, Limited::Gpus) => "QOSMaxGRESPerNode",
+        (LimitScope::Node, Limited::Memory) => "QOSMaxMemoryPerNode",
+        (LimitScope::Account, Limited::Jobs) => "MaxJobsPerAccount",
+        (LimitScope::Account, Limited::Cpus) => "MaxCpuPerAccount",
+        (LimitScope::Account, Limited::Gpus) => "MaxGRESPerAccount",
+        (LimitScope::Account, Limited::Memory) => "MaxMemoryPerAccount",
+        (LimitScope::Account, Limited::Nodes) => "MaxNodePerAccount",
         (LimitScope::Job, Limited::Cpus) => "QOSMaxCpuPerJobLimit",
         (LimitScope::Job, Limited::Gpus) => "QOSMaxGRESPerJob",
         (LimitScope::Job, Limited::Memory) => "QOSMaxMemoryPerJob",
@@ -61,12 +77,18 @@ const fn qos_code(scope: LimitScope, limited: Limited) -> &'static str {
         (LimitScope::Group, Limited::Gpus) => "QOSGrpGRES",
         (LimitScope::Group, Limited::Memory) => "QOSGrpMemLimit",
         (LimitScope::Group, Limited::Nodes) => "QOSGrpNodeLimit",
+        (LimitScope::Group, Limited::CpuMinutes) => "QOSGrpCPURunMinutesLimit",
+        (LimitScope::Group, Limited::GpuMinutes) => "QOSGrpGRESRunMinutes",
+        _ => "QOSResourceLimit",
     }
 }
 
 /// In Slurm an association is of one user, so that what one user may hold is a limit on the group of that user's jobs.
 const fn association_code(scope: LimitScope, limited: Limited) -> &'static str {
-    match (scope, limited) {
+    match (scope, coded(limited)) {
+        (LimitScope::Node, Limited::Cpus) => "AssocMaxCpuPerNode",
+        (LimitScope::Node, Limited::Gpus) => "AssocMaxGRESPerNode",
+        (LimitScope::Node, Limited::Memory) => "AssocMaxMemPerNode",
         (LimitScope::Job, Limited::Cpus) => "AssocMaxCpuPerJobLimit",
         (LimitScope::Job, Limited::Gpus) => "AssocMaxGRESPerJob",
         (LimitScope::Job, Limited::Memory) => "AssocMaxMemPerJob",
@@ -78,5 +100,8 @@ const fn association_code(scope: LimitScope, limited: Limited) -> &'static str {
         (_, Limited::Gpus) => "AssocGrpGRES",
         (_, Limited::Memory) => "AssocGrpMemLimit",
         (_, Limited::Nodes) => "AssocGrpNodeLimit",
+        (LimitScope::Group, Limited::CpuMinutes) => "AssocGrpCPURunMinutesLimit",
+        (LimitScope::Group, Limited::GpuMinutes) => "AssocGrpGRESRunMinutes",
+        _ => "AssociationResourceLimit",
     }
 }
