@@ -40,7 +40,9 @@ pub fn kind_of(name: &str, bytes: &[u8]) -> Result<FileKind, ReadError> {
     if misplaced_snapshot(head).is_some() {
         return detect::format_of(name, head).map(FileKind::Jobs);
     }
-    if let Some(kind) = beside_slurm_conf(head).or_else(|| other_than_jobs(head)) {
+    if let Some(kind) =
+        beside_slurm_conf(head).or_else(|| by_name(name, head)).or_else(|| other_than_jobs(head))
+    {
         return Ok(kind);
     }
     if is_slurm_conf(head) {
@@ -97,7 +99,7 @@ fn beside_slurm_conf(head: &str) -> Option<FileKind> {
     if is_topology_yaml(head) {
         return Some(FileKind::TopologyConf);
     }
-    let first = config_lines(head).next()?.to_ascii_lowercase();
+    let first = config_lines(head).find(|line| !is_include(line))?.to_ascii_lowercase();
     let begins = |words: &[&str]| words.iter().any(|word| first.starts_with(word));
     if begins(&["switchname=", "blockname=", "blocksizes="]) {
         return Some(FileKind::TopologyConf);
@@ -106,6 +108,17 @@ fn beside_slurm_conf(head: &str) -> Option<FileKind> {
     let gres =
         begins(&["autodetect=", "name="]) || begins(&["nodename="]) && (says("name=") || says("autodetect="));
     gres.then_some(FileKind::GresConf)
+}
+
+fn is_include(line: &str) -> bool {
+    line.get(..8).is_some_and(|word| word.eq_ignore_ascii_case("include "))
+}
+
+/// Only its name tells what a file is that does nothing but include others.
+fn by_name(name: &str, head: &str) -> Option<FileKind> {
+    config_lines(head).next().filter(|_| config_lines(head).all(is_include))?;
+    let kinds = [("gres.conf", FileKind::GresConf), ("topology.conf", FileKind::TopologyConf)];
+    kinds.into_iter().find(|(ending, _)| name.ends_with(ending)).map(|(_, kind)| kind)
 }
 
 fn other_than_jobs(head: &str) -> Option<FileKind> {
@@ -131,8 +144,7 @@ fn other_than_jobs(head: &str) -> Option<FileKind> {
     }
     let setting = |line: &str| {
         let key = line.split_once('=').map(|(key, _)| key.trim().to_ascii_lowercase());
-        let include = line.to_ascii_lowercase().starts_with("include ");
-        include
+        is_include(line)
             || key.is_some_and(|key| !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_alphanumeric()))
     };
     let is_log = first.starts_with("JobId=") || head.contains("QDate = ");

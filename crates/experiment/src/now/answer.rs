@@ -127,7 +127,8 @@ impl<'a> Findings<'a> {
     }
 
     fn range_in(&self, runs: &[Played], job: JobId) -> Range {
-        let range = Range::of(&starts(runs, job));
+        let mut range = Range::of(&starts(runs, job));
+        range.latest = self.live.evidence.with_kill_delay(range.latest);
         if self.is_unexplained(job) { range.or_later() } else { range }
     }
 

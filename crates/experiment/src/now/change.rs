@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    DependencyKind, InitialState, Job, JobId, JobSpec, NodeId, SimDuration, Truth, UnavailableNode,
-    slurm_time,
+    DependencyKind, InitialState, Job, JobId, JobOption, JobSpec, NodeId, SimDuration, Truth,
+    UnavailableNode, slurm_time,
 };
 use switchyard_scheduler::Policy;
 use switchyard_workload::slurm_conf::expand_hosts;
@@ -183,7 +183,10 @@ impl Case {
                         names.join(", ")
                     ));
                 };
-                self.edit(&waiting(live, ids)?, |spec| spec.terms.partition = Some(name.trim().into()));
+                self.edit(&waiting(live, ids)?, |spec| {
+                    spec.terms.partition = Some(name.trim().into());
+                    spec.terms.set_option(JobOption::MORE_PARTITIONS, None);
+                });
             }
             ChangeKind::Policy => self.set_policy(live, text).map_err(|error| error.0)?,
         }

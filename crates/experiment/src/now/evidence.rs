@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{Destination, JobId, JobSpec, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
-use switchyard_workload::snapshot::{ClusterSnapshot, GapKind};
+use switchyard_workload::snapshot::{ClusterSnapshot, GapKind, PartitionAccess};
 
 use super::forecaster::Queued;
 use super::range::AT_ONCE;
@@ -14,6 +14,8 @@ use super::{LiveCluster, Start, evidence_pods};
 
 /// A job that has been eligible for this long has been through several backfill cycles.
 const EXAMINED: SimDuration = SimDuration::from_secs(300);
+/// How often Slurm looks for jobs that are past their time limit.
+const LIMIT_CHECK_PERIOD: SimDuration = SimDuration::from_secs(30);
 
 /// Something that the forecast for a job doesn't know.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -65,6 +67,9 @@ pub(super) struct Evidence {
     pub(super) lists_associations: bool,
     lists_partitions: bool,
     pub(super) has_completing_jobs: bool,
+    pub(super) access: Vec<PartitionAccess>,
+    /// How long after its time limit a job may still hold its nodes.
+    kill_delay: SimDuration,
     /// When the first running job ends in the run by the limits.
     first_end: Option<SimTime>,
 }
@@ -80,6 +85,8 @@ impl Evidence {
             lists_associations: snapshot.lists_associations,
             lists_partitions: snapshot.lists_partitions,
             has_completing_jobs: snapshot.has_completing_jobs,
+            access: snapshot.partition_access(),
+            kill_delay: snapshot.kill_wait.map_or(SimDuration::ZERO, |wait| LIMIT_CHECK_PERIOD + wait),
             first_end: ends.min(),
         };
         for gap in &snapshot.gaps {
@@ -92,6 +99,14 @@ impl Evidence {
             evidence.add(unknown, gap.jobs.clone());
         }
         evidence
+    }
+
+    /// The latest start, allowing for a job ahead that has to be killed at its limit. The simulation ends it on the dot.
+    pub(super) fn with_kill_delay(&self, latest: Start) -> Start {
+        match latest {
+            Start::At(at) if self.first_end.is_some_and(|end| end <= at) => Start::At(at + self.kill_delay),
+            other => other,
+        }
     }
 
     pub(super) fn add(&mut self, unknown: Unknown, mut jobs: Vec<JobId>) {
@@ -243,7 +258,8 @@ fn is_permanent(reason: &Reason) -> bool {
 pub(super) fn unexplained(live: &LiveCluster, reported: &str) -> Unknown {
     let sentence = match reported.trim_end_matches('.') {
         "" => "Slurm hasn't started the job, although these files show no obstacle.".to_owned(),
-        reported => format!("Slurm reports {reported}, which these files don't explain."),
+        // scontrol prints underscores in place of spaces.
+        reported => format!("Slurm reports {}, which these files don't explain.", reported.replace('_', " ")),
     };
     Unknown::new(UnknownKind::Reason, sentence, live.evidence.command_for(reported))
 }

@@ -20,6 +20,10 @@ mod sentences;
 mod starved;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod tests_recorded;
+#[cfg(test)]
+mod tests_slurm;
 mod unseen_limits;
 mod words;
 

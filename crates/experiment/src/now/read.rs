@@ -57,6 +57,7 @@ impl LiveCluster {
         if let Some((conf, fleet)) = conf.conf.as_ref().zip(conf.fleet.as_ref()) {
             options.site = Some(conf.site(&fleet.build().map_err(NowError::of)?).0);
         }
+        options.conf.clone_from(&conf.conf);
         let snapshot = ClusterSnapshot::read_with(&borrowed(&parts), conf.fleet.as_ref(), &options)
             .map_err(NowError::of)?;
         if conf.conf.is_none() {

@@ -1,6 +1,6 @@
 //! What would help one job or the whole queue: changes worth trying, and what each gained when it was played forward.
 
-use switchyard_model::{Destination, SimDuration, SimTime};
+use switchyard_model::{Destination, JobOption, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
@@ -114,12 +114,15 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
         all.push(candidate(ChangeKind::Limit, format!("{id}={time}"), &how));
     }
     let (own, (_, each)) = (site.destination(&spec.terms), spec.shape.parts());
+    let more = spec.terms.option(JobOption::MORE_PARTITIONS).unwrap_or_default();
     let others = site.partitions.iter().enumerate().filter(|(place, other)| {
         let suits = |node: &_| {
             findings.live.fleet.node(*node).is_some_and(|node| (node.capacity.gpus > 0) == (each.gpus > 0))
         };
         own != Destination::Partition(*place)
+            && more.split(',').all(|name| *name != *other.name)
             && !other.down
+            && !findings.live.evidence.access.iter().any(|access| access.refuses(&other.name, spec, site))
             && other.max_time.is_none_or(|most| spec.limit <= most)
             && other.nodes.as_ref().is_none_or(|nodes| nodes.iter().any(suits))
     });

@@ -81,6 +81,7 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
     if let Reason::WouldDelayReservation { head: other, .. }
     | Reason::BehindHead { head: other, .. }
     | Reason::Dependency { on: other, .. }
+    | Reason::Component { other, .. }
     | Reason::DependencyNeverSatisfied { on: other, .. } = *reason
     {
         for noun in ["job", "Job"] {

@@ -6,7 +6,18 @@ use serde_json::Value;
 use thiserror::Error;
 
 /// Members of a document whose objects are handed out one by one.
-const LISTS: [&str; 7] = ["jobs", "nodes", "partitions", "reservations", "licenses", "sinfo", "items"];
+const LISTS: [&str; 10] = [
+    "jobs",
+    "nodes",
+    "partitions",
+    "reservations",
+    "licenses",
+    "sinfo",
+    "items",
+    "qos",
+    "QOS",
+    "associations",
+];
 /// Lists that make up most of a file and that nothing here needs.
 const UNUSED: [&str; 4] = ["steps", "sockets", "managedFields", "images"];
 const ENTRY_MAX_MIB: usize = 64;

@@ -10,7 +10,7 @@ use super::keys::{self, Concern};
 use super::nodes::{NodeSetLine, expand};
 use super::notes::{Notes, some};
 use super::pairs::{last, whole};
-use super::{Setting, Spot};
+use super::{Setting, SlurmConf, Spot};
 
 /// A partition whose nodes are only names yet.
 #[derive(Clone, Debug)]
@@ -20,6 +20,15 @@ pub(super) struct PartitionLine {
     nodes: Option<Vec<String>>,
     pub(super) partition: Partition,
     pub(super) billing: Option<Setting>,
+    /// As they were written, with the defaults in front.
+    pairs: Vec<(String, String)>,
+}
+
+impl SlurmConf {
+    /// The name and all pairs of each partition. Of several pairs with one key, the last counts.
+    pub(crate) fn partition_pairs(&self) -> impl Iterator<Item = (&str, &[(String, String)])> {
+        self.partitions.iter().map(|line| (&*line.partition.name, &line.pairs[..]))
+    }
 }
 
 /// Reads a line that begins with `PartitionName`, with its defaults in front.
@@ -40,6 +49,7 @@ impl PartitionReader<'_> {
             nodes: Some(Vec::new()),
             partition: Partition::new(name, None),
             billing: None,
+            pairs: pairs.to_vec(),
         };
         for (key, value) in pairs {
             match keys::partition_concern(key) {

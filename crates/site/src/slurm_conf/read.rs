@@ -1,5 +1,7 @@
 //! Takes a `slurm.conf` apart, line by line.
 
+mod down;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -10,6 +12,7 @@ use super::notes::Notes;
 use super::partitions::PartitionReader;
 use super::walk::{Include, walk};
 use super::{NodeChoice, Setting, SlurmConf, Spot, lines, printed};
+use down::DownNodes;
 
 pub(super) fn read(name: &str, text: &str, include: &mut Include<'_>) -> Result<SlurmConf, SlurmConfError> {
     let mut reader = Reader {
@@ -21,9 +24,11 @@ pub(super) fn read(name: &str, text: &str, include: &mut Include<'_>) -> Result<
         unused_defaults: None,
         keys: BTreeSet::new(),
         whole_cores: false,
+        down: DownNodes::default(),
     };
     let printed = printed::is_printed(text).then(|| printed::as_file(text));
     walk(name, printed.as_deref().unwrap_or(text), include, &mut |at, pairs| reader.line(at, pairs))?;
+    reader.down.remove_from(&mut reader.conf);
     reader.say_defaults();
     reader.say_differences();
     Ok(reader.conf)
@@ -70,6 +75,7 @@ struct Reader {
     keys: BTreeSet<String>,
     /// `CR_Core`.
     whole_cores: bool,
+    down: DownNodes,
 }
 
 impl Reader {
@@ -80,10 +86,7 @@ impl Reader {
             "nodename" => self.nodes(at, value, rest),
             "partitionname" => self.partition(at, value, rest),
             "nodeset" => self.node_set(at, value, &rest),
-            "downnodes" => {
-                self.conf.notes.not_modelled(at, "DownNodes");
-                Ok(())
-            }
+            "downnodes" => self.down.add(at, ("DownNodes", value), &rest, "DOWN").map(drop),
             // Lines of which only the first key counts here, and the rest belongs to it.
             "frontendname" | "poweraction" => {
                 self.conf.notes.elsewhere(at, first);
@@ -98,7 +101,10 @@ impl Reader {
             add_defaults(&mut self.of_nodes, pairs);
             return Ok(());
         }
-        let pairs: Defaults = self.of_nodes.iter().cloned().chain(pairs).collect();
+        let mut pairs: Defaults = self.of_nodes.iter().cloned().chain(pairs).collect();
+        if !list.trim().is_empty() && self.down.add(at, ("NodeName", list), &pairs, "UNKNOWN")? {
+            pairs.retain(|(key, _)| !key.eq_ignore_ascii_case("State"));
+        }
         let mut reader = NodeReader { at, notes: &mut self.conf.notes };
         let Some(line) = reader.read(list, &pairs)? else { return Ok(()) };
         remember(&mut self.names, &line, at)?;

@@ -4,22 +4,27 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, InitialState, Job, JobId, NodeId, Site, StartedJob, Truth, UnavailableNode,
+    FleetSpec, InitialState, Job, JobId, NodeId, Placement, SimDuration, Site, StartedJob, Truth,
+    UnavailableNode,
 };
 
 use super::assumptions::Assumptions;
 use super::clock::Clock;
 use super::dependencies::{self, Planned};
+use super::gres::Ledger;
 use super::input::{Input, Kind};
 use super::jobs::Planner;
+use super::limits::LimitReader;
 use super::nodes::{Load, Node, Nodes, Service};
+use super::options::{self, Options};
 use super::queue::{Queue, Row, State};
 use super::request::{Amounts, CPUS, amounts};
 use super::running::{self, Allocation};
 use super::values::AMPLE_MIB;
 use super::waiting::{Offers, Pools};
 use super::{
-    ClusterSnapshot, ReportedJob, Result, SnapshotError, SnapshotOptions, configuration, fleet, limits, site,
+    ClusterSnapshot, ReportedJob, Result, SnapshotError, SnapshotOptions, configuration, fleet, readable,
+    sharing, site,
 };
 
 /// A node may have been listed so many seconds before the queue.
@@ -35,9 +40,14 @@ pub(super) fn snapshot(
     let refuse = |problem: &dyn std::fmt::Display| SnapshotError(format!("{names}: {problem}"));
     let mut input = Input::read(files, assumptions)?;
     let history = input.history.take();
+    let conf = options.conf.as_ref().filter(|_| !input.kubernetes);
+    if let Some(conf) = conf.filter(|_| options.site.is_some()) {
+        input.add_configured(conf);
+    }
+    let kill_wait = conf.and_then(|conf| conf.setting("KillWait")).map(|setting| &*setting.value);
+    let kill_wait = kill_wait.unwrap_or(input.settings.get("KillWait")).parse::<u16>().ok();
     let built = configured.map(FleetSpec::build).transpose().map_err(|error| refuse(&error))?;
-    let rows =
-        input.all(Kind::Job).iter().map(|record| Row::read(record, assumptions)).collect::<Result<_>>()?;
+    let rows = readable::rows(&input, assumptions)?;
     let queue = Queue::of(rows, false, assumptions)?;
     let clock = Clock::of(&input, &queue, options, assumptions)?;
     let started: Vec<&Row<'_>> = queue
@@ -46,11 +56,6 @@ pub(super) fn snapshot(
         .map(|entry| &queue.rows[entry.row])
         .filter(|row| row.state == State::Running)
         .collect();
-    if let Some(row) = started.iter().find(|row| !row.record.has("NodeList")) {
-        return Err(row
-            .record
-            .error("the nodes of this running job aren't listed; add %N or %R to the squeue format"));
-    }
     let records: Vec<_> = started.iter().map(|row| row.record).collect();
     let mut nodes = Nodes::read(&input, built.as_ref(), &records, assumptions)?;
     if built.is_none() && input.all(Kind::Node).is_empty() && input.all(Kind::Partition).is_empty() {
@@ -64,7 +69,10 @@ pub(super) fn snapshot(
     if !input.has_queue {
         assumptions.say("There is no list of jobs, so the queue is empty");
     }
-    let allocations = allocations(&queue, &started, &mut nodes, &clock, assumptions)?;
+    sharing::oversubscribe((&input, &queue), options.site.as_ref(), &mut nodes, assumptions)?;
+    let mut allocations = allocations(&queue, &started, &mut nodes, &clock, assumptions)?;
+    sharing::check_exclusive((&input, &queue), &allocations, &nodes.all, assumptions);
+    sharing::block(&input, &mut allocations, &mut nodes, assumptions)?;
 
     let named =
         input.all(Kind::Moment).iter().chain(input.all(Kind::Job)).map(|record| record.get("Cluster"));
@@ -78,18 +86,36 @@ pub(super) fn snapshot(
     let partitions = site::partitions(&input, &queue, &mut nodes, configured_site, assumptions)?;
     configuration::tell_not_modelled(&input, &partitions, assumptions);
     let mut seen = site::laid_over(&none, &partitions, &none);
-    seen.reservations = site::reservations(&input, &mut nodes, &clock, assumptions)?;
-    site::add_licences(&input, &mut seen)?;
-    limits::add(&input, name, &mut seen, assumptions)?;
+    seen.reservations = site::reservations(&input, &queue, &mut nodes, &clock, assumptions)?;
+    site::add_licences(&input, &queue, &mut seen, assumptions)?;
+    let mut limits = LimitReader::new(&input, assumptions);
+    limits.add_qos(&partitions, &nodes.all, &mut seen)?;
+    limits.add_associations(name, &mut seen)?;
+    limits.finish(&queue, &mut seen);
     let racked = input.all(Kind::Switch).first().and_then(|_| configuration::racked(&input, &nodes.all));
     if racked.is_none() && !input.all(Kind::Switch).is_empty() {
         assumptions.say("The topology can't be used and is ignored");
     }
     let configuration = configuration::files(&input, &nodes.all, &partitions, racked.is_some());
+    let has_topology = match conf {
+        Some(conf) => {
+            conf.wants_topology()
+                && racked.iter().chain(&built).any(|fleet| !fleet.topology().units.is_empty())
+        }
+        None => {
+            racked.is_some()
+                && ["block", "tree"].iter().any(|name| input.settings.get("TopologyPlugin").ends_with(name))
+        }
+    };
+    options::name_unmodeled(&input, &partitions, has_topology, assumptions);
 
     let site = &site::laid_over(&seen, &partitions, configured_site);
     let (pools, offers) = (Pools::of(&site.partitions, &nodes.all), Offers::of(&nodes.all));
-    let mut planner = Planner { input: &input, clock, site, nodes: &mut nodes, pools, offers, assumptions };
+    let placements: Vec<Placement> = allocations.iter().map(Allocation::placement).collect();
+    let gres = Ledger::of(&queue, placements.iter(), &mut nodes.all, assumptions);
+    let options = Options::of(&input, &partitions, site, has_topology);
+    let mut planner =
+        Planner { input: &input, clock, site, nodes: &mut nodes, pools, offers, options, gres, assumptions };
     let mut initial = InitialState::default();
     let mut jobs = plan(&queue, &allocations, &mut planner, &mut initial)?;
     dependencies::resolve(&queue, &mut jobs, assumptions)?;
@@ -117,7 +143,11 @@ pub(super) fn snapshot(
         gaps: Vec::new(),
         lists_qos: !input.all(Kind::Qos).is_empty(),
         lists_associations: !input.all(Kind::Association).is_empty(),
-        lists_partitions: input.all(Kind::Partition).iter().any(|record| record.has("Nodes")),
+        lists_partitions: input
+            .all(Kind::Partition)
+            .iter()
+            .any(|record| record.has("Nodes") || record.has("IsConfigured")),
+        kill_wait: kill_wait.map(|secs| SimDuration::from_secs(secs.into())),
         has_completing_jobs: queue
             .rows
             .iter()
@@ -205,6 +235,13 @@ fn allocations<'a>(
     );
     let released = running::use_of_nodes(&ended, nodes.all.len());
     running::settle(&mut allocations, &mut nodes.all, &released, assumptions);
+    let is_settled =
+        |row: &Row<'_>| clock.submit_and_start(row).is_ok_and(|(_, start)| start + JUST_ENDED < clock.now);
+    running::check_reported(
+        allocations.iter().filter(|one| one.row.is_some_and(is_settled)),
+        &nodes.all,
+        assumptions,
+    );
     Ok(allocations)
 }
 
@@ -235,6 +272,7 @@ fn plan(
         started.push(job);
     }
     planner.pools.finish_running();
+    planner.gres.check(&planner.nodes.all, planner.assumptions);
     let (mut started, mut jobs) = (started.into_iter(), Vec::new());
     for entries in queue.entries.chunk_by(|a, b| a.row == b.row) {
         match &queue.rows[entries[0].row] {

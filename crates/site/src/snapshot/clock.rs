@@ -32,7 +32,7 @@ pub(super) struct Clock {
 }
 
 /// The seconds of a stamp, and whether they are local. Slurm writes 0 for none.
-fn stamp(record: &Record, key: &str) -> Result<Option<(u64, bool)>> {
+pub(super) fn stamp(record: &Record, key: &str) -> Result<Option<(u64, bool)>> {
     let text = record.get(key);
     if let Ok(secs) = text.parse::<u32>() {
         return Ok(Some((secs.into(), false)).filter(|_| secs > 0));
@@ -54,7 +54,7 @@ fn offset_in(input: &Input) -> Result<Option<i32>> {
     }
     let mut stamps = BTreeMap::new();
     for record in input.all(Kind::Job).iter().rev().filter(|record| record.has("JobId")) {
-        let Some((secs, local)) = stamp(record, "SubmitTime")? else { continue };
+        let Ok(Some((secs, local))) = stamp(record, "SubmitTime") else { continue };
         let (other, other_local) = *stamps.entry(record.get("JobId")).or_insert((secs, local));
         if local != other_local && secs.abs_diff(other) <= OFFSET_MAX {
             return Ok(Some((secs as i64 - other as i64) as i32 * if local { 1 } else { -1 }));

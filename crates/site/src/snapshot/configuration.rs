@@ -1,6 +1,8 @@
 //! Writes what `scontrol show config`, `node`, `partition` and `topology` say as the files that configure such a cluster.
 
-use switchyard_model::Fleet;
+use std::collections::BTreeSet;
+
+use switchyard_model::{Fleet, Topology};
 
 use super::assumptions::Assumptions;
 use super::input::{Input, Kind};
@@ -13,9 +15,9 @@ use crate::slurm_conf::{SlurmConf, TopologyConf, is_neutral};
 const SETTINGS: &str = "ClusterName SchedulerType SchedulerParameters SelectType Priority Preempt FairShare KillWait \
     MessageTimeout OverTimeLimit Licenses";
 const OF_PARTITIONS: &str = "Default DefaultTime MaxTime MaxNodes PriorityTier PriorityJobFactor GraceTime PreemptMode \
-    OverSubscribe QOS TRESBillingWeights";
+    TRESBillingWeights";
 /// What is not modelled of a partition, and bears on jobs that it has already accepted.
-const NOT_MODELLED: &str = "Exclusive ExclusiveUser ExclusiveTopo LLN MaxCPUsPerNode MaxCPUsPerSocket MaxMemPerCPU \
+const NOT_MODELLED: &str = "LLN MaxCPUsPerNode MaxCPUsPerSocket MaxMemPerCPU \
     MaxMemPerNode MinNodes OverTimeLimit ReqResv SelectTypeParameters";
 /// `scontrol` prints these though nobody has set them, and they would be reported as not modelled.
 const DEFAULTS: [(&str, &str); 3] =
@@ -40,7 +42,8 @@ pub(super) fn tell_not_modelled(input: &Input, partitions: &[SeenPartition], ass
         return;
     }
     for SeenPartition { record, .. } in partitions {
-        for key in not_modelled(record) {
+        // The reader of slurm.conf has told about its own settings.
+        for key in not_modelled(record).filter(|_| !record.has("IsConfigured")) {
             assumptions.about(
                 "Some partition settings are not modeled",
                 &format!("{key} of {}", record.get("PartitionName")),
@@ -49,7 +52,8 @@ pub(super) fn tell_not_modelled(input: &Input, partitions: &[SeenPartition], ass
     }
 }
 
-fn node_lines(nodes: &[Node]) -> String {
+/// Weights only matter `with_topology`.
+fn node_lines(nodes: &[Node], with_topology: bool) -> String {
     let line = |node: &Node| {
         let [cpus, gpus, memory] = node.capacity();
         let gres = match node.models.as_slice() {
@@ -58,6 +62,8 @@ fn node_lines(nodes: &[Node]) -> String {
             _ => format!("gpu:{gpus}"),
         };
         let rest = pair("Gres", &gres) + &pair("Features", &node.features.join(","));
+        let weight = node.weight.filter(|weight| with_topology && *weight != 1);
+        let rest = rest + &pair("Weight", &weight.map(|weight| weight.to_string()).unwrap_or_default());
         format!("NodeName={} CPUs={cpus} RealMemory={memory} {rest}\n", node.name)
     };
     nodes.iter().map(line).collect()
@@ -70,13 +76,25 @@ fn topology(input: &Input) -> String {
             if record.has("Switches") { "SwitchName Switches" } else { "SwitchName BlockName Nodes" },
         ) + "\n"
     };
-    input.all(Kind::Switch).iter().map(line).collect()
+    let records = input.all(Kind::Switch);
+    let mut names = BTreeSet::new();
+    let units = records.iter().filter(|record| {
+        !record.has("AggregatedBlock") && names.insert(record.get(record.first(&["SwitchName", "BlockName"])))
+    });
+    let sizes: BTreeSet<u32> =
+        records.iter().filter_map(|record| record.get("BlockSize").parse().ok()).collect();
+    let sizes: Vec<u32> = sizes.into_iter().collect();
+    let mut text: String = units.map(line).collect();
+    if !sizes.is_empty() && Topology::are_block_sizes(&sizes) {
+        text += &pair("BlockSizes", &sizes.iter().map(u32::to_string).collect::<Vec<_>>().join(","));
+    }
+    text
 }
 
 /// The nodes in the racks of the topology; `None` if that makes no sense.
 pub(super) fn racked(input: &Input, nodes: &[Node]) -> Option<Fleet> {
     let mut no_includes = |_: &str| Err(String::new());
-    let mut conf = SlurmConf::read("", &node_lines(nodes), &mut no_includes).ok()?;
+    let mut conf = SlurmConf::read("", &node_lines(nodes, true), &mut no_includes).ok()?;
     conf.set_topology(TopologyConf::read("", &topology(input), &mut no_includes).ok()?);
     conf.fleet()?.build().ok().filter(|fleet| fleet.nodes().len() == nodes.len())
 }
@@ -97,7 +115,7 @@ pub(super) fn files(
             text += &(pair(key, value) + "\n");
         }
     }
-    text += &node_lines(nodes);
+    text += &node_lines(nodes, with_topology);
     for SeenPartition { record, nodes: members, .. } in partitions {
         let names: Vec<&str> = members.iter().flatten().map(|node| &*nodes[node.index()].name).collect();
         let members = if members.is_some() { names.join(",") } else { "ALL".to_owned() };
@@ -105,6 +123,13 @@ pub(super) fn files(
             pairs(record, "PartitionName"),
             pair("Nodes", &members),
             not_modelled(record).map(|key| pairs(record, key)).collect(),
+            // The snapshot's own reader follows the other values, and a QOS if that is listed.
+            if record.says("OverSubscribe", "EXCLUSIVE") {
+                pairs(record, "OverSubscribe")
+            } else {
+                String::new()
+            },
+            if input.all(Kind::Qos).is_empty() { pairs(record, "QOS") } else { String::new() },
             pairs(record, OF_PARTITIONS) + "\n",
         ]);
     }

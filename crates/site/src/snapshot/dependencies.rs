@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_model::{Dependency, DependencyKind, JobSpec, SimDuration, SimTime};
+use switchyard_model::{Dependency, DependencyKind, JobOption, JobSpec, SimDuration, SimTime};
 
 use super::Result;
 use super::assumptions::Assumptions;
+use super::gaps::{Affects, GapKind};
 use super::queue::{Queue, State};
 use super::values;
 
@@ -77,6 +78,13 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
                         "Truncated or unrecognized dependencies are treated as satisfied",
                         &entry.label,
                     );
+                    let sentence = "The job's dependency is truncated or unrecognized";
+                    assumptions.gap(
+                        GapKind::Missing,
+                        Affects::Job(&row.label),
+                        sentence,
+                        "scontrol show job",
+                    );
                     continue;
                 }
             };
@@ -108,7 +116,10 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
             );
             conditions = conditions.into_iter().min_by_key(|one| met(one, jobs)).into_iter().collect();
         }
-        if let Some((leader, _)) = entry.label.split_once('+').filter(|_| row.state == State::Waiting) {
+        let starts_together = jobs[place].spec.terms.option(JobOption::HETEROGENEOUS_JOB).is_some();
+        if let Some((leader, _)) =
+            entry.label.split_once('+').filter(|_| row.state == State::Waiting && !starts_together)
+        {
             let jobs = called(&format!("{leader}+0"));
             conditions.push(Condition {
                 kind: DependencyKind::After,
@@ -122,6 +133,8 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
             if condition.hidden {
                 assumptions
                     .about_job("Jobs that depend on an unlisted job are treated as held", &entry.label);
+                let sentence = "The job depends on a job that isn't in these files";
+                assumptions.gap(GapKind::Missing, Affects::Job(&row.label), sentence, "scontrol -a show job");
             }
             if count > DEPENDENCIES_MAX && condition.jobs.len() > 1 {
                 assumptions.about_job(

@@ -2,6 +2,7 @@
 
 use switchyard_model::{Fleet, FleetSpec, NodeClass, NodeId, RackSpec};
 
+use super::gres;
 use super::nodes::Node;
 use super::request::resources;
 use crate::kubernetes::add_to_class;
@@ -21,6 +22,7 @@ pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> Fleet
         let mut own =
             NodeClass { gpu_model, features: node.features.clone(), ..NodeClass::new(&node.name, 0, size) };
         add_to_class(&mut own, &node.extended);
+        own.add_resources(&gres::of_node(node));
         let alike = |class: &NodeClass| {
             class.node == size && class.gpu_model == own.gpu_model && class.features == own.features
         };
@@ -40,7 +42,11 @@ pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> Fleet
             _ => racks.push(RackSpec { nodes: vec![NodeId(place as u32)], switch: 0 }),
         }
     }
-    FleetSpec { racks, ..FleetSpec::of(name, classes) }
+    let mut spec = FleetSpec { racks, ..FleetSpec::of(name, classes) };
+    if let Some(racked) = racked {
+        spec.set_topology(racked.topology());
+    }
+    spec
 }
 
 /// Whether both have the same nodes, in whichever classes.

@@ -2,19 +2,23 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, Partition, PerMille, Placement, Shape, SimDuration, Site};
+use switchyard_model::{JobId, JobOption, JobSpec, Partition, PerMille, Placement, Shape, SimDuration, Site};
 
 use super::Result;
 use super::assumptions::Assumptions;
 use super::clock::Clock;
 use super::dependencies::Planned;
 use super::gaps::{Affects, GapKind};
+use super::gres::Ledger;
 use super::input::Input;
 use super::nodes::Nodes;
+use super::options::{self, Options};
 use super::queue::{Entry, Row, State};
 use super::request::{CPUS, GPUS, MEMORY, amounts, resources};
+use super::running::UNACCOUNTED;
 use super::values::{DAY, UNLIMITED, YEAR};
 use super::waiting::{Choice, Offers, Pools};
+use crate::parse::shown;
 
 /// Slurm looks for jobs past their limit every 30 s, and then waits `KillWait`.
 const OVERDUE: u64 = 60;
@@ -26,6 +30,8 @@ pub(super) struct Planner<'a> {
     pub(super) nodes: &'a mut Nodes,
     pub(super) pools: Pools<'a>,
     pub(super) offers: Offers,
+    pub(super) options: Options<'a>,
+    pub(super) gres: Ledger,
     pub(super) assumptions: &'a mut Assumptions,
 }
 
@@ -59,9 +65,6 @@ impl Planner<'_> {
         if !row.record.has("Partition") && self.site.partitions.len() > 1 {
             self.assumptions.say("Job partitions aren't listed, so jobs can run in any partition");
         }
-        if row.request.others {
-            self.assumptions.about_job("Generic resources other than whole GPUs are ignored", &row.label);
-        }
         if row.record.has("MinMemory") && !row.record.has("TRES") {
             self.assumptions.say(
                 "MIN_MEMORY is read as memory per node, although squeue prints memory per CPU the same way",
@@ -73,11 +76,26 @@ impl Planner<'_> {
             terms.reservation.take_if(|name| site.reservations.iter().all(|one| one.name != *name))
         {
             self.assumptions.about("Jobs in unknown reservations are scheduled like any other job", &name);
+            let sentence = format!("The job's reservation \"{}\" isn't in these files", shown(&name));
+            self.assumptions.gap(
+                GapKind::Missing,
+                Affects::Job(&row.label),
+                &sentence,
+                "scontrol show reservation",
+            );
         }
         terms.licences.retain(|ask| {
             let known = site.licences.contains_key(&ask.name);
             if !known {
                 self.assumptions.about("Licenses with an unknown count are treated as unlimited", &ask.name);
+                let sentence =
+                    format!("The files don't say how many \"{}\" licenses exist", shown(&ask.name));
+                self.assumptions.gap(
+                    GapKind::Missing,
+                    Affects::Job(&row.label),
+                    &sentence,
+                    "scontrol show licenses",
+                );
             }
             known
         });
@@ -149,6 +167,8 @@ impl Planner<'_> {
             self.assumptions
                 .about_job("Running jobs are skipped if their nodes have no CPUs left for them", &row.label);
         } else {
+            self.gres.give((row, placement), &mut spec, &self.nodes.all, self.assumptions);
+            self.options.set_lasting(row, &mut spec);
             self.pools.add_running(pool, &spec, SimDuration::from_secs(limit - elapsed));
         }
         Ok(Planned {
@@ -182,7 +202,7 @@ impl Planner<'_> {
             self.assumptions.gap(
                 GapKind::Allocation,
                 Affects::Node(&self.nodes.all[node.index()].name),
-                "Some nodes have more allocated than the listed jobs account for",
+                UNACCOUNTED,
                 if self.input.kubernetes {
                     "kubectl get nodes,pods -A -o json"
                 } else {
@@ -223,6 +243,15 @@ impl Planner<'_> {
             let chosen = self.pools.choose(&choices).map_or(&spec, |chosen| &chosen.spec);
             let mut spec = JobSpec { id: entry.id, ..chosen.clone() };
             spec.terms.array = entry.array;
+            if record.has("Partition") && choices.len() > 1 {
+                let others = choices
+                    .iter()
+                    .filter(|one| one.possible)
+                    .filter_map(|one| one.spec.terms.partition.as_deref());
+                let others: Vec<&str> =
+                    others.filter(|name| Some(*name) != spec.terms.partition.as_deref()).collect();
+                spec.terms.set_option(JobOption::MORE_PARTITIONS, others.join(","));
+            }
             let limit_given = secs(Some(spec.limit)) == row.limit;
             jobs.push(Planned { spec, start: None, held, limit_given, left_out: false });
         }
@@ -230,9 +259,8 @@ impl Planner<'_> {
         let asked = row.request.total;
         for (applies, sentence) in [
             (
-                choices.len() > 1,
-                "A job submitted to several partitions waits in only one: the one where Slurm plans to start it, or \
-                 otherwise the least busy",
+                choices.len() > 1 && !record.has("Partition"),
+                "A job whose partition isn't listed waits in the least busy one",
             ),
             (
                 asked[CPUS].is_none() || asked[GPUS].is_none() && total[GPUS] > 0,
@@ -246,14 +274,6 @@ impl Planner<'_> {
             (
                 matches!(spec.shape, Shape::Tasks { .. }) && row.request.per_node[MEMORY].is_some(),
                 "For jobs that can run on any number of nodes, memory per node is divided among the tasks",
-            ),
-            (
-                row.label.contains('+'),
-                "The components of a heterogeneous job start independently, but not before the first component",
-            ),
-            (
-                record.says("OverSubscribe", "USER") || record.says("OverSubscribe", "MCS"),
-                "Jobs with --exclusive=user or --exclusive=mcs can share nodes with any job",
             ),
         ] {
             if applies {
@@ -280,6 +300,8 @@ impl Planner<'_> {
                     "Jobs suspended by preemption can resume on any nodes, with their remaining time limit",
                     &row.label,
                 );
+                self.assumptions
+                    .unmodeled(Affects::Job(&row.label), "how a suspended job resumes on its own nodes");
                 return false;
             }
             () if row.state == State::Suspended => "Suspended jobs hold no resources and stay suspended",
@@ -297,6 +319,13 @@ impl Planner<'_> {
             () if reason == "dependency" && !row.record.has("Dependency")
                 || reason == "begintime" && !has_begin =>
             {
+                let sentence = "Slurm reports a dependency or begin time that these files don't list";
+                self.assumptions.gap(
+                    GapKind::Missing,
+                    Affects::Job(&row.label),
+                    sentence,
+                    "scontrol show job",
+                );
                 "Jobs whose dependency or begin time isn't listed are treated as held"
             }
             () if self.offers.refuses_all(spec) => {
@@ -322,6 +351,9 @@ impl Planner<'_> {
             let partition = self.site.partitions.get(pool);
             let mut limit = self.limit(row, row.limit, 0, partition).saturating_sub(used.unwrap_or(0)).max(1);
             let most = secs(partition.and_then(|one| one.max_time)).unwrap_or(UNLIMITED).max(1);
+            if options::time_min(record).is_some_and(|least| least <= most) {
+                limit = limit.min(most);
+            }
             if limit > most && !several && matches!(record.get("Reason"), "Priority" | "Resources") {
                 self.assumptions.about_job(
                     "Jobs that Slurm allows to exceed their partition's time limit are capped at that limit",
@@ -330,13 +362,16 @@ impl Planner<'_> {
                 limit = most;
             }
             let mut spec = JobSpec { limit: SimDuration::from_secs(limit), ..spec.clone() };
-            let possible =
-                self.pools.fit(pool, row, &mut spec) && (!several || self.offers.within(&spec, partition));
+            let possible = self.pools.fit(pool, row, &mut spec, self.options.one_task_per_core)
+                && (!several || self.offers.within(&spec, partition));
+            self.gres.request(row, &mut spec, self.assumptions);
+            self.options.set_pending(row, &mut spec, self.assumptions);
             let members = partition.and_then(|one| one.nodes.as_ref());
             let is_member = |node: &usize| {
                 members.is_none_or(|all| all.binary_search_by_key(node, |one| one.index()).is_ok())
             };
-            choices.push(Choice { pool, spec, possible, planned: planned.iter().all(is_member) });
+            let tier = partition.filter(|_| record.has("Partition")).map_or(0, |one| one.tier);
+            choices.push(Choice { pool, spec, possible, tier, planned: planned.iter().all(is_member) });
         }
         Ok(choices)
     }

@@ -2,6 +2,7 @@
 //!
 //! `input` turns every form into records with the keys of `scontrol show`; all other modules know only those.
 
+mod access;
 mod assemble;
 mod assumptions;
 mod clock;
@@ -10,15 +11,19 @@ mod dependencies;
 mod exact;
 mod fleet;
 mod gaps;
+mod gres;
 mod input;
 mod jobs;
 mod limits;
 pub(crate) mod listing;
 mod nodes;
+mod options;
 mod queue;
+mod readable;
 mod record;
 mod request;
 mod running;
+mod sharing;
 mod site;
 mod values;
 mod waiting;
@@ -26,9 +31,10 @@ mod waiting;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{FleetSpec, InitialState, Job, JobId, SimTime, Site};
+use switchyard_model::{FleetSpec, InitialState, Job, JobId, SimDuration, SimTime, Site};
 use thiserror::Error;
 
+pub use access::PartitionAccess;
 pub use assumptions::is_caution;
 pub use gaps::{Gap, GapKind};
 pub use input::part_of;
@@ -105,6 +111,8 @@ pub struct SnapshotOptions {
     pub utc_offset: Option<i32>,
     /// The site of the `slurm.conf`, on the configured fleet.
     pub site: Option<Site>,
+    /// The `slurm.conf` itself, for the settings that a site doesn't hold, such as a partition's QOS.
+    pub conf: Option<crate::slurm_conf::SlurmConf>,
 }
 
 /// What the cluster itself says about a job.
@@ -169,6 +177,8 @@ pub struct ClusterSnapshot {
     pub lists_partitions: bool,
     /// Whether a job was still completing, so that its resources may have become free after the reasons were set.
     pub has_completing_jobs: bool,
+    /// `KillWait`, if the files have it.
+    pub kill_wait: Option<SimDuration>,
     partitions: Vec<site::SeenPartition>,
 }
 

@@ -8,6 +8,7 @@ use switchyard_model::{Fleet, NamedResources};
 
 use super::Result;
 use super::assumptions::Assumptions;
+use super::gaps::{Affects, GapKind};
 use super::input::{Input, Kind};
 use super::record::Record;
 use super::request::{Amounts, CPUS, GPUS, Known, MEMORY, amounts};
@@ -49,6 +50,19 @@ pub(super) struct Node {
     pub(super) partitions: Vec<Arc<str>>,
     /// Kubernetes resources that are counted by name.
     pub(super) extended: NamedResources,
+    /// How many of its GPUs are of each model, if it has several models.
+    pub(super) by_model: NamedResources,
+    /// How many of each model it reports to be in use.
+    pub(super) used_by_model: NamedResources,
+    /// Slurm's generic resources other than GPUs.
+    pub(super) gres: NamedResources,
+    /// How many of those it reports to be in use.
+    pub(super) gres_used: NamedResources,
+    /// How many jobs can share each CPU (`OverSubscribe=FORCE`), if more than one. `size` is then multiplied by this.
+    pub(super) jobs_per_cpu: Option<u64>,
+    /// Whether a job with `--exclusive=topo` keeps it idle.
+    pub(super) is_blocked: bool,
+    pub(super) weight: Option<u64>,
     /// Whether it is in a list of nodes.
     pub(super) listed: bool,
 }
@@ -56,6 +70,12 @@ pub(super) struct Node {
 impl Node {
     pub(super) fn capacity(&self) -> Amounts {
         self.size.map(|size| size.unwrap_or(0))
+    }
+
+    /// The most that one job can get.
+    pub(super) fn physical_capacity(&self) -> Amounts {
+        let [cpus, gpus, memory] = self.capacity();
+        [cpus / self.jobs_per_cpu.unwrap_or(1), gpus, memory]
     }
 
     /// Its name without the number; nodes that share it are likely to be alike.
@@ -80,8 +100,9 @@ impl Node {
         // Slurm's default of 1 MB means that nobody has configured it.
         let memory =
             record.mebibytes("RealMemory")?.filter(|&mib| mib > 1).map(|mib| mib.saturating_sub(kept));
-        let gpus_used =
-            record.tres("GresUsed")?.gpus.or(record.tres("AllocTRES")?.gpus).or(tracked.gpus.map(|_| 0));
+        let (gres_used, allocated) = (record.tres("GresUsed")?, record.tres("AllocTRES")?);
+        let gpus_used = gres_used.gpus.or(allocated.gpus).or(tracked.gpus.map(|_| 0));
+        let used = if record.has("GresUsed") { gres_used } else { allocated };
         let cpus_used = record.count("CPUAlloc")?.or(each("CPUAllocSum")?.filter(|_| count == 1));
         let cores = record.count("Sockets")?.unwrap_or(0) * record.count("CoresPerSocket")?.unwrap_or(0);
         Ok(Node {
@@ -92,7 +113,12 @@ impl Node {
                 .count("ThreadsPerCore")?
                 .filter(|&threads| threads > 1 && total == cores.checked_mul(threads)),
             reason: record.get("Reason").into(),
+            by_model: if gres.models.len() > 1 { gres.by_model } else { NamedResources::new() },
             models: gres.models,
+            used_by_model: used.by_model,
+            gres: if record.has("Gres") { gres.others } else { tracked.others },
+            gres_used: used.others,
+            weight: record.count("Weight").ok().flatten(),
             features: record.names(record.first(&["AvailableFeatures", "Features", "ActiveFeatures"])),
             partitions: record.names("Partitions"),
             listed: true,
@@ -123,7 +149,14 @@ impl Node {
             () if state.is_empty() && !self.reason.is_empty() => Service::Drained,
             () => Service::Up,
         };
+        self.is_blocked = is("block");
         if reserved {
+            assumptions.gap(
+                GapKind::Missing,
+                Affects::Node(&self.name),
+                "Some nodes are reserved, and the files don't say until when",
+                "scontrol show reservation",
+            );
             assumptions.about(
                 "Without the output of scontrol show reservation, reserved nodes are treated as drained",
                 &self.name,
@@ -143,6 +176,7 @@ impl Node {
         other.partitions.iter().for_each(|partition| self.join(partition));
         if self.models.is_empty() {
             self.models.clone_from(&other.models);
+            self.by_model.clone_from(&other.by_model);
         }
         for feature in &other.features {
             if !self.features.contains(feature) {
@@ -181,13 +215,22 @@ impl Nodes {
             let list = record.get(record.first(&["NodeName", "NodeHostName"]));
             let names = seen.hosts.expand(list, record)?;
             let described = Node::read(record, names.len() as u64)?;
-            if record.get("CPUTot").ends_with('+') || record.get("RealMemory").ends_with('+') {
+            let varies = |least: &str, most: &str| {
+                record.get(least).ends_with('+') || record.has(most) && record.get(most) != record.get(least)
+            };
+            let is_unequal = varies("CPUTot", "MostCPUs") || varies("RealMemory", "MostMemory");
+            if is_unequal {
                 assumptions.about(
                     "Nodes in the same sinfo row all get the smallest node's size. Use sinfo -N to list each node",
                     list,
                 );
             }
             for name in names {
+                if is_unequal && !seen.index.contains_key(name.as_str()) {
+                    let sentence =
+                        "sinfo lists nodes of different sizes together, so they all count as the smallest";
+                    assumptions.gap(GapKind::Missing, Affects::Node(&name), sentence, "scontrol show node");
+                }
                 let mut node = Node { name: name.into(), ..described.clone() };
                 node.set_state(record.get("State"), !input.all(Kind::Reservation).is_empty(), assumptions);
                 seen.add(node, record)?;

@@ -6,11 +6,12 @@ use std::sync::Arc;
 
 use switchyard_model::{ArrayTask, JobConstraints, JobId, JobSpec, LicenceAsk, SimDuration, SimTime};
 
-use super::Result;
 use super::assumptions::Assumptions;
+use super::gaps::Affects;
 use super::record::Record;
 use super::request::Request;
 use super::values::{self, UNLIMITED, narrow};
+use super::{Result, SnapshotError};
 
 pub(super) const JOBS_MAX: u64 = 500_000;
 
@@ -87,6 +88,9 @@ pub(super) struct Queue<'a> {
 
 impl<'a> Row<'a> {
     pub(super) fn read(record: &'a Record, assumptions: &mut Assumptions) -> Result<Row<'a>> {
+        if record.has("Damage") {
+            return Err(record.error(record.get("Damage")));
+        }
         let placed = if record.has("NodeList") { "RUNNING" } else { "PENDING" };
         let mut words = if record.has("JobState") { record.get("JobState") } else { placed }.split(',');
         let (state, state_name) =
@@ -144,6 +148,16 @@ impl<'a> Row<'a> {
         })
     }
 
+    pub(super) fn check_tasks(&self) -> Result<()> {
+        match values::size_of_ranges(&self.tasks) {
+            count if count > JOBS_MAX => Err(too_many(self.record)),
+            2.. if self.state == State::Running => {
+                Err(self.record.wrong("ArrayTaskId", "a single task for a running job"))
+            }
+            _ => Ok(()),
+        }
+    }
+
     /// What the row says by itself, without times and without regard to the cluster.
     pub(super) fn spec(&self, assumptions: &mut Assumptions) -> JobSpec {
         let record = self.record;
@@ -155,11 +169,12 @@ impl<'a> Row<'a> {
         let licences = record.get("Licenses").split_once('|').map_or(record.get("Licenses"), |(first, _)| {
             assumptions
                 .about_job("When a job accepts any of several licenses, the first one is used", &self.label);
+            assumptions.unmodeled(Affects::Job(&self.label), "a choice among licenses, and uses the first");
             first
         });
         let terms = JobConstraints {
             partition: record.names("Partition").into_iter().next(),
-            qos: name("QOS"),
+            qos: record.names("QOS").into_iter().next(),
             nice: record.get("Nice").parse().unwrap_or(0),
             licences: values::items(licences).into_iter().map(licence).collect(),
             exclusive: self.request.exclusive,
@@ -190,9 +205,16 @@ impl<'a> Row<'a> {
             "A constraint with counts or brackets is satisfied by any of its features",
             &self.label,
         );
+        assumptions.unmodeled(Affects::Job(&self.label), "counts or brackets in --constraint");
         let names = text.split(['[', ']', '(', ')', '&', '|', ',']).filter_map(|name| name.split('*').next());
         vec![names.filter(|name| !name.is_empty()).collect::<Vec<_>>().join("|").into()]
     }
+}
+
+fn too_many(record: &Record) -> SnapshotError {
+    record.error(&format!(
+        "more than {JOBS_MAX} jobs and array tasks; export one partition at a time (squeue -p)"
+    ))
 }
 
 impl<'a> Queue<'a> {
@@ -205,13 +227,9 @@ impl<'a> Queue<'a> {
         let (mut count, mut last, mut throttles) = (0, 0, BTreeMap::new());
         for row in &rows {
             count += values::size_of_ranges(&row.tasks);
+            row.check_tasks()?;
             if count > JOBS_MAX {
-                return Err(row.record.error(&format!(
-                    "more than {JOBS_MAX} jobs and array tasks; export one partition at a time (squeue -p)"
-                )));
-            }
-            if row.state == State::Running && values::size_of_ranges(&row.tasks) > 1 {
-                return Err(row.record.wrong("ArrayTaskId", "a single task for a running job"));
+                return Err(too_many(row.record));
             }
             last = last.max(row.number.max(row.array).unwrap_or(0));
             // In squeue's text only the waiting tasks tell the throttle.

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Resources, Shape};
+use switchyard_model::{NamedResources, Resources, Shape};
 
 use super::Result;
 use super::record::Record;
-use super::values::{AMPLE_MIB, Tres, narrow};
+use super::values::{self, AMPLE_MIB, Tres, narrow};
 
 pub(super) const CPUS: usize = 0;
 pub(super) const GPUS: usize = 1;
@@ -35,13 +35,68 @@ pub(super) struct Request {
     pub(super) per_node: Known,
     pub(super) models: Vec<Arc<str>>,
     pub(super) exclusive: bool,
-    /// It asks for generic resources other than whole GPUs.
-    pub(super) others: bool,
+    /// How many of its GPUs are of each model, over all its nodes.
+    pub(super) by_model: NamedResources,
+    /// The generic resources other than whole GPUs that it has on each node.
+    pub(super) others: NamedResources,
+    pub(super) billing: Option<u64>,
     /// Its tasks, if they may run on any number of nodes.
-    loose_tasks: Option<u64>,
+    pub(super) loose_tasks: Option<u64>,
     /// Whether it may get more nodes than the least number.
     may_grow: bool,
     pub(super) memory_per_cpu: Option<u64>,
+    /// `--threads-per-core`, and how many threads that applies to.
+    threads_per_core: Option<(u64, u64)>,
+    /// The number of its tasks.
+    tasks: Option<u64>,
+    pub(super) tasks_per_core: Option<u64>,
+}
+
+/// Who may not share a job's nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Exclusion {
+    Nobody,
+    OtherUsers,
+    OtherGroups,
+    Everybody,
+    /// Nor the other nodes of its blocks.
+    Topology,
+}
+
+impl Exclusion {
+    /// Of a job, or of a partition.
+    pub(super) fn of(record: &Record) -> Exclusion {
+        // Since 26.05 there is a key of its own, and `OverSubscribe=NO` is what every ordinary job has.
+        let has_own_key = record.has("Exclusive");
+        let word = record.get(if has_own_key { "Exclusive" } else { "OverSubscribe" });
+        match word.to_ascii_lowercase().as_str() {
+            "user" => Exclusion::OtherUsers,
+            "mcs" => Exclusion::OtherGroups,
+            "topo" => Exclusion::Topology,
+            "true" | "node" | "exclusive" => Exclusion::Everybody,
+            "no" | "none" if !has_own_key && !record.has("PartitionName") => Exclusion::Everybody,
+            _ if record.says("ExclusiveTopo", "YES") => Exclusion::Topology,
+            _ if record.says("ExclusiveUser", "YES") => Exclusion::OtherUsers,
+            _ => Exclusion::Nobody,
+        }
+    }
+}
+
+/// The last part of a value such as `ReqB:S:C:T=0:0:*:1`, if it is set.
+fn last_part(record: &Record, key: &str) -> Option<u64> {
+    let number = record.get(key).rsplit(':').next()?.parse::<u16>().ok()?;
+    // Old releases print their constants for "not set".
+    (1..0xfffe).contains(&number).then_some(number.into())
+}
+
+/// The GPUs that a running job's details list, on all of its nodes.
+fn listed_gpus(record: &Record) -> Option<u64> {
+    let shares = record.pairs().filter(|&(key, _)| key == "Share").filter_map(|(_, share)| {
+        let mut parts = share.split(' ');
+        let nodes = values::size_of_list(parts.next()?)?;
+        Some(values::tres(parts.nth(2)?)?.gpus?.saturating_mul(nodes))
+    });
+    shares.reduce(u64::saturating_add).map(|gpus| narrow(gpus).into())
 }
 
 impl Request {
@@ -50,12 +105,17 @@ impl Request {
         let times = |one: Option<u64>, other: u64| one.map(|one| one.saturating_mul(other).min(AMPLE_MIB));
         let all =
             record.tres(record.first(&[if started { "AllocTRES" } else { "ReqTRES" }, "TRES", "ReqTRES"]))?;
-        let nodes = positive("NumNodes")?.or(all.nodes).unwrap_or(1).max(1);
+        let (least, most) = match record.get("NumNodes") {
+            "" => (0, None),
+            text => values::count_range(text).ok_or_else(|| record.wrong("NumNodes", "a whole number"))?,
+        };
+        let nodes = Some(least).filter(|least| (1..values::UNLIMITED).contains(least));
+        let nodes = nodes.or(all.nodes).unwrap_or(1).max(1);
         let tasks_per_node =
             record.get("NtasksPerN:B:S:C").split(':').next().and_then(|text| text.parse::<u32>().ok());
         let tasks_per_node = tasks_per_node.map(u64::from).filter(|&tasks| tasks > 0);
         let tasks = positive("NumTasks")?.max(times(tasks_per_node, nodes));
-        let mut asked = Tres { others: all.others, ..Tres::default() };
+        let mut asked = Tres::default();
         let mut gpus_per_node = None;
         let sockets = positive("Socks/Node")?.unwrap_or(1);
         for (key, count, on_each) in [
@@ -67,14 +127,26 @@ impl Request {
             let each = record.tres(key)?;
             asked.gpus = asked.gpus.max(times(each.gpus, count));
             asked.models.extend(each.models);
-            asked.others |= each.others;
+            for (model, number) in each.by_model.iter() {
+                asked.by_model.add(model, number.saturating_mul(count));
+            }
+            for (name, number) in each.others.iter() {
+                asked.others.add(name, number.saturating_mul(count).div_ceil(nodes));
+            }
             gpus_per_node = gpus_per_node.or(on_each.and_then(|count| times(each.gpus, count)));
         }
         if asked.models.is_empty() && !started {
             asked.models = all.models;
         }
         asked.models.dedup();
-        let gpus = if started { all.gpus.or(asked.gpus) } else { all.gpus.max(asked.gpus) };
+        for (name, number) in all.others.iter() {
+            asked.others.add(name, number.div_ceil(nodes).saturating_sub(asked.others.get(name)));
+        }
+        let gpus = if started {
+            all.gpus.or_else(|| listed_gpus(record)).or(asked.gpus)
+        } else {
+            all.gpus.max(asked.gpus)
+        };
         let per_gpu = |key| record.tres(key).map(|each| gpus.and_then(|gpus| times(each.gpus, gpus)));
         let mut cpus = positive("NumCPUs")?.or(all.cpus);
         if !started || cpus.is_none() {
@@ -91,31 +163,49 @@ impl Request {
         let by_parts = by_parts.or(per_gpu("MemPerTres")?);
         // `--mem=0` shows only in the total.
         let memory = if started { all.memory.or(by_parts) } else { by_parts.or(all.memory) };
-        let most = record.get("NumNodes").split_once('-').and_then(|(_, most)| most.parse().ok());
-        let most: Option<u64> = most.or(positive("MaxNodes")?);
-        let exclusive = match record.get("Exclusive") {
-            // Since 26.05, `OverSubscribe=NO` is what every ordinary job has.
-            "" => ["NO", "none", "EXCLUSIVE"].contains(&record.get("OverSubscribe")),
-            word => ["true", "NODE", "TOPO"].contains(&word),
-        };
-        let loose = !started
-            && !exclusive
-            && most.or(gpus_per_node).or(tasks_per_node).is_none()
-            && all.nodes.unwrap_or(nodes) == 1;
+        let most = most.or(positive("MaxNodes")?);
+        let exclusive = matches!(Exclusion::of(record), Exclusion::Everybody | Exclusion::Topology);
         // `--gpus=10` takes 4, 4 and 2 of three nodes, which only pieces of one GPU can say.
         let pieces = tasks.filter(|&tasks| tasks > 1 && gpus.unwrap_or(0) % tasks == 0);
         let pieces = pieces.or(gpus.filter(|gpus| gpus % nodes > 0));
+        // Newer releases print the range that the tasks allow, as in `NumNodes=2-5` for five tasks.
+        let loose = !started
+            && !exclusive
+            && most.is_none_or(|most| Some(most) >= pieces)
+            && gpus_per_node.or(tasks_per_node).is_none()
+            && asked.others.is_empty()
+            && all.nodes.unwrap_or(nodes) == 1;
+        let threads = times(tasks, positive("CPUs/Task")?.unwrap_or(1)).max(all.cpus).or(cpus);
+        let per_core = Some("NtasksPerN:B:S:C").filter(|key| record.get(key).contains(':'));
         Ok(Request {
             nodes,
             total: [cpus, gpus.or(record.has("TellsGpus").then_some(0)), memory],
             per_node: [None, gpus_per_node.filter(|&each| times(Some(each), nodes) == gpus), memory_per_node],
             models: asked.models,
             exclusive,
+            by_model: if all.by_model.is_empty() { asked.by_model } else { all.by_model },
             others: asked.others,
+            billing: all.billing,
             loose_tasks: pieces.filter(|_| loose),
             may_grow: most.is_none_or(|most| most > nodes) && tasks_per_node.is_none(),
             memory_per_cpu,
+            threads_per_core: last_part(record, "ReqB:S:C:T").zip(threads),
+            tasks,
+            tasks_per_core: last_part(record, per_core.unwrap_or("NtasksPerCore")),
         })
+    }
+
+    /// Adds the CPUs that it holds without using them, on nodes that give out whole cores of so many threads.
+    pub(super) fn add_idle_threads(&mut self, threads: u64) {
+        let by_threads =
+            self.threads_per_core.filter(|(most, _)| *most < threads).map(|(most, used)| used.div_ceil(most));
+        let by_tasks = self.tasks.zip(self.tasks_per_core).map(|(tasks, most)| tasks.div_ceil(most));
+        let cpus = by_threads.max(by_tasks).map(|cores| cores.saturating_mul(threads).min(AMPLE_MIB));
+        if threads > 1 && cpus > self.total[CPUS] {
+            // With `--threads-per-core`, only the threads in use are given memory.
+            self.memory_per_cpu = self.memory_per_cpu.filter(|_| by_threads.is_none());
+            self.total[CPUS] = cpus;
+        }
     }
 
     /// Its shape on nodes of these sizes, which give out CPUs in cores of so many threads.

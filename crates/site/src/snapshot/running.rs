@@ -5,11 +5,12 @@
 
 use std::cmp::Reverse;
 
-use switchyard_model::{GpuSet, NodeId, NodeShare, Placement};
+use switchyard_model::{GpuSet, NamedResources, NodeId, NodeShare, Placement};
 
 use super::Result;
 use super::assumptions::Assumptions;
 use super::gaps::{Affects, GapKind};
+use super::gres;
 use super::nodes::{Load, Node, Nodes, Service};
 use super::queue::Row;
 use super::request::{Amounts, CPUS, GPUS, MEMORY};
@@ -17,6 +18,10 @@ use super::values::{self, AMPLE_MIB, narrow};
 
 pub(super) const OVERCOMMITTED: &str =
     "If running jobs hold more resources than their node has, they get only what is left";
+
+pub(super) const UNACCOUNTED: &str = "Some nodes have more allocated than the listed jobs account for";
+/// Memory is printed rounded, so only more than this fraction of a node's memory counts as a mismatch.
+const MEMORY_TOLERANCE: u64 = 20;
 
 /// How much is known of one resource of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,11 +31,13 @@ enum Detail {
     Nothing,
 }
 
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Share {
     pub(super) node: usize,
     pub(super) amounts: Amounts,
     slots: GpuSet,
+    /// How many of its GPUs are of each model, as far as that is listed.
+    by_model: NamedResources,
 }
 
 /// What a running job holds.
@@ -66,7 +73,10 @@ impl<'a> Allocation<'a> {
             let amounts = [values::count(cpus), gres.gpus, values::mebibytes(memory)];
             let amounts = amounts.map(|amount| amount.unwrap_or(0).min(AMPLE_MIB));
             let count = nodes.hosts.expand(list, record)?.len();
-            listed.extend(std::iter::repeat_n(Share { node: 0, amounts, slots: gres.slots }, count));
+            listed.extend(std::iter::repeat_n(
+                Share { node: 0, amounts, slots: gres.slots, by_model: gres.by_model },
+                count,
+            ));
         }
         let hosts = nodes.named(record.get("NodeList"), record)?;
         if listed.len() != hosts.len() {
@@ -106,6 +116,13 @@ impl<'a> Allocation<'a> {
 
     fn total(&self, kind: usize) -> u64 {
         self.shares.iter().map(|share| share.amounts[kind]).sum()
+    }
+
+    /// Adds all of an idle node.
+    pub(super) fn add_node(&mut self, place: usize, node: &Node) {
+        let slots = GpuSet::first(narrow(node.capacity()[GPUS]));
+        self.shares.push(Share { node: place, amounts: node.capacity(), slots, ..Share::default() });
+        self.shares.sort_by_key(|share| share.node);
     }
 
     fn label(&self) -> &str {
@@ -177,6 +194,21 @@ pub(super) fn settle(
         let cpus = balances[CPUS][place].unexplained.or(by_state).unwrap_or(0);
         let cpus = balances[CPUS][place].take(cpus.saturating_sub(released[place][CPUS]));
         if cpus == 0 || node.service == Service::Down {
+            let unexplained = |kind: usize| {
+                balances[kind][place].unexplained.unwrap_or(0).saturating_sub(released[place][kind])
+            };
+            // Nothing else can start on a node without free CPUs. An exclusive job holds more than it lists.
+            if node.service == Service::Up
+                && balances[CPUS][place].free > 0
+                && (unexplained(GPUS) > 0 || unexplained(MEMORY) > node.capacity()[MEMORY] / MEMORY_TOLERANCE)
+            {
+                assumptions.gap(
+                    GapKind::Allocation,
+                    Affects::Node(&node.name),
+                    UNACCOUNTED,
+                    "scontrol -a -d show job",
+                );
+            }
             continue;
         }
         let mut rest = |kind: usize, otherwise| {
@@ -192,10 +224,33 @@ pub(super) fn settle(
                 &node.name,
             );
         }
-        let shares = vec![Share { node: place, amounts, slots: GpuSet(0) }];
+        let shares = vec![Share { node: place, amounts, ..Share::default() }];
         allocations.push(Allocation { row: None, shares, detail: [Detail::PerNode; 3] });
     }
     assign_slots(allocations, nodes);
+}
+
+/// Notes the nodes that report less in use than these jobs hold. They all started well before the files were written.
+pub(super) fn check_reported<'a>(
+    allocations: impl Iterator<Item = &'a Allocation<'a>>,
+    nodes: &[Node],
+    assumptions: &mut Assumptions,
+) {
+    let mut sums = vec![[0; 2]; nodes.len()];
+    for allocation in allocations {
+        // An estimated share proves nothing.
+        for kind in [CPUS, GPUS].into_iter().filter(|&kind| allocation.detail[kind] == Detail::PerNode) {
+            allocation.shares.iter().for_each(|share| sums[share.node][kind] += share.amounts[kind]);
+        }
+    }
+    for (node, [cpus, gpus]) in nodes.iter().zip(sums) {
+        let cpus = cpus.div_ceil(node.jobs_per_cpu.unwrap_or(1));
+        if node.used[CPUS].is_some_and(|used| used < cpus) || node.used[GPUS].is_some_and(|used| used < gpus)
+        {
+            let sentence = "Some nodes report less allocated than their running jobs hold, so the lists may be from different times";
+            assumptions.gap(GapKind::Allocation, Affects::Node(&node.name), sentence, "");
+        }
+    }
 }
 
 /// The CPUs in use on a node that doesn't report them.
@@ -332,13 +387,48 @@ fn spread(total: u64, least: u64, balances: &[Balance]) -> Vec<u64> {
 fn assign_slots(allocations: &mut [Allocation<'_>], nodes: &[Node]) {
     let mut free: Vec<GpuSet> =
         nodes.iter().map(|node| GpuSet::first(narrow(node.capacity()[GPUS]))).collect();
+    assign_by_model(allocations, nodes, &mut free);
     for listed in [true, false] {
         for share in allocations.iter_mut().flat_map(|allocation| &mut allocation.shares) {
             let free = &mut free[share.node];
+            if !nodes[share.node].by_model.is_empty() {
+                continue;
+            }
             if listed || share.slots.is_empty() {
                 let among = if listed { free.intersection(share.slots) } else { *free };
                 share.slots = among.lowest(narrow(share.amounts[GPUS])).unwrap_or_default();
                 *free = free.minus(share.slots);
+            }
+        }
+    }
+}
+
+/// On nodes with several models, Slurm numbers the GPUs in another order, so jobs get GPUs by model: those that are listed for
+/// the job, then those that the node reports as used, then any.
+fn assign_by_model(allocations: &mut [Allocation<'_>], nodes: &[Node], free: &mut [GpuSet]) {
+    for round in 0..3 {
+        for allocation in allocations.iter_mut() {
+            let in_total = allocation.row.map(|row| &row.request.by_model);
+            let node_count = allocation.shares.len() as u64;
+            for share in allocation.shares.iter_mut().filter(|share| !nodes[share.node].by_model.is_empty()) {
+                let (node, free) = (&nodes[share.node], &mut free[share.node]);
+                if round == 0 {
+                    share.slots = GpuSet::default();
+                }
+                for (model, slots) in gres::slots_by_model(node) {
+                    let wanted = match round {
+                        0 if share.by_model.is_empty() => {
+                            in_total.map_or(0, |all| all.get(model).div_ceil(node_count))
+                        }
+                        0 => share.by_model.get(model),
+                        1 => node.used_by_model.get(model).saturating_sub(slots.minus(*free).len().into()),
+                        _ => u64::MAX,
+                    };
+                    let missing = narrow(share.amounts[GPUS]).saturating_sub(share.slots.len());
+                    let among = slots.intersection(*free);
+                    let taken = among.lowest(narrow(wanted).min(missing)).unwrap_or(among);
+                    (share.slots, *free) = (share.slots.union(taken), free.minus(taken));
+                }
             }
         }
     }

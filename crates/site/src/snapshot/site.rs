@@ -1,5 +1,6 @@
 //! Partitions, reservations and licences as they were seen, and how they change a configured site.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_model::{AdvanceReservation, NodeId, Partition, PreemptMode, SimDuration, Site};
@@ -7,11 +8,13 @@ use switchyard_model::{AdvanceReservation, NodeId, Partition, PreemptMode, SimDu
 use super::Result;
 use super::assumptions::Assumptions;
 use super::clock::Clock;
+use super::gaps::{Affects, GapKind};
 use super::input::{Input, Kind};
 use super::nodes::Nodes;
-use super::queue::{Queue, State};
+use super::queue::{Queue, Row, State};
 use super::record::Record;
 use super::values::{self, DAY, UNLIMITED, YEAR, narrow};
+use crate::parse::shown;
 
 /// How far ahead a recurring reservation is repeated.
 const REPEATED: u64 = 14 * DAY;
@@ -62,6 +65,7 @@ impl SeenPartition {
                 "GraceTime" => partition.grace = SimDuration::from_secs(record.count(key)?.unwrap_or(0)),
                 "PreemptMode" => partition.preempt = preempt_mode(record).or(partition.preempt),
                 "OverSubscribe" => partition.exclusive |= record.get(key).starts_with("EXCL"),
+                "Exclusive" => partition.exclusive |= record.says(key, "NODE") || record.says(key, "TOPO"),
                 // A drained partition refuses new jobs, and still starts those that it has.
                 "State" => partition.down = !record.says(key, "UP") && !record.says(key, "DRAIN"),
                 _ => {}
@@ -160,7 +164,12 @@ pub(super) fn laid_over(seen: &Site, partitions: &[SeenPartition], configured: &
     site
 }
 
-pub(super) fn add_licences(input: &Input, site: &mut Site) -> Result<()> {
+pub(super) fn add_licences(
+    input: &Input,
+    queue: &Queue<'_>,
+    site: &mut Site,
+    assumptions: &mut Assumptions,
+) -> Result<()> {
     for item in values::items(input.settings.get("Licenses")) {
         let (name, count) = item.split_once([':', '*']).unwrap_or((item, "1"));
         let count =
@@ -168,34 +177,87 @@ pub(super) fn add_licences(input: &Input, site: &mut Site) -> Result<()> {
         site.licences.insert(name.into(), narrow(count));
     }
     for record in input.all(Kind::Licence) {
-        site.licences.insert(record.get("LicenseName").into(), narrow(record.count("Total")?.unwrap_or(0)));
+        let (name, total) = (record.get("LicenseName"), record.count("Total")?.unwrap_or(0));
+        let in_slurm = record.count("Used")?.zip(record.count("Free")?).map(|(used, free)| used + free);
+        let outside = record.count("LastDeficit")?.max(in_slurm.map(|count| total.saturating_sub(count)));
+        let (outside, reserved) = (outside.unwrap_or(0).min(total), record.count("Reserved")?.unwrap_or(0));
+        site.licences.insert(name.into(), narrow(total - outside));
+        let requests_it = |row: &&Row<'_>| {
+            row.record
+                .get("Licenses")
+                .split([',', '|'])
+                .any(|item| item.split([':', '*', '=']).next() == Some(name))
+        };
+        for row in queue.rows.iter().filter(|row| (outside > 0 || reserved > 0) && requests_it(row)) {
+            if reserved > 0 {
+                assumptions.unmodeled(Affects::Job(&row.label), "reservations of licenses");
+            } else {
+                let sentence = format!(
+                    "Of the {total} \"{}\" licenses, {outside} are in use outside Slurm, and are assumed to stay in use",
+                    shown(name)
+                );
+                assumptions.gap(GapKind::Missing, Affects::Job(&row.label), &sentence, "");
+            }
+        }
     }
     Ok(())
 }
 
 pub(super) fn reservations(
     input: &Input,
+    queue: &Queue<'_>,
     nodes: &mut Nodes,
     clock: &Clock,
     assumptions: &mut Assumptions,
 ) -> Result<Vec<AdvanceReservation>> {
-    let mut all = Vec::new();
+    let (mut all, mut names) = (Vec::new(), BTreeSet::new());
+    let waits_for_maintenance = |row: &&Row<'_>| row.record.get("Reason").contains("maintenance");
+    for row in
+        queue.rows.iter().filter(waits_for_maintenance).filter(|_| input.all(Kind::Reservation).is_empty())
+    {
+        let partition = row.record.get("Partition").split(',').next().filter(|name| !name.is_empty());
+        assumptions.gap(
+            GapKind::Missing,
+            partition.map_or(Affects::All, Affects::Partition),
+            "Nodes are reserved for maintenance, and the files don't say when",
+            "scontrol show reservation",
+        );
+    }
     for record in input.all(Kind::Reservation) {
         let name = record.get("ReservationName");
+        if !names.insert(name) {
+            continue;
+        }
         let members = ids(&nodes.named(record.get("Nodes"), record)?);
+        let mut unmodeled_on_nodes = |what: &str| {
+            for node in &members {
+                assumptions.unmodeled(Affects::Node(&nodes.all[node.index()].name), what);
+            }
+        };
+        let flag = |word: &str| record.says("Flags", word);
+        for word in ["TIME_FLOAT", "HOURLY"].into_iter().filter(|word| flag(word)) {
+            unmodeled_on_nodes(&format!("reservations with Flags={word}"));
+        }
+        if flag("MAGNETIC")
+            && (record.has("Groups")
+                || record.get("Users").starts_with('-')
+                || record.get("Accounts").starts_with('-'))
+        {
+            unmodeled_on_nodes("magnetic reservations for groups, or for everyone but some");
+        }
+        if record.has("CoreIDs") {
+            unmodeled_on_nodes("reservations of single cores");
+        }
         if members.is_empty() || record.has("CoreIDs") {
             assumptions.about("Reservations of cores, licenses or unknown nodes are ignored", name);
             continue;
         }
         let start = clock.moment(record, "StartTime")?.unwrap_or(clock.now);
         let end = clock.moment(record, "EndTime")?.unwrap_or(start + YEAR);
-        let flag = |word| record.says("Flags", word);
-        if ["FLEX", "MAGNETIC", "TIME_FLOAT", "REPLACE", "HOURLY"].into_iter().any(flag) {
-            assumptions.about(
-                "Reservation flags are ignored: each reservation keeps its nodes and times, \
-                 and only runs jobs that request it",
-                name,
-            );
+        for word in ["FLEX", "ANY_NODES", "REPLACE"].into_iter().filter(|word| flag(word)) {
+            for row in queue.rows.iter().filter(|row| row.record.get("Reservation") == name) {
+                assumptions.unmodeled(Affects::Job(&row.label), &format!("reservations with Flags={word}"));
+            }
         }
         let admitted = |key| {
             let mut names = record.names(key);

@@ -1,10 +1,12 @@
 #!/bin/sh
 # Writes a Slurm cluster's queue, nodes, configuration and recent history into one file for Switchyard.
 # It only reads from Slurm, and keeps no commands, paths or comments.
+# The next line reruns a copy that was saved with Windows line endings. Its final comment absorbs the carriage return.
+if [ -f "$0" ] && [ "$(head -n 1 "$0")" = "$(printf '#!/bin/sh\r')" ]; then tr -d '\r' <"$0" | sh -s -- "$@"; exit; fi #
 
 usage() {
   echo "usage: sh switchyard-snapshot.sh [-a] [-d DAYS] FILE
-  -a       anonymize user, account, job, reservation and QOS names, and remove node reasons;
+  -a       anonymize user, group, account, job, reservation and QOS names, and remove node reasons;
            cluster, partition, node, feature and license names are kept
   -d DAYS  days of sacct history (default 7; 0 for none)
   FILE     output file, or - for standard output; an existing file keeps its permissions and is only
@@ -65,11 +67,16 @@ section licences optional scontrol show licenses
 section nodes needed scontrol -a -d show node
 moment=$(date '+Time=%s Zone=%z')
 section jobs needed scontrol -a -d show job
-limits=GrpJobs,GrpTRES,GrpTRESMins,GrpTRESRunMins,GrpWall,MaxTRES,MaxTRESPerNode,MaxWall
+limits=GrpJobs,GrpTRES,GrpTRESMins,GrpTRESRunMins,GrpWall,MaxTRES,MaxTRESPerNode,MaxTRESMins,MaxWall
+of_qos=MaxTRESPU,MaxJobsPU,MaxTRESPA,MaxJobsPA
+# Older releases refuse these columns.
+for columns in LimitFactor MaxTRESRunMinsPU,MaxTRESRunMinsPA; do
+  sacctmgr -P show qos "format=$columns" >/dev/null 2>&1 </dev/null && of_qos=$of_qos,$columns
+done
 section qos wanted sacctmgr -P show qos \
-  "format=Name,Priority,GraceTime,Preempt,PreemptExemptTime,PreemptMode,$limits,MaxTRESPU,MaxJobsPU,MaxTRESPA,MaxJobsPA"
+  "format=Name,Priority,GraceTime,Preempt,PreemptExemptTime,PreemptMode,Flags,UsageFactor,$limits,$of_qos"
 section associations wanted sacctmgr -P show assoc ${cluster:+"cluster=$cluster"} \
-  "format=Cluster,Account,User,ParentName,Share,$limits,MaxJobs"
+  "format=Cluster,Account,User,Partition,ParentName,Share,$limits,MaxJobs"
 [ "$days" -eq 0 ] || section history wanted sacct -a -X -P -S "now-${days}days" -E now \
   -o JobIDRaw,User,Account,Partition,QOS,Submit,Start,ElapsedRaw,Timelimit,State,AllocTRES
 
@@ -89,7 +96,7 @@ function replaced(kind, name) {
   return known[kind, name]
 }
 function value_of(key, value,    names, count, at, sign) {
-  if (!anonymous || !(key in kinds)) return value
+  if (!anonymous || !(key in kinds) || (key ~ /^Allow/ && value == "ALL")) return value
   count = split(value, names, ",")
   value = ""
   for (at = 1; at <= count; at++) {
@@ -108,6 +115,7 @@ function pairs(    at, key, value) {
     value = substr($at, length(key) + 2)
     if (key == "JobName") {
       value = substr($0, index($0, "JobName=") + 8)
+      sub(/ SLUID=[^ ]*$/, "", value)
       gsub(/=/, ":", value)
       record = record " JobName=" replaced("job", value)
       naming = 1
@@ -133,18 +141,22 @@ BEGIN {
     "Partition ReqNodeList ExcNodeList NodeList SchedNodeList NumNodes NumCPUs NumTasks CPUs/Task TRES ReqTRES " \
     "AllocTRES Socks/Node NtasksPerN:B:S:C Nodes CPU_IDs Mem GRES GRES_IDX MinCPUsNode MinMemoryNode MinMemoryCPU " \
     "Features Reservation OverSubscribe Exclusive Licenses CpusPerTres MemPerTres TresPerJob TresPerNode " \
-    "TresPerSocket TresPerTask")
+    "TresPerSocket TresPerTask TimeMin ReqB:S:C:T SegmentSize Switches Contiguous Deadline CoreSpec ThreadSpec")
   allow("nodes", "NodeName CoresPerSocket CPUAlloc CPUEfctv CPUTot AvailableFeatures Gres GresUsed RealMemory " \
-    "AllocMem MemSpecLimit Sockets State ThreadsPerCore Partitions CfgTRES AllocTRES")
+    "AllocMem MemSpecLimit Sockets State ThreadsPerCore Partitions CfgTRES AllocTRES Weight")
   allow("partitions", "PartitionName Default QoS DefaultTime GraceTime MaxNodes MaxTime Nodes PriorityJobFactor " \
     "PriorityTier OverSubscribe PreemptMode State TRESBillingWeights Exclusive ExclusiveUser ExclusiveTopo LLN " \
-    "MaxCPUsPerNode MaxCPUsPerSocket MaxMemPerCPU MaxMemPerNode MinNodes OverTimeLimit ReqResv SelectTypeParameters")
-  allow("reservations", "ReservationName StartTime EndTime Nodes Flags CoreIDs Users Accounts")
-  allow("licences", "LicenseName Total")
-  allow("topology", "SwitchName BlockName Nodes Switches")
+    "MaxCPUsPerNode MaxCPUsPerSocket MaxMemPerCPU MaxMemPerNode MinNodes OverTimeLimit ReqResv SelectTypeParameters " \
+    "AllowGroups AllowAccounts DenyAccounts AllowQos DenyQos RootOnly")
+  allow("reservations", "ReservationName StartTime EndTime Nodes Flags CoreIDs Users Accounts Groups")
+  allow("licences", "LicenseName Total Used Free Reserved LastDeficit")
+  allow("topology", "SwitchName BlockName AggregatedBlock Nodes Switches BlockSize")
   kinds["UserId"] = kinds["User"] = kinds["Users"] = "user"
   kinds["Account"] = kinds["Accounts"] = kinds["ParentName"] = kinds["Par Name"] = "account"
   kinds["QOS"] = kinds["QoS"] = kinds["Name"] = kinds["Preempt"] = "qos"
+  kinds["AllowAccounts"] = kinds["DenyAccounts"] = "account"
+  kinds["AllowQos"] = kinds["DenyQos"] = "qos"
+  kinds["AllowGroups"] = kinds["Groups"] = "group"
   kinds["Reservation"] = kinds["ReservationName"] = "reservation"
   print "# switchyard-snapshot 1 " moment
 }
@@ -173,10 +185,10 @@ section == "qos" || section == "associations" || section == "history" {
 # Names, commands and comments may go over several lines.
 naming && !/^   UserId=/ { next }
 { naming = 0 }
-section == "jobs" ? /^JobId=[0-9]+ .*JobName=/ : index($0, first[section] "=") == 1 || /^BlockName=/ { flush(); texts = 0 }
+section == "jobs" ? /^JobId=[0-9]+ .*JobName=/ : index($0, first[section] "=") == 1 || /^(BlockName|AggregatedBlock)=/ { flush(); texts = 0 }
 /^ *(Command|SubmitLine|WorkDir|[A-Za-z]*Comment|Extra)=/ { texts = 1 }
-section == "topology" && !/^(Switch|Block)Name=/ { next }
-!texts || NF == 1 && /^   (CpusPerTres|MemPerTres|TresPer[A-Za-z]+)=/ { pairs() }
+section == "topology" && !/^(SwitchName|BlockName|AggregatedBlock)=/ { next }
+!texts || NF == 1 && /^   (CpusPerTres|MemPerTres|TresPer[A-Za-z]+|SegmentSize|Switches)=/ { pairs() }
 END {
   flush()
   print "[end]"

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{GpuSet, SimDuration, slurm_time};
+use switchyard_model::{GpuSet, NamedResources, SimDuration, slurm_time};
 
-use super::Result;
 use super::record::Record;
+use super::{Result, SnapshotError};
 pub(super) use crate::parse::{items, split_outside};
 
 pub(super) const UNLIMITED: u64 = u64::MAX;
@@ -17,6 +17,9 @@ pub(super) const AMPLE_MIB: u64 = 1 << 40;
 pub(super) const NODES_MAX: usize = 100_000;
 /// The names in all lists of hosts together.
 const NAMES_MAX: u64 = 2_000_000;
+/// No node or job has more kinds of resources.
+const ITEMS_MAX: usize = 256;
+const GRES_MAX: u64 = 1 << 50;
 const NAME_LENGTH_MAX: usize = 300;
 
 pub(super) fn narrow(number: u64) -> u32 {
@@ -38,6 +41,22 @@ pub(super) fn count(text: &str) -> Option<u64> {
     }
     let number = scaled(text.split(['-', '+']).next()?, 0)?;
     (number <= f64::from(u32::MAX)).then_some(number as u64)
+}
+
+/// The same without an upper limit, as for run-minutes or a GRES that counts bytes.
+pub(super) fn large_count(text: &str) -> Option<u64> {
+    scaled(text, 0).map(|number| number as u64)
+}
+
+/// The least and the most of `2`, `2-4`, `1,5,9` or `1-15:4`. A single number has no most.
+pub(super) fn count_range(text: &str) -> Option<(u64, Option<u64>)> {
+    if !text.contains([',', ':']) {
+        let most = text.split_once('-').and_then(|(_, most)| most.parse().ok());
+        return Some((count(text)?, most));
+    }
+    let all = ranges(text)?;
+    let least = all.iter().map(|range| range.0).min().filter(|least| *least <= u32::MAX.into())?;
+    Some((least, all.iter().map(|range| range.1).max()))
 }
 
 pub(super) fn mebibytes(text: &str) -> Option<u64> {
@@ -81,8 +100,11 @@ pub(super) struct Tres {
     pub(super) models: Vec<Arc<str>>,
     /// The GPUs of `(IDX:0-1)`.
     pub(super) slots: GpuSet,
-    /// Whether it has generic resources other than whole GPUs.
-    pub(super) others: bool,
+    /// How many of the GPUs are of each model.
+    pub(super) by_model: NamedResources,
+    /// Generic resources other than whole GPUs, without their types.
+    pub(super) others: NamedResources,
+    pub(super) billing: Option<u64>,
 }
 
 /// Trackable and generic resources in the spellings of all releases: `cpu=8,gres/gpu=2,gres/gpu:a100=2`, `gpu`, `gpu:2`,
@@ -90,7 +112,11 @@ pub(super) struct Tres {
 pub(super) fn tres(text: &str) -> Option<Tres> {
     let mut tres = Tres::default();
     let mut sum = None;
-    for item in items(&text.replace(":(null)", "").replace(":no_consume", "")) {
+    let mut sums_of_others = NamedResources::new();
+    for item in items(&text.replace(":(null)", "")).into_iter().take(ITEMS_MAX) {
+        let is_consumed = !item.contains(":no_consume");
+        let item = item.replace(":no_consume", "");
+        let item = item.as_str();
         let (item, detail) = item.split_once('(').unwrap_or((item, ""));
         let bare = item.trim_start_matches("gres/").trim_start_matches("gres:");
         let (name, rest) = bare.split_once([':', '=']).unwrap_or((bare, ""));
@@ -115,16 +141,36 @@ pub(super) fn tres(text: &str) -> Option<Tres> {
                 let number = number.or_else(|| finite(detail.strip_prefix("CNT:")?));
                 let number = number.unwrap_or(size_of_ranges(&slots).max(1));
                 tres.gpus = Some(narrow(tres.gpus.unwrap_or(0) + number).into());
-                if !model.is_empty() && number > 0 && tres.models.last().is_none_or(|last| **last != *model) {
-                    tres.models.push(model.into());
+                if !model.is_empty() && number > 0 {
+                    tres.models.extend((tres.by_model.get(model) == 0).then(|| model.into()));
+                    tres.by_model.add(model, number);
                 }
             }
-            _ => tres.others |= bare.len() < item.len() || !item.contains('='),
+            "billing" => tres.billing = finite(rest),
+            // These two are measurements, not requests.
+            "gpumem" | "gpuutil" if item.contains('=') => {}
+            _ if is_gres_name(name) && (bare.len() < item.len() || !item.contains('=')) => {
+                let number = large_count(rest.rsplit([':', '=']).next().unwrap_or_default());
+                let number =
+                    number.or_else(|| large_count(detail.strip_prefix("CNT:")?.trim_end_matches(')')));
+                let is_sum = bare.get(name.len()..).is_some_and(|rest| rest.starts_with('='));
+                let all = if is_sum { &mut sums_of_others } else { &mut tres.others };
+                all.add(name, if is_consumed { number.unwrap_or(1).min(GRES_MAX) } else { GRES_MAX });
+            }
+            _ => {}
         }
     }
     // `gres/gpu=` is the sum of the entries with a model.
     tres.gpus = sum.or(tres.gpus);
+    sums_of_others.remove_all(&tres.others);
+    tres.others.add_all(&sums_of_others);
     Some(tres)
+}
+
+/// Whether a name can be stored as a named resource without being mistaken for a built-in one.
+fn is_gres_name(name: &str) -> bool {
+    let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte));
+    is_plain && (1..=64).contains(&name.len()) && name != NamedResources::MILLICPU
 }
 
 /// Expands lists of hosts, and refuses those that would take too much memory before it does so.
@@ -135,13 +181,14 @@ pub(super) struct Hosts {
 
 impl Hosts {
     pub(super) fn expand(&mut self, list: &str, record: &Record) -> Result<Vec<String>> {
-        let malformed = || {
-            let found = crate::parse::shown(list);
-            record.error(&format!(
-                "expected a list of nodes like n[01-04], found \"{found}\"; if it is truncated, widen its column"
-            ))
-        };
-        let size = size_of_list(list).ok_or_else(malformed)?;
+        self.check(list, record)?;
+        crate::slurm_conf::hosts::hosts(list).map_err(|_| malformed(list, record))
+    }
+
+    /// Counts a list without expanding it.
+    pub(super) fn check(&mut self, list: &str, record: &Record) -> Result<()> {
+        let is_closed = list.matches('[').count() == list.matches(']').count();
+        let size = size_of_list(list).filter(|_| is_closed).ok_or_else(|| malformed(list, record))?;
         self.names = self.names.saturating_add(size);
         if size > NODES_MAX as u64 || self.names > NAMES_MAX {
             return Err(record.error(&format!(
@@ -149,11 +196,19 @@ impl Hosts {
                  partition at a time"
             )));
         }
-        crate::slurm_conf::hosts::hosts(list).map_err(|_| malformed())
+        Ok(())
     }
 }
 
-fn size_of_list(list: &str) -> Option<u64> {
+fn malformed(list: &str, record: &Record) -> SnapshotError {
+    let found = crate::parse::shown(list);
+    record.error(&format!(
+        "expected a list of nodes like n[01-04], found \"{found}\"; if it is truncated, widen its column"
+    ))
+}
+
+/// How many hosts a list names; `None` if it is malformed.
+pub(super) fn size_of_list(list: &str) -> Option<u64> {
     let mut all = 0u64;
     for item in items(list) {
         let (mut size, mut length) = (1u64, 0);

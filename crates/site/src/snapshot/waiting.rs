@@ -1,12 +1,14 @@
 //! Where a waiting job may run: its partition, its shape there, and the nodes that it accepts.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{JobSpec, Partition, SimDuration};
 
 use super::Result;
 use super::assumptions::Assumptions;
+use super::gaps::{Affects, GapKind};
 use super::nodes::{Node, Nodes, Service};
 use super::queue::Row;
 use super::request::{Amounts, CPUS, GPUS, amounts, resources};
@@ -23,6 +25,8 @@ pub(super) struct Pool {
     /// How many of each size are in service.
     counts: Vec<u64>,
     threads: u64,
+    /// Whether jobs share the CPUs of its nodes.
+    is_oversubscribed: bool,
     /// What its running jobs hold of a node.
     shares: Vec<Amounts>,
     /// How long its jobs would keep all of it busy, in seconds.
@@ -33,14 +37,15 @@ impl Pool {
     fn of<'a>(nodes: impl Iterator<Item = &'a Node>) -> Pool {
         let (mut pool, mut sizes, mut threads) = (Pool::default(), BTreeMap::new(), None);
         for node in nodes {
-            let [cpus, gpus, memory] = node.capacity();
+            let [cpus, gpus, memory] = node.physical_capacity();
+            pool.is_oversubscribed |= node.jobs_per_cpu.is_some();
             // Equal nodes report slightly different memory.
             let place = *sizes.entry((cpus, gpus, memory >> 12)).or_insert(pool.sizes.len());
             if place == pool.sizes.len() {
-                pool.sizes.push(node.capacity());
+                pool.sizes.push([cpus, gpus, memory]);
                 pool.counts.push(0);
             }
-            pool.sizes[place] = pool.sizes[place].max(node.capacity());
+            pool.sizes[place] = pool.sizes[place].max([cpus, gpus, memory]);
             pool.counts[place] += u64::from(node.service == Service::Up);
             threads = Some(node.threads.unwrap_or(1).min(threads.unwrap_or(u64::MAX)));
         }
@@ -100,13 +105,28 @@ impl<'a> Pools<'a> {
     }
 
     /// Gives the job its shape in a pool, and tells whether the nodes in service could ever start it.
-    pub(super) fn fit(&self, place: usize, row: &Row<'_>, spec: &mut JobSpec) -> bool {
+    pub(super) fn fit(
+        &self,
+        place: usize,
+        row: &Row<'_>,
+        spec: &mut JobSpec,
+        one_task_per_core: bool,
+    ) -> bool {
         let (pool, partition) = (&self.pools[place], self.partitions.get(place));
         let mut request = row.request.clone();
         let usual = pool.shares.first().copied().or(pool.sizes.iter().min().map(|size| [size[CPUS], 0, 0]));
         for kind in [CPUS, GPUS].into_iter().filter(|&kind| kind == CPUS || !row.record.has("TellsSomeGpus"))
         {
             request.total[kind] = request.total[kind].or(usual.map(|usual| usual[kind] * request.nodes));
+        }
+        request.tasks_per_core = request.tasks_per_core.or(one_task_per_core.then_some(1));
+        request.add_idle_threads(pool.threads);
+        if pool.is_oversubscribed {
+            // A job's own tasks never share a CPU, and `FORCE` overrides `--exclusive`.
+            request.loose_tasks = None;
+            if std::mem::take(&mut spec.terms.exclusive) {
+                request.per_node[CPUS] = pool.sizes.iter().map(|size| size[CPUS]).min();
+            }
         }
         spec.shape = request.shape(&pool.sizes, pool.threads);
         spec.terms.partition = partition.map(|partition| Arc::clone(&partition.name));
@@ -120,11 +140,11 @@ impl<'a> Pools<'a> {
             })
     }
 
-    /// Of the job in each of its pools, the one where it adds to the least work.
+    /// Of the job in each of its pools, the one of the highest tier where it adds to the least work.
     pub(super) fn choose<'s>(&mut self, choices: &'s [Choice]) -> Option<&'s Choice> {
-        let chosen = choices
-            .iter()
-            .min_by_key(|one| (!one.possible, !one.planned, self.pools[one.pool].backlog as u64))?;
+        let chosen = choices.iter().min_by_key(|one| {
+            (!one.possible, Reverse(one.tier), !one.planned, self.pools[one.pool].backlog as u64)
+        })?;
         self.pools[chosen.pool].add_work(&chosen.spec, chosen.spec.limit);
         Some(chosen)
     }
@@ -135,6 +155,8 @@ pub(super) struct Choice {
     pub(super) pool: usize,
     pub(super) spec: JobSpec,
     pub(super) possible: bool,
+    /// The partition's `PriorityTier`. A job is ranked in the highest one that it names.
+    pub(super) tier: u16,
     /// Slurm's backfill has chosen nodes of this partition.
     pub(super) planned: bool,
 }
@@ -150,8 +172,6 @@ fn nodes_with<'a>(groups: &'a NodesByName, name: &str) -> &'a [usize] {
 pub(super) struct Offers {
     features: NodesByName,
     models: NodesByName,
-    /// The models that share a node with another.
-    mixed: BTreeSet<String>,
     sets: usize,
 }
 
@@ -164,9 +184,6 @@ impl Offers {
                 .for_each(|feature| offers.features.entry(feature.to_string()).or_default().push(place));
             for model in &node.models {
                 offers.models.entry(model.to_ascii_lowercase()).or_default().push(place);
-                if node.models.len() > 1 {
-                    offers.mixed.insert(model.to_ascii_lowercase());
-                }
             }
         }
         offers
@@ -189,6 +206,8 @@ impl Offers {
                 "Requests for features and GPU models that no node is known to have are ignored",
                 label,
             );
+            let sentence = "The job requests a feature or GPU model that no node in these files has";
+            assumptions.gap(GapKind::Missing, Affects::Job(label), sentence, "scontrol show node");
         }
     }
 
@@ -217,28 +236,14 @@ impl Offers {
         assumptions: &mut Assumptions,
     ) -> Result<()> {
         let record = row.record;
-        let models = spec.terms.gpu_models.iter().map(|model| model.to_ascii_lowercase());
-        let mixed = models.into_iter().find(|model| self.mixed.contains(model)).unwrap_or_default();
-        if !mixed.is_empty() {
-            spec.terms.gpu_models.clear();
-            assumptions.about_job(
-                "On a node with several GPU models, a job that requests one model may get any of them",
-                &row.label,
-            );
-        }
         let selector = if sets.is_empty() { "" } else { record.get("NodeSet") };
-        let wishes = [
-            ("gpu", &*mixed),
-            ("only", record.get("ReqNodeList")),
-            ("not", record.get("ExcNodeList")),
-            ("selector", selector),
-        ];
+        let wishes =
+            [("only", record.get("ReqNodeList")), ("not", record.get("ExcNodeList")), ("selector", selector)];
         for (kind, value) in wishes.into_iter().filter(|(_, value)| !value.is_empty()) {
             let feature: Arc<str> = format!("{kind}:{}", value.replace([',', '|'], "+")).into();
             if !self.features.contains_key(&*feature) && self.sets < NODE_SETS_MAX {
                 self.sets += 1;
                 let listed = match kind {
-                    "gpu" => nodes_with(&self.models, value).to_vec(),
                     "selector" => {
                         let names =
                             value.parse().ok().and_then(|place: usize| sets.get(place)).into_iter().flatten();
@@ -261,6 +266,10 @@ impl Offers {
                     "Lists of required or excluded nodes that can't be honored are ignored",
                     &row.label,
                 );
+                if kind != "selector" {
+                    assumptions
+                        .unmodeled(Affects::Job(&row.label), "this job's list of required or excluded nodes");
+                }
             } else if count < nodes.all.len() {
                 spec.terms.features.push(feature);
             }

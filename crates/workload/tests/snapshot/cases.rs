@@ -1,8 +1,8 @@
 //! What a live cluster has in store, one case at a time.
 
 use switchyard_model::SimDuration;
-use switchyard_workload::SlurmConf;
 use switchyard_workload::snapshot::SnapshotOptions;
+use switchyard_workload::{FileKind, SlurmConf, kind_of};
 
 use super::*;
 
@@ -43,6 +43,57 @@ fn gpus_have_many_spellings() {
         "NodeList=n1 Nodes=n1 CPU_IDs=0 Mem=0 GRES=gpu:(null):2(IDX:0-1)",
     ] {
         assert_eq!(spec(&of(&[job(1, pairs), node("n1", "")]), "1").shape.total().gpus, 2, "{pairs}");
+    }
+}
+
+#[test]
+fn a_running_job_holds_the_gpus_that_its_details_list() {
+    let pairs =
+        "NodeList=n1 Socks/Node=2 TresPerSocket=gres/gpu:2 Nodes=n1 CPU_IDs=0 Mem=0 GRES=gpu:2(IDX:0-1)";
+    assert_eq!(size(&of(&[job(1, pairs), node("n1", "")]), "1"), "n1 1/[0, 1]/0");
+    let json = r#"{"jobs": [{"job_id": 1, "job_state": "RUNNING", "submit_time": 9, "time_limit": 5, "nodes": "n1",
+        "sockets_per_node": 2, "tres_per_socket": "gres/gpu:2", "gres_detail": ["gpu:h100:2(IDX:0-1)"]}]}"#;
+    let (trace, _) = switchyard_workload::read("f", json.as_bytes(), &Default::default()).unwrap();
+    assert_eq!(trace.jobs[0].spec.shape.total().gpus, 2);
+}
+
+#[test]
+fn one_odd_job_is_left_out_and_the_others_are_told() {
+    for pairs in [
+        "NumCPUs=many",
+        "JobState=NEW",
+        "SubmitTime=soon",
+        "ExcNodeList=n[1-",
+        "ArrayJobId=2 ArrayTaskId=0-999999",
+        "JobState=RUNNING",
+    ] {
+        let snapshot = of(&[job(1, ""), job(2, pairs), job(3, "NodeList=n1"), node("n1", "")]);
+        assert_eq!((snapshot.jobs.len(), &snapshot.gaps[0].jobs), (2, &snapshot.find("1")), "{pairs}");
+    }
+    assert_eq!(read(&["JOBID ST CPUS\n1 PD 1\n2 PD ?\n", &node("n1", "")]).jobs.len(), 1);
+}
+
+#[test]
+fn configuration_files_may_mark_nodes_down_or_only_include_others() {
+    let nodes = |text: &str| {
+        let conf = SlurmConf::read("c", text, &mut |_| Err(String::new())).unwrap();
+        conf.fleet()
+            .unwrap()
+            .build()
+            .unwrap()
+            .nodes()
+            .iter()
+            .map(|node| &*node.name)
+            .collect::<Vec<_>>()
+            .join(",")
+    };
+    assert_eq!(
+        nodes("NodeName=n[1-4]\nNodeName=old State=down\nDownNodes=n2\nDownNodes=n3 State=UNKNOWN"),
+        "n1,n3,n4"
+    );
+    assert_eq!(nodes("NodeName=DEFAULT State=DRAIN\nNodeName=n[1-2]"), "n1,n2");
+    for (name, text) in [("etc/gres.conf", "include a.conf\n"), ("f", "Include a.conf\nName=gpu Count=2\n")] {
+        assert_eq!(kind_of(name, text.as_bytes()).unwrap(), FileKind::GresConf);
     }
 }
 
@@ -157,15 +208,9 @@ fn of_several_partitions_one_is_chosen_that_can_start_the_job() {
 }
 
 #[test]
-fn lists_of_nodes_and_mixed_models_become_features() {
-    let snapshot = of(&[
-        job(1, "ExcNodeList=n[1,3]"),
-        job(2, "ReqNodeList=n1"),
-        job(3, "TresPerNode=gpu:1g.5gb:1"),
-        node("n[1-2]", ""),
-        node("n3", "Gres=gpu:1g.5gb:4,gpu:3g.20gb:1"),
-    ]);
-    for (id, class) in ["2", "1", "3"].into_iter().zip(0..) {
+fn lists_of_nodes_become_features() {
+    let snapshot = of(&[job(1, "ExcNodeList=n[1,3]"), job(2, "ReqNodeList=n1"), node("n[1-3]", "")]);
+    for (id, class) in ["2", "1"].into_iter().zip(0..) {
         assert_eq!(spec(&snapshot, id).terms.features, snapshot.fleet.classes[class].features);
     }
     assert_eq!(snapshot.fleet.racks.len(), 1);
@@ -246,7 +291,7 @@ fn configured_nodes_keep_their_numbers_and_partitions() {
 fn refusals_name_place_and_remedy() {
     for (text, expected) in [
         (
-            &*(job(1, "") + &job(2, "NumCPUs=many")),
+            &*(node("n1", "") + &job(2, "NumCPUs=many")),
             "f, line 2: expected a whole number for NumCPUs, found \"many\"",
         ),
         (&job(1, "ArrayJobId=1 ArrayTaskId=0-3999999999"), "f, line 1: more than 500000 jobs"),

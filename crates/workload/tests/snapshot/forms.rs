@@ -1,6 +1,6 @@
 //! One cluster in all the forms that its commands print.
 
-use switchyard_model::{Oracle, SimDuration, SimTime};
+use switchyard_model::{JobOption, Oracle, SimDuration, SimTime};
 use switchyard_workload::snapshot::{Part, part_of};
 use switchyard_workload::{ReadOptions, SlurmConf, Workload, kind_of};
 
@@ -26,7 +26,7 @@ fn all_complete_forms_give_the_same_jobs() {
         assert_eq!(size(&snapshot, "13"), "3 nodes 2/4/16000");
         assert_eq!(size(&snapshot, "14"), "4 tasks 4/2/2048");
         assert_eq!(spec(&snapshot, "15").shape.total().gpus, 10);
-        assert_eq!(waits_for(&snapshot, "24+1"), ["24+0"]);
+        assert_eq!(spec(&snapshot, "24+1").terms.option(JobOption::HETEROGENEOUS_JOB).unwrap(), "24");
         assert!(spec(&snapshot, "13").terms.exclusive && !spec(&snapshot, "14").terms.exclusive);
         assert_eq!(&*snapshot.reported[&spec(&snapshot, "7").id].name, "my run x=1");
         assert_eq!(&*snapshot.reported[&spec(&snapshot, "24+1").id].name, "wrap");
@@ -207,6 +207,20 @@ fn a_queue_is_a_trace_of_jobs_that_run_to_their_limits() {
 }
 
 #[test]
+fn a_site_that_uses_every_feature_is_read_whole() {
+    let snapshot = read_files("made_up_site.txt made_up_limits.json");
+    assert_eq!((snapshot.jobs.len(), snapshot.initial.running.len()), (10, 4));
+    // Slurm's GPU 0 is an H100, which comes after the MIG profile in order of name.
+    assert_eq!(size(&snapshot, "1"), "g1 2/[3]/100");
+    assert_eq!(size(&snapshot, "3"), "b1 8/[]/0 + b2 8/[]/8000");
+    let quotas = snapshot.site.quotas().unwrap();
+    assert_eq!((quotas.limits.len(), &*quotas.partition_qos["gpu"]), (6, "part"));
+    assert_eq!(snapshot.fleet.build().unwrap().topology().block_sizes, [2, 4]);
+    assert_eq!(spec(&snapshot, "7").terms.option(JobOption::SEGMENT), Some(2));
+    assert_eq!(spec(&snapshot, "8").terms.option(JobOption::MAGNETIC_RESERVATION).unwrap(), "class");
+}
+
+#[test]
 fn changed_numbers_leave_a_consistent_state_or_an_error() {
     let values =
         ["0", "1", "3", "70", "4294967295", "4294967293", "18446744073709551615", "", "-1", "UNLIMITED"];
@@ -215,6 +229,7 @@ fn changed_numbers_leave_a_consistent_state_or_an_error() {
         "jobs.txt nodes.txt partitions.txt",
         "squeue_long.txt sinfo.txt",
         "made_up_releases.json",
+        "made_up_site.txt made_up_limits.json",
         "made_up_kubernetes.json",
     ] {
         let whole = names.split(' ').map(file).collect::<Vec<_>>().join("\x0c");

@@ -1,7 +1,8 @@
 //! Snapshots, and Slurm's JSON as a trace.
 //!
 //! `files/` is what Slurm 22.05.8 printed about one test cluster within two seconds, at UTC+1. Users and paths are renamed, and
-//! unused settings and JSON members are left out. The two `made_up` files have the shapes of other releases and of Kubernetes.
+//! unused settings and JSON members are left out. The `made_up` files have the shapes of other releases, of a site
+//! that uses every feature, and of Kubernetes.
 #![allow(clippy::unwrap_used)]
 
 mod cases;

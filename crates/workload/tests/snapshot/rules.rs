@@ -8,11 +8,12 @@ use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions};
 /// Any text, by itself and with a configuration. Form feeds separate files.
 pub(crate) fn any(text: &str) {
     let files: Vec<(&str, &str)> = text.split('\x0c').map(|text| ("f", text)).collect();
-    let conf = "NodeName=n[0-3] CPUs=4 Gres=gpu:2\nPartitionName=cpu Nodes=n[0-1] MaxTime=60\n";
+    let conf = "NodeName=n[0-3] CPUs=4 Gres=gpu:2\nPartitionName=cpu Nodes=n[0-1] MaxTime=60 QOS=part\n";
     let conf = SlurmConf::read("c", conf, &mut |_| Err(String::new())).unwrap();
     let fleet = conf.fleet().unwrap();
     let mut options = SnapshotOptions::default();
     options.site = Some(conf.site(&fleet.build().unwrap()).0);
+    options.conf = Some(conf);
     let both =
         [ClusterSnapshot::read(&files, None), ClusterSnapshot::read_with(&files, Some(&fleet), &options)];
     both.iter().flatten().for_each(consistent);
@@ -55,6 +56,13 @@ pub(crate) fn consistent(snapshot: &ClusterSnapshot) {
         assert!(fleet.free_beside(node, free[node.index()], held).is_ok(), "{node}: {held:?}");
     }
     assert!(initial.held.iter().all(|job| specs.contains_key(job) && !running.contains(job)));
+    let is_pending = |job| specs.contains_key(job) && !running.contains(job);
+    assert!(snapshot.gaps.iter().all(|gap| gap.jobs.is_sorted() && gap.jobs.iter().all(is_pending)));
+    if let Some(quotas) = snapshot.site.quotas() {
+        let mut again = snapshot.site.clone();
+        again.set_quotas(&quotas);
+        assert_eq!(again, snapshot.site);
+    }
     let members = snapshot.site.partitions.iter().flat_map(|one| one.nodes.iter().flatten());
     assert!(members.into_iter().all(|&node| fleet.node(node).is_some()));
 }

@@ -78,6 +78,26 @@ fn names_are_replaced_alike_everywhere() {
 }
 
 #[test]
+fn the_fields_of_newer_releases_are_kept() {
+    let newer = r#"jobs_() { awk '{ sub(/TimeMin=N.A/, "TimeMin=00:02:00"); sub(/JobName=.*/, "& SLUID=s0A"); print }
+        /StdOut=/ { print "   SegmentSize=8" }' "$FILES/jobs.txt"; }"#;
+    let (_, text) = run("newer", newer, &[]);
+    for kept in ["TimeMin=00:02:00", "SegmentSize=8", "ReqB:S:C:T=", "AllowAccounts=ALL", "Weight="] {
+        assert!(text.contains(kept), "{kept}");
+    }
+    assert!(!text.contains("SLUID"));
+}
+
+#[test]
+fn a_copy_with_windows_line_endings_still_runs() {
+    let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("crlf {}.sh", std::process::id()));
+    std::fs::write(&path, SCRIPT.replace('\n', "\r\n")).unwrap();
+    let output = Command::new("sh").arg(&path).arg("-h").output().unwrap();
+    std::fs::remove_file(&path).unwrap();
+    assert!(output.status.success() && output.stderr.starts_with(b"usage:"), "{output:?}");
+}
+
+#[test]
 fn only_queue_and_nodes_are_needed_to_replace_the_file() {
     assert_eq!(run("down", "jobs_() { echo JobId=1; return 1; }", &[]), (Some(1), "old".to_owned()));
     assert_eq!(run("usage", "", &["-d", "x"]), (Some(2), "old".to_owned()));
@@ -101,7 +121,7 @@ fn settings_of_partitions_that_are_not_modelled_are_told() {
     let set = r#"cat() { sed 's/User=NO/User=YES/; s/sPerNode=UNLIMITED/sPerNode=4/; s/Limit=NONE/Limit=5/' "$1"; }"#;
     let snapshot = read(&[&run("settings", set, &[]).1]);
     let conf = &snapshot.configuration[0].1;
-    assert!(conf.contains("ExclusiveUser=YES MaxCPUsPerNode=4 OverTimeLimit=5 Default"), "{conf}");
+    assert!(conf.contains("MaxCPUsPerNode=4 OverTimeLimit=5 Default"), "{conf}");
     let partitions = file("partitions.txt").replacen("LLN=NO", "LLN=YES", 1);
     assumes(&read(&[&partitions, &file("nodes.txt")]), "not modeled (LLN of cpu)");
 }

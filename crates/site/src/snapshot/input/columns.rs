@@ -13,7 +13,8 @@ const SQUEUE: &str = "JOBID=JobId ARRAY_JOB_ID=ArrayJobId ARRAY_TASK_ID=ArrayTas
     FEATURES=Features RESERVATION=Reservation LICENSES=Licenses OVER_SUBSCRIBE=OverSubscribe REQ_NODES=ReqNodeList \
     EXC_NODES=ExcNodeList SCHEDNODES=SchedNodeList TRES_PER_NODE=TresPerNode GRES=TresPerNode TRES_PER_JOB=TresPerJob \
     TRES_PER_TASK=TresPerTask TRES_PER_SOCKET=TresPerSocket TRES_ALLOC=TRES TRES=TRES CPUS_PER_TRES=CpusPerTres \
-    MEM_PER_TRES=MemPerTres COMMENT=Text COMMAND=Text WORK_DIR=Text";
+    MEM_PER_TRES=MemPerTres EXCLUSIVE=Exclusive MIN_TIME=TimeMin TIME_MIN=TimeMin THREADS_PER_CORE=ReqB:S:C:T \
+    SEGMENT_SIZE=SegmentSize CONTIGUOUS=Contiguous COMMENT=Text COMMAND=Text WORK_DIR=Text";
 const SINFO: &str = "NODELIST=NodeName HOSTNAMES=NodeHostName NODES=NumNodes PARTITION=Partitions AVAIL=Available \
     TIMELIMIT=MaxTime DEFAULTTIME=DefaultTime PRIO_TIER=PriorityTier PRIO_JOB_FACTOR=PriorityJobFactor \
     OVERSUBSCRIBE=OverSubscribe STATE=State STATECOMPLETE=State CPUS=CPUTot CPUS(A/I/O/T)=CPUStates MEMORY=RealMemory \
@@ -95,10 +96,17 @@ impl Header {
             () if has("NODELIST HOSTNAMES") && has("STATE PARTITION CPUS CPUS(A/I/O/T) GRES REASON") => {
                 (Kind::Node, SINFO)
             }
-            () if has("Account") && has("User") && has("Share GrpTRES GrpJobs MaxJobs MaxTRES MaxWall") => {
+            () if has("Account")
+                && has("User")
+                && has("Share GrpTRES GrpJobs GrpTRESRunMins MaxJobs MaxTRES MaxWall") =>
+            {
                 (Kind::Association, "")
             }
-            () if has("Name") && has("GraceTime Preempt GrpTRES MaxWall MaxTRES MaxTRESPU MaxJobsPU") => {
+            () if has("Name")
+                && has(
+                    "GraceTime Preempt GrpTRES MaxWall MaxTRES MaxTRESPU MaxJobsPU MaxTRESPA MaxJobsPA GrpJobs GrpTRESRunMins MaxTRESPerNode MaxTRESRunMinsPU MaxTRESRunMinsPA MaxTRESMins",
+                ) =>
+            {
                 (Kind::Qos, "")
             }
             () => return None,
@@ -126,10 +134,16 @@ impl Header {
     pub(super) fn add_row(&self, line: &str, mut record: Record, input: &mut Input) -> Result<()> {
         let Some(fields) = self.fields(line) else {
             let found = crate::parse::shown(line.trim());
-            return Err(record.error(&format!(
+            let problem = format!(
                 "this row doesn't line up with the header; export the file again with wider columns, \"|\" \
                  separators or --json; found \"{found}\""
-            )));
+            );
+            if self.kind != Kind::Job {
+                return Err(record.error(&problem));
+            }
+            record.add("Damage", &problem);
+            input.add(Kind::Job, record);
+            return Ok(());
         };
         for (column, value) in self.columns.iter().zip(&fields) {
             if self.kind == Kind::Association && column.key == "Account" {
@@ -160,11 +174,33 @@ impl Header {
         }
         let words = words(line);
         let mut plain: Vec<&str> = words.iter().map(|&(_, word)| word).collect();
-        self.aligned(&words).or_else(|| self.joined(&plain)).or_else(|| {
+        self.sliced(line).or_else(|| self.aligned(&words)).or_else(|| self.joined(&plain)).or_else(|| {
             // Without widths, an empty value leaves two blanks, or nothing at the end.
             plain.push("");
             self.joined(&line.split(' ').collect::<Vec<_>>()).or_else(|| self.joined(&plain))
         })
+    }
+
+    /// The values of a row of `squeue -O` or `sinfo -O` in which one fills its column, so that no blank follows it.
+    fn sliced(&self, line: &str) -> Option<Vec<String>> {
+        let starts: Vec<usize> = self.columns.iter().map(|column| column.span.0).collect();
+        let is_blank = |place: usize| line.as_bytes().get(place).is_none_or(u8::is_ascii_whitespace);
+        let is_padded = self.columns.windows(2).any(|pair| pair[0].span.1 + 1 < pair[1].span.0);
+        let runs_on = starts.iter().any(|&start| start > 0 && !is_blank(start - 1) && !is_blank(start));
+        if starts.first() != Some(&0) || !is_padded || !runs_on {
+            return None;
+        }
+        let ends = starts.iter().skip(1).copied().chain([line.len()]);
+        let field = |(&start, end): (&usize, usize)| {
+            let text = line.get(start.min(line.len())..end.min(line.len()))?;
+            // A value that doesn't begin under its heading was pushed aside by a longer one.
+            (!is_blank(start) || text.trim().is_empty()).then(|| text.to_owned())
+        };
+        let fields: Vec<String> = starts.iter().zip(ends).map(field).collect::<Option<_>>()?;
+        let is_one_value = |(column, field): (&Column, &String)| {
+            column.key.is_empty() || column.may_hold(' ') || !field.trim().contains(' ')
+        };
+        self.columns.iter().zip(&fields).all(is_one_value).then(|| self.checked(fields))?
     }
 
     /// The values where each stands flush with its heading, or is text.
@@ -265,6 +301,10 @@ fn add_field(key: &str, value: &str, record: &mut Record) {
             record.add("CPUTotSum", value.split('/').nth(3).unwrap_or_default());
         }
         "Reason" if value == "none" => {}
+        "OverSubscribe" if value == "NO" => {
+            record.add(key, value);
+            record.add("ColumnSaysNo", "1");
+        }
         "Gres" if value == "(null)" => record.add(key, "gpu:0"),
         "TRES" | "TresPerNode" | "TresPerJob" => {
             record.add(key, value);

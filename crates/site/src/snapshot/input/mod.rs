@@ -4,9 +4,11 @@ mod columns;
 mod count;
 mod json;
 mod kubernetes;
+mod limits;
 mod pairs;
 mod text;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::assumptions::Assumptions;
@@ -15,6 +17,7 @@ use super::record::Record;
 use super::{Part, Result, SnapshotError};
 use crate::parse::entries;
 use crate::parse::json::{failure, has_member, is_json};
+use crate::slurm_conf::SlurmConf;
 
 /// So much of a file tells what it is.
 const HEAD_BYTES: usize = 1 << 18;
@@ -113,7 +116,45 @@ impl Input {
             }
         }
         objects.finish(&mut input, assumptions)?;
+        input.interpret_over_subscribe();
         Ok(input)
+    }
+
+    /// Adds the settings of partitions that only the snapshot's reader follows. What `scontrol` printed takes precedence.
+    pub(super) fn add_configured(&mut self, conf: &SlurmConf) {
+        const KEYS: &str = "OverSubscribe QOS Exclusive ExclusiveUser ExclusiveTopo AllowAccounts DenyAccounts AllowQos \
+            DenyQos AllowGroups RootOnly ReqResv MaxCPUsPerNode MaxCPUsPerSocket OverTimeLimit";
+        let printed: BTreeSet<String> = (self.all(Kind::Partition).iter())
+            .filter(|record| record.has("Nodes"))
+            .map(|record| record.get("PartitionName").to_owned())
+            .collect();
+        for (name, pairs) in conf.partition_pairs().filter(|(name, _)| !printed.contains(*name)) {
+            let mut record = Record::new(&conf.name, 1);
+            record.add("PartitionName", name);
+            record.add("IsConfigured", "1");
+            for (key, value) in pairs.iter().rev() {
+                match KEYS.split(' ').find(|known| known.eq_ignore_ascii_case(key)) {
+                    Some("OverSubscribe") => record.add("OverSubscribe", &value.to_ascii_uppercase()),
+                    Some(key) => record.add(key, value),
+                    None => {}
+                }
+            }
+            self.add(Kind::Partition, record);
+        }
+    }
+
+    /// In squeue's column, `NO` meant exclusive while ordinary jobs had `OK`. Since 26.05, ordinary jobs have `NO` too.
+    fn interpret_over_subscribe(&mut self) {
+        let release =
+            self.settings.get("SLURM_VERSION").split('.').next().and_then(|year| year.parse::<u32>().ok());
+        let jobs = &mut self.records[Kind::Job as usize];
+        let is_older =
+            release.map_or_else(|| jobs.iter().any(|job| job.get("OverSubscribe") == "OK"), |year| year < 26);
+        for job in jobs.iter_mut().filter(|job| !is_older && job.has("ColumnSaysNo") && !job.has("Exclusive"))
+        {
+            job.add("Exclusive", "NO");
+            job.add("MayBeExclusive", "1");
+        }
     }
 
     pub(super) fn all(&self, kind: Kind) -> &[Record] {
@@ -150,6 +191,9 @@ pub fn part_of(head: &str) -> Option<Part> {
         ("metadata status capacity", Some(Part::Kubernetes)),
         ("metadata containers", Some(Part::Kubernetes)),
         ("apiVersion items", Some(Part::Kubernetes)),
+        ("name limits max", Some(Part::Limits)),
+        ("account user parent_account", Some(Part::Limits)),
+        ("associations account max", Some(Part::Limits)),
     ];
     match signs.into_iter().find(|(members, _)| members.split(' ').all(|name| has_member(head, name))) {
         Some((_, part)) => part,

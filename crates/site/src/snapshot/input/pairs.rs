@@ -5,7 +5,7 @@ use crate::snapshot::record::Record;
 use crate::snapshot::{Result, values};
 
 /// How a record begins, and a key that it has and a line of a configuration file doesn't.
-const BEGINNINGS: [(&str, &str, Kind); 7] = [
+const BEGINNINGS: [(&str, &str, Kind); 8] = [
     ("JobId=", "JobState=", Kind::Job),
     ("NodeName=", "CPUTot=", Kind::Node),
     ("PartitionName=", "TotalNodes=", Kind::Partition),
@@ -13,14 +13,21 @@ const BEGINNINGS: [(&str, &str, Kind); 7] = [
     ("LicenseName=", "Total=", Kind::Licence),
     ("SwitchName=", "Level=", Kind::Switch),
     ("BlockName=", "BlockIndex=", Kind::Switch),
+    ("AggregatedBlock=", "BlockIndex=", Kind::Switch),
 ];
 /// No record has so many keys, apart from what each node gives to a job.
 const KEYS_MAX: usize = 1000;
 
 pub(super) fn begins(line: &str) -> Option<Kind> {
     let &(_, _, kind) = BEGINNINGS.iter().find(|(first, ..)| line.starts_with(first))?;
-    // A reservation of cores has a line for each of its nodes.
-    (kind != Kind::Node || !line.contains(" CoreIDs=")).then_some(kind)
+    let belongs_to_another = match kind {
+        // A reservation of cores has a line for each of its nodes.
+        Kind::Node => line.contains(" CoreIDs="),
+        // Since 23.02, a reserved node has a line with nothing but this name.
+        Kind::Reservation => !line.contains(' '),
+        _ => false,
+    };
+    (!belongs_to_another).then_some(kind)
 }
 
 /// What the line begins, if `scontrol` has printed the text that it stands in.
@@ -67,10 +74,11 @@ pub(super) fn add(kind: Kind, line: &str, record: &mut Record) -> Result<()> {
                 }
                 in_free_text = true;
             }
-            _ if in_free_text && !key.contains("Tres") => {}
+            _ if in_free_text && !key.contains("Tres") && !["SegmentSize", "Switches"].contains(&key) => {}
             "JobName" | "Name" => {
                 let (name, after) = from_value.split_at(end_of_name(from_value));
-                record.add("JobName", name.split(" HetJobIdSet=").next().unwrap_or(name));
+                let name = name.split(" HetJobIdSet=").next().unwrap_or(name);
+                record.add("JobName", name.split(" SLUID=").next().unwrap_or(name));
                 rest = after;
             }
             "Reason" if kind == Kind::Node => {

@@ -1,0 +1,73 @@
+//! Who may submit to which partition.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{JobSpec, Site};
+
+use super::ClusterSnapshot;
+use super::record::Record;
+
+/// The access controls of a partition.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PartitionAccess {
+    partition: Arc<str>,
+    /// Empty means all.
+    allowed_accounts: Vec<Arc<str>>,
+    denied_accounts: Vec<Arc<str>>,
+    /// Empty means all.
+    allowed_qos: Vec<Arc<str>>,
+    denied_qos: Vec<Arc<str>>,
+    /// It takes no new jobs, or only those of some Unix groups or reservations. No file says who is in a group.
+    is_closed: bool,
+}
+
+impl PartitionAccess {
+    fn of(record: &Record) -> Self {
+        let allowed = |key| if record.says(key, "ALL") { Vec::new() } else { record.names(key) };
+        PartitionAccess {
+            partition: record.get("PartitionName").into(),
+            allowed_accounts: allowed("AllowAccounts"),
+            denied_accounts: record.names("DenyAccounts"),
+            allowed_qos: allowed("AllowQos"),
+            denied_qos: record.names("DenyQos"),
+            is_closed: !allowed("AllowGroups").is_empty()
+                || ["RootOnly", "ReqResv"].iter().any(|key| record.says(key, "YES"))
+                || ["DRAIN", "INACTIVE"].iter().any(|state| record.says("State", state)),
+        }
+    }
+
+    /// Whether these controls are known or likely to keep the job out of the partition with this name.
+    pub fn refuses(&self, partition: &str, spec: &JobSpec, site: &Site) -> bool {
+        if *self.partition != *partition {
+            return false;
+        }
+        let parent = |account: &&Arc<str>| {
+            site.associations
+                .iter()
+                .find(|one| one.user.is_none() && one.account == **account)?
+                .parent
+                .as_ref()
+        };
+        // Listing an account covers the accounts below it.
+        let lists_account = |list: &[Arc<str>]| {
+            let accounts = std::iter::successors(Some(&spec.account), parent);
+            accounts.take(site.associations.len() + 1).any(|account| list.contains(account))
+        };
+        let lists_qos = |list: &[Arc<str>]| spec.terms.qos.as_ref().is_some_and(|qos| list.contains(qos));
+        // Slurm ignores a deny list where there is an allow list.
+        let admits = |allowed: &[Arc<str>], denied: &[Arc<str>], lists: &dyn Fn(&[Arc<str>]) -> bool| {
+            if allowed.is_empty() { !lists(denied) } else { lists(allowed) }
+        };
+        self.is_closed
+            || !admits(&self.allowed_accounts, &self.denied_accounts, &lists_account)
+            || !admits(&self.allowed_qos, &self.denied_qos, &lists_qos)
+    }
+}
+
+impl ClusterSnapshot {
+    /// The access controls of the partitions that were seen.
+    pub fn partition_access(&self) -> Vec<PartitionAccess> {
+        self.partitions.iter().map(|partition| PartitionAccess::of(&partition.record)).collect()
+    }
+}

@@ -1,0 +1,163 @@
+//! A job's options beyond its size, and the requests and settings that the simulation doesn't follow.
+
+use switchyard_model::{JobOption, JobSpec, SimDuration, Site};
+
+use super::assumptions::Assumptions;
+use super::gaps::{Affects, GapKind};
+use super::input::{Input, Kind};
+use super::queue::Row;
+use super::record::Record;
+use super::request::Exclusion;
+use super::site::SeenPartition;
+use super::values::{self, UNLIMITED, narrow};
+use crate::slurm_conf::is_neutral;
+
+/// What the cluster as a whole adds to its jobs' options.
+pub(super) struct Options<'a> {
+    partitions: &'a [SeenPartition],
+    /// The places at the site of the reservations with `Flags=MAGNETIC`.
+    magnetic: Vec<usize>,
+    site: &'a Site,
+    limits_billing: bool,
+    /// Whether the files have both a topology and a plugin that uses it.
+    has_topology: bool,
+    pub(super) one_task_per_core: bool,
+}
+
+/// `--time-min`, in seconds.
+pub(super) fn time_min(record: &Record) -> Option<u64> {
+    record.seconds("TimeMin").ok().flatten().filter(|secs| (1..UNLIMITED).contains(secs))
+}
+
+impl<'a> Options<'a> {
+    pub(super) fn of(
+        input: &'a Input,
+        partitions: &'a [SeenPartition],
+        site: &'a Site,
+        has_topology: bool,
+    ) -> Self {
+        let is_magnetic = |name: &str| {
+            let mut records = input.all(Kind::Reservation).iter();
+            records.any(|one| one.get("ReservationName") == name && one.says("Flags", "MAGNETIC"))
+        };
+        let quotas = site.quotas().unwrap_or_default();
+        Options {
+            partitions,
+            magnetic: (0..site.reservations.len())
+                .filter(|&place| is_magnetic(&site.reservations[place].name))
+                .collect(),
+            site,
+            limits_billing: quotas.limits.iter().any(|quota| &*quota.resource == "billing"),
+            has_topology,
+            one_task_per_core: input
+                .settings
+                .get("SelectTypeParameters")
+                .to_ascii_uppercase()
+                .contains("ONE_TASK_PER_CORE"),
+        }
+    }
+
+    /// The job's own, or else its partition's.
+    fn exclusion(&self, row: &Row<'_>, spec: &JobSpec) -> Exclusion {
+        let is_own =
+            |one: &&SeenPartition| Some(one.record.get("PartitionName")) == spec.terms.partition.as_deref();
+        match (Exclusion::of(row.record), self.partitions.iter().find(is_own)) {
+            (Exclusion::Nobody, Some(partition)) => Exclusion::of(&partition.record),
+            (own, _) => own,
+        }
+    }
+
+    /// Sets the options that still matter while a job runs. Its `features` must be final.
+    pub(super) fn set_lasting(&self, row: &Row<'_>, spec: &mut JobSpec) {
+        if matches!(self.exclusion(row, spec), Exclusion::OtherUsers | Exclusion::OtherGroups) {
+            spec.terms.set_option(JobOption::EXCLUSIVE_USER, true);
+        }
+        if let Some(billing) = row.request.billing.filter(|_| self.limits_billing) {
+            spec.terms.set_option(JobOption::BILLING, narrow(billing));
+        }
+    }
+
+    /// Sets all options of a pending job.
+    pub(super) fn set_pending(&self, row: &Row<'_>, spec: &mut JobSpec, assumptions: &mut Assumptions) {
+        self.set_lasting(row, spec);
+        self.set_topology(row, spec, assumptions);
+        let (record, job) = (row.record, Affects::Job(&row.label));
+        if let Some(least) = time_min(record).map(SimDuration::from_secs).filter(|least| *least < spec.limit)
+        {
+            spec.terms.set_option(JobOption::TIME_MIN, least);
+        }
+        if let Some((leader, _)) = row.label.split_once('+').filter(|_| record.has("HetJobId")) {
+            spec.terms.set_option(JobOption::HETEROGENEOUS_JOB, leader.to_owned());
+        }
+        let mut magnetic = self.magnetic.iter().map(|&place| &self.site.reservations[place]);
+        if let Some(reservation) = magnetic.find(|one| spec.terms.reservation.is_none() && one.admits(spec)) {
+            spec.terms.set_option(JobOption::MAGNETIC_RESERVATION, reservation.name.to_string());
+        }
+        let is_set = |key| !matches!(record.get(key), "" | "0" | "UNLIMITED" | "65534" | "32766");
+        for (applies, what) in [
+            (
+                self.exclusion(row, spec) == Exclusion::OtherGroups,
+                "--exclusive=mcs, and treats it as --exclusive=user",
+            ),
+            (is_set("Contiguous") && row.request.nodes > 1, "--contiguous"),
+            (is_set("Deadline"), "--deadline, after which Slurm cancels the job"),
+            (is_set("CoreSpec") || is_set("ThreadSpec"), "--core-spec or --thread-spec"),
+            (is_set("BurstBuffer"), "burst buffers"),
+            (record.get("QOS").contains(','), "a choice among several QOS, and uses the first"),
+        ] {
+            if applies {
+                assumptions.unmodeled(job, what);
+            }
+        }
+    }
+
+    fn set_topology(&self, row: &Row<'_>, spec: &mut JobSpec, assumptions: &mut Assumptions) {
+        let record = row.record;
+        let positive = |text| values::count(text).filter(|count| (1..UNLIMITED).contains(count)).map(narrow);
+        let (switches, wait) = record.get("Switches").split_once('@').unwrap_or((record.get("Switches"), ""));
+        let (segment, switches) = (positive(record.get("SegmentSize")), positive(switches));
+        let is_exclusive = self.exclusion(row, spec) == Exclusion::Topology;
+        if !self.has_topology {
+            if segment.or(switches).is_some() || is_exclusive {
+                let sentence = "The job's options depend on the topology, which these files don't describe";
+                assumptions.gap(
+                    GapKind::Missing,
+                    Affects::Job(&row.label),
+                    sentence,
+                    "scontrol show config; scontrol show topology",
+                );
+            }
+            return;
+        }
+        spec.terms.set_option(JobOption::SEGMENT, segment);
+        spec.terms.set_option(JobOption::SWITCHES, switches);
+        let wait = values::seconds(wait).filter(|secs| switches.is_some() && (1..UNLIMITED).contains(secs));
+        spec.terms.set_option(JobOption::SWITCH_WAIT, wait.map(SimDuration::from_secs));
+        spec.terms.set_option(JobOption::EXCLUSIVE_TOPOLOGY, is_exclusive);
+    }
+}
+
+/// Notes the settings of the cluster and its partitions that change start times and aren't simulated.
+pub(super) fn name_unmodeled(
+    input: &Input,
+    partitions: &[SeenPartition],
+    has_topology: bool,
+    assumptions: &mut Assumptions,
+) {
+    let of_partitions =
+        partitions.iter().map(|one| (&one.record, Affects::Partition(one.record.get("PartitionName"))));
+    for (record, affects) in of_partitions.chain([(&input.settings, Affects::All)]) {
+        for key in ["MaxCPUsPerNode", "MaxCPUsPerSocket", "OverTimeLimit"] {
+            if record.has(key) && record.get(key) != "0" && !is_neutral(key, record.get(key)) {
+                assumptions.unmodeled(affects, &format!("{key}={}", crate::parse::shown(record.get(key))));
+            }
+        }
+        for mode in ["SUSPEND", "GANG"].into_iter().filter(|mode| record.says("PreemptMode", mode)) {
+            assumptions.unmodeled(affects, &format!("PreemptMode={mode}"));
+        }
+    }
+    if input.settings.get("TopologyPlugin").ends_with("block") && !has_topology {
+        let sentence = "The cluster uses topology/block, and these files don't describe its blocks";
+        assumptions.gap(GapKind::Missing, Affects::All, sentence, "scontrol show topology");
+    }
+}

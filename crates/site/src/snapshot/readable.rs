@@ -1,0 +1,72 @@
+//! Sorts out the jobs that can't be read, so that one odd job doesn't make a whole snapshot unreadable.
+
+use super::assumptions::Assumptions;
+use super::gaps::{Affects, GapKind};
+use super::input::{Input, Kind};
+use super::queue::{Row, State};
+use super::record::Record;
+use super::values::{self, Hosts};
+use super::{Result, clock};
+
+/// The rows that can be read.
+///
+/// # Errors
+/// If most can't, because then the format is wrong and not a job.
+pub(super) fn rows<'a>(input: &'a Input, assumptions: &mut Assumptions) -> Result<Vec<Row<'a>>> {
+    let records = input.all(Kind::Job);
+    let lists_nodes = records.iter().any(|record| record.has("NodeList"));
+    let (mut rows, mut unreadable) = (Vec::new(), Vec::new());
+    for record in records {
+        match Row::read(record, assumptions).and_then(checked) {
+            Ok(row) if row.state == State::Running && !record.has("NodeList") => {
+                let error = record
+                    .error("the nodes of this running job aren't listed; add %N or %R to the squeue format");
+                if !lists_nodes {
+                    return Err(error);
+                }
+                unreadable.push((record, error));
+            }
+            Ok(row) => rows.push(row),
+            Err(error) => unreadable.push((record, error)),
+        }
+    }
+    let Some((_, first)) = unreadable.first() else { return Ok(rows) };
+    // Pods are checked when their records are made.
+    if unreadable.len() > rows.len() || input.kubernetes {
+        return Err(first.clone());
+    }
+    let sentence = match unreadable.len() {
+        1 => format!("One job can't be read and is left out ({first})"),
+        count => format!("{count} jobs can't be read and are left out (the first: {first})"),
+    };
+    for (record, _) in &unreadable {
+        assumptions
+            .about("Jobs that can't be read are left out", &format!("{}:{}", record.file, record.line));
+        let partitions = values::items(record.get("Partition"));
+        let all = partitions.is_empty().then_some(Affects::All);
+        for affects in partitions.into_iter().map(Affects::Partition).chain(all) {
+            assumptions.gap(GapKind::Missing, affects, &sentence, "");
+        }
+    }
+    Ok(rows)
+}
+
+/// Tries the values that are only read in later steps.
+fn checked(row: Row<'_>) -> Result<Row<'_>> {
+    let record: &Record = row.record;
+    for key in ["SubmitTime", "EligibleTime", "StartTime", "EndTime", "SuspendTime"] {
+        clock::stamp(record, key)?;
+    }
+    record.count("SecsPreSuspend")?;
+    for key in ["NodeList", "ReqNodeList", "ExcNodeList"].into_iter().filter(|key| record.has(key)) {
+        Hosts::default().check(record.get(key), record)?;
+    }
+    for (_, share) in record.pairs().filter(|&(key, _)| key == "Share") {
+        let mut parts = share.split(' ');
+        Hosts::default().check(parts.next().unwrap_or_default(), record)?;
+        values::tres(parts.nth(2).unwrap_or_default())
+            .ok_or_else(|| record.error("expected GPUs like gpu:a100:2(IDX:0-1)"))?;
+    }
+    row.check_tasks()?;
+    Ok(row)
+}
