@@ -10,6 +10,7 @@ use bevy_egui::EguiContext;
 use switchyard_actions::intent::{Intent, MenuPlace};
 use switchyard_actions::keymap::{Key, intent_of};
 use switchyard_view::embed::Controls;
+use switchyard_view::page::PageState;
 
 use crate::app::AppSystems;
 use crate::camera::InputCapture;
@@ -97,7 +98,7 @@ fn read_keys(
         let is_driven = around.0.controls == Controls::None;
         if key == Some(Key::Escape) {
             let has_selection = !is_driven && !selected.0.is_empty();
-            if around.0.framed && !has_selection && !has_overlay(context.get_mut(), &page) {
+            if around.0.framed && !has_selection && !has_overlay(context.get_mut(), &page.0) {
                 leave();
                 continue;
             }
@@ -116,7 +117,7 @@ fn read_keys(
 }
 
 /// Whether a dialog, a menu, an open node or the pen is there for Escape to put away.
-fn has_overlay(ctx: &egui::Context, Page(page, ..): &Page) -> bool {
+fn has_overlay(ctx: &egui::Context, page: &PageState) -> bool {
     page.help
         || page.policies
         || page.new_cluster
