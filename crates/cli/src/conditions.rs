@@ -41,7 +41,7 @@ pub(crate) fn of(
     let mut conditions = Conditions::default();
     conditions.hardware = hardware.cloned();
     conditions.profiles = args.profiles.as_deref().map(profiles).transpose()?.unwrap_or_default();
-    conditions.reliability = reliability(args, fleet, said)?;
+    conditions.reliability = reliability(Reliability::default(), args, fleet, said)?;
     conditions.seed = args.failure_seed.unwrap_or(0);
     conditions.until = args.stop_after.map(|length| SimTime::ZERO + length);
     let has_profiles = || workload.jobs.iter().any(|job| conditions.profiles.of(job).is_some());
@@ -95,7 +95,7 @@ fn check_combination(args: &ConditionArgs) -> Result<(), Failure> {
     Err(Failure::Question(problem.to_owned()))
 }
 
-fn profiles(text: &str) -> Result<Profiles, Failure> {
+pub(crate) fn profiles(text: &str) -> Result<Profiles, Failure> {
     let path = Path::new(text);
     if path.is_file() {
         return plain_json(&open::text_of(path)?).parse().map_err(|error| Failure::invalid(path, &error));
@@ -103,15 +103,22 @@ fn profiles(text: &str) -> Result<Profiles, Failure> {
     text.parse().map_err(|error| Failure::Question(format!("--profiles: {error}")))
 }
 
-fn reliability(args: &ConditionArgs, fleet: &Fleet, said: &mut Once) -> Result<Reliability, Failure> {
+/// These settings, with those replaced that the options give.
+pub(crate) fn reliability(
+    mut reliability: Reliability,
+    args: &ConditionArgs,
+    fleet: &Fleet,
+    said: &mut Once,
+) -> Result<Reliability, Failure> {
     let nodes = fleet.nodes().len();
-    let mut reliability = Reliability::default();
-    reliability.failure_rate = args.failure_rate.unwrap_or(0.0);
-    reliability.repair = args.repair.unwrap_or_default();
-    reliability.spares = args.spares.unwrap_or(0);
-    reliability.checkpoint = args.checkpoint.and_then(|interval| interval.0);
-    reliability.checkpoint_write = args.checkpoint_write.unwrap_or_default();
-    reliability.restart = args.restart.unwrap_or_default();
+    if args.has_failures() {
+        (reliability.failure_rate, reliability.fault_trace) = (args.failure_rate.unwrap_or(0.0), Vec::new());
+    }
+    reliability.repair = args.repair.unwrap_or(reliability.repair);
+    reliability.spares = args.spares.unwrap_or(reliability.spares);
+    reliability.checkpoint = args.checkpoint.map_or(reliability.checkpoint, |interval| interval.0);
+    reliability.checkpoint_write = args.checkpoint_write.unwrap_or(reliability.checkpoint_write);
+    reliability.restart = args.restart.unwrap_or(reliability.restart);
     if let Some(lemons) = args.lemons {
         reliability.lemon_share = lemons.share;
         reliability.lemon_factor = lemons.factor.unwrap_or(reliability.lemon_factor);

@@ -3,23 +3,11 @@
 use std::sync::Arc;
 
 use switchyard_model::{JobSpec, Progress, SimDuration, SimTime, StretchKind};
-use switchyard_scheduler::metrics::{Resource, ResourceTime};
 
 use crate::context::SimContext;
 use crate::wire::Part;
 
 impl SimContext {
-    /// Tells the ledger what checkpoints have saved of an attempt that was requeued at `at`.
-    pub(crate) fn credit_checkpoints(&mut self, part: Part, at: SimTime) {
-        let record = self.recorder.cluster_state().job(part.job);
-        let Some(record) = record.filter(|_| self.progress.settings(part.job).is_some()) else { return };
-        let units = Resource::main(&self.fleet.capacity()).amount(&record.placement.total());
-        let saved = self.kept_until(part, record.started_at, at).since(record.started_at);
-        if !saved.is_zero() {
-            self.recorder.usage_totals_mut().save(part.job, ResourceTime::of(units, saved));
-        }
-    }
-
     /// The job as the scheduler sees it: with a time limit that allows for its checkpoint writes.
     pub(crate) fn with_padded_limit(&self, spec: &Arc<JobSpec>) -> Arc<JobSpec> {
         match self.progress.settings(spec.id) {

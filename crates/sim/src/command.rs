@@ -16,7 +16,7 @@ use crate::net::{LinkParameter, MessageFilter, Topology};
 use crate::operations::{Daemon, Mode};
 use crate::policies::PolicyProblem;
 use crate::sabotage::Sabotage;
-use crate::scenario::{DetailedJob, reservation, submitted_job};
+use crate::scenario::{DetailedJob, reservation, without_time};
 use crate::scenario_syntax::{self, Link};
 
 /// A fault, a repair or a request. In a scenario file: `{"crash_replica": "C"}`, `"heal"`, `{"set_backfill": false}`.
@@ -47,6 +47,7 @@ pub enum Command {
         /// Its place in the node, from 0.
         gpu: u32,
         /// What befalls it.
+        #[serde(deserialize_with = "own_gpu_fault")]
         fault: GpuFault,
     },
     /// A GPU with a memory error is reset, and works again (`nvidia-smi --gpu-reset`).
@@ -181,7 +182,7 @@ pub enum Command {
     /// The daemons take a missing reading for a bad one from now on, or no longer do.
     ActOnAbsentEvidence(bool),
     /// Like [`Submit`](Self::Submit), with all the options of a listed job. It is submitted now, so its `at` is ignored.
-    SubmitJob(#[serde(with = "submitted_job")] Box<DetailedJob>),
+    SubmitJob(#[serde(serialize_with = "without_time")] Box<DetailedJob>),
     /// The operator reserves nodes (`scontrol create reservation`). Jobs that are already running on them keep running.
     CreateReservation(#[serde(with = "reservation")] Box<AdvanceReservation>),
     /// The operator deletes the reservation with this name.
@@ -221,6 +222,20 @@ impl Command {
             _ => self.fault().iter().map(|(fault, _)| fault.host()).collect(),
         }
     }
+}
+
+/// A GPU becomes [unavailable](GpuFault::Unavailable) only through another part, so files can't name that.
+fn own_gpu_fault<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<GpuFault, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(rename = "GpuFault", rename_all = "snake_case")]
+    enum Own {
+        MemoryError,
+        OffBus,
+    }
+    Ok(match Own::deserialize(deserializer)? {
+        Own::MemoryError => GpuFault::MemoryError,
+        Own::OffBus => GpuFault::OffBus,
+    })
 }
 
 /// A command and its time.

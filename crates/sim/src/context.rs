@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Site, Truth};
+use switchyard_scheduler::metrics::GoodputTally;
 
 use crate::accounting::Accounting;
 use crate::agent::AttemptProgress;
@@ -87,6 +88,8 @@ pub(crate) struct SimContext {
     pub(crate) policies: Arc<Policies>,
     pub(crate) truths: Arc<BTreeMap<JobId, Truth>>,
     pub(crate) progress: AttemptProgress,
+    /// The attempts that have ended, of the jobs that have checkpoint settings.
+    pub(crate) goodput: GoodputTally,
     pub(crate) hardware: Option<Box<LiveHardware>>,
     pub(crate) queue: EventQueue<ScheduledEvent>,
     pub(crate) net: Network,
@@ -146,6 +149,7 @@ impl SimContext {
             policies: Arc::new(policies),
             truths: Arc::new(truths),
             progress: AttemptProgress::default(),
+            goodput: GoodputTally::default(),
             hardware: None,
             queue: EventQueue::new(),
             net,
@@ -210,10 +214,8 @@ impl SimContext {
                     request.op.change_reservations(site);
                 }
             }
+            self.count_attempt(entry);
             self.progress.follow(entry, self.recorder.cluster_state(), &self.truths);
-            if let &Entry::Requeue { job, attempt, at, .. } = entry {
-                self.credit_checkpoints(Part { job, attempt }, at);
-            }
             if let Some(hardware) = &mut self.hardware {
                 hardware.follow(entry, self.recorder.cluster_state(), &self.truths);
             }

@@ -23,6 +23,7 @@ mod event;
 mod event_queue;
 mod expect;
 pub mod faults;
+mod goodput;
 mod hardware;
 mod history;
 mod hosts;
@@ -75,7 +76,7 @@ pub use scenario::{
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use state_machine::StateMachine;
 pub use stranding::Stranded;
-pub use switchyard_scheduler::metrics::{CutOff, OutcomeCounts, ResourceTime, UsageLedger};
+pub use switchyard_scheduler::metrics::{CutOff, Goodput, OutcomeCounts, ResourceTime, UsageLedger};
 pub use timing::Timing;
 pub use wire::MessageKind;
 pub use world::{LateStart, NodeFailure, Progress, ProgressStrip, Stretch, StretchKind, World};

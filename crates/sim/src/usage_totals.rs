@@ -6,7 +6,7 @@ use imbl::OrdMap;
 use switchyard_model::{
     Fleet, JobId, NodeId, NodeShare, Oracle, Outcome, Resources, SimDuration, SimTime, Truth,
 };
-use switchyard_scheduler::metrics::{Resource, ResourceTime, UsageLedger};
+use switchyard_scheduler::metrics::{Resource, ResourceTime, TimeSplit, UsageLedger};
 
 use crate::cluster_state::{ClusterState, Entry, JobRecord, JobState, NodeState, Op, Order};
 
@@ -40,9 +40,6 @@ pub(crate) struct UsageTotals {
     /// Nodes without any units down are left out.
     down_by_node: OrdMap<NodeId, u64>,
     lost_by_job: OrdMap<JobId, ResourceTime>,
-    /// The time that checkpoints have saved of the interrupted attempts of each unfinished job. It counts as running.
-    saved_by_job: OrdMap<JobId, ResourceTime>,
-    saved: ResourceTime,
 }
 
 impl UsageTotals {
@@ -65,7 +62,7 @@ impl UsageTotals {
                 changed.extend(placement.nodes());
             }
             &Entry::Finish { job, outcome, at, .. } => {
-                self.end_job(job, outcome);
+                self.ended.jobs.add(outcome);
                 if let Some(record) = state.job(job) {
                     self.end_attempt(record, outcome, at, resource);
                     changed.extend(record.placement.nodes());
@@ -90,7 +87,7 @@ impl UsageTotals {
                 Op::Order { order: Order::Cancel(job), .. }
                     if state.job(job).is_some_and(|record| record.state != JobState::Running) =>
                 {
-                    self.end_job(job, Outcome::Cancelled);
+                    self.ended.jobs.add(Outcome::Cancelled);
                 }
                 _ => {}
             },
@@ -129,29 +126,10 @@ impl UsageTotals {
         }
     }
 
-    /// Checkpoints have saved this much of the attempt that was just requeued, so it is not lost.
-    pub(crate) fn save(&mut self, job: JobId, time: ResourceTime) {
-        self.ended.interrupted = self.ended.interrupted - time;
-        self.lost_by_job.insert(job, self.lost_by(job) - time);
-        *self.saved_by_job.entry(job).or_default() += time;
-        self.saved += time;
-    }
-
-    /// The work that the job's earlier attempts saved shares its outcome.
-    fn end_job(&mut self, job: JobId, outcome: Outcome) {
-        self.ended.jobs.add(outcome);
-        if let Some(saved) = self.saved_by_job.remove(&job) {
-            self.saved = self.saved - saved;
-            self.add_time(job, outcome, saved);
-        }
-    }
-
-    fn add_time(&mut self, job: JobId, outcome: Outcome, time: ResourceTime) {
-        let before = self.ended.interrupted;
-        self.ended.add_attempt(outcome, time);
-        if self.ended.interrupted > before {
-            *self.lost_by_job.entry(job).or_default() += time;
-        }
+    /// Takes back what was counted as lost of an attempt that was just interrupted, except for its unsaved work.
+    pub(crate) fn credit(&mut self, job: JobId, time: &TimeSplit) {
+        self.ended.saved += time.productive();
+        self.lost_by_job.insert(job, self.lost_by(job) - (time.total() - time.lost));
     }
 
     fn end_attempt(&mut self, record: &JobRecord, outcome: Outcome, at: SimTime, resource: Resource) {
@@ -159,13 +137,17 @@ impl UsageTotals {
         self.running_units = self.running_units.saturating_sub(units);
         self.running_starts =
             self.running_starts - ResourceTime::of(units, record.started_at.since(SimTime::ZERO));
-        self.add_time(record.spec.id, outcome, ResourceTime::of(units, at.since(record.started_at)));
+        let before = self.ended.interrupted;
+        self.ended.add_attempt(outcome, ResourceTime::of(units, at.since(record.started_at)));
+        if self.ended.interrupted > before {
+            *self.lost_by_job.entry(record.spec.id).or_default() += self.ended.interrupted - before;
+        }
     }
 
     /// The ledger from time 0 until `now`.
     pub(crate) fn ledger(&self, now: SimTime, units: u64, stranded: ResourceTime) -> UsageLedger {
         let (mut ledger, period) = (self.ended, now.since(SimTime::ZERO));
-        ledger.running = ResourceTime::of(self.running_units, period) - self.running_starts + self.saved;
+        ledger.running = ResourceTime::of(self.running_units, period) - self.running_starts;
         ledger.balanced(units, period, stranded, self.down.until(now))
     }
 

@@ -10,6 +10,8 @@
 //! replay charges at dispatch, the world charges at the end ([`Policy::without_foresight`]).
 #![allow(clippy::unwrap_used)]
 
+#[path = "replay_equals_world/hardware.rs"]
+mod hardware;
 mod harness;
 
 use std::sync::Arc;

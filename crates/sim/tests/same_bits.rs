@@ -83,3 +83,18 @@ fn a_copy_of_the_world_goes_on_like_the_original() {
     copy.run_until(END, u64::MAX);
     assert_eq!(world.digest(), copy.digest());
 }
+
+/// The browsers must give this digest too.
+#[test]
+fn hardware_faults_and_failures_have_one_digest_however_time_is_cut() {
+    let text = include_str!("../../../traces/scenarios/hardware-failures.json");
+    let (mut whole, _) = World::from_scenario(&Scenario::from_json(text).unwrap(), None).unwrap();
+    let (mut cut, end) = (whole.clone(), SimTime::from_secs(3_600));
+    whole.run_until(end, u64::MAX);
+    while cut.run_until(end, 5_003) == Progress::OutOfBudget {
+        cut = cut.clone();
+    }
+    assert!(whole.node_failures() > 0 && whole.counts().requeued > 1 && whole.left_out().is_empty());
+    assert_eq!(cut.digest(), whole.digest());
+    assert_eq!(whole.digest().to_string(), "DIGEST");
+}

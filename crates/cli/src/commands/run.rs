@@ -1,22 +1,31 @@
 //! `switchyard run`: the whole simulated cluster, from a scenario file.
 
+mod conditions;
+
 use std::path::{Path, PathBuf};
 
-use switchyard_model::{Oracle, SimDuration, SimTime};
+use switchyard_model::{Oracle, Reliability, SimDuration, SimTime};
 use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_run::prepared::with_legacy_environment;
-use switchyard_sim::{Command, Op, Order, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_sim::{Agent, Command, Op, Order, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::{ReadOptions, Workload};
 
+pub(crate) use self::conditions::conditions_of;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::fleet::described;
+use crate::options::conditions::ConditionArgs;
 use crate::show::events::EventPrinter;
 use crate::show::progress::Bar;
 use crate::show::{self, run_page};
 use crate::{builtin, open};
 
 #[derive(Debug, clap::Args)]
+#[command(
+    mut_arg("failure_seed", |arg| arg.help("Same as --seed, which also seeds the failures").conflicts_with("seed")),
+    mut_arg("stop_after", |arg| arg.help("Like --until, but takes a duration such as 2d").conflicts_with("until")),
+    mut_arg("repair", |arg| arg.long_help(None))
+)]
 pub(crate) struct RunArgs {
     /// Scenario file (JSON), or `-` for standard input
     #[arg(required_unless_present = "example")]
@@ -56,6 +65,13 @@ pub(crate) struct RunArgs {
     /// Print the summary as JSON, or each event with --events
     #[arg(long)]
     pub(crate) json: bool,
+
+    /// Number of nodes of the scenario's hardware, or of --hardware [default: as in the scenario]
+    #[arg(long, value_name = "N", help_heading = "Cluster")]
+    pub(crate) nodes: Option<u32>,
+
+    #[command(flatten)]
+    pub(crate) conditions: ConditionArgs,
 }
 
 fn moment(text: &str) -> Result<SimTime, String> {
@@ -88,8 +104,20 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         // Harm may come late: with the last job.
         scenario.until = until;
     }
-    scenario.seed = args.seed.unwrap_or(scenario.seed);
-    let (scenario, trace) = with_trace(scenario, path)?;
+    scenario.seed = args.seed.or(args.conditions.failure_seed).unwrap_or(scenario.seed);
+    let (mut scenario, trace) = with_trace(scenario, path)?;
+    if args.conditions.is_given() || args.nodes.is_some() {
+        // The options depend on the cluster, which may be sized to fit the workload.
+        let fleet_of = |scenario: &Scenario| {
+            let without_failures = scenario.clone().with_reliability(Reliability::default());
+            let (world, _) = World::from_scenario(&without_failures, trace.clone()).map_err(refused)?;
+            Ok::<_, Failure>(world.fleet().clone())
+        };
+        let fleet = fleet_of(&scenario)?;
+        scenario = conditions::with_hardware(scenario, &args.conditions, args.nodes, &fleet)?;
+        let fleet = fleet_of(&scenario)?;
+        scenario = conditions::with_reliability(scenario, &args.conditions, &fleet)?;
+    }
     let (first, fitted) = World::from_scenario(&scenario, trace).map_err(refused)?;
     let begin = |scenario: &Scenario| {
         let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());
@@ -98,7 +126,8 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
             None => World::new(scenario, fleet, jobs),
         }
     };
-    let until = args.until.or(scenario.until);
+    let until =
+        args.until.or(args.conditions.stop_after.map(|length| SimTime::ZERO + length)).or(scenario.until);
     if until.is_some_and(|until| args.from > Some(until)) {
         show::say("--from is after the end of the run; use a later --until.");
         return Ok(Exit::Usage);
@@ -221,6 +250,19 @@ fn longest_run(world: &World) -> SimDuration {
     world.jobs().iter().map(|job| job.spec.limit).chain(given).max().unwrap_or_default()
 }
 
+/// Whether a job is slow but will end, or a repair is on its way. Neither shows in the counts of jobs.
+fn is_moving(world: &World) -> bool {
+    let will_end = |job| {
+        world
+            .progress_strip(job)
+            .and_then(|strip| strip.stretches.last().copied())
+            .is_some_and(|last| last.until > world.now())
+    };
+    let mut running = world.agents().iter().flat_map(Agent::running);
+    world.goodput().is_some()
+        && (world.failed_nodes().next().is_some() || running.any(|part| will_end(part.job)))
+}
+
 /// Runs to `until` exactly, or without it to the event with which all is done, unless nothing moves any more. Either way the end
 /// doesn't depend on how the time is cut here, so that the digest can be compared.
 fn advance(
@@ -255,7 +297,7 @@ fn advance(
             tell(world, told);
             if counts != world.counts() {
                 (counts, moved) = (world.counts(), moved.max(world.now()));
-            } else if until.is_none() && world.now() > moved + STANDSTILL + longest {
+            } else if until.is_none() && world.now() > moved + STANDSTILL + longest && !is_moving(world) {
                 break;
             }
         }

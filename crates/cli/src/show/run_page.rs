@@ -6,7 +6,8 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_run::baseline::BaselineView;
 use switchyard_sim::{Expected, Scenario, Violation, World};
 
-use super::ledger;
+use super::{goodput, ledger};
+use crate::commands::run::conditions_of;
 
 /// Times are in seconds.
 #[derive(Serialize)]
@@ -34,6 +35,9 @@ struct Figures<'a> {
     /// Over the starts so far.
     mean_wait_s: Option<f64>,
     usage: Value,
+    /// With hardware or reliability settings, the keys that `replay` gains with them.
+    #[serde(flatten)]
+    goodput: Option<Value>,
     simulated_s: f64,
     events: u64,
     violations: usize,
@@ -67,6 +71,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
         backfilled: counts.backfilled,
         mean_wait_s: world.mean_wait().map(SimDuration::as_secs_f64),
         usage: ledger::json(&world.ledger(), world.fleet()),
+        goodput: world.goodput().map(|results| goodput::json(&conditions_of(scenario), &results, None)),
         simulated_s: world.now().as_secs_f64(),
         events: world.steps(),
         violations: world.violations().len(),
@@ -156,5 +161,11 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("verdict", figures.verdict),
         ("digest", figures.digest),
     ]);
-    super::table(&rows)
+    match world.goodput() {
+        Some(results) => {
+            let page = goodput::page(&conditions_of(scenario), &results, None, world.fleet());
+            format!("{}\n\n{page}", super::table(&rows))
+        }
+        None => super::table(&rows),
+    }
 }

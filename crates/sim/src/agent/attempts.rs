@@ -7,7 +7,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use imbl::OrdMap;
-use switchyard_model::{JobId, Oracle, Progress, Rate, Reliability, SimDuration, SimTime, Truth};
+use switchyard_model::{
+    FailureCause, JobId, Oracle, Progress, Rate, Reliability, SimDuration, SimTime, Truth,
+};
 
 use crate::cluster_state::{ClusterState, Entry, JobRecord};
 use crate::wire::Part;
@@ -24,11 +26,21 @@ struct Attempt {
     saved_at_stop: Option<SimDuration>,
     /// How many of its nodes have not launched it yet.
     unlaunched: usize,
+    /// The failure that stopped it, if that was a part or a random or recorded failure.
+    cause: Option<FailureCause>,
 }
 
 impl Attempt {
     const fn new(start: SimTime, progress: Progress) -> Self {
-        Attempt { start, progress, lost: SimDuration::ZERO, saved: None, saved_at_stop: None, unlaunched: 0 }
+        Attempt {
+            start,
+            progress,
+            lost: SimDuration::ZERO,
+            saved: None,
+            saved_at_stop: None,
+            unlaunched: 0,
+            cause: None,
+        }
     }
 
     const fn nominal(start: SimTime, truth: &Truth, checkpoint: SimDuration) -> Self {
@@ -109,7 +121,9 @@ impl AttemptProgress {
     ) {
         let attempt = self.entry(job, truth, state);
         attempt.saved = attempt.saved(Part::of(job), state);
-        attempt.progress.set_rate(now, rate);
+        if attempt.saved_at_stop.is_none() {
+            attempt.progress.set_rate(now, rate);
+        }
     }
 
     fn entry(&mut self, job: &JobRecord, truth: &Truth, state: &ClusterState) -> &mut Attempt {
@@ -138,6 +152,36 @@ impl AttemptProgress {
             attempt.saved_at_stop = Some(saved);
             self.stops.insert(part, at);
         }
+    }
+
+    /// Notes why an attempt is about to stop, unless it has stopped already.
+    pub(crate) fn blame(&mut self, part: Part, cause: FailureCause) {
+        if let Some(attempt) = self.attempts.get_mut(&part).filter(|attempt| attempt.saved_at_stop.is_none())
+        {
+            attempt.cause = Some(cause);
+        }
+    }
+
+    pub(crate) fn cause(&self, part: Part) -> Option<FailureCause> {
+        self.attempts.get(&part)?.cause
+    }
+
+    /// The unfinished jobs that have started.
+    pub(crate) fn jobs(&self) -> impl Iterator<Item = JobId> {
+        self.attempts.keys().map(|part| part.job).filter(|job| self.settings(*job).is_some())
+    }
+
+    /// The progress of an attempt with checkpoint settings, less what silent faults have cost it.
+    pub(crate) fn with_losses(&self, part: Part) -> Option<Progress> {
+        let attempt = self.attempts.get(&part).filter(|_| self.settings(part.job).is_some())?;
+        let mut progress = attempt.progress;
+        progress.lose(attempt.lost);
+        Some(progress)
+    }
+
+    /// Whether all jobs have checkpoint settings.
+    pub(crate) const fn follows_all_jobs(&self) -> bool {
+        self.settings.is_some()
     }
 
     /// When the attempt stopped working, if it has checkpoint settings and was stopped before its end.
@@ -171,7 +215,6 @@ impl AttemptProgress {
                 };
                 self.attempts.insert(Part { job, attempt }, next);
             }
-            Entry::Requeue { job, attempt, at, .. } => self.stop(Part { job, attempt }, at),
             Entry::Finish { job, attempt, .. } => {
                 let all = Part { job, attempt: 0 }..=Part { job, attempt };
                 self.attempts.extract_if(all, |_, _| true).for_each(drop);

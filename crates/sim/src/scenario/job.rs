@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 use switchyard_fabric::Profile;
 use switchyard_model::{
     Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, Resources, Shape,
@@ -22,7 +22,7 @@ use crate::scenario_syntax::{self, perhaps_duration};
 #[non_exhaustive]
 #[allow(missing_docs, reason = "the fields are those of `HandJob` and of a job's terms")]
 pub struct DetailedJob {
-    #[serde(with = "scenario_syntax::moment")]
+    #[serde(default, with = "scenario_syntax::moment")]
     pub at: SimTime,
     /// Zero if the job has `tasks` instead.
     #[serde(default, deserialize_with = "at_least_one_node", skip_serializing_if = "is_default")]
@@ -189,32 +189,13 @@ impl DetailedJob {
     }
 }
 
-/// For `#[serde(with)]` on a job that a command submits. It has no `at`, because the intervention has one.
-pub(crate) mod submitted_job {
-    use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
-    use serde_json::{Map, Value};
-
-    use super::DetailedJob;
-
-    pub(crate) fn serialize<S: Serializer>(job: &DetailedJob, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut value = serde_json::to_value(job).map_err(ser::Error::custom)?;
-        if let Some(keys) = value.as_object_mut() {
-            keys.remove("at");
-        }
-        // The digest covers this text, so it must not depend on whether serde_json keeps the order of keys.
-        value.sort_all_objects();
-        value.serialize(serializer)
+/// Writes a job that a command submits. It has no `at`, because the intervention has one.
+pub(crate) fn without_time<S: Serializer>(job: &DetailedJob, serializer: S) -> Result<S::Ok, S::Error> {
+    let mut value = serde_json::to_value(job).map_err(serde::ser::Error::custom)?;
+    if let Some(keys) = value.as_object_mut() {
+        keys.remove("at");
     }
-
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
-        deserializer: D,
-    ) -> Result<Box<DetailedJob>, D::Error> {
-        let mut keys = Map::deserialize(deserializer)?;
-        if keys.insert("at".to_owned(), 0.into()).is_some() {
-            return Err(de::Error::custom(
-                "submit_job has no `at`; the job is submitted at the time of the intervention",
-            ));
-        }
-        serde_json::from_value(Value::Object(keys)).map_err(de::Error::custom)
-    }
+    // The digest covers this text, so it must not depend on whether serde_json keeps the order of keys.
+    value.sort_all_objects();
+    value.serialize(serializer)
 }

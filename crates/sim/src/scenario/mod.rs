@@ -18,7 +18,7 @@ use thiserror::Error;
 
 pub use self::hardware::HardwareSettings;
 pub use self::job::DetailedJob;
-pub(crate) use self::job::submitted_job;
+pub(crate) use self::job::without_time;
 pub use self::workload::{HandJob, WorkloadSource};
 use crate::check::Invariant;
 use crate::command::{CommandError, Intervention};

@@ -6,6 +6,7 @@
 
 mod draw;
 mod fault_patterns;
+mod hardware;
 mod injections;
 mod shrink;
 
@@ -29,6 +30,8 @@ const TIMEOUTS_TO_LEAD: u64 = 40;
 const PATIENCE_WITH_JOBS: u64 = 4;
 /// One seed in so many also has silent faults and daemons.
 const SILENT_FAULTS_EVERY: u64 = 5;
+/// One seed in so many runs on modeled hardware.
+const HARDWARE_EVERY: u64 = 7;
 
 /// What went wrong in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,9 +85,16 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
     if let Some(name) = policy {
         plan.scenario.policy = name.into();
     }
+    // Not where a broken rule is looked for, since aborted jobs would only hide it.
+    let mut parts = (broken.is_none() && seed % HARDWARE_EVERY == 3).then(|| stream(seed, "hardware"));
+    if let Some(scenario) = parts.as_mut().and_then(|chance| hardware::scenario(&plan.scenario, chance)) {
+        plan.scenario = scenario;
+    }
     plan.scenario.broken.extend(broken.into_iter().chain(broken.and_then(Sabotage::backed_by)));
     let wanted = broken.map(Sabotage::caught_by);
-    let Ok((mut world, _)) = World::from_scenario(&plan.scenario, None) else {
+    let built = World::from_scenario(&plan.scenario, None);
+    debug_assert!(built.is_ok() || policy.is_some(), "seed {seed} draws an invalid scenario");
+    let Ok((mut world, _)) = built else {
         return Explored { steps: 0, failure: None };
     };
     let failed = |world: &World, scenario: &Scenario| {
@@ -105,6 +115,9 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
             drop(world.apply(intervention));
         }
         if let Some(command) = silent.as_mut().and_then(|chance| injections::draw(&world, chance)) {
+            drop(world.apply(command));
+        }
+        if let Some(command) = parts.as_mut().and_then(|chance| hardware::draw(&world, chance)) {
             drop(world.apply(command));
         }
         let failure = failed(&world, &plan.scenario);

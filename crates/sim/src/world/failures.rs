@@ -7,9 +7,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use imbl::OrdMap;
+use switchyard_fabric::Fabric;
 use switchyard_model::{FailureCause, FailureSource, NodeEvent, NodeId, Reliability, SimTime, SparePool};
+use switchyard_scheduler::metrics::Goodput;
 
 use super::World;
+use crate::agent::Agent;
 use crate::cluster_state::{NodeReason, Op, Order};
 use crate::context::ScheduledEvent;
 use crate::endpoint::Endpoint;
@@ -37,7 +40,6 @@ pub(super) struct Failures {
     /// The nodes that were drained as spares. Unlike the pool, this includes those that have failed since.
     set_aside: BTreeSet<NodeId>,
     down: OrdMap<NodeId, NodeFailure>,
-    count: u64,
 }
 
 impl Failures {
@@ -49,7 +51,6 @@ impl Failures {
             set_aside: pool.standby().collect(),
             pool,
             down: OrdMap::new(),
-            count: 0,
         }
     }
 }
@@ -80,8 +81,18 @@ impl World {
     }
 
     /// How many random or recorded node failures there have been.
-    pub fn node_failures(&self) -> u64 {
-        self.failures.as_ref().map_or(0, |failures| failures.count)
+    pub const fn node_failures(&self) -> u64 {
+        self.context.goodput.node_failures
+    }
+
+    /// Goodput, ETTR and energy from time 0 until now, if the scenario has hardware or reliability settings.
+    ///
+    /// These are the figures of a replay, except that a job's time counts as lost until the leader has noticed its failure.
+    pub fn goodput(&self) -> Option<Goodput> {
+        self.context.progress.follows_all_jobs().then(|| {
+            let (period, hardware) = (self.now().since(SimTime::ZERO), self.fabric().map(Fabric::hardware));
+            self.context.goodput_so_far().report(&self.ledger(), period, self.agents.len() as u32, hardware)
+        })
     }
 
     /// Whether a node is a lemon, which fails more often than the others.
@@ -129,9 +140,12 @@ impl World {
     fn fail_node(&mut self, node: NodeId, failure: NodeFailure) {
         let Some(failures) = &mut self.failures else { return };
         failures.down.insert(node, failure);
-        failures.count += 1;
+        self.context.goodput.node_failures += 1;
         let spare = failures.pool.fail(node);
         self.resume_heartbeats(node);
+        for (part, _) in self.agents.get(node.index()).into_iter().flat_map(Agent::limits) {
+            self.context.progress.blame(part, failure.cause);
+        }
         // It may have been killed already.
         drop(self.crash(Endpoint::Node(node)));
         self.context.tell(Event::NodeFailed { node, cause: failure.cause });

@@ -1,7 +1,8 @@
 //! The hardware in a running world: how it sets the speed of jobs, and what its faults do.
 
 use switchyard_fabric::{Effect, Fabric, Health, Part, Profiles};
-use switchyard_model::{JobId, NodeId};
+use switchyard_model::{FailureCause, JobId, NodeId};
+use switchyard_scheduler::abort_cause;
 
 use super::World;
 use crate::command::CommandError;
@@ -104,16 +105,19 @@ impl World {
         {
             match effect {
                 Effect::Rate(rate) => drop(self.set_rate(job, rate)),
-                _ => self.abort(job),
+                Effect::Abort(part) => self.abort(job, abort_cause(part)),
+                _ => debug_assert!(false, "nothing carries out {effect:?}"),
             }
         }
     }
 
     /// The job's processes on failed hardware die. The leader then stops the others, and requeues the job.
-    fn abort(&mut self, job: JobId) {
+    fn abort(&mut self, job: JobId, cause: FailureCause) {
         let Some(record) = self.cluster_state().job(job) else { return };
         let (part, now) = (wire::Part::of(record), self.now());
-        for node in record.placement.nodes().collect::<Vec<_>>() {
+        let nodes: Vec<NodeId> = record.placement.nodes().collect();
+        self.context.progress.blame(part, cause);
+        for node in nodes {
             if self.agents.get_mut(node.index()).is_some_and(|agent| agent.abort(part, &mut self.context))
                 && let Some(hardware) = &mut self.context.hardware
             {

@@ -14,7 +14,7 @@ use crate::faults::FaultKind;
 use crate::sabotage::Broken;
 
 /// Up to this size every heartbeat is simulated, because the page draws them.
-pub(super) const MOST_NODES_WITH_ALL_HEARTBEATS: usize = 64;
+pub(crate) const MOST_NODES_WITH_ALL_HEARTBEATS: usize = 64;
 
 impl World {
     /// Until when a node may run jobs, by its own clock. Unlike [`Agent::lease_until`](crate::Agent::lease_until), this includes

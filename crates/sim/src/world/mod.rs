@@ -31,6 +31,7 @@ use switchyard_workload::LimitModel;
 use self::failures::Failures;
 pub use self::failures::NodeFailure;
 use self::fingerprint::fingerprint;
+pub(crate) use self::heartbeats::MOST_NODES_WITH_ALL_HEARTBEATS;
 pub use self::late_start::LateStart;
 pub use self::progress_strip::{ProgressStrip, Stretch, StretchKind};
 use self::workload::limit_model;

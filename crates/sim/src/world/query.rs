@@ -218,7 +218,8 @@ impl World {
         recorder.usage_totals().ledger(now, self.units().into(), recorder.stranded(now, self.fleet()).time)
     }
 
-    /// The share of one job in the [`interrupted`](UsageLedger::interrupted) time of the ledger.
+    /// The share of one job in the [`interrupted`](UsageLedger::interrupted) time of the ledger. With hardware or reliability
+    /// settings, it is only the work that no checkpoint had saved.
     pub fn lost_by(&self, job: JobId) -> ResourceTime {
         self.context.recorder.usage_totals().lost_by(job)
     }
