@@ -48,7 +48,7 @@ impl Scenario {
     #[must_use]
     pub fn with_profiles(self, profiles: Profiles) -> Scenario {
         self.with_hardware_settings(|settings| {
-            settings.profiles = Some(profiles).filter(|rule| !rule.is_default())
+            settings.profiles = Some(profiles).filter(|rule| !rule.is_default());
         })
     }
 

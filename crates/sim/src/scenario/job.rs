@@ -94,8 +94,8 @@ pub(crate) struct JobError {
 }
 
 impl JobError {
-    fn new(key: &'static str, problem: impl ToString) -> Self {
-        JobError { key, problem: problem.to_string() }
+    fn new(key: &'static str, problem: impl std::fmt::Display) -> Self {
+        JobError { key, problem: format!("{problem}") }
     }
 }
 

@@ -310,7 +310,7 @@ impl World {
                 self.login.ask(Op::CreateReservation(reservation.clone()), context);
             }
             Command::DeleteReservation(name) => {
-                self.login.ask(Op::DeleteReservation(Arc::clone(name)), context)
+                self.login.ask(Op::DeleteReservation(Arc::clone(name)), context);
             }
             command => self.disturb(command)?,
         }
