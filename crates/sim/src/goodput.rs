@@ -5,6 +5,7 @@ use switchyard_scheduler::metrics::{AttemptUsage, GoodputTally, Resource, Resour
 
 use crate::cluster_state::{Cause, Entry, Evidence, JobRecord, JobState};
 use crate::context::SimContext;
+use crate::hardware::LiveHardware;
 use crate::wire::Part;
 
 impl SimContext {
@@ -69,8 +70,8 @@ impl SimContext {
         // Unlike a replay, the control plane needs time to notice that a job has stopped.
         usage.time.lost += ResourceTime::of(units, end.since(until));
         usage.length += end.since(until);
-        let has_profile = self.hardware.as_ref().is_some_and(|live| live.fabric.profile(part.job).is_some());
-        usage.tier = has_profile.then(|| self.fleet.tier(&record.placement));
+        let profile = |live: &LiveHardware| live.profiles.choose(&record.spec, self.truths.get(&part.job)?);
+        usage.tier = self.hardware.as_deref().and_then(profile).map(|_| self.fleet.tier(&record.placement));
         Some(usage)
     }
 }

@@ -144,10 +144,10 @@ impl AttemptProgress {
         if let Some(attempt) = self.attempts.get_mut(&part).filter(|_| has_settings)
             && attempt.saved_at_stop.is_none()
         {
-            // A job that never came up on all of its nodes has done nothing.
-            let at = if attempt.unlaunched > 0 { attempt.start } else { now };
             let mut progress = attempt.progress;
             progress.lose(attempt.lost);
+            // A job that never came up on all of its nodes has done nothing, and one whose end went unreported no more than all.
+            let at = if attempt.unlaunched > 0 { attempt.start } else { now.min(progress.ends_at()) };
             let saved = if attempt.unlaunched > 0 { progress.checkpoint() } else { progress.saved_by(at) };
             attempt.saved_at_stop = Some(saved);
             self.stops.insert(part, at);
