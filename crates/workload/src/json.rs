@@ -1,5 +1,6 @@
 //! Reads back the jobs that [`write`](crate::write) wrote as JSON.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTime};
@@ -9,7 +10,7 @@ use crate::error::{ReadError, shown};
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::source::Source;
-use crate::workload::{Names, Row, Status, Workload, assemble, takes_nothing};
+use crate::workload::{Names, Row, Status, Workload, assemble_with_profiles, takes_nothing};
 use crate::write::{JSON_FORMAT, JsonFile, JsonJob};
 
 pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workload, ReadError> {
@@ -20,6 +21,17 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
     }
     let mut names = Names::default();
     report.rows = document.jobs.len() as u64;
+    let mut profiles = BTreeMap::new();
+    for (index, job) in (0u64..).zip(&document.jobs) {
+        if let Some(text) = &job.profile {
+            let member = format!("{}.profile", Place::Entry(index));
+            let invalid = |error| {
+                let (expected, found) = crate::table::profile_problem(&error, text);
+                wrong(&file, &member, expected, &found)
+            };
+            profiles.insert(index, text.parse().map_err(invalid)?);
+        }
+    }
     let rows = (0u64..).zip(document.jobs).map(|(index, job)| row(&file, index, job, &mut names, report));
     let mut rows = rows.collect::<Result<Vec<Row>, ReadError>>()?;
     rows.retain(|row| {
@@ -30,7 +42,7 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
         }
         !skipped
     });
-    let mut workload = assemble(&file, rows, report);
+    let mut workload = assemble_with_profiles(&file, rows, &profiles, report);
     if document.environment.is_some() {
         report.notes.push(
             "The \"environment\" key only applies to the scenario that was exported with this file."

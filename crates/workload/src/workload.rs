@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Shape, SimDuration, SimTime, Truth};
+use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Profile, Shape, SimDuration, SimTime, Truth};
 
 use crate::fleet::{RecordedUse, recorded_use};
 use crate::report::{ChangeKind, Place, Report};
@@ -175,7 +175,17 @@ pub(crate) fn takes_nothing(shape: &Shape) -> bool {
 pub(crate) const JOBS_MAX: u64 = 10_000_000;
 
 /// Orders the rows, gives repeated numbers new ones, and counts time from the first submission.
-pub(crate) fn assemble(name: &str, mut rows: Vec<Row>, report: &mut Report) -> Workload {
+pub(crate) fn assemble(name: &str, rows: Vec<Row>, report: &mut Report) -> Workload {
+    assemble_with_profiles(name, rows, &BTreeMap::new(), report)
+}
+
+/// Like [`assemble`], for formats in which jobs can have profiles. Those are keyed by the number of the row's line or entry.
+pub(crate) fn assemble_with_profiles(
+    name: &str,
+    mut rows: Vec<Row>,
+    profiles: &BTreeMap<u64, Profile>,
+    report: &mut Report,
+) -> Workload {
     let mut latest = SimTime::ZERO;
     let mut sorted = true;
     for row in &rows {
@@ -198,7 +208,7 @@ pub(crate) fn assemble(name: &str, mut rows: Vec<Row>, report: &mut Report) -> W
     report.jobs = rows.len() as u64;
     let origin = rows.first().map_or(SimTime::ZERO, |row| row.spec.submit);
     let (used, history) = (recorded_use(&rows), rows.iter().map(recorded_of).collect());
-    let jobs = rows.into_iter().map(|row| job_of(row, origin)).collect();
+    let jobs = rows.into_iter().map(|row| job_of(row, origin, profiles)).collect();
     Workload { origin, history, recorded: Some(used), ..Workload::new(name, jobs) }
 }
 
@@ -241,11 +251,15 @@ fn renumber_repeated(rows: &mut [Row], report: &mut Report) {
     }
 }
 
-fn job_of(mut row: Row, origin: SimTime) -> Job {
+fn job_of(mut row: Row, origin: SimTime, profiles: &BTreeMap<u64, Profile>) -> Job {
+    let profile = match row.place {
+        Place::Line(number) | Place::Entry(number) => profiles.get(&number).copied(),
+        Place::Job(_) => None,
+    };
     let spec = Arc::make_mut(&mut row.spec);
     spec.submit = SimTime::ZERO + spec.submit.since(origin);
     spec.terms.begin = SimTime::ZERO + spec.terms.begin.since(origin);
-    Job { spec: row.spec, truth: Truth::new(row.runtime) }
+    Job { spec: row.spec, truth: Truth::new(row.runtime).with_profile(profile) }
 }
 
 /// Names that occur often, each kept once.

@@ -423,3 +423,35 @@ fn only_resources_that_the_cluster_lacks_are_removed() {
         ]
     );
 }
+
+const PROFILED: &str = "id,submit,runtime,gpus,profile\n1,5,60,8,DP:compute=5s\n2,0,60,1,none\n3,7,60,1,\n";
+
+fn profiles(workload: &Workload) -> Vec<Option<String>> {
+    workload.jobs.iter().map(|job| Oracle::new().profile(&job.truth).map(String::from)).collect()
+}
+
+#[test]
+fn profiles_stay_with_their_jobs_in_tables_and_json() {
+    let workload = back(PROFILED);
+    let expected = [Some("none".into()), Some("data-parallel:compute=5s".into()), None];
+    assert_eq!(profiles(&workload), expected);
+    for format in [WriteFormat::Csv, WriteFormat::Json] {
+        assert_eq!(profiles(&back(&written(&workload, format))), expected);
+    }
+    let report = write(&workload, WriteFormat::Swf, &mut Vec::new()).unwrap();
+    assert_eq!(report.lost[&Lost::Profile], (2, JobId(2)));
+}
+
+#[test]
+fn an_invalid_profile_is_an_error_unless_the_column_means_something_else() {
+    let error = |text: &str| read_text(text).unwrap_err().to_string();
+    let expected = "expected a time from 1us to 3600s, found \"compute=0\"";
+    assert!(error(&PROFILED.replace("5s", "0")).ends_with(&format!("line 2, field 5 (profile): {expected}")));
+    assert!(error(&PROFILED.replace("DP:compute=5s", "data-paralel")).contains("(profile)"));
+    let json = written(&back(PROFILED), WriteFormat::Json).replace("=5s", "=0");
+    assert!(error(&json).contains("jobs[1].profile"));
+
+    let (workload, report) = read_text(&PROFILED.replace("DP:compute=5s", "delay_60")).unwrap();
+    assert_eq!(profiles(&workload), [None, None, None]);
+    assert!(report.to_string().contains("The profile column is ignored"));
+}

@@ -22,13 +22,13 @@ pub(crate) fn write(workload: &Workload, out: &mut dyn Write) -> io::Result<Writ
     let mut report = WriteReport::default();
     for (index, job) in workload.jobs.iter().enumerate() {
         out.write_all(row(workload, index, job, &numbers).as_bytes())?;
-        report.count(&job.spec, &LOST);
+        report.count(job, &LOST);
     }
     Ok(report)
 }
 
 /// What the format has no place for.
-const LOST: [Lost; 4] = [Lost::Gpus, Lost::Nodes, Lost::QosFactor, Lost::OtherTerms];
+const LOST: [Lost; 5] = [Lost::Gpus, Lost::Nodes, Lost::QosFactor, Lost::OtherTerms, Lost::Profile];
 
 fn header(workload: &Workload, numbers: &Numbers, out: &mut dyn Write) -> io::Result<()> {
     let jobs = workload.jobs.len();

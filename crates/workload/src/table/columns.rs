@@ -1,5 +1,7 @@
 //! Which column of a table means what.
 
+use switchyard_model::{Profile, ProfileError};
+
 use super::names::{self, Fit, MEANINGS, Meaning, has_all, meaning_of};
 use crate::error::{ReadError, shown};
 use crate::sheet::heading::{self, Unit};
@@ -25,6 +27,8 @@ pub(super) struct Columns<'l> {
     named: Vec<Meaning>,
     /// Columns with a usual name that don't count, as `MEANING=COLUMN`.
     passed_over: Vec<String>,
+    /// Whether a column is called `profile` but holds something else.
+    has_foreign_profiles: bool,
     /// Of CPUs, GPUs and memory.
     pub(super) scopes: [Scope; 3],
     /// The job table of Slurm's database: limits are minutes, and states are numbers.
@@ -39,6 +43,12 @@ pub(super) fn pair(item: &str) -> (&str, &str) {
     (meaning.trim(), column.trim())
 }
 
+/// Whether the text is a profile, or a misspelled one that deserves an error.
+fn resembles_profile(text: &str) -> bool {
+    let has_name = !matches!(text.parse::<Profile>(), Err(ProfileError::Name(_)));
+    has_name || ["-paral", "-expert"].iter().any(|part| text.to_lowercase().replace('_', "-").contains(part))
+}
+
 /// Whether the user means this column, with its unit or without.
 pub(super) fn is_called(name: &str, wanted: &str) -> bool {
     name.strip_prefix(wanted).is_some_and(|rest| rest.is_empty() || rest.starts_with(" ("))
@@ -51,6 +61,7 @@ impl<'l> Columns<'l> {
             places: [None; MEANINGS.len()],
             named: Vec::new(),
             passed_over: Vec::new(),
+            has_foreign_profiles: false,
             scopes: [Scope::Part; 3],
             is_slurm_database: has_all(&layout.names, "id_job time_submit"),
         };
@@ -105,6 +116,11 @@ impl<'l> Columns<'l> {
         for (place, name) in self.layout.names.iter().enumerate() {
             let Some((meaning, fit)) = meaning_of(name) else { continue };
             let is_implausible = !self.is_plausible(meaning, place);
+            if is_implausible && meaning == Meaning::Profile {
+                // Batsim's results, among others, have a column of this name that means something else.
+                self.has_foreign_profiles = true;
+                continue;
+            }
             if !is_implausible || matches!(fit, Fit::Standard(_)) && self.named.is_empty() {
                 found.push((is_implausible, fit, place, meaning));
             }
@@ -175,6 +191,7 @@ impl<'l> Columns<'l> {
         let fits = |text: &str| match meaning {
             Meaning::MemoryMib => unit != Unit::None || number::memory(text).is_some(),
             Meaning::Partition => key != "queue" || number::any(text).is_none(),
+            Meaning::Profile => resembles_profile(text),
             Meaning::Gpus if text.starts_with("gpu:") => true,
             Meaning::Start | Meaning::End => text.len() > 1 || key.len() <= 5 || key.contains("time"),
             _ if meaning.role() == Role::Count => {
@@ -283,6 +300,13 @@ impl<'l> Columns<'l> {
                 "To use more columns, rename them or pass --columns {}.",
                 self.passed_over.join(",")
             ));
+        }
+        if self.has_foreign_profiles && !self.named.contains(&Meaning::Profile) {
+            notes.push(
+                "The profile column is ignored because it has no job profiles (data-parallel, tensor-parallel, \
+                 mixture-of-experts, or none)."
+                    .to_owned(),
+            );
         }
         for (meaning, scope) in AMOUNTS.into_iter().zip(self.scopes) {
             let name = shown(self.column_name(meaning));

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime,
+    FleetSpec, JobConstraints, JobId, JobSpec, PerMille, Profile, Resources, Shape, SimDuration, SimTime,
 };
 
 use super::columns::Columns;
@@ -38,13 +38,17 @@ impl TableRow<'_> {
     }
 
     fn wrong(&self, meaning: Meaning, expected: &'static str) -> ReadError {
+        self.wrong_value(meaning, expected, self.text(meaning))
+    }
+
+    fn wrong_value(&self, meaning: Meaning, expected: &'static str, found: &str) -> ReadError {
         ReadError::Field {
             file: self.file.to_owned(),
             line: self.line,
             number: self.columns.place(meaning).map_or(0, |place| place as u64 + 1),
             name: self.columns.column_name(meaning).to_owned(),
             expected,
-            found: shown(self.text(meaning)),
+            found: shown(found),
         }
     }
 
@@ -65,6 +69,18 @@ impl TableRow<'_> {
     pub(super) fn count(&self, meaning: Meaning) -> Result<Option<u32>, ReadError> {
         let small = |text: &str| u32::try_from(values::count(text)?).ok();
         self.read(meaning, "a whole number below 2^32", small)
+    }
+
+    pub(super) fn profile(&self) -> Result<Option<Profile>, ReadError> {
+        let text = self.text(Meaning::Profile);
+        match text.parse() {
+            Ok(profile) => Ok(Some(profile)),
+            Err(_) if text.is_empty() || number::is_missing(text) => Ok(None),
+            Err(error) => {
+                let (expected, found) = super::profile_problem(&error, text);
+                Err(self.wrong_value(Meaning::Profile, expected, &found))
+            }
+        }
     }
 
     /// A length of time; -1 (and anything else below 0) is none.

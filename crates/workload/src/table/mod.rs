@@ -6,12 +6,16 @@ mod names;
 mod size;
 mod values;
 
+use std::collections::BTreeMap;
+
+use switchyard_model::{Profile, ProfileError};
+
 use crate::ReadOptions;
 use crate::error::{ReadError, shown};
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
 use crate::sheet::{Cells, Layout, Sheet, Split};
 use crate::source::Source;
-use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble, number_above_all};
+use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble_with_profiles, number_above_all};
 
 use columns::Columns;
 use job::{JobReader, TableRow};
@@ -48,6 +52,20 @@ pub(crate) fn read(
     Ok(table.finish(&file, &columns, has_dates, report))
 }
 
+/// What was expected of an invalid profile, and the part of its text that is at fault.
+pub(crate) fn profile_problem(error: &ProfileError, text: &str) -> (&'static str, String) {
+    match error {
+        ProfileError::Value { key, value, expected } => (expected, format!("{key}={value}")),
+        ProfileError::Parameter { key, .. } => (
+            "a parameter of this profile (compute or gradients; for tensor-parallel and mixture-of-experts, also \
+             group, count, or bytes)",
+            key.clone(),
+        ),
+        ProfileError::Repeated(key) => ("each parameter at most once", key.clone()),
+        _ => ("data-parallel, tensor-parallel, mixture-of-experts, or none", text.to_owned()),
+    }
+}
+
 /// The best header there is; what it lacks is told later.
 fn layout(file: &str, head: &str, options: &ReadOptions) -> Result<Layout, ReadError> {
     let separator = match options.delimiter.as_deref() {
@@ -79,6 +97,8 @@ struct Table {
     /// Rows whose job has a name instead of a number.
     unnumbered: Vec<usize>,
     filled: Vec<u64>,
+    /// By line.
+    profiles: BTreeMap<u64, Profile>,
 }
 
 impl Table {
@@ -101,6 +121,9 @@ impl Table {
             Ok((job, has_number)) => {
                 if self.rows.len() as u64 >= JOBS_MAX {
                     return Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit: JOBS_MAX });
+                }
+                if columns.has(Meaning::Profile) {
+                    self.profiles.extend(row.profile()?.map(|profile| (line, profile)));
                 }
                 if !has_number {
                     self.unnumbered.push(self.rows.len());
@@ -138,7 +161,7 @@ impl Table {
         }
         let made_for = self.reader.fleet(&self.rows, file);
         let unix_start = has_dates.then_some(0);
-        let workload = assemble(file, self.rows, report);
+        let workload = assemble_with_profiles(file, self.rows, &self.profiles, report);
         Workload { made_for, unix_start, ..workload }
     }
 }

@@ -30,11 +30,12 @@ pub(super) enum Meaning {
     QosFactor,
     Status,
     Wait,
+    Profile,
 }
 
 /// Each meaning with its standard names, of which the first is its own, and the keys of other usual names. Earlier ones are preferred.
 #[rustfmt::skip]
-pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 23] = [
+pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 24] = [
     (Meaning::Id, Role::Id, "id job_id jobid", "idjob jobnumber jobno jid cobaltjobid job"),
     (Meaning::Submit, Role::Submit, "submit submit_time submit_s timestamp",
         "submissiontime submission submitted submittedtime submittedat submitdate submissiondate submittimestamp timesubmit subtime \
@@ -72,6 +73,7 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 23] = [
     (Meaning::QosFactor, Role::Number, "qos_factor", ""),
     (Meaning::Status, Role::Text, "status state", "jobstatus jobstate finalstate"),
     (Meaning::Wait, Role::Wait, "wait wait_s", "waittime waitingtime queuewait"),
+    (Meaning::Profile, Role::Text, "profile", ""),
 ];
 
 /// The keys of all names. Most cells that are tried as a name are none, and this tells it quickly.

@@ -2,12 +2,10 @@
 
 use std::borrow::Cow;
 use std::io;
-use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    FleetSpec, JobConstraints, JobSpec, NamedResources, Oracle, PerMille, Resources, Shape, SimDuration,
-    SimTime,
+    FleetSpec, Job, JobConstraints, NamedResources, Oracle, PerMille, Resources, Shape, SimDuration, SimTime,
 };
 
 use super::WriteReport;
@@ -82,6 +80,8 @@ pub(crate) struct JsonJob<'a> {
     pub(crate) wait_s: Option<f64>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) limit_assumed: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) profile: Option<String>,
 }
 
 fn is_zero(factor: &PerMille) -> bool {
@@ -103,23 +103,17 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
     let head = serde_json::to_string(&head)?;
     write!(out, "{},\"jobs\":[", head.strip_suffix('}').unwrap_or(&head))?;
     let mut report = WriteReport::default();
-    let oracle = Oracle::new();
     for (index, job) in workload.jobs.iter().enumerate() {
         out.write_all(if index == 0 { b"\n" } else { b",\n" })?;
-        let runtime = oracle.runtime(&job.truth);
-        serde_json::to_writer(&mut *out, &json_job(workload, index, &job.spec, runtime))?;
-        report.count(&job.spec, &[]);
+        serde_json::to_writer(&mut *out, &json_job(workload, index, job))?;
+        report.count(job, &[]);
     }
     out.write_all(b"\n]}\n")?;
     Ok(report)
 }
 
-fn json_job<'a>(
-    workload: &Workload,
-    index: usize,
-    spec: &'a Arc<JobSpec>,
-    runtime: SimDuration,
-) -> JsonJob<'a> {
+fn json_job<'a>(workload: &Workload, index: usize, job: &'a Job) -> JsonJob<'a> {
+    let (spec, oracle) = (&job.spec, Oracle::new());
     let recorded = workload.recorded(index);
     let origin = SimDuration::from_micros(workload.origin.as_micros());
     let (nodes, tasks) = match spec.shape {
@@ -140,7 +134,7 @@ fn json_job<'a>(
     JsonJob {
         id: spec.id.0,
         submit_s: (spec.submit + origin).as_secs_f64(),
-        runtime_s: runtime.as_secs_f64(),
+        runtime_s: oracle.runtime(&job.truth).as_secs_f64(),
         limit_s: Some(spec.limit.as_secs_f64()),
         nodes,
         tasks,
@@ -153,5 +147,6 @@ fn json_job<'a>(
         status: Cow::Borrowed(status),
         wait_s: recorded.wait.map(SimDuration::as_secs_f64),
         limit_assumed: recorded.limit_assumed,
+        profile: oracle.profile(&job.truth).map(String::from),
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use switchyard_model::{JobConstraints, JobId, JobSpec, PerMille, Shape};
+use switchyard_model::{Job, JobConstraints, JobId, Oracle, PerMille, Shape};
 
 use crate::report::jobs;
 
@@ -18,6 +18,8 @@ pub enum Lost {
     QosFactor,
     /// Dependencies, arrays, licences, features and what else it asks for.
     OtherTerms,
+    /// How it computes and communicates.
+    Profile,
 }
 
 impl Lost {
@@ -27,6 +29,7 @@ impl Lost {
             Lost::Gpus => "GPUs were omitted because the format doesn't support them",
             Lost::Nodes => "the per-node layout was omitted because the format doesn't support it",
             Lost::QosFactor => "the QOS factor was omitted because the format doesn't support it",
+            Lost::Profile => "the profile was omitted because the format doesn't support it",
             Lost::OtherTerms => {
                 "other constraints (such as dependencies, arrays, licenses and features) were omitted \
                  because the format doesn't support them"
@@ -34,12 +37,14 @@ impl Lost {
         }
     }
 
-    fn is_lost(self, spec: &JobSpec) -> bool {
+    fn is_lost(self, job: &Job) -> bool {
+        let spec = &job.spec;
         match self {
             Lost::Gpus => spec.shape.total().gpus > 0,
             Lost::Nodes => matches!(spec.shape, Shape::Nodes { .. }),
             Lost::QosFactor => spec.qos != PerMille(0),
             Lost::OtherTerms => has_other_terms(&spec.terms),
+            Lost::Profile => Oracle::new().profile(&job.truth).is_some(),
         }
     }
 }
@@ -66,10 +71,10 @@ pub struct WriteReport {
 }
 
 impl WriteReport {
-    pub(crate) fn count(&mut self, spec: &JobSpec, lost: &[Lost]) {
+    pub(crate) fn count(&mut self, job: &Job, lost: &[Lost]) {
         self.jobs += 1;
-        for &lost in lost.iter().filter(|lost| lost.is_lost(spec)) {
-            self.lost.entry(lost).or_insert((0, spec.id)).0 += 1;
+        for &lost in lost.iter().filter(|lost| lost.is_lost(job)) {
+            self.lost.entry(lost).or_insert((0, job.spec.id)).0 += 1;
         }
     }
 }

@@ -20,9 +20,10 @@ fn plain(error: csv::Error) -> io::Error {
 
 pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<WriteReport> {
     let mut table = csv::Writer::from_writer(out);
-    table.write_record(HEADER.split(',')).map_err(plain)?;
-    let mut report = WriteReport::default();
     let oracle = Oracle::new();
+    let has_profiles = workload.jobs.iter().any(|job| oracle.profile(&job.truth).is_some());
+    table.write_record(HEADER.split(',').chain(has_profiles.then_some("profile"))).map_err(plain)?;
+    let mut report = WriteReport::default();
     let origin = SimDuration::from_micros(workload.origin.as_micros());
     for (index, job) in workload.jobs.iter().enumerate() {
         let spec = &job.spec;
@@ -38,27 +39,27 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
         // Nothing, where it only stands in for one.
         let assumed = recorded.limit_assumed && spec.limit == runtime.max(LEAST_LIMIT);
         let limit = if assumed { String::new() } else { seconds(spec.limit.as_micros()) };
-        table
-            .write_record([
-                spec.id.0.to_string(),
-                seconds((spec.submit + origin).as_micros()),
-                seconds(runtime.as_micros()),
-                limit,
-                nodes,
-                tasks,
-                cpus.to_string(),
-                gpus.to_string(),
-                memory_mib.to_string(),
-                text_cell(&spec.user).into_owned(),
-                text_cell(&spec.account).into_owned(),
-                text_cell(spec.terms.partition.as_deref().unwrap_or_default()).into_owned(),
-                text_cell(spec.terms.qos.as_deref().unwrap_or_default()).into_owned(),
-                factor,
-                named(recorded.status).to_owned(),
-                recorded.wait.map(|wait| seconds(wait.as_micros())).unwrap_or_default(),
-            ])
-            .map_err(plain)?;
-        report.count(spec, &[Lost::OtherTerms]);
+        let profile = has_profiles.then(|| oracle.profile(&job.truth).map(String::from).unwrap_or_default());
+        let cells = [
+            spec.id.0.to_string(),
+            seconds((spec.submit + origin).as_micros()),
+            seconds(runtime.as_micros()),
+            limit,
+            nodes,
+            tasks,
+            cpus.to_string(),
+            gpus.to_string(),
+            memory_mib.to_string(),
+            text_cell(&spec.user).into_owned(),
+            text_cell(&spec.account).into_owned(),
+            text_cell(spec.terms.partition.as_deref().unwrap_or_default()).into_owned(),
+            text_cell(spec.terms.qos.as_deref().unwrap_or_default()).into_owned(),
+            factor,
+            named(recorded.status).to_owned(),
+            recorded.wait.map(|wait| seconds(wait.as_micros())).unwrap_or_default(),
+        ];
+        table.write_record(cells.into_iter().chain(profile)).map_err(plain)?;
+        report.count(job, &[Lost::OtherTerms]);
     }
     table.flush()?;
     Ok(report)
