@@ -197,3 +197,68 @@ fn what_is_unknown_is_refused() {
     assert_eq!((said.code, said.out.as_str()), (3, ""));
     assert!(said.err.starts_with("error: standard input, line 1: unrecognized format"), "{}", said.err);
 }
+
+fn busbw(hardware: &str, options: &str) -> String {
+    let args: Vec<&str> = ["inspect", hardware].into_iter().chain(options.split(' ')).collect();
+    format!("{:.0}", figures(&args)["busbw"].as_f64().unwrap())
+}
+
+#[test]
+fn collectives_are_timed_on_presets_with_options() {
+    let page = figures(&[
+        "inspect",
+        "dgx-h100",
+        "--nodes",
+        "2",
+        "--collective",
+        "all-reduce",
+        "--bytes",
+        "8589934592",
+    ]);
+    assert_eq!(format!("{:.0}", page["time_us"].as_f64().unwrap()), "31526");
+    assert_eq!((&page["gpus"], &page["limited_by"]), (&json!(16), &json!("nvlink")));
+    let cases = [
+        ("dgx-h100", "--collective all_reduce", "483"),
+        ("dgx-h100", "--collective all-reduce --no-nvls", "364"),
+        ("dgx-h100", "--collective all-reduce --bytes 16GiB --nodes 2 --network efa", "504"),
+        ("dgx-a100", "--collective all-reduce --bytes 2G --nodes 2 --nic-gbps 50 --network efa", "84"),
+        ("dgx-b200", "--collective alltoall --bytes 512MiB --gpus-per-node 2", "559"),
+        ("gb200-nvl72", "--collective all-to-all --nodes 32", "91"),
+        ("pcie", "--collective all-reduce --bytes 0.5GiB", "26"),
+    ];
+    for (hardware, options, expected) in cases {
+        assert_eq!(busbw(hardware, options), expected, "{hardware} {options}");
+    }
+}
+
+#[test]
+fn the_description_of_a_preset_is_a_hardware_file() {
+    let page = figures(&["inspect", "gb200-nvl72"]);
+    let copy = file("copied-hardware.json", &format!("\u{feff}// A copy\r\n{}", page["hardware"]));
+    assert_eq!(figures(&["inspect", &copy]), page);
+}
+
+#[test]
+fn invalid_hardware_and_options_are_named() {
+    let broken = file("broken-hardware.json", r#"{"base": "pcie", "network": {"spines": 0}}"#);
+    let cases: [(&[&str], i32, &str); 5] = [
+        (&[&broken], 3, "broken-hardware.json: invalid hardware: \"network.spines\" must be"),
+        (&["dgx-h300", "--nodes", "2"], 2, "unknown hardware preset \"dgx-h300\""),
+        (&["pcie", "--gpus-per-node", "9"], 2, "--gpus-per-node is 9, but a pcie node has 8"),
+        (&["pcie", "--collective", "all-reduce", "--gpus-per-node", "1"], 2, "at least 2 GPUs"),
+        (&["pcie", "--bytes", "0"], 2, "--bytes"),
+    ];
+    for (args, code, expected) in cases {
+        let said = switchyard(&[&["inspect"], args].concat());
+        assert!(said.code == code && said.err.contains(expected), "{args:?}: {}", said.err);
+    }
+}
+
+#[test]
+fn a_clusters_named_resources_are_added_up() {
+    let text = r#"{"name": "c", "classes": [{"name": "n", "count": 3, "nodes_per_rack": 1,
+        "node": {"cpus": 8, "gpus": 4}, "resources": {"gpu:a100": 2, "rdma/ib": 1}}]}"#;
+    let cluster = file("named-resources.json", text);
+    assert_eq!(figures(&["inspect", &cluster])["fleet"]["resources"], json!({ "gpu:a100": 6, "rdma/ib": 3 }));
+    assert!(switchyard(&["inspect", &cluster]).out.ends_with("resource gpu:a100: 6\nresource rdma/ib: 3\n"));
+}

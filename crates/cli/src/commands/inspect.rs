@@ -1,8 +1,11 @@
 //! `switchyard inspect`: what a file is and what is in it.
 
+mod hardware;
+
 use std::io::{BufRead, Cursor, Read as _};
 use std::path::PathBuf;
 
+use switchyard_fabric::HardwareError;
 use switchyard_model::{FleetSpec, PodNode, PodRecord};
 use switchyard_workload::openb::{self, TableReport};
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
@@ -18,9 +21,10 @@ use crate::{conf, fleet, load, open};
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct InspectArgs {
-    /// File to inspect, or `-` for standard input
+    /// File or hardware preset to inspect, or `-` for standard input
     ///
-    /// Accepts a job trace, a list of pods or GPU nodes, a cluster description (YAML or JSON), or a slurm.conf.
+    /// Accepts a job trace, a list of pods or GPU nodes, a cluster description (YAML or JSON), a slurm.conf, or a
+    /// hardware file. The presets are dgx-a100, dgx-h100, dgx-b200, gb200-nvl72, and pcie.
     pub(crate) file: PathBuf,
 
     /// Print the results as JSON
@@ -31,6 +35,9 @@ pub(crate) struct InspectArgs {
 
     #[command(flatten)]
     pub(crate) format: FormatArgs,
+
+    #[command(flatten)]
+    hardware: hardware::HardwareArgs,
 }
 
 /// What is in the file.
@@ -46,20 +53,35 @@ pub(crate) enum Found {
 
 pub(crate) fn run(args: &InspectArgs) -> Result<Exit, Failure> {
     let name = open::name_of(&args.file);
-    let found = find(args, &name)?;
-    show::result(&if args.json {
-        inspect_json::page(&name, &found)?
-    } else {
-        inspect_page::page(&name, &found)?
-    })?;
-    Ok(Exit::Ok)
-}
-
-fn find(args: &InspectArgs, name: &str) -> Result<Found, Failure> {
+    if let Some(preset) = hardware::preset(&args.file) {
+        show::result(&args.hardware.page(&preset, args.json)?)?;
+        return Ok(Exit::Ok);
+    }
+    if args.hardware.is_given()
+        && args.file.as_os_str() != "-"
+        && args.file.extension().is_none()
+        && !args.file.exists()
+    {
+        return Err(Failure::Question(HardwareError::UnknownPreset(name).to_string()));
+    }
     let mut input = open::reader_of(&args.file)?;
     let failed = |source| Failure::Open { path: args.file.clone(), source };
     let mut head = Vec::new();
     (&mut input).take(open::HEAD_BYTES).read_to_end(&mut head).map_err(failed)?;
+    let page = if args.hardware.is_given() || hardware::looks_like_hardware(&name, &head) {
+        let bytes = open::rest_of(&args.file, Cursor::new(head).chain(input))?;
+        args.hardware.page(&hardware::read(&name, &bytes)?, args.json)?
+    } else if args.json {
+        inspect_json::page(&name, &find(args, &name, head, input)?)?
+    } else {
+        inspect_page::page(&name, &find(args, &name, head, input)?)?
+    };
+    show::result(&page)?;
+    Ok(Exit::Ok)
+}
+
+/// Reads a file whose `head` has been taken from `input` already.
+fn find(args: &InspectArgs, name: &str, head: Vec<u8>, input: Box<dyn BufRead>) -> Result<Found, Failure> {
     let told = args.format.from.is_some() || args.format.columns.is_some() || args.format.delimiter.is_some();
     let kind = if told { None } else { Some(kind_of(name, &head)?) };
     let mut input = Cursor::new(head).chain(input);

@@ -68,7 +68,7 @@ pub(crate) enum Command {
     Incident(incident::IncidentArgs),
     /// Serve a read-only simulated cluster over the Model Context Protocol
     Mcp(mcp::McpArgs),
-    /// Summarize a trace, a slurm.conf or another input file
+    /// Summarize a trace, a slurm.conf, a hardware preset or another input file
     Inspect(inspect::InspectArgs),
     /// Convert a job trace to another format
     Convert(convert::ConvertArgs),

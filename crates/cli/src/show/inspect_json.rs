@@ -152,6 +152,7 @@ fn fleet(spec: &FleetSpec) -> Result<Value, Failure> {
     Ok(json!({
         "name": &*spec.name, "nodes": built.nodes().len(), "cpus": all.cpus, "gpus": all.gpus,
         "memory_mib": all.memory_mib, "racks": built.racks().len(), "classes": spec.classes,
+        "resources": super::inspect_page::named_resources(spec),
     }))
 }
 

@@ -1,7 +1,7 @@
 //! What is in a file, for people.
 
 use switchyard_experiment::text::counted;
-use switchyard_model::{FleetSpec, PodNode, PodRecord, SimDuration};
+use switchyard_model::{FleetSpec, NamedResources, PodNode, PodRecord, SimDuration};
 use switchyard_workload::openb::TableReport;
 use switchyard_workload::{Groups, Profile, Report, SlurmConf, Spread, Status, Workload};
 
@@ -228,7 +228,20 @@ fn fleet(spec: &FleetSpec) -> Result<String, Failure> {
             memory(node.memory_mib)
         )
     };
-    Ok(format!("{head}{}", spec.classes.iter().map(class).collect::<String>()))
+    let named = named_resources(spec);
+    let named = named.iter().map(|(name, count)| format!("\nresource {name}: {count}"));
+    Ok(format!("{head}{}", spec.classes.iter().map(class).chain(named).collect::<String>()))
+}
+
+/// The named resources of all nodes together.
+pub(crate) fn named_resources(spec: &FleetSpec) -> NamedResources {
+    let mut total = NamedResources::new();
+    for class in &spec.classes {
+        for (name, count) in class.resources().iter() {
+            total.add(name, count.saturating_mul(class.count.into()));
+        }
+    }
+    total
 }
 
 fn slurm_conf(name: &str, conf: &SlurmConf) -> Result<String, Failure> {
