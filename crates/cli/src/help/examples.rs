@@ -124,6 +124,8 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
          "switchyard inspect KTH-SP2-1996-2.1-cln.swf.gz --json"),
         ("See which of your settings are modeled",
          "switchyard inspect /etc/slurm/slurm.conf"),
+        ("Look up a normal all-reduce bandwidth for two DGX H100 nodes",
+         "switchyard inspect dgx-h100 --nodes 2 --collective all-reduce --bytes 8GiB"),
     ]),
     ("convert", &[
         ("Convert the output of sacct to the Standard Workload Format",
