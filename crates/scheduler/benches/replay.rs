@@ -1,4 +1,5 @@
-//! The replay of the KTH log by each discipline; of a generated workload of the same size if the log is missing.
+//! The replay of the KTH log by each discipline; of a generated workload of the same size if the log is missing. Also a
+//! replay on modeled hardware.
 //!
 //! `cargo bench -p switchyard-scheduler --bench replay`. docs/validation.md says where to put the log.
 #![allow(missing_docs, clippy::unwrap_used, clippy::print_stderr)]
@@ -8,9 +9,11 @@ mod common;
 use std::sync::Arc;
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
-use switchyard_model::FleetSpec;
-use switchyard_scheduler::{Policy, ReplayOptions, replay};
+use switchyard_fabric::{Hardware, Profiles};
+use switchyard_model::{FleetSpec, SimTime};
+use switchyard_scheduler::{Conditions, Policy, ReplayOptions, StepwiseReplay, replay};
 use switchyard_test_data::{trace_bytes, traces_folder};
+use switchyard_workload::generate::yard;
 use switchyard_workload::{ReadOptions, read};
 
 const KTH: &str = "KTH-SP2-1996-2.1-cln.swf";
@@ -34,5 +37,35 @@ fn replays(criterion: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, replays);
+/// 28,000 jobs on 1,024 GPUs: without hardware, with profiles, and with profiles on uplinks that jobs have to share.
+fn replays_on_hardware(criterion: &mut Criterion) {
+    let hardware = Hardware::preset("dgx-h100").unwrap();
+    let fleet = Arc::new(hardware.fleet(128).unwrap().build().unwrap());
+    let mut jobs = yard(28_000, 1);
+    // The generator is tuned for a quarter of these GPUs.
+    for spec in jobs.iter_mut().map(|job| Arc::make_mut(&mut job.spec)) {
+        spec.submit = SimTime::from_micros(spec.submit.as_micros() / 4);
+    }
+    let policy = Policy::named("easy-machine").unwrap();
+    let oversubscribed = hardware.with_oversubscription(8.0).unwrap();
+    let mut group = criterion.benchmark_group("replay/hardware");
+    group.sample_size(10).throughput(Throughput::Elements(jobs.len() as u64));
+    for (name, hardware) in
+        [("none", None), ("profiles", Some(hardware)), ("oversubscribed", Some(oversubscribed))]
+    {
+        let mut conditions = Conditions::default();
+        (conditions.hardware, conditions.profiles) = (hardware, Profiles::mixed());
+        group.bench_function(name, |bencher| {
+            bencher.iter(|| {
+                let (fleet, options) = (Arc::clone(&fleet), ReplayOptions::default());
+                let mut replay = StepwiseReplay::under(fleet, &jobs, &policy, options, &conditions).unwrap();
+                while replay.advance(SimTime::MAX).unwrap() {}
+                replay.finish()
+            });
+        });
+    }
+    group.finish();
+}
+
+criterion_group!(benches, replays, replays_on_hardware);
 criterion_main!(benches);

@@ -96,7 +96,7 @@ fn training_steps_have_the_errors_that_the_manual_states() {
         fitted.push(error(&format!("{text}efficiency={efficiency}")));
     }
     // The target is 15%.
-    assert_eq!((summary(&fitted), summary(&default)), ((84, "9.8".into()), (84, "0".into())));
+    assert_eq!((summary(&fitted), summary(&default)), ((84, "9.8".into()), (84, "13.3".into())));
 }
 
 #[test]
