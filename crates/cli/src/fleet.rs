@@ -136,7 +136,10 @@ pub(crate) fn sized_for(
         Shape::Tasks { .. } => shape.total().gpus.div_ceil(gpus).max(shape.total().cpus.div_ceil(cpus)),
     };
     let largest = workload.jobs.iter().map(|job| nodes_of(job.spec.shape)).max().unwrap_or(1);
-    Ok(hardware.fleet(largest.max(gpus_of(workload).div_ceil(gpus)).saturating_add(spares))?)
+    // The usual size leaves room for other jobs, which would only count as idle next to a single one.
+    let nodes =
+        if workload.jobs.len() == 1 { largest } else { largest.max(gpus_of(workload).div_ceil(gpus)) };
+    Ok(hardware.fleet(nodes.saturating_add(spares))?)
 }
 
 /// A fleet that has a name, or one from a file.

@@ -2,6 +2,8 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, missing_docs)]
 
 mod common;
+#[path = "replay/failures.rs"]
+mod failures;
 
 use std::process::{Command, Stdio};
 

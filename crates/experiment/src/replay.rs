@@ -41,7 +41,7 @@ pub struct Replayed {
     pub goodput: Option<Goodput>,
     /// Why the replay ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
-    /// If jobs resume after failures or from checkpoints: the schedule with one span for each job. See [`joined`].
+    /// With failures, checkpoints or an early stop: the schedule with one span for each job. See [`joined`].
     joined: Option<Run>,
     /// After a replay pod by pod: a span and a job for each time that a pod worked.
     pods: Option<(Run, Vec<Job>)>,
@@ -96,7 +96,7 @@ pub fn replay_under(
     while replay.advance(SimTime::MAX)? {}
     let (ledger, goodput, stopped) = (replay.ledger(), replay.goodput(), replay.stopped());
     let run = replay.finish();
-    let joined = (!conditions.reliability.is_off()).then(|| joined(&run));
+    let joined = (!conditions.reliability.is_off() || stopped.is_some()).then(|| joined(&run));
     Ok(Replayed { goodput, stopped, joined, ..(run, ledger).into() })
 }
 
@@ -125,9 +125,9 @@ fn joined(run: &Run) -> Run {
         }
     }
     for job in &mut spans {
-        // A job that was still pending when the replay stopped has run all the same.
-        if matches!(job.outcome, Outcome::NodeFail | Outcome::Preempted) {
-            job.outcome = Outcome::Cancelled;
+        // Utilization leaves out attempts with these outcomes, but here it counts all allocated time.
+        if matches!(job.outcome, Outcome::NodeFail | Outcome::Preempted | Outcome::Cancelled) {
+            job.outcome = Outcome::Failed;
         }
         job.preempted_at = None;
     }

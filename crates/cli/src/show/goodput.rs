@@ -73,7 +73,8 @@ pub(crate) fn page(
     stopped: Option<Stopped>,
     fleet: &Fleet,
 ) -> String {
-    let mut sections = vec![super::table(&[settings(conditions), totals(goodput, stopped, fleet)].concat())];
+    let mut sections =
+        vec![super::table(&[settings(conditions), totals(conditions, goodput, stopped, fleet)].concat())];
     let (tally, units) = (&goodput.tally, units(fleet));
     let ettr = |group: &AttemptGroup| group.time.ettr().map_or("-".to_owned(), |ettr| format!("{ettr:.3}"));
     if conditions.reliability.has_failures() {
@@ -151,13 +152,20 @@ fn repair(reliability: &Reliability) -> String {
     }
 }
 
-fn totals(goodput: &Goodput, stopped: Option<Stopped>, fleet: &Fleet) -> Vec<(&'static str, String)> {
+fn totals(
+    conditions: &Conditions,
+    goodput: &Goodput,
+    stopped: Option<Stopped>,
+    fleet: &Fleet,
+) -> Vec<(&'static str, String)> {
     let (time, tally) = (goodput.time(), &goodput.tally);
     let mut rows: Vec<_> = stopped.iter().map(|stopped| ("stopped early", stopped.to_string())).collect();
     rows.extend(goodput.ettr.map(|ettr| ("ETTR", format!("{ettr:.3} (productive time / running time)"))));
     rows.push(("goodput", format!("{} (useful work / capacity)", percent(goodput.goodput))));
-    let failures = counted(tally.node_failures, "node failure");
-    rows.push(("interruptions", format!("{} (from {failures})", goodput.interruptions())));
+    if conditions.reliability.has_failures() {
+        let failures = counted(tally.node_failures, "node failure");
+        rows.push(("interruptions", format!("{} (from {failures})", goodput.interruptions())));
+    }
     rows.push(("failed jobs", tally.all.failed_jobs.to_string()));
     rows.push(("allocated", format!("{:.1} {}", time.total().as_hours_f64(), unit(fleet))));
     let parts = [
