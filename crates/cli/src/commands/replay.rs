@@ -80,6 +80,11 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
         show::say(why);
     } else if replayed.stopped.is_none() {
         say_never_started(run, pods.is_some());
+        if !run.never_started.is_empty() && args.machine.conditions.spares.is_some_and(|spares| spares > 0) {
+            show::say(
+                "Hot spares are taken from the cluster's nodes, and count as out of service until they are needed.",
+            );
+        }
     }
     say_faults_ran_out(&setting, run);
     if let Some(warning) = ledger::warning(&workload.name, &replayed.ledger.cut_off, fleet) {
