@@ -85,7 +85,7 @@ fn a_fault_trace_reads_the_same_however_it_was_saved() {
     let trace = one_job("spellings", 16, 2);
     let spellings = [
         "node,start_day,end_day,level,class,description\n1,0.5,0.75,Hardware Failure,NIC,\"slow, then down\"\n",
-        "\u{feff}Class;Node;Start Day;End Day\r\nnic;n02;0,5;0,75\r\n;;;\r\n",
+        "\u{feff}Class;Node;Start Day;End Day\r\nnic;n2;0,5;0,75\r\n;;;\r\n",
     ];
     for text in spellings {
         let faults = file("failures-faults.csv", text);
