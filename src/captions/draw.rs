@@ -102,7 +102,7 @@ fn draw(
         .iter()
         .filter_map(|replica| seen(Anchor::Thing(Thing::Replica(replica.id))))
         .collect();
-    let space = LabelSpace { free, notes: &notes, replicas: &replicas };
+    let space = LabelSpace { free, notes: &notes, replicas: &replicas, palette: scene.0.palette };
     drawn.labels = paint_labels(&painter, space, &labels, UiColours::of_context(ctx));
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag);

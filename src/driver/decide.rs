@@ -72,8 +72,18 @@ fn carry_out(
         Intent::Show(thing) => drop(look.write(LookAt::Thing(selection::visible(world, *thing)?))),
         Intent::OpenNode(Some(node)) => {
             known(world, Thing::Node(*node))?;
-            // The first look is at the whole node. A job stays selected, since the node shows its traffic.
-            selected.0.retain(|thing| matches!(thing, Thing::Job(_) | Thing::Part(_)));
+            // The first look is at the whole node, unless the visitor came for one of its jobs or parts.
+            let is_on_node = |job| {
+                world
+                    .cluster_state()
+                    .job(job)
+                    .is_some_and(|record| record.placement.nodes().any(|own| own == *node))
+            };
+            selected.0.retain(|thing| match *thing {
+                Thing::Job(job) => is_on_node(job),
+                Thing::Part(_) => thing.node() == Some(*node),
+                _ => false,
+            });
         }
         Intent::Home => drop(look.write(LookAt::Home)),
         Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),

@@ -250,12 +250,12 @@ const PLAIN_MATERIALS: [(Material, Material); PLAIN] = [
     (Material::new(0x22_2D3F, 1.0, 0.0, 1.0), Material::new(0xF7_F6F2, 1.0, 0.0, 1.0)), // RackBack
     (Material::new(0x2A_3548, 1.0, 0.0, 1.0), Material::new(0xDA_D8D1, 1.0, 0.0, 1.0)), // RackPlinth
     (Material::new(0x43_526D, 1.0, 0.0, 1.0), Material::new(0xC9_CBD0, 1.0, 0.0, 1.0)), // SwitchBox
-    (Material::new(0x24_2F44, 1.0, 0.0, 1.0), Material::new(0xE2_E1DC, 1.0, 0.0, 1.0)), // Tray
-    (Material::new(0x38_4762, 1.0, 0.0, 1.0), Material::new(0xCB_CDD2, 1.0, 0.0, 1.0)), // Chassis
+    (Material::new(0x24_2F44, 1.0, 0.0, 1.0), Material::new(0xCF_D1D4, 1.0, 0.0, 1.0)), // Tray
+    (Material::new(0x38_4762, 1.0, 0.0, 1.0), Material::new(0xB3_B8C2, 1.0, 0.0, 1.0)), // Chassis
     (Material::new(0x10_151D, 1.0, 0.0, 1.0), Material::new(0x8C_8B88, 1.0, 0.0, 1.0)), // TrayDown
     (Material::new(0x4A_5770, 1.0, 0.0, 1.0), Material::new(0xCF_CDC6, 1.0, 0.0, 1.0)), // GpuIdle
     (Material::new(0x17_1D27, 1.0, 0.0, 1.0), Material::new(0x6C_6C6B, 1.0, 0.0, 1.0)), // GpuDead
-    (Material::new(0xB6_C2D8, 0.7, 0.22, 1.0), Material::new(0xA9_B2C2, 0.9, 0.1, 1.0)), // NvSwitch
+    (Material::new(0xB6_C2D8, 0.7, 0.22, 1.0), Material::new(0xB4_C0D4, 0.9, 0.1, 1.0)), // NvSwitch
     (Material::new(0x5B_6880, 1.0, 0.05, 1.0), Material::new(0xB4_B8BF, 1.0, 0.02, 1.0)), // Head
     (Material::new(0xE9_EEF6, 1.0, 0.12, 1.0), Material::new(0x30_384A, 1.0, 0.05, 1.0)), // HeadLeader
     (Material::new(0x33_3E50, 1.0, 0.0, 1.0), Material::new(0x77_777A, 1.0, 0.0, 1.0)), // HeadDown

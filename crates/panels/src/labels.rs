@@ -5,12 +5,13 @@ use std::sync::Arc;
 use egui::{
     Align2, Color32, CornerRadius, Galley, Painter, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2,
 };
+use switchyard_actions::intent::Palette;
 use switchyard_actions::mark::Mark;
-use switchyard_view::layout::labels::LabelKind;
+use switchyard_view::layout::labels::{LabelKind, Surface};
 use switchyard_view::scene_state::Health;
 
 use crate::marks::paint_mark;
-use crate::ui_colours::UiColours;
+use crate::ui_colours::{UiColours, ink_on};
 use crate::widgets::{medium_font, strong_font};
 
 /// The narrowest scene, in logical pixels, that has room for the labels beside the control plane.
@@ -36,6 +37,8 @@ pub struct LabelSpace<'a> {
     pub notes: &'a [Rect],
     /// The replicas. They stand in the middle of the floor, where labels would cover them in a small scene.
     pub replicas: &'a [Rect],
+    /// The colors of the jobs that labels may be written on.
+    pub palette: Palette,
 }
 
 struct Placed {
@@ -70,7 +73,7 @@ pub fn paint_labels(
     for label in candidates {
         let mut taken = space.notes.iter().chain(painted.iter().map(|(_, rect)| rect));
         if space.free.contains_rect(label.rect) && !taken.any(|other| other.intersects(label.rect)) {
-            paint(painter, &label, colors);
+            paint(painter, &label, space.palette, colors);
             painted.push((label.text.text().to_owned(), label.rect));
         }
     }
@@ -145,7 +148,7 @@ fn more_position(free: Rect, at: Pos2) -> Pos2 {
     at + vec2(right, (0.27 * right).min(free.bottom() - 9.0 - at.y).max(0.0))
 }
 
-fn paint(painter: &Painter, label: &Placed, colors: &UiColours) {
+fn paint(painter: &Painter, label: &Placed, palette: Palette, colors: &UiColours) {
     let Placed { kind, text, rect } = label;
     let mut corner = rect.center() - text.size() / 2.0;
     let frame = |radius, fill, line| {
@@ -171,8 +174,9 @@ fn paint(painter: &Painter, label: &Placed, colors: &UiColours) {
     }
     let ink = match kind {
         LabelKind::Leader => colors.leader_text,
-        LabelKind::OnPart(true) => colors.on_accent,
-        LabelKind::OnPart(false) => colors.text,
+        LabelKind::OnPart(Surface::Plain) => colors.text,
+        LabelKind::OnPart(Surface::Silver) => Color32::BLACK,
+        LabelKind::OnPart(Surface::Job(color)) => ink_on(colors.job(palette, *color)),
         LabelKind::Replica | LabelKind::Head | LabelKind::Tag | LabelKind::Trouble(_) => colors.text,
         _ => colors.muted,
     };
@@ -219,6 +223,7 @@ mod tests {
                 free: Rect::from_x_y_ranges(0.0..=400.0, 0.0..=200.0),
                 notes: &[],
                 replicas: &replicas,
+                palette: Palette::Kinds,
             };
             painted = paint_labels(ui.painter(), space, &labels, UiColours::of_context(ui.ctx()));
         });

@@ -100,6 +100,11 @@ static LIGHT: UiColours = UiColours {
     swatch_edge: Color32::from_rgba_premultiplied(7, 10, 13, 71),
 };
 
+/// Black or white, whichever reads better on a job's color.
+pub(crate) fn ink_on(color: Color32) -> Color32 {
+    if color.intensity() > 0.53 { Color32::BLACK } else { Color32::WHITE }
+}
+
 impl UiColours {
     pub fn of_theme(theme: Theme) -> &'static UiColours {
         match theme {

@@ -66,11 +66,11 @@ fn copper_spine(draw_list: &mut DrawList, frame: &Frame, shape: &RackShape) {
         let x = side * (shape.size.x / 2.0 + 0.004);
         for rod in 0..COPPER_RODS {
             let z = 0.24 - 0.066 * f32::from(rod);
-            let size = Vec3::new(0.02, high - low, 0.022);
-            draw_list.block(&frame.moved(Vec3::new(x, low, z)), size, 0.004, MaterialId::Copper);
+            let size = Vec3::new(0.008, high - low, 0.018);
+            draw_list.block(&frame.moved(Vec3::new(x, low, z)), size, 0.0, MaterialId::Copper);
             let tray = shape.switch_tray(usize::from(rod) % shape.switch_trays).middle.y;
             let ends = [z, 0.36].map(|z| frame.point(Vec3::new(x + side * 0.008, tray, z)));
-            draw_list.bar(ends[0], ends[1], 0.014, MaterialId::Copper);
+            draw_list.bar(ends[0], ends[1], 0.01, MaterialId::Copper);
         }
     }
 }

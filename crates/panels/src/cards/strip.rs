@@ -7,7 +7,7 @@ use switchyard_view::cards::{Segment, StripCard};
 use super::line;
 use crate::access::Accessible;
 use crate::control::{take_top, text_width};
-use crate::ui_colours::UiColours;
+use crate::ui_colours::{UiColours, ink_on};
 use crate::widgets::{medium_font, strong_font};
 
 pub(super) const HEIGHT: f32 = 102.0;
@@ -78,7 +78,7 @@ fn paint_segment(ui: &Ui, whole: Rect, segment: &Segment, color: Color32) {
     let ink = match segment.kind {
         StretchKind::Saved => {
             painter.rect_filled(rect, 2.0, color);
-            if color.intensity() > 0.45 { Color32::BLACK } else { Color32::WHITE }
+            ink_on(color)
         }
         StretchKind::Unsaved => {
             painter.rect(rect, 2.0, color.gamma_multiply(0.35), Stroke::new(1.0, color), StrokeKind::Inside);

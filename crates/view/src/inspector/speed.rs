@@ -34,7 +34,12 @@ pub(super) fn complete(world: &World, job: JobId, view: &mut InspectorView) {
     match (&traffic.bottleneck, slowdown) {
         (Some(bottleneck), slowdown) if is_stalled || slowdown.is_some() => {
             view.chip(if is_stalled { "stalled" } else { "slowed down" }, Tone::Warn, None);
-            view.say(slowdown.map_or("is stalled".to_owned(), |longer| format!("takes {longer} per step")));
+            let percent = (100.0 * traffic.best.total() / traffic.now.total()).min(99.0);
+            view.say(if is_stalled {
+                "is stalled".to_owned()
+            } else {
+                format!("runs at {percent:.0}% of its best speed")
+            });
             view.detail = bottleneck_sentence(bottleneck);
         }
         _ => {

@@ -8,11 +8,11 @@ use switchyard_fabric::Part;
 use super::drawer::{CPUS, Component, Drawer, WIDTH};
 use super::fabric::SwitchRows;
 use super::face::RELIEF;
-use super::labels::{Label, LabelKind, rack_names};
+use super::labels::{Label, LabelKind, Surface, rack_names};
 use super::pick::{Bounds, bounds_of};
 use super::racks::{PlacedRack, full_racks};
 use crate::scene_hardware::{Condition, MIG_SLOTS, Network, OpenNode};
-use crate::scene_state::SceneState;
+use crate::scene_state::{Run, SceneState};
 
 /// A title and a line of explanation, tied to a point of the scene.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,44 +33,46 @@ pub fn close_up_labels(scene: &SceneState) -> Option<Vec<Label>> {
 }
 
 /// The words are left out, or shortened to their last one, where they would be wider than twice the way from `at` to `until`.
-fn on_part(at: Vec3, until: Vec3, text: String, is_bright: bool) -> Label {
-    Label { at, text, kind: LabelKind::OnPart(is_bright), thing: None, until: Some(until) }
+fn on_part(at: Vec3, until: Vec3, text: String, surface: Surface) -> Label {
+    Label { at, text, kind: LabelKind::OnPart(surface), thing: None, until: Some(until) }
 }
 
 fn in_drawer(scene: &SceneState, drawer: &Drawer) -> Vec<Label> {
     let Some((rack, place)) = scene.find_node(drawer.node) else { return Vec::new() };
     let (node, instances) = (&scene.racks[rack].nodes[place], scene.hardware.instances_on(drawer.node));
-    let on = |component: Component, reach: f32, text: String, is_bright: bool| {
+    let on = |component: Component, reach: f32, text: String, surface: Surface| {
         let at = drawer.pose.world(component.top());
-        on_part(at, drawer.pose.world(component.top() + Vec3::Z * reach * component.size.z), text, is_bright)
+        on_part(at, drawer.pose.world(component.top() + Vec3::Z * reach * component.size.z), text, surface)
     };
-    let unit = if scene.has_gpus { "GPU" } else { "CPUs" };
+    let surface = |run: Option<Run>| run.map_or(Surface::Plain, |run| Surface::Job(run.colour));
     let mut labels = Vec::new();
     for (index, slot) in node.slots.iter().enumerate() {
         if scene.has_gpus && instances.iter().all(|instance| usize::from(instance.slot) != index) {
             let mut gpu = drawer.gpu(index);
             gpu.size.y *= if slot.run.is_some() { 1.0 } else { 0.25 };
-            labels.push(on(gpu, 0.5, format!("{unit} {index}"), slot.run.is_some()));
+            labels.push(on(gpu, 0.5, format!("GPU {index}"), surface(slot.run)));
         }
     }
     for instance in instances {
         let mut component = drawer.instance(instance);
         component.size.y *= if instance.run.is_some() { 1.0 } else { 0.4 };
-        labels.push(on(component, 0.9, format!("{}g", instance.slices), instance.run.is_some()));
+        labels.push(on(component, 0.9, format!("{}g", instance.slices), surface(instance.run)));
     }
     let is_dead = |part| scene.hardware.condition(part) == Some(Condition::Dead);
     for index in
         (0..drawer.build.links.len()).filter(|index| !is_dead(Part::NvSwitch(drawer.node, *index as u32)))
     {
-        labels.push(on(drawer.switch(index), 0.72, format!("NVSwitch {index}"), true));
+        labels.push(on(drawer.switch(index), 0.6, format!("NVSwitch {index}"), Surface::Silver));
     }
     for nic in (0..drawer.build.nics).filter(|nic| !is_dead(Part::Nic(drawer.node, (*nic).into()))) {
         let mut component = drawer.nic(nic.into());
         component.at.z -= component.size.z / 4.0;
-        labels.push(on(component, 0.3, nic.to_string(), true));
+        labels.push(on(component, 0.3, nic.to_string(), Surface::Silver));
     }
     if drawer.build.nics > 0 {
-        labels.extend((0..CPUS).map(|index| on(drawer.cpu(index), 0.5, format!("CPU {index}"), false)));
+        labels.extend(
+            (0..CPUS).map(|index| on(drawer.cpu(index), 0.5, format!("CPU {index}"), Surface::Plain)),
+        );
     }
     labels
 }
@@ -81,7 +83,7 @@ fn on_switches(scene: &SceneState, network: &Network) -> Vec<Label> {
     for leaf in &network.leaves {
         let Some(bounds) = rows.leaf(network, *leaf) else { continue };
         let on_front = |x: f32| bounds.pose.world(bounds.size * Vec3::new(x, 0.6, 0.5));
-        labels.push(on_part(on_front(0.0), on_front(0.5), format!("Leaf {leaf}"), false));
+        labels.push(on_part(on_front(0.0), on_front(0.5), format!("Leaf {leaf}"), Surface::Plain));
     }
     let middle = network.spines.get(network.spines.len() / 2).and_then(|spine| rows.spine(network, *spine));
     if let Some(spine) = middle {
@@ -112,7 +114,7 @@ pub fn node_names(scene: &SceneState) -> Vec<Label> {
                 point(0.0),
                 point(0.4),
                 scene.node_name(node.id).replace(' ', "\u{a0}"),
-                false,
+                Surface::Plain,
             ));
         }
     }

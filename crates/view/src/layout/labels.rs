@@ -59,8 +59,18 @@ pub enum LabelKind {
     Tag,
     /// Name of a node that is not up, beside its tray.
     Trouble(Health),
-    /// Written on a component or a node's face. The flag says whether that surface is bright.
-    OnPart(bool),
+    /// Written on a component or a node's face.
+    OnPart(Surface),
+}
+
+/// What a label is written on, which decides the color of its text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Surface {
+    /// Dark in the dark theme, and light in the light one.
+    Plain,
+    Silver,
+    /// The number of a job's color.
+    Job(u8),
 }
 
 /// Metres from the last replica to the words about the committed line.
@@ -76,7 +86,26 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
     queue_positions(scene, &mut out);
     out.extend(rest_of_queue(scene));
     out.extend(reservation(scene));
+    out.extend(nvl72_parts(scene));
     out
+}
+
+/// Names the parts that only an NVL72 rack has, beside the first row.
+fn nvl72_parts(scene: &SceneState) -> Vec<Label> {
+    let row: Vec<PlacedRack<'_>> =
+        full_racks(scene).filter(|placed| placed.place.row == 0 && placed.shape.switch_trays > 0).collect();
+    let Some((first, last)) = row.first().zip(row.last()) else { return Vec::new() };
+    let label = |at, text, kind| Label { at, text, kind, thing: None, until: None };
+    let trays = first.shape.switch_tray(first.shape.switch_trays / 2).point(0.0) - Vec3::X * 1.2;
+    let spine = Vec3::new(1.15, 0.75 * last.shape.size.y, 0.0);
+    vec![
+        label(
+            first.place.pose.world(trays),
+            counted(first.shape.switch_trays as u64, "NVSwitch tray"),
+            LabelKind::Row,
+        ),
+        label(last.place.pose.world(spine), "Copper\nNVLink spine".to_owned(), LabelKind::Aside),
+    ]
 }
 
 /// The few labels of the first screen: the parts of the scene, and the leader. Replicas are named once the control plane has
@@ -96,7 +125,10 @@ pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
         out.iter_mut().for_each(|leader| "Leader".clone_into(&mut leader.text));
     }
     if let Some(first) = rack_places(scene.racks.len()).first() {
-        let beside = first.pose.world(Vec3::new(-RACK.x * 1.25, RACK.y * 0.45, RACK.z / 2.0));
+        // An NVL72 has its switch trays at half height.
+        let height = if scene.hardware.build.rack_switches > 0 { 0.9 } else { 0.45 };
+        let beside = first.pose.world(Vec3::new(-RACK.x * 1.25, RACK.y * height, RACK.z / 2.0));
+        out.extend(nvl72_parts(scene));
         out.push(Label {
             kind: LabelKind::Row,
             ..part(beside, if scene.has_gpus { "GPU nodes" } else { "Nodes" })
