@@ -303,8 +303,9 @@ impl Fabric {
             )
         } else {
             let gpus = model.work.exchanges[0].map_or(0, |exchange| exchange.size);
-            let groups = if gpus > 0 { format!(" for its groups of {gpus}") } else { String::new() };
-            format!("Its GPUs are split unevenly{groups} over {domains} {kind}.")
+            let groups =
+                if gpus > 0 { format!(", which splits its groups of {gpus}") } else { String::new() };
+            format!("Its GPUs are spread unevenly over {domains} {kind}{groups}.")
         };
         Some(Bottleneck {
             part: None,

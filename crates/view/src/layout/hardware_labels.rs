@@ -70,9 +70,7 @@ fn in_drawer(scene: &SceneState, drawer: &Drawer) -> Vec<Label> {
         labels.push(on(component, 0.3, nic.to_string(), Surface::Silver));
     }
     if drawer.build.nics > 0 {
-        labels.extend(
-            (0..CPUS).map(|index| on(drawer.cpu(index), 0.5, format!("CPU {index}"), Surface::Plain)),
-        );
+        labels.extend((0..CPUS).map(|index| on(drawer.cpu(index), 0.5, "CPU".to_owned(), Surface::Plain)));
     }
     labels
 }
@@ -83,7 +81,7 @@ fn on_switches(scene: &SceneState, network: &Network) -> Vec<Label> {
     for leaf in &network.leaves {
         let Some(bounds) = rows.leaf(network, *leaf) else { continue };
         let on_front = |x: f32| bounds.pose.world(bounds.size * Vec3::new(x, 0.6, 0.5));
-        labels.push(on_part(on_front(0.0), on_front(0.5), format!("Leaf {leaf}"), Surface::Plain));
+        labels.push(on_part(on_front(0.0), on_front(0.38), format!("Leaf {leaf}"), Surface::Plain));
     }
     let middle = network.spines.get(network.spines.len() / 2).and_then(|spine| rows.spine(network, *spine));
     if let Some(spine) = middle {
