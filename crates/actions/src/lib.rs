@@ -24,6 +24,7 @@ pub mod past;
 pub mod policy;
 pub mod queue;
 pub mod quorum;
+pub mod requests;
 pub mod resolve;
 pub mod selection;
 pub mod sizes;

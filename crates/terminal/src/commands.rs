@@ -3,15 +3,15 @@
 use super::context::Context;
 use super::options::Options;
 use super::{
-    Printed, filters, help, inject, job_output, kubectl, metrics, refuse, remote, sacct, sacctmgr, scontrol,
-    sdiag, sinfo, sprio, squeue, sreport, sshare, submit,
+    Printed, filters, help, inject, job_output, kubectl, launch, metrics, nccl, refuse, remote, sacct,
+    sacctmgr, sbatch, scontrol, sdiag, sinfo, sprio, squeue, sreport, sshare,
 };
 
 #[derive(Clone, Copy)]
 pub(super) enum Body {
     /// It asks the cluster.
     Source(fn(&Context<'_>, &Options<'_>) -> Printed),
-    /// It hands its words to another host.
+    /// It hands some of its words to another host or program, so it reads them itself.
     Remote(fn(&Context<'_>, &[&str]) -> Printed),
     /// It works on the lines of the command before it.
     Filter(fn(&Options<'_>, &[&str]) -> Printed),
@@ -46,6 +46,8 @@ impl Program {
             "egrep" => "grep",
             "less" | "more" => "cat",
             "man" => "help",
+            "mpiexec" => "mpirun",
+            _ if nccl::collective_of(name).is_some() => "all_reduce_perf",
             other => other,
         };
         PROGRAMS.iter().find(|program| program.name == name)
@@ -70,8 +72,10 @@ pub(super) static PROGRAMS: &[Program] = &[
     program("scontrol", scontrol::OPTIONS, Source(scontrol::scontrol)).with_operands(),
     program("scancel", scontrol::CANCEL_OPTIONS, Source(scontrol::scancel)).with_operands(),
     program("sacctmgr", sacctmgr::OPTIONS, Source(sacctmgr::sacctmgr)).with_operands(),
-    program("sbatch", submit::SBATCH_OPTIONS, Source(submit::sbatch)),
-    program("srun", submit::SRUN_OPTIONS, Source(submit::srun)).with_operands(),
+    program("sbatch", sbatch::OPTIONS, Remote(sbatch::sbatch)),
+    program("srun", launch::SRUN_OPTIONS, Remote(launch::srun)),
+    program("mpirun", launch::MPIRUN_OPTIONS, Remote(launch::mpirun)),
+    program("all_reduce_perf", nccl::OPTIONS, Source(nccl::on_login_host)),
     program("ssh", "", Remote(remote::ssh)),
     program("pdsh", "", Remote(remote::pdsh)),
     program("ping", "-c=COUNT", Source(remote::ping)).with_operands(),

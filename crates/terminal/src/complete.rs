@@ -1,12 +1,10 @@
 //! What Tab offers: commands, options, and the names that this cluster has.
 
-use switchyard_sim::operations::FaultKind;
-
 use super::commands::{Body, PROGRAMS, Program};
 use super::context::{Context, user_name};
 use super::options::{entry, names};
 use super::selection::named;
-use super::{kubectl, remote, scontrol, show};
+use super::{inject, kubectl, nccl, remote, reservations, sbatch, scontrol, show};
 
 /// How a line could go on: whole lines that begin with it.
 pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
@@ -16,7 +14,7 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
     let mut words: Vec<&str> =
         command.split([' ', '=']).filter(|word| !matches!(*word, "" | "sudo" | "xargs")).collect();
     words.pop_if(|word| word.ends_with(','));
-    let known = words.first().and_then(|name| Program::named(name)).map_or("", |program| program.options);
+    let known = options_after(&words);
     let mut found: Vec<String> = Vec::new();
     let mut offer = |word: &str| {
         // Slurm's keys may be written in any case.
@@ -36,8 +34,12 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
         }
         "OPTIONS" => known.split(", ").filter_map(|entry| names(entry).take(2).last()).for_each(offer),
         "HOSTS" => world.fleet().nodes().iter().map(|node| &*node.name).chain(["ctl", "dbd"]).for_each(offer),
-        "REMOTE" => remote::COMMANDS.iter().for_each(|command| offer(command.0)),
-        "FAULTS" => FaultKind::ALL.iter().for_each(|kind| offer(kind.word())),
+        "REMOTE" => {
+            let benchmarks = nccl::PROGRAMS.split(' ').filter(|_| world.fabric().is_some());
+            remote::COMMANDS.iter().map(|command| command.0).chain(benchmarks).for_each(offer);
+        }
+        "RESERVATION" => world.site().reservations.iter().for_each(|reservation| offer(&reservation.name)),
+        "FAULTS" => inject::kinds(context).for_each(|kind| offer(kind.word())),
         "NODES" => world.fleet().nodes().iter().for_each(|node| offer(&node.name)),
         "PARTITIONS" => context.partitions().iter().for_each(|partition| offer(&partition.name)),
         "QOS" => world.site().qos.iter().for_each(|qos| offer(&qos.name)),
@@ -59,17 +61,51 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
     found
 }
 
+/// The options of the program that was named last: `ssh`, `srun` and `sbatch` start another one.
+fn options_after(words: &[&str]) -> &'static str {
+    match words {
+        [.., "nvidia-smi", "topo"] => "-m",
+        [.., "nvidia-smi", "nvlink"] => "-s",
+        [.., "nvidia-smi", "mig"] => "-lgi, -lgip, -lgipp",
+        _ if words.iter().any(|word| nccl::collective_of(word).is_some()) => nccl::OPTIONS,
+        ["sbatch", rest @ ..] if rest.iter().any(|word| word.ends_with(".sh")) => sbatch::SCRIPT_OPTIONS,
+        _ => words.first().and_then(|name| Program::named(name)).map_or("", |program| program.options),
+    }
+}
+
 /// The words that may follow these, or their kind in capitals.
 fn expected(words: &[&str], options: &'static str) -> &'static str {
     let value = words.last().and_then(|last| entry(options, last)?.split_once('=')).map(|(_, value)| value);
-    let key = |word| scontrol::keyword("jobid nodename state reason timelimit", word);
+    let key = |word| scontrol::keyword(scontrol::UPDATE_KEYS, word);
     match (words, value) {
         (["sreport", ..], Some("UNIT")) => "hourper hours minper minutes percent seconds secper",
         (["sinfo", ..], Some("STATES")) => "allocated down drain idle mixed reserved",
         (_, Some("STATES")) => "all cancelled completed failed pending preempted running timeout",
-        (_, Some(kind @ ("NODES" | "PARTITIONS" | "QOS" | "USERS" | "ACCOUNTS" | "JOBS" | "wide"))) => kind,
+        (
+            _,
+            Some(
+                kind @ ("NODES" | "PARTITIONS" | "QOS" | "USERS" | "ACCOUNTS" | "JOBS" | "RESERVATION"
+                | "wide"),
+            ),
+        ) => kind,
+        (_, Some("PROFILE")) => sbatch::PROFILES,
         (_, Some(_)) => "",
         ([] | ["help" | "man"], _) => "COMMANDS",
+        (["sbatch", ..], _) if options == sbatch::OPTIONS => "train.sh",
+        (["srun" | "mpirun", ..], _) if options != nccl::OPTIONS => nccl::PROGRAMS,
+        (["ssh" | "pdsh", .., "nvidia-smi"], _) => "mig nvlink topo",
+        (["scontrol", "create"], _) => "reservation",
+        (["scontrol", "create", .., last], _) => match scontrol::keyword(reservations::KNOWN, last) {
+            Some("accounts") => "ACCOUNTS",
+            Some("users") => "USERS",
+            Some("nodes") => "NODES",
+            Some("flags") => "IGNORE_JOBS MAINT",
+            Some(key) if key.len() == last.len() => "",
+            _ => reservations::KEYS,
+        },
+        (["scontrol", "delete"], _) => "ReservationName=",
+        (["scontrol", "delete", _] | ["scontrol", "show", "reservation"], _) => "RESERVATION",
+        (["inject" | "repair", fault], _) if inject::starts_with_node(fault) => "NODES",
         (["su"], _) => "USERS",
         (["sreport"], _) => "cluster",
         (["sreport", "cluster"], _) => "utilization",
@@ -98,7 +134,7 @@ fn expected(words: &[&str], options: &'static str) -> &'static str {
                 (_, Some("nodename")) => "NODES",
                 (_, Some("state")) => "down drain resume",
                 (_, Some(_)) => "",
-                (Some("jobid"), _) => "TimeLimit=",
+                (Some("jobid"), _) => "Nice= Priority= TimeLimit=",
                 (Some(_), _) => "Reason= State=",
                 (None, _) => "JobId= NodeName=",
             }

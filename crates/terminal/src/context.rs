@@ -7,7 +7,8 @@ use std::sync::Arc;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::queue::{Waiter, Waiters};
 use switchyard_experiment::now::LiveCluster;
-use switchyard_model::{JobId, NodeId, Partition, Resources};
+use switchyard_fabric::Fabric;
+use switchyard_model::{JobId, NodeId, Partition, Resources, SimTime};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Endpoint, LeaderController, World};
 use switchyard_workload::slurm_conf::expand_hosts;
@@ -100,8 +101,27 @@ impl<'a> Context<'a> {
         }
     }
 
+    /// The hardware, for a command that can't answer without it.
+    pub(super) fn fabric(&self, command: &str) -> Result<&'a Fabric, Complaint> {
+        self.world.fabric().ok_or_else(|| {
+            Complaint(format!(
+                "{command}: this cluster has no hardware model\nChoose a hardware preset under New cluster, or set \"hardware\" in the scenario."
+            ))
+        })
+    }
+
+    /// A time at which something should start or end. As in Slurm, a time of day that has passed means tomorrow.
+    pub(super) fn future_moment(&self, text: &str) -> Option<SimTime> {
+        let at = self.calendar.parse(text, self.now)?;
+        let is_time_of_day =
+            text.contains(':') && text.chars().all(|letter| letter.is_ascii_digit() || letter == ':');
+        let at = if is_time_of_day && at < self.now { at + 86_400 } else { at };
+        Some(SimTime::from_secs(at.clamp(self.now, self.now + 10 * 365 * 86_400) as u64))
+    }
+
     pub(super) fn has_user(&self, name: &str) -> bool {
         name == "root"
+            || self.world.site().reservations.iter().any(|one| one.users.iter().any(|user| **user == *name))
             || self.world.jobs().iter().any(|job| user_name(&job.spec.user) == name)
             || self.world.site().associations.iter().any(|one| one.user.as_deref() == Some(name))
     }

@@ -19,7 +19,7 @@ const fn tool(usage: &'static str, about: &'static str) -> Tool {
 }
 
 /// All commands, in the order of `help`.
-pub const TOOLS: [Tool; 44] = [
+pub const TOOLS: [Tool; 55] = [
     tool(
         "sinfo [-N] [-l] [-s] [-R] [-o FORMAT]",
         "List nodes by partition and state (-R shows drain reasons)",
@@ -32,6 +32,7 @@ pub const TOOLS: [Tool; 44] = [
     tool("sdiag", "Show controller and scheduler statistics"),
     tool("scontrol show job|node|partition [NAME]", "Show details of jobs, nodes or partitions"),
     tool("scontrol show config|reservation|licenses", "Show the configuration, reservations or licenses"),
+    tool("scontrol show topology [NAME]", "Show the blocks or switches that the scheduler places jobs by"),
     tool("scontrol show hostnames|hostlist NODES", "Expand or compress a node list such as n[06-07]"),
     tool("scontrol ping", "Check which controller replicas are up"),
     tool("scontrol hold|release|requeue JOBS", "Hold, release or requeue jobs"),
@@ -39,21 +40,43 @@ pub const TOOLS: [Tool; 44] = [
         "scontrol update JobId=JOBS TimeLimit=TIME",
         "Change a time limit, for example to 30 (minutes), 1:30:00 or +10",
     ),
+    tool("scontrol update JobId=JOBS Priority=N|Nice=N", "Change the priority of pending jobs"),
     tool(
         "scontrol update NodeName=NODES State=drain|down|resume Reason=TEXT",
         "Take nodes out of service or return them to service",
     ),
+    tool(
+        "scontrol create reservation KEY=VALUE ...",
+        "Reserve nodes, for example with StartTime=now+1hour Duration=30 NodeCnt=2 Users=ada",
+    ),
+    tool("scontrol delete ReservationName=NAME", "Delete a reservation"),
     tool("scancel [JOBS] [-u USER] [-t STATE]", "Cancel jobs, for example 7,8 or 4711_[1-3]"),
     tool("sacctmgr show assoc [account=NAME] [user=NAME]", "List accounts and their limits"),
+    tool(
+        "sbatch [--gpus=COUNT] [-t TIME] train.sh",
+        "Submit a training job (the script takes --profile, --duration and --checkpoint)",
+    ),
     tool("sbatch [-N COUNT] --wrap hostname|'sleep SECS'", "Submit a test job that uses whole nodes"),
     tool("srun [-w NODE] hostname", "Check that the controller can launch a task on a node"),
+    tool("srun -N COUNT|-w NODES all_reduce_perf -g 8", "Measure a collective across nodes"),
+    tool("mpirun -H NODE:8,NODE:8 all_reduce_perf", "Do the same without Slurm, even on drained nodes"),
+    tool(
+        "ssh NODE all_reduce_perf -b 8 -e 8G -f 2 -g 8",
+        "Measure it inside a node (also alltoall_perf, all_gather_perf and reduce_scatter_perf)",
+    ),
     tool("cat slurm-JOB.out", "Show a job's output"),
     tool(
         "ssh NODE nvidia-smi [-q [-d ECC,ROW_REMAPPER]]",
         "Show a node's GPUs (also supports --query-gpu with --format=csv)",
     ),
+    tool("ssh NODE nvidia-smi topo -m", "Show how a node's GPUs and NICs are connected"),
+    tool("ssh NODE nvidia-smi nvlink -s [-i GPU]", "Show the speed of each NVLink"),
+    tool(
+        "ssh NODE nvidia-smi mig -lgi|-lgip|-lgipp",
+        "List MIG instances, the profiles that still fit, or their legal placements",
+    ),
     tool("ssh NODE nvidia-smi --gpu-reset -i GPU", "Reset a GPU after a memory error"),
-    tool("ssh NODE perfquery|ibstat", "Show the counters or state of a node's fabric port"),
+    tool("ssh NODE perfquery|ibstat", "Show the counters or state of a node's fabric ports"),
     tool(
         "ssh HOST journalctl [-u UNIT] [-p err] [-b -1]",
         "Show the logs of a node, ctl or dbd (dmesg shows the kernel log)",
@@ -70,7 +93,7 @@ pub const TOOLS: [Tool; 44] = [
     tool("curl NODE/metrics", "Show the metrics that a node exports"),
     tool(
         "inject|repair [FAULT TARGET]",
-        "Inject or repair a silent fault (omit the arguments to list faults)",
+        "Inject or repair a silent or hardware fault (omit the arguments to list faults)",
     ),
     tool("daemon [reaper|validator|ports MODE]", "Set an automation daemon to off, observe or enforce"),
     tool("kubectl get nodes|pods|events [-A] [-o wide]", "List nodes, pods or events"),
@@ -104,6 +127,7 @@ fn usages(name: Option<&str>) -> String {
                 .split(' ')
                 .next()
                 .is_some_and(|first| first.split('|').any(|word| Some(word) == name))
+            || name.is_some_and(|name| name.ends_with("_perf") && tool.usage.contains(name))
     });
     tools.map(|tool| format!("{:49}  {}\n", tool.usage, tool.about)).collect()
 }

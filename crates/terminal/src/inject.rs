@@ -19,8 +19,23 @@ fn targets(kind: FaultKind) -> &'static str {
         Scope::AnyNodes => " [NODE]",
         Scope::Gpu => " NODE GPU",
         Scope::Job => " JOB",
+        Scope::NvSwitch => " NODE NVSWITCH",
+        Scope::Nic => " NODE NIC",
+        Scope::Leaf => " LEAF",
+        Scope::Spine => " SPINE",
         _ => "",
     }
+}
+
+/// Whether the target of the fault with this name begins with a node.
+pub(super) fn starts_with_node(word: &str) -> bool {
+    FaultKind::try_from(word.to_owned()).is_ok_and(|kind| targets(kind).contains("NODE"))
+}
+
+/// The faults that this cluster can have.
+pub(super) fn kinds(context: &Context<'_>) -> impl Iterator<Item = FaultKind> {
+    let has_hardware = context.world.fabric().is_some();
+    FaultKind::injectable().filter(move |kind| has_hardware || !kind.is_hardware())
 }
 
 fn fault(context: &Context<'_>, options: &Options<'_>) -> Result<Option<Fault>, Complaint> {
@@ -34,6 +49,7 @@ fn fault(context: &Context<'_>, options: &Options<'_>) -> Result<Option<Fault>, 
         Ok(&[node]) => Ok(Some(node)),
         _ => Err(options.invalid("node", name)),
     };
+    let index = |text: &str| options.number(text).map(|index| Some(index as u32));
     let mut fault = Fault::new(kind);
     match (kind.scope(), rest) {
         (Scope::Cluster | Scope::AnyNodes, []) => {}
@@ -42,6 +58,10 @@ fn fault(context: &Context<'_>, options: &Options<'_>) -> Result<Option<Fault>, 
         (Scope::Gpu, [name, gpu]) => {
             (fault.node, fault.gpu) = (node(name)?, Some(options.number(gpu)?.min(999) as u32));
         }
+        (Scope::NvSwitch, [name, chip]) => (fault.node, fault.nvswitch) = (node(name)?, index(chip)?),
+        (Scope::Nic, [name, nic]) => (fault.node, fault.nic) = (node(name)?, index(nic)?),
+        (Scope::Leaf, [leaf]) => fault.leaf = index(leaf)?,
+        (Scope::Spine, [spine]) => fault.spine = index(spine)?,
         (Scope::Job, [job]) => fault.job = Some(JobId(job.parse().map_err(|_| options.invalid("job", job))?)),
         _ => return refuse!("usage: {} {word}{}", options.tool, targets(kind)),
     }
@@ -58,9 +78,8 @@ fn give(context: &Context<'_>, command: Command) -> Printed {
 pub(super) fn inject(context: &Context<'_>, options: &Options<'_>) -> Printed {
     match fault(context, options)? {
         Some(fault) => give(context, Command::Inject(fault)),
-        None => Ok(FaultKind::ALL
-            .iter()
-            .map(|kind| format!("inject {:30}{}\n", kind.word().to_owned() + targets(*kind), kind.about()))
+        None => Ok(kinds(context)
+            .map(|kind| format!("inject {:30}{}\n", kind.word().to_owned() + targets(kind), kind.about()))
             .collect()),
     }
 }
@@ -71,13 +90,13 @@ pub(super) fn repair(context: &Context<'_>, options: &Options<'_>) -> Printed {
         return give(context, Command::Repair(fault));
     }
     let mut out = String::new();
-    for Fault { kind, node, gpu, job, account, .. } in
+    for Fault { kind, node, gpu, job, account, nvswitch, nic, leaf, spine, .. } in
         context.world.operations().active().iter().map(|outage| &outage.fault)
     {
         let node = node.map(|node| node_name(context.world.fleet(), node));
         let named = [
             node,
-            gpu.map(|gpu| gpu.to_string()),
+            gpu.or(*nvswitch).or(*nic).or(*leaf).or(*spine).map(|index| index.to_string()),
             job.map(|job| job.to_string()),
             account.as_deref().map(str::to_owned),
         ];

@@ -55,7 +55,7 @@ pub(super) fn tres(of: &Resources, nodes: usize) -> String {
 pub(super) fn features(all: &[Arc<str>], separator: &str) -> Cell {
     let is_real = |name: &&str| {
         !matches!(name.split_once(':'), Some(("only" | "not" | "selector", _)))
-            && switchyard_model::NamedResources::parse_feature(name).is_none()
+            && switchyard_model::JobConstraints::is_plain_feature(name)
     };
     Cell::or_null(&all.iter().map(|name| &**name).filter(is_real).collect::<Vec<_>>().join(separator))
 }

@@ -14,14 +14,18 @@ mod inject;
 mod job;
 mod job_output;
 mod kubectl;
+mod launch;
 mod metrics;
+mod nccl;
 mod node;
 mod options;
 mod pattern;
 mod remote;
 mod report;
+mod reservations;
 mod sacct;
 mod sacctmgr;
+mod sbatch;
 mod scontrol;
 mod sdiag;
 mod selection;
@@ -34,7 +38,6 @@ mod sprio;
 mod squeue;
 mod sreport;
 mod sshare;
-mod submit;
 mod table;
 mod times;
 
@@ -130,6 +133,10 @@ fn run(context: &Context<'_>, line: &str) -> Printed {
 mod tests;
 #[cfg(test)]
 mod tests_faults;
+#[cfg(test)]
+mod tests_hardware;
+#[cfg(test)]
+mod tests_requests;
 #[cfg(test)]
 mod tests_shell;
 #[cfg(test)]

@@ -25,6 +25,24 @@ pub(super) fn entry(known: &'static str, name: &str) -> Option<&'static str> {
 impl<'a> Options<'a> {
     /// `known` reads `-h --noheader, -u --user=USERS`. Any other option is refused.
     pub(super) fn parse(tool: &'a str, known: &'static str, words: &[&'a str]) -> Result<Self, Complaint> {
+        Self::read(tool, known, words, false)
+    }
+
+    /// For a command that starts a program: everything from the first operand on belongs to that program.
+    pub(super) fn parse_leading(
+        tool: &'a str,
+        known: &'static str,
+        words: &[&'a str],
+    ) -> Result<Self, Complaint> {
+        Self::read(tool, known, words, true)
+    }
+
+    fn read(
+        tool: &'a str,
+        known: &'static str,
+        words: &[&'a str],
+        stops_at_operand: bool,
+    ) -> Result<Self, Complaint> {
         let mut options = Options { tool, given: Vec::new(), operands: Vec::new() };
         let find = |name: &str| match entry(known, name) {
             Some(entry) => Ok((names(entry).next().unwrap_or_default(), entry.contains('='))),
@@ -66,6 +84,9 @@ impl<'a> Options<'a> {
                 }
             } else {
                 options.operands.push(word);
+                if stops_at_operand {
+                    options.operands.extend(words.by_ref());
+                }
             }
         }
         Ok(options)
@@ -97,6 +118,18 @@ impl<'a> Options<'a> {
 
     pub(super) fn number(&self, text: &str) -> Result<usize, Complaint> {
         text.parse::<u32>().map(|number| number as usize).map_err(|_| self.invalid("number", text))
+    }
+
+    /// The value of an option that counts something, if it is given. Zero is invalid.
+    pub(super) fn count(&self, key: &str, what: &str) -> Result<Option<u32>, Complaint> {
+        let read =
+            |text: &str| text.parse().ok().filter(|count| *count > 0).ok_or_else(|| self.invalid(what, text));
+        self.value(key).map(read).transpose()
+    }
+
+    /// Whether no other options than these are given.
+    pub(super) fn has_only(&self, keys: &[&str]) -> bool {
+        self.given.iter().all(|(key, _)| keys.contains(key))
     }
 
     pub(super) fn invalid(&self, what: &str, found: &str) -> Complaint {

@@ -1,6 +1,7 @@
 //! `scontrol` and `scancel`: what an operator orders.
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::requests::set_priority;
 use switchyard_model::{JobId, SimDuration, slurm_time};
 use switchyard_sim::{Command, Op, Order, OrderError, World};
 
@@ -9,10 +10,11 @@ use super::job::JobRow;
 use super::options::Options;
 use super::selection::{JobName, filter, named, states};
 use super::squeue::FILTERS;
-use super::{Complaint, Printed, refuse, show};
+use super::{Complaint, Printed, refuse, reservations, show};
 
 pub(super) const OPTIONS: &str = "-a --all, -d --details, -o --oneliner";
-pub(super) const KEYWORDS: &str = "hold ping release requeue show update";
+pub(super) const KEYWORDS: &str = "create delete hold ping release requeue show update";
+pub(super) const UPDATE_KEYS: &str = "jobid nodename state reason timelimit priority nice";
 pub(super) const CANCEL_OPTIONS: &str = "-A --account=ACCOUNTS, --me, -n --name --jobname=NAMES, -p --partition=PARTITIONS, -Q --quiet, \
     -q --qos=QOS, -R --reservation=NAME, -t --state --states=STATES, -u --user=USERS, -v --verbose, -w --nodelist=NODES";
 
@@ -69,6 +71,8 @@ pub(super) fn scontrol(context: &Context<'_>, options: &Options<'_>) -> Printed 
     {
         Some("show") => return show::show(context, options, rest),
         Some("update") => return update(context, options, rest),
+        Some("create") => return reservations::create(context, rest),
+        Some("delete") => return reservations::delete(context, rest),
         Some("ping") if rest.is_empty() => return Ok(ping(context.world)),
         Some("ping") => return refuse!("too many arguments for keyword:{word}"),
         Some("hold") => Order::Hold,
@@ -98,7 +102,9 @@ fn order_jobs(
             Some(OrderError::IsSo) if has_open_orders(context.world) => failed("No change yet"),
             Some(OrderError::IsSo) => {}
             Some(OrderError::HasEnded(_)) => failed("Job has already finished"),
-            Some(OrderError::Runs(_)) => failed("Job is no longer pending execution"),
+            Some(OrderError::Runs(_) | OrderError::HasStarted(_)) => {
+                failed("Job is no longer pending execution")
+            }
             Some(OrderError::Waits(_)) => failed("Job is pending execution"),
             Some(error) => {
                 failed("Requested time limit is invalid");
@@ -116,7 +122,7 @@ pub(super) fn has_open_orders(world: &World) -> bool {
 
 fn update(context: &Context<'_>, options: &Options<'_>, settings: &[&str]) -> Printed {
     let (mut jobs, mut nodes, mut state, mut reason, mut limit) = (None, None, None, None, None);
-    let mut words = settings.iter();
+    let (mut rank, mut words) = (None, settings.iter());
     while let Some(setting) = words.next() {
         // `scontrol update job 7 ...` is common, too.
         let apart = || Some((keyword("jobid nodename", setting)?, *words.next()?));
@@ -124,13 +130,20 @@ fn update(context: &Context<'_>, options: &Options<'_>, settings: &[&str]) -> Pr
             return refuse!("Invalid input: {setting}\nRequest aborted\nQuote values that contain spaces.");
         };
         let name = key.trim_end_matches(['+', '-']);
-        match keyword("jobid nodename state reason timelimit", name) {
+        match keyword(UPDATE_KEYS, name) {
             Some("jobid") => jobs = Some(value),
             Some("nodename") => nodes = Some(value),
             Some("state") => state = Some(value),
             Some("reason") => reason = Some(value),
             Some("timelimit") => limit = Some(format!("{}{value}", &key[name.len()..])),
+            Some(key @ ("priority" | "nice")) => rank = Some((key, value)),
             _ => return refuse!("Update of this parameter is not supported: {setting}\nRequest aborted"),
+        }
+    }
+    if let (Some(jobs), Some((key, value)), None) = (jobs, rank, nodes) {
+        update_priority(context, options, jobs, key, value)?;
+        if limit.is_none() {
+            return Ok(String::new());
         }
     }
     match (jobs, limit, nodes, state.or(reason)) {
@@ -147,9 +160,41 @@ fn update(context: &Context<'_>, options: &Options<'_>, settings: &[&str]) -> Pr
             update_nodes(context, nodes, state, reason.filter(|reason| !reason.is_empty()))
         }
         _ => refuse!(
-            "No changes specified\nUse JobId=JOBS TimeLimit=TIME, or NodeName=NODES State=STATE Reason=TEXT"
+            "No changes specified\nUse JobId=JOBS with TimeLimit=TIME, Priority=NUMBER or Nice=NUMBER, or NodeName=NODES State=STATE Reason=TEXT"
         ),
     }
+}
+
+/// `key` is `priority` or `nice`.
+fn update_priority(
+    context: &Context<'_>,
+    options: &Options<'_>,
+    jobs: &str,
+    key: &str,
+    value: &str,
+) -> Printed {
+    let is_nice = key == "nice";
+    let number = value.parse::<i32>().ok().filter(|number| is_nice || *number >= 0);
+    let number = number
+        .ok_or_else(|| options.invalid(if is_nice { "Nice value" } else { "Priority value" }, value))?;
+    if !is_nice && number == 0 {
+        // In Slurm, a held job is one with priority 0.
+        return order_jobs(context, options, &[jobs], &|row| Order::Hold(row.spec.id));
+    }
+    if context.world.policy().order.multifactor().is_none() {
+        return refuse!(
+            "slurm_update error: Requested operation not supported on this system\n(The scheduling policy doesn't use priorities. Switch to one that does, such as multifactor-easy.)"
+        );
+    }
+    order_jobs(context, options, &[jobs], &|row| {
+        let job = row.spec.id;
+        match is_nice {
+            true => Order::SetNice { job, nice: number },
+            // A job without a priority isn't pending, and any order says so.
+            false => set_priority(context.world, job, number.into())
+                .unwrap_or(Order::SetNice { job, nice: row.spec.terms.nice }),
+        }
+    })
 }
 
 fn update_nodes(context: &Context<'_>, list: &str, state: Option<&str>, reason: Option<&str>) -> Printed {

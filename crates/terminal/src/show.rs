@@ -1,6 +1,6 @@
 //! `scontrol show`: records in the layout of Slurm's `src/api/*_info.c`, without the keys that are not simulated.
 
-use switchyard_model::{NodeId, Resources, Shape};
+use switchyard_model::{JobOption, NodeId, Resources, Shape, TopologyRow};
 use switchyard_sim::JobState;
 use switchyard_workload::slurm_conf::expand_hosts;
 
@@ -18,14 +18,15 @@ use super::table::{Cell, check_size};
 use super::times::{elapsed_in_full, second, seconds};
 use super::{Complaint, Printed, refuse};
 
-pub(super) const ENTITIES: &str = "config hostlist hostnames job licenses node partition reservation";
+pub(super) const ENTITIES: &str =
+    "config hostlist hostnames job licenses node partition reservation topology";
 
 // Layouts are lines of keys. `Key=Field` takes its value from a field of another name.
 const JOB: &str = "JobId=JobID ArrayJobId=ArrayJobID ArrayTaskId=ArrayTaskID JobName\nUserId=User\nPriority=PriorityLong Nice Account QOS\n\
     JobState=State Reason Dependency\nRequeue Restarts=RestartCnt ExitCode\nRunTime=Elapsed TimeLimit=Timelimit\nSubmitTime EligibleTime\n\
     StartTime EndTime\nPreemptTime\nScheduler\nPartition\nReqNodeList ExcNodeList\n\
     NodeList SchedNodeList=SchedNodes\nBatchHost\nNumNodes NumCPUs NumTasks CPUs/Task=MinCpus\nTRES=tres\n\
-    Nodes\nMinCPUsNode=MinCpus MinMemoryNode MinMemoryCPU\nFeatures=Feature\nReservation\nOverSubscribe Licenses\nTresPerNode=gres TresPerTask=tres-per-task";
+    Nodes\nMinCPUsNode=MinCpus MinMemoryNode MinMemoryCPU\nFeatures=Feature\nReservation\nOverSubscribe Licenses\nSwitches\nSegmentSize\nTresPerNode=gres TresPerTask=tres-per-task";
 const NODE: &str = "NodeName=NodeHost\nCPUAlloc CPUTot=CPUs\nAvailableFeatures=Features\nActiveFeatures=Features\nGres\nGresDrain\nGresUsed\n\
     NodeAddr NodeHostName=NodeHost\nRealMemory=Memory AllocMem\nState\nPartitions\nBootTime SlurmdStartTime=BootTime\nCfgTRES\nAllocTRES\nReason=SignedReason";
 const PARTITION: &str = "PartitionName\nDefault\nDefaultTime GraceTime\nMaxNodes MaxTime\nNodes\nPriorityJobFactor PriorityTier OverSubscribe\n\
@@ -61,7 +62,7 @@ pub(super) fn show(context: &Context<'_>, options: &Options<'_>, words: &[&str])
         [entity, name] => (entity, Some(name)),
         _ => return refuse!("too many arguments for keyword:show"),
     };
-    let known = "config hostnames hostlist jobs jobid licenses nodes nodename partitions partitionname reservations reservationname";
+    let known = "config hostnames hostlist jobs jobid licenses nodes nodename partitions partitionname reservations reservationname topology";
     let Some(entity) = keyword(known, entity) else {
         return refuse!("invalid entity:{entity} for keyword:show\nSupported entities: {ENTITIES}");
     };
@@ -72,6 +73,7 @@ pub(super) fn show(context: &Context<'_>, options: &Options<'_>, words: &[&str])
         "nodes" | "nodename" => nodes(context, options, name),
         "partitions" | "partitionname" => partitions(context, options, name),
         "reservations" | "reservationname" => reservations(context, options, name),
+        "topology" => topology(context, name),
         _ => {
             let names = name
                 .and_then(expand_hosts)
@@ -92,6 +94,15 @@ fn job_value(context: &Context<'_>, options: &Options<'_>, row: &JobRow<'_>, fie
         "PreemptTime" => {
             let preempted = context.world.cluster_state().preemption(row.spec.id, row.record.attempt)?;
             Some(context.calendar.moment(second(preempted.at)))
+        }
+        "SegmentSize" => row.spec.terms.option(JobOption::SEGMENT).map(|size| size.to_string()),
+        "Switches" => {
+            let wait = row
+                .spec
+                .terms
+                .option(JobOption::SWITCH_WAIT)
+                .map(|wait| format!("@{}", elapsed_in_full(seconds(wait))));
+            Some(format!("{}{}", row.spec.terms.option(JobOption::SWITCHES)?, wait.unwrap_or_default()))
         }
         "Scheduler" => row.start.map(|_| if row.record.backfilled { "Backfill" } else { "Main" }.to_owned()),
         "NodeList" | "ReqNodeList" | "ExcNodeList" => Some(Cell::or_null(&text()).text),
@@ -237,6 +248,51 @@ fn reservations(context: &Context<'_>, options: &Options<'_>, name: Option<&str>
         });
     }
     found(out, "Reservation", name)
+}
+
+/// With a name, only that block or switch, or those that contain that node.
+fn topology(context: &Context<'_>, wanted: Option<&str>) -> Printed {
+    context.controller("slurm_load_topo error")?;
+    let Some(topology) = context.world.policy().placement.topology(context.world.fleet()) else {
+        return refuse!(
+            "No topology information available\n(The scheduling policy ignores the topology. The policies slurm-block and slurm-tree use it.)"
+        );
+    };
+    let node = wanted.and_then(|name| context.nodes(name).ok()?.first().copied());
+    let list =
+        |names: &[std::sync::Arc<str>]| hostlist(&names.iter().map(|name| &**name).collect::<Vec<_>>());
+    let mut out = String::new();
+    for row in topology.rows() {
+        let (key, name, place, nodes, rest) = match row {
+            TopologyRow::Block { name, index, nodes, size } => (
+                "BlockName",
+                name.to_string(),
+                format!("BlockIndex={index}"),
+                nodes,
+                format!(" BlockSize={size}"),
+            ),
+            TopologyRow::Aggregate { blocks, index, nodes, size } => (
+                "AggregatedBlock",
+                list(&blocks),
+                format!("BlockIndex={index}"),
+                nodes,
+                format!(" BlockSize={size}"),
+            ),
+            TopologyRow::Switch { name, level, nodes, switches } => {
+                let below = if switches.is_empty() {
+                    String::new()
+                } else {
+                    format!(" Switches={}", list(&switches))
+                };
+                ("SwitchName", name.to_string(), format!("Level={level} LinkSpeed=1"), nodes, below)
+            }
+            _ => continue,
+        };
+        if wanted.is_none_or(|wanted| wanted == name) || node.is_some_and(|node| nodes.contains(&node)) {
+            out += &format!("{key}={name} {place} Nodes={}{rest}\n", context.hostlist(&nodes));
+        }
+    }
+    found(out, "Block, switch or node", wanted)
 }
 
 fn licences(context: &Context<'_>, options: &Options<'_>, name: Option<&str>) -> Printed {

@@ -14,7 +14,7 @@ pub(super) fn busy() -> World {
     world(4, vec![job(7, "vision", 1, 600, 3), job(8, "fluids", 2, 600, 4), job(9, "vision", 3, 900, 1)], 63)
 }
 
-fn completions(world: &World, line: &str) -> Vec<String> {
+pub(super) fn completions(world: &World, line: &str) -> Vec<String> {
     super::complete::completions(&Context::new(world, None, None), line)
 }
 
@@ -226,7 +226,7 @@ fn a_time_limit_is_changed_in_slurms_formats() {
         ("JobId=8 TimeLimit=soon", "Invalid TimeLimit value"),
         ("JobId=8 TimeLimit=UNLIMITED", "between 1 second and 365 days"),
         ("JobId=8 TimeLimit=-999", "between 1 second and 365 days"),
-        ("JobId=8 TimeLimit=5 Nice=1", "not supported: Nice=1"),
+        ("JobId=8 TimeLimit=5 Comment=x", "not supported: Comment=x"),
         ("JobId=8", "No changes specified"),
     ] {
         let answer = answer(&world, &format!("scontrol update {settings}"));

@@ -108,11 +108,17 @@ impl<'a> Journal<'a> {
         let mut first = 0;
         for outage in world.operations().outages() {
             match (host, outage.fault.node) {
+                (Host::Node(_), _) if outage.fault.kind.is_hardware() => {}
                 (Host::Node(node), Some(other)) if node.id != other => {}
                 (Host::Node(_), _) if outage.fault.kind == FaultKind::LogsLost => {
                     first = second(outage.since) + 1;
                 }
                 _ => journal.fault(host, outage),
+            }
+        }
+        if let Host::Node(node) = host {
+            for (outage, line, text) in world.fault_logs(node.id) {
+                journal.repeat(outage, line, &text);
             }
         }
         for Record { at, event } in world.events() {
@@ -137,12 +143,16 @@ impl<'a> Journal<'a> {
     }
 
     fn fault(&mut self, host: Host<'_>, outage: &Outage) {
-        let (since, until) = (second(outage.since), outage.until.map_or(self.context.now, second));
         for line in outage.fault.kind.entry().logs.iter().filter(|line| line.host == host.component()) {
-            let text = text_of(line, outage.fault.gpu.unwrap_or(0));
-            for at in line.when.times(since, until).take(REPEATS_KEPT) {
-                self.add(at, line.unit, &text);
-            }
+            self.repeat(outage, line, &text_of(line, outage.fault.gpu.unwrap_or(0)));
+        }
+    }
+
+    /// Adds a line each time that the fault logs it.
+    fn repeat(&mut self, outage: &Outage, line: &LogLine, text: &str) {
+        let (since, until) = (second(outage.since), outage.until.map_or(self.context.now, second));
+        for at in line.when.times(since, until).take(REPEATS_KEPT) {
+            self.add(at, line.unit, text);
         }
     }
 

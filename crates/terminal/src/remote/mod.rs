@@ -1,6 +1,7 @@
 //! `ssh`, `pdsh` and `ping`: the other hosts, and the commands that they have.
 
 mod database;
+mod gpu_wiring;
 mod journal;
 mod nvidia_smi;
 mod system;
@@ -17,7 +18,7 @@ use super::commands::{self, Body, Program};
 use super::context::Context;
 use super::options::Options;
 use super::table::check_size;
-use super::{Complaint, Printed, refuse, shell};
+use super::{Complaint, Printed, nccl, refuse, shell};
 
 /// A host that can be logged in to.
 #[derive(Clone, Copy)]
@@ -157,13 +158,24 @@ fn run_on(context: &Context<'_>, host: Host<'_>, words: &[&str]) -> Printed {
     if !host.is_reachable(context) {
         return refuse!("ssh: connect to host {} port 22: No route to host", host.name());
     }
-    let known = || COMMANDS.map(|command| command.0).join(", ");
+    let known = || {
+        let benchmarks = nccl::PROGRAMS.split(' ').filter(|_| context.world.fabric().is_some());
+        COMMANDS.iter().map(|command| command.0).chain(benchmarks).collect::<Vec<_>>().join(", ")
+    };
     let mut printed = None;
     for words in shell::pipeline(words.join(" ").trim_end_matches(';'), &|| context.me())? {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         let [name, rest @ ..] = words.strip_prefix(&["sudo"]).unwrap_or(&words) else { break };
         let is_filter = Program::named(name).is_some_and(|program| matches!(program.body, Body::Filter(_)));
         printed = Some(match (COMMANDS.iter().find(|command| command.0 == *name), printed.as_deref()) {
+            _ if let ("nvidia-smi", [subcommand @ ("topo" | "nvlink" | "mig"), rest @ ..]) =
+                (*name, rest) =>
+            {
+                gpu_wiring::run(context, host.node(name)?, subcommand, rest)?
+            }
+            _ if nccl::collective_of(name).is_some() => {
+                nccl::run(context, &[(host.node(name)?, 1)], &Options::parse(name, nccl::OPTIONS, rest)?)?
+            }
             (Some((_, options, run)), _) => run(context, host, &Options::parse(name, options, rest)?)?,
             (None, piped @ Some(_)) if is_filter => commands::run(context, &words, piped)?,
             _ => {

@@ -9,6 +9,7 @@ use switchyard_sim::operations::validator::Probe;
 use switchyard_sim::operations::{Fault, FaultKind, GPU_MEMORY_MIB, GpuReading};
 
 use super::Host;
+use super::gpu_wiring::Wiring;
 use crate::context::Context;
 use crate::options::Options;
 use crate::{Printed, refuse};
@@ -27,8 +28,52 @@ fn address(slot: u32) -> String {
     format!("00000000:{:02X}:00.0", slot + 1)
 }
 
-fn model(node: &Node) -> &str {
-    node.gpu_model.as_deref().unwrap_or("NVIDIA H100 80GB HBM3")
+/// The GPUs that a node has.
+#[derive(Clone, Copy)]
+struct Model<'a> {
+    name: &'a str,
+    count: u32,
+    memory_mib: u32,
+    watts: u32,
+}
+
+impl<'a> Model<'a> {
+    /// The world's readings are those of this GPU.
+    const H100: Model<'static> =
+        Model { name: "NVIDIA H100 80GB HBM3", count: 0, memory_mib: GPU_MEMORY_MIB, watts: 700 };
+
+    fn of(context: &Context<'a>, node: &'a Node) -> Self {
+        let Some(hardware) = context.world.fabric().map(switchyard_fabric::Fabric::hardware) else {
+            let name = node.gpu_model.as_deref().unwrap_or(Self::H100.name);
+            return Model { name, count: node.capacity.gpus, ..Self::H100 };
+        };
+        Model {
+            name: &hardware.gpu.product,
+            count: hardware.node.gpus.min(node.capacity.gpus),
+            // The driver reports a little less than the nominal size.
+            memory_mib: (u64::from(GPU_MEMORY_MIB) * u64::from(hardware.gpu.memory_gb) / 80) as u32,
+            watts: hardware.gpu.watts as u32,
+        }
+    }
+
+    /// A reading with its memory and power in proportion to this model's.
+    fn scale(self, mut gpu: GpuReading) -> GpuReading {
+        let scale =
+            |value: u32, own: u32, usual: u32| (u64::from(value) * u64::from(own) / u64::from(usual)) as u32;
+        gpu.memory_mib = scale(gpu.memory_mib, self.memory_mib, Self::H100.memory_mib);
+        gpu.watts = scale(gpu.watts, self.watts, Self::H100.watts);
+        gpu
+    }
+}
+
+/// Reads a physical GPU. One that is divided by MIG is read through its first busy instance.
+fn probe(context: &Context<'_>, node: &Node, gpu: u32) -> Probe {
+    let world = context.world;
+    let Some(fabric) = world.fabric() else { return world.probe_gpu(node.id, gpu) };
+    let probes = fabric.units_of(node.id, gpu).slots().map(|unit| world.probe_gpu(node.id, unit));
+    probes
+        .min_by_key(|probe| !matches!(probe, Probe::Read(GpuReading { process: Some(_), .. })))
+        .unwrap_or(Probe::Absent)
 }
 
 pub(super) fn nvidia_smi(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
@@ -38,9 +83,10 @@ pub(super) fn nvidia_smi(context: &Context<'_>, host: Host<'_>, options: &Option
     }
     let only = options.value("-i").map(|slot| options.number(slot)).transpose()?;
     let (mut gpus, mut out) = (Vec::new(), String::new());
-    for slot in (0..node.capacity.gpus).filter(|slot| only.is_none_or(|only| only == *slot as usize)) {
-        match context.world.probe_gpu(node.id, slot) {
-            Probe::Read(gpu) => gpus.push((slot, gpu)),
+    let model = Model::of(context, node);
+    for slot in (0..model.count).filter(|slot| only.is_none_or(|only| only == *slot as usize)) {
+        match probe(context, node, slot) {
+            Probe::Read(gpu) => gpus.push((slot, model.scale(gpu))),
             Probe::Absent if only.is_some() => {}
             Probe::Absent => {
                 _ = writeln!(
@@ -61,29 +107,34 @@ pub(super) fn nvidia_smi(context: &Context<'_>, host: Host<'_>, options: &Option
         }
         _ if options.has("-r") => reset(context, node, gpus[0].0),
         _ if options.has("-L") => {
-            gpus.iter().map(|(slot, _)| format!("GPU {slot}: {}\n", model(node))).collect()
+            let line = |slot| match context.world.fabric() {
+                Some(fabric) => Wiring { fabric, node }.listing(slot),
+                None => format!("GPU {slot}: {}\n", model.name),
+            };
+            gpus.iter().map(|(slot, _)| line(*slot)).collect()
         }
-        Some(fields) => csv(node, &gpus, &fields, &options.list("--format").unwrap_or_default())?,
+        Some(fields) => csv(model, &gpus, &fields, &options.list("--format").unwrap_or_default())?,
         None if options.has("-q") => {
-            details(context, node, &gpus, &options.list("-d").unwrap_or(SECTIONS.to_vec()))?
+            details(context, model, &gpus, &options.list("-d").unwrap_or(SECTIONS.to_vec()))?
         }
         None if options.has("-d") => return refuse!("Invalid combination of input arguments: -d needs -q."),
-        None => table(node, &gpus),
+        None => table(model, &gpus),
     };
     Ok(out)
 }
 
 fn reset(context: &Context<'_>, node: &Node, gpu: u32) -> String {
     let world = context.world;
+    let unit = world.fabric().and_then(|fabric| fabric.units_of(node.id, gpu).slots().next()).unwrap_or(gpu);
     let mut pending = Fault::new(FaultKind::GpuRemapPending);
-    (pending.node, pending.gpu) = (Some(node.id), Some(gpu));
+    (pending.node, pending.gpu) = (Some(node.id), Some(unit));
     // Resetting one that works changes nothing here.
     if world
         .agents()
         .get(node.id.index())
-        .is_some_and(|agent| agent.gpus().of(gpu) == Some(GpuFault::MemoryError))
+        .is_some_and(|agent| agent.gpus().of(unit) == Some(GpuFault::MemoryError))
     {
-        context.send(Intent::Do(Command::ResetGpu { node: node.id, gpu }));
+        context.send(Intent::Do(Command::ResetGpu { node: node.id, gpu: unit }));
     } else if world.operations().has(&pending) {
         context.send(Intent::Do(Command::Repair(pending)));
     }
@@ -98,7 +149,7 @@ const fn yes(is: bool) -> &'static str {
     if is { "Yes" } else { "No" }
 }
 
-fn csv(node: &Node, gpus: &Gpus, fields: &[&str], format: &[&str]) -> Printed {
+fn csv(model: Model<'_>, gpus: &Gpus, fields: &[&str], format: &[&str]) -> Printed {
     if !format.contains(&"csv") {
         return refuse!("\"--format=\" switch is missing. Add --format=csv.");
     }
@@ -109,11 +160,11 @@ fn csv(node: &Node, gpus: &Gpus, fields: &[&str], format: &[&str]) -> Printed {
         for field in fields {
             let (value, unit): (&dyn std::fmt::Display, _) = match *field {
                 "index" => (slot, ""),
-                "name" => (&model(node), ""),
+                "name" => (&model.name, ""),
                 "pci.bus_id" => (&address(*slot), ""),
                 "utilization.gpu" => (&gpu.utilisation, "%"),
                 "memory.used" => (&gpu.memory_mib, "MiB"),
-                "memory.total" => (&GPU_MEMORY_MIB, "MiB"),
+                "memory.total" => (&model.memory_mib, "MiB"),
                 "power.draw" => (&format!("{}.00", gpu.watts), "W"),
                 "temperature.gpu" => (&gpu.celsius, ""),
                 "clocks.sm" | "clocks.current.sm" => (&gpu.clock_mhz, "MHz"),
@@ -144,7 +195,7 @@ fn csv(node: &Node, gpus: &Gpus, fields: &[&str], format: &[&str]) -> Printed {
 }
 
 /// Lines of `name:value`, each indented by as many levels as it has spaces.
-fn section(name: &str, gpu: &GpuReading) -> Option<String> {
+fn section(name: &str, model: Model<'_>, gpu: &GpuReading) -> Option<String> {
     let GpuReading { corrected, uncorrectable_sram: sram, uncorrectable_dram: dram, memory_mib, .. } = *gpu;
     Some(match &*name.to_ascii_uppercase() {
         "PERFORMANCE" => format!(
@@ -154,8 +205,9 @@ fn section(name: &str, gpu: &GpuReading) -> Option<String> {
             active(gpu.software_slowdown)
         ),
         "MEMORY" => format!(
-            " FB Memory Usage\n  Total:{GPU_MEMORY_MIB} MiB\n  Used:{memory_mib} MiB\n  Free:{} MiB\n",
-            GPU_MEMORY_MIB - memory_mib
+            " FB Memory Usage\n  Total:{} MiB\n  Used:{memory_mib} MiB\n  Free:{} MiB\n",
+            model.memory_mib,
+            model.memory_mib - memory_mib
         ),
         "UTILIZATION" => format!(" Utilization\n  Gpu:{} %\n", gpu.utilisation),
         "ECC" => format!(
@@ -169,15 +221,18 @@ fn section(name: &str, gpu: &GpuReading) -> Option<String> {
         ),
         "TEMPERATURE" => format!(" Temperature\n  GPU Current Temp:{} C\n", gpu.celsius),
         "POWER" => {
-            format!(" GPU Power Readings\n  Power Draw:{}.00 W\n  Current Power Limit:700.00 W\n", gpu.watts)
+            format!(
+                " GPU Power Readings\n  Power Draw:{}.00 W\n  Current Power Limit:{}.00 W\n",
+                gpu.watts, model.watts
+            )
         }
         "CLOCK" => format!(" Clocks\n  SM:{} MHz\n", gpu.clock_mhz),
         _ => return None,
     })
 }
 
-fn details(context: &Context<'_>, node: &Node, gpus: &Gpus, sections: &[&str]) -> Printed {
-    let (now, count) = (context.calendar.in_words(context.now), node.capacity.gpus);
+fn details(context: &Context<'_>, model: Model<'_>, gpus: &Gpus, sections: &[&str]) -> Printed {
+    let (now, count) = (context.calendar.in_words(context.now), model.count);
     let mut out = format!(
         "\n==============NVSMI LOG==============\n\n{:42}: {now}\n{:42}: 550.90.07\n\n{:42}: {count}\n",
         "Timestamp", "Driver Version", "Attached GPUs"
@@ -185,7 +240,7 @@ fn details(context: &Context<'_>, node: &Node, gpus: &Gpus, sections: &[&str]) -
     for (slot, gpu) in gpus {
         let _ = writeln!(out, "GPU {}", address(*slot));
         for name in sections {
-            let Some(lines) = section(name, gpu) else {
+            let Some(lines) = section(name, model, gpu) else {
                 return refuse!(
                     "Failed to parse --display/-d flags\nSupported sections: {}",
                     SECTIONS.join(",")
@@ -204,7 +259,7 @@ fn details(context: &Context<'_>, node: &Node, gpus: &Gpus, sections: &[&str]) -
     Ok(out)
 }
 
-fn table(node: &Node, gpus: &Gpus) -> String {
+fn table(model: Model<'_>, gpus: &Gpus) -> String {
     let (rule, [left, middle, right]) = ("-".repeat(89), [41, 24, 22].map(|width| "-".repeat(width)));
     let columns = format!("{left}+{middle}+{right}");
     let mut out = format!(
@@ -213,14 +268,14 @@ fn table(node: &Node, gpus: &Gpus) -> String {
          | Fan  Temp   Perf          Pwr:Usage/Cap |           Memory-Usage | GPU-Util  Compute M. |\n|{}|\n",
         columns.replace('-', "=")
     );
-    let mut processes = String::new();
+    let (cap, total, mut processes) = (model.watts, model.memory_mib, String::new());
     for (slot, gpu) in gpus {
         let GpuReading { celsius, watts, memory_mib, utilisation, .. } = gpu;
         let _ = write!(
             out,
             "| {slot:>3}  {:<30.30} On  |   {} Off | {:>20} |\n\
-             | N/A  {celsius:>3}C    P0 {watts:>14}W /  700W | {memory_mib:>7}MiB /  {GPU_MEMORY_MIB}MiB | {utilisation:>6}%      Default |\n+{columns}+\n",
-            model(node),
+             | N/A  {celsius:>3}C    P0 {watts:>14}W / {cap:>4}W | {memory_mib:>7}MiB / {total:>6}MiB | {utilisation:>6}%      Default |\n+{columns}+\n",
+            model.name,
             address(*slot),
             gpu.uncorrectable_sram + gpu.uncorrectable_dram
         );

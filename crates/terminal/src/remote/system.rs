@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use switchyard_fabric::Part;
 use switchyard_model::{Node, SimTime};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Agent, RunningPart};
@@ -159,10 +160,31 @@ pub(super) fn ps(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Prin
     Ok(out)
 }
 
-/// A port that retransmits is up all the same.
-pub(super) fn ibstat(_: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Printed {
-    host.node("ibstat")?;
-    Ok("CA 'mlx5_0'\n\tPort 1:\n\t\tState: Active\n\t\tPhysical state: LinkUp\n\t\tRate: 400\n\t\tLink layer: InfiniBand\n".to_owned())
+/// A port that retransmits is up all the same. A slow NIC has negotiated a lower rate.
+pub(super) fn ibstat(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
+    let node = host.node("ibstat")?;
+    let port = |nic: u32, rate: f64| {
+        // A port without a link reports the lowest rate.
+        let (state, link, rate) =
+            if rate > 0.0 { ("Active", "LinkUp", rate) } else { ("Down", "Polling", 10.0) };
+        format!(
+            "CA 'mlx5_{nic}'\n\tPort 1:\n\t\tState: {state}\n\t\tPhysical state: {link}\n\t\tRate: {rate:.0}\n\t\tLink layer: InfiniBand\n"
+        )
+    };
+    let Some(fabric) = context.world.fabric() else { return Ok(port(0, 400.0)) };
+    let network = &fabric.hardware().network;
+    let rate = |nic| {
+        let leaf = fabric.leaf_of(node.id, nic).map_or(1.0, |leaf| fabric.health(Part::Leaf(leaf)).speed());
+        network.nic_gbit_per_s * leaf * fabric.health(Part::Nic(node.id, nic)).speed()
+    };
+    let is_asked = |nic: &u32| options.operands.first().is_none_or(|name| *name == format!("mlx5_{nic}"));
+    let out: String = (0..network.nics).filter(is_asked).map(|nic| port(nic, rate(nic))).collect();
+    match options.operands.first() {
+        Some(name) if out.is_empty() => {
+            refuse!("ibpanic: main: '{name}' IB device can't be found: No such device")
+        }
+        _ => Ok(out),
+    }
 }
 
 pub(super) fn perfquery(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Printed {
