@@ -123,6 +123,7 @@ pub(super) fn refresh(
                 has_manual: crate::link::has_manual(),
                 tape: TapeView::of(&simulation.time),
                 lab: None,
+                form: page.0.form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
                 legend: LegendView {
                     marks: marks_of(&scene.0),
                     ..simulation.scene_builder.job_colours().legend()

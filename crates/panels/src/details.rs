@@ -59,6 +59,9 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
             tools.spacing_mut().item_spacing.x = 4.0;
             tools.spacing_mut().button_padding.x = 7.0;
             tools_ui(&mut tools, view, page.bar.pace.playing, out);
+            if matches!(view, TabView::Queue(_)) && page.lab.is_none() {
+                crate::forms::open_buttons_ui(&mut tools, out);
+            }
         }
     } else {
         title_ui(ui, take_top(&mut rest, 32.0), view.tab(), controls != Controls::None, out);
@@ -237,7 +240,7 @@ const fn has_tools(view: &TabView) -> bool {
 const fn tools_width(view: &TabView) -> f32 {
     match view {
         TabView::Gantt(_) => 150.0,
-        TabView::Queue(_) => 250.0,
+        TabView::Queue(_) => 360.0,
         TabView::Raft(_) | TabView::Terminal(_) | TabView::Events(_) => 330.0,
         _ => 0.0,
     }

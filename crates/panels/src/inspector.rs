@@ -1,6 +1,7 @@
 //! What is selected, explained.
 
 mod limit;
+mod priority;
 
 use egui::{Align, Align2, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
@@ -27,6 +28,9 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) 
         ui.label(&view.detail);
         if !view.evidence.is_empty() {
             ui.label(muted(ui, &view.evidence));
+        }
+        if let Some(priority) = &view.priority {
+            priority::priority_ui(ui, priority, out);
         }
         if let Some(limit) = &view.limit {
             limit::limit_ui(ui, limit, out);

@@ -21,6 +21,7 @@ mod events;
 pub mod export;
 mod focus;
 mod fonts;
+mod forms;
 mod gantt;
 mod header;
 mod help;

@@ -15,6 +15,7 @@ use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::captions::Caption;
 use switchyard_view::cards::Cards;
 use switchyard_view::embed::{Controls, Surroundings};
+use switchyard_view::forms::FormView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::LegendView;
@@ -28,6 +29,7 @@ use crate::caption::{CaptionRoom, caption_ui};
 use crate::cards::{CardPlaces, cards_ui};
 use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
+use crate::forms::Forms;
 use crate::header::{navigation_ui, navigation_width, paint_brand};
 use crate::help::help_ui;
 use crate::import::import_ui;
@@ -70,6 +72,8 @@ pub struct PageView {
     pub import: Option<Dialog>,
     /// The actions for a thing, while that menu is open.
     pub menu: Option<MenuView>,
+    /// The form for a job or a reservation, while one is open.
+    pub form: Option<FormView>,
     pub has_manual: bool,
 }
 
@@ -97,13 +101,14 @@ pub struct Drawn {
 #[derive(Debug)]
 pub struct PageUi {
     details_width: f32,
+    forms: Forms,
     /// The greatest height of the worksheet in this step and at this width, so that the scene doesn't move with each word.
     worksheet: (Id, f32),
 }
 
 impl Default for PageUi {
     fn default() -> Self {
-        PageUi { details_width: DETAILS_WIDTH, worksheet: (Id::NULL, 120.0) }
+        PageUi { details_width: DETAILS_WIDTH, forms: Forms::default(), worksheet: (Id::NULL, 120.0) }
     }
 }
 
@@ -229,7 +234,7 @@ impl PageUi {
                 import_ui(ui, import, out);
             }
         });
-
+        self.forms.ui(ctx, view.form.as_ref(), out);
         if let Some(menu) = &view.menu {
             menu_ui(ctx, menu, out);
         }

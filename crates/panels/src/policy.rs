@@ -47,13 +47,25 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: 
         list_ui(ui, view, size.y, fresh, out);
         limits_ui(ui, view, out);
         rule(ui);
-        if ui
-            .button("New cluster")
-            .explained("Start over with a different cluster size or workload")
-            .clicked()
-        {
-            out.push(Intent::ShowNewCluster(true));
-        }
+        ui.horizontal_wrapped(|ui| {
+            for (label, about, intent) in [
+                (
+                    "New cluster",
+                    "Start over with a different cluster size or workload",
+                    Intent::ShowNewCluster(true),
+                ),
+                ("Submit a job", "Add your own job to the queue", Intent::ShowSubmitJob(true)),
+                (
+                    "Reserve nodes",
+                    "Keep nodes free for your jobs or for maintenance",
+                    Intent::ShowNewReservation(true),
+                ),
+            ] {
+                if ui.button(label).explained(about).clicked() {
+                    out.push(intent);
+                }
+            }
+        });
     });
     let Some(list) = list else { return };
     let elsewhere = list.response.clicked_elsewhere() && !button.clicked();

@@ -12,6 +12,7 @@ pub mod cards;
 pub mod charts;
 pub mod embed;
 pub mod export;
+pub mod forms;
 pub mod gantt;
 mod glow;
 #[cfg(test)]

@@ -198,6 +198,8 @@ fn cluster(world: &World) -> MenuGroup {
         (Intent::ExplainNext, "Guided tour"),
         (Intent::TakePen(Some(CutDirection::Both)), "Draw a partition"),
         (Intent::Heal, "Heal the network"),
+        (Intent::ShowSubmitJob(true), "Submit a job"),
+        (Intent::ShowNewReservation(true), "Reserve nodes"),
         (Intent::ShowNewCluster(true), "New cluster"),
     ];
     if world.fabric().is_some() {

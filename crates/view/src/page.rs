@@ -7,6 +7,7 @@ use switchyard_actions::queue::{QueueFilter, Sort};
 use switchyard_model::NodeId;
 
 use crate::embed::Controls;
+use crate::forms::FormKind;
 
 /// What of the page is open.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -19,6 +20,8 @@ pub struct PageState {
     pub new_cluster: bool,
     /// The node that has been pulled out of its rack.
     pub open_node: Option<NodeId>,
+    /// The form for a job or a reservation, while one is open.
+    pub form: Option<FormKind>,
     /// How much of the page is shown around the scene.
     pub controls: Controls,
     /// Whether keys and marks are shown.
@@ -75,6 +78,12 @@ impl PageState {
             Intent::ShowNewCluster(show) => (self.new_cluster, self.policies) = (*show, false),
             Intent::OpenNode(node) => self.open_node = *node,
             Intent::Home => self.open_node = None,
+            Intent::ShowSubmitJob(show) => {
+                (self.form, self.policies) = (show.then_some(FormKind::Job), false);
+            }
+            Intent::ShowNewReservation(show) => {
+                (self.form, self.policies) = (show.then_some(FormKind::Reservation), false);
+            }
             Intent::ToggleHelp => self.help = !self.help,
             Intent::ToggleCaptions => self.captions_off = !self.captions_off,
             Intent::ToggleProjector => {
@@ -88,6 +97,7 @@ impl PageState {
             Intent::Dismiss if self.pen.is_some() => self.pen = None,
             Intent::Dismiss if self.policies => self.policies = false,
             Intent::Dismiss if self.new_cluster => self.new_cluster = false,
+            Intent::Dismiss if self.form.is_some() => self.form = None,
             Intent::Dismiss if self.help => self.help = false,
             Intent::ReadMessage(number) => self.message = *number,
             Intent::FilterEvents(filter) => self.filter = *filter,

@@ -130,6 +130,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         ledger: (open.tab == Some(Tab::Charts)).then(|| LedgerView::of(world)),
         import: None,
         menu: None,
+        form: None,
         has_manual: true,
     };
     Screen { view, caption: caption.unwrap_or_else(|| headline(world, Controls::Full, false)) }

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod check;
+mod forms;
 #[path = "../harness/mod.rs"]
 mod harness;
 mod labs;

@@ -6,6 +6,7 @@ mod job;
 pub mod limit;
 mod machine;
 pub(crate) mod part;
+pub mod priority;
 mod service;
 mod speed;
 #[cfg(test)]
@@ -107,6 +108,8 @@ pub struct InspectorView {
     pub bars: Option<FreeBars>,
     /// The time limit of a job that waits or runs.
     pub limit: Option<limit::LimitView>,
+    /// The priority of a pending job.
+    pub priority: Option<priority::PriorityView>,
     pub facts: Vec<Fact>,
     /// What can be done.
     pub acts: Vec<Act>,
@@ -193,6 +196,7 @@ impl InspectorView {
             evidence: String::new(),
             bars: None,
             limit: limit::LimitView::of(world, thing),
+            priority: priority::PriorityView::of(world, thing),
             facts: Vec::new(),
             acts: vec![act(Intent::Frame, "Zoom to")],
             opens: thing.node(),
