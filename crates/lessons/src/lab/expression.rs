@@ -61,7 +61,7 @@ fn comparison(text: &str) -> Result<Comparison, String> {
     let (number, example) = match figure.unit {
         Unit::Count => (value.parse().ok(), "3"),
         Unit::Replica => (scenario_syntax::replica::deserialize(word).ok().map(|id| id.0.into()), "B"),
-        Unit::Duration | Unit::Moment => (
+        Unit::Duration | Unit::Step | Unit::Moment => (
             scenario_syntax::duration::deserialize(word).ok().map(switchyard_model::SimDuration::as_micros),
             "10 min",
         ),

@@ -1,10 +1,13 @@
 //! Named figures of a run, of which a lab's conditions and the numbers in its texts are made.
 
+mod training;
+
 use std::collections::BTreeSet;
 
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, minute};
+use switchyard_fabric::Hardware;
 use switchyard_model::{JobId, Outcome, ReplicaId, SimTime};
 use switchyard_raft::Payload;
 use switchyard_sim::{
@@ -24,6 +27,8 @@ pub enum Unit {
     Count,
     /// Microseconds.
     Duration,
+    /// Microseconds, shown to the millisecond.
+    Step,
     /// Microseconds since the start.
     Moment,
     /// A replica's number.
@@ -41,6 +46,11 @@ enum Argument {
     Invariant,
     /// All commands without one.
     Command,
+    /// A number of nodes.
+    Nodes,
+    /// The name of a hardware preset.
+    Preset,
+    PresetAndJob,
 }
 
 type Read = fn(Facts<'_>, &str) -> Option<u64>;
@@ -104,16 +114,28 @@ impl Figure {
     /// When there is no such figure, or its argument doesn't fit.
     pub fn parse(text: &str) -> Result<Self, String> {
         let (name, argument) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-        let Some(&(_, takes, unit, read)) = FIGURES.iter().find(|row| row.0 == name) else {
+        let Some(&(_, takes, unit, read)) =
+            FIGURES.iter().chain(&training::FIGURES).find(|row| row.0 == name)
+        else {
             return Err(format!("unknown metric \"{name}\"; choose one of {}", Self::names().join(", ")));
         };
         let argument = argument.trim().to_owned();
+        let (preset, job) = argument.split_once(' ').unwrap_or((&argument, ""));
         match takes {
             Argument::None if !argument.is_empty() => {
                 Err(format!("{name} takes no argument; remove \"{argument}\""))
             }
             Argument::Job if job_id(&argument).is_none() => {
                 Err(format!("{name} needs a job ID, as in \"{name} 3\""))
+            }
+            Argument::Nodes if !argument.parse::<u32>().is_ok_and(|nodes| nodes > 0) => {
+                Err(format!("{name} needs a number of nodes, as in \"{name} 128\""))
+            }
+            Argument::Preset if Hardware::preset(&argument).is_none() => {
+                Err(format!("{name} needs a hardware preset; choose one of {}", Hardware::PRESETS.join(", ")))
+            }
+            Argument::PresetAndJob if Hardware::preset(preset).is_none() || job_id(job.trim()).is_none() => {
+                Err(format!("{name} needs a hardware preset and a job ID, as in \"{name} pcie 3\""))
             }
             Argument::Invariant if !argument.is_empty() => match argument.parse::<Invariant>() {
                 Ok(_) => Ok(Figure { unit, read, argument }),
@@ -124,7 +146,7 @@ impl Figure {
     }
 
     pub fn names() -> Vec<&'static str> {
-        FIGURES.iter().map(|row| row.0).collect()
+        FIGURES.iter().chain(&training::FIGURES).map(|row| row.0).collect()
     }
 
     /// Nothing for the start of a job that hasn't started, the term while nobody leads, and the like.
@@ -140,6 +162,7 @@ impl Unit {
         let minutes = rounded(60_000_000);
         match self {
             Unit::Count => grouped(value),
+            Unit::Step => format!("{}.{:03} s", rounded(1_000) / 1_000, rounded(1_000) % 1_000),
             Unit::Replica => ReplicaId(value as u32).letter().to_string(),
             Unit::Moment => minute(SimTime::from_micros(value), SimTime::ZERO),
             Unit::Duration => match value {

@@ -18,6 +18,8 @@ const VERSION: u32 = 1;
 const MOST_BYTES: usize = 256 * 1024;
 /// The player copies and rewinds its world between two frames.
 const MOST_NODES: u64 = 256;
+/// With `hardware`, the world skips the heartbeats of a large cluster, so it needs few events.
+const MOST_NODES_WITH_HARDWARE: u64 = 2_304;
 const MOST_JOBS: u32 = 2_000;
 /// The name of the inline table of jobs, in messages and exports.
 const JOBS_FILE: &str = "jobs.csv";
@@ -210,8 +212,11 @@ impl Lab {
             return Err(switchyard_sim::ScenarioError::Version { found: self.scenario.version }.to_string());
         }
         let classes = self.scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
-        if !(1..=MOST_NODES).contains(&classes.map(|class| u64::from(class.count)).sum()) {
-            return Err(format!("scenario: \"fleet\" must have 1 to {MOST_NODES} nodes"));
+        let most = if self.scenario.hardware().is_some() { MOST_NODES_WITH_HARDWARE } else { MOST_NODES };
+        if !(1..=most).contains(&classes.map(|class| u64::from(class.count)).sum()) {
+            return Err(format!(
+                "scenario: \"fleet\" must have 1 to {MOST_NODES} nodes, or up to {MOST_NODES_WITH_HARDWARE} with \"hardware\""
+            ));
         }
         match (self.scenario.jobs(), self.source().jobs) {
             // Strictly: the page would skip a damaged row.
@@ -269,12 +274,21 @@ impl Step {
     pub(super) fn check_things(&self, world: &World) -> Result<(), String> {
         let intents = self.answers.iter().chain(&self.buttons).flat_map(|button| &button.intents);
         let shown = intents.chain(&self.intents).filter_map(|intent| match intent {
-            Intent::Show(thing) | Intent::Select(Some(thing)) => Some(thing),
+            Intent::Show(thing) | Intent::Select(Some(thing)) => Some(*thing),
+            Intent::OpenNode(node) => node.map(Thing::Node),
             _ => None,
         });
-        for thing in self.point.iter().map(|(thing, _)| thing).chain(shown) {
+        for thing in self.point.iter().map(|(thing, _)| *thing).chain(shown) {
+            if let Thing::Part(part) = thing {
+                let fabric = world
+                    .fabric()
+                    .ok_or_else(|| self.error("a \"part\" needs \"hardware\" in the scenario"))?;
+                fabric.check(part).map_err(|error| self.error(&error.to_string()))?;
+            }
             let (kind, number, count) = match thing {
-                Thing::Node(node) | Thing::Slot(node, _) => ("node", node.0, world.fleet().nodes().len()),
+                Thing::Node(node) | Thing::Slot(node, _) | Thing::Mig(node, _) => {
+                    ("node", node.0, world.fleet().nodes().len())
+                }
                 Thing::Rack(rack) | Thing::Leaf(rack) => ("rack", rack.0, world.fleet().racks().len()),
                 Thing::Replica(replica) => ("replica", replica.0, world.replicas().len()),
                 _ => continue,
@@ -307,6 +321,7 @@ const fn is_allowed(intent: &Intent) -> bool {
             | RunTo(_)
             | Select(_)
             | Show(_)
+            | OpenNode(_)
             | Home
             | OpenTab(_)
             | GanttBy(_)

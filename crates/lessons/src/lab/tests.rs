@@ -62,7 +62,7 @@ fn explore(name: &str) -> Vec<LabView> {
 #[test]
 fn every_step_is_reached_and_every_answer_gets_its_reply() {
     let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
-    assert_eq!(list.0.len(), 21);
+    assert_eq!(list.0.len(), 27);
     for ListEntry { name, title, .. } in list.0.iter().filter(|entry| entry.name != "sandbox") {
         let (lab, views) = (lab(name), explore(name));
         assert_eq!(lab.title, *title);

@@ -38,7 +38,7 @@ fn the_position_in_the_list_is_not_part_of_the_title() {
     let mut view = Page::open("time-limits").view();
     assert_eq!(view.position, None);
     list.place("time-limits", false, &mut view);
-    assert_eq!((&*view.title, view.position), ("Time limits", Some((2, 21))));
+    assert_eq!((&*view.title, view.position), ("Time limits", Some((2, 27))));
 }
 
 #[test]
