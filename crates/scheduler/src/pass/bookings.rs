@@ -13,7 +13,7 @@ use super::free_capacity::FreeCapacity;
 use crate::Cluster;
 use crate::cluster::{Exclusivity, NamedNeeds, Pending, Rules};
 use crate::consumables::Consumables;
-use crate::place::{Layout, densest_placement};
+use crate::place::{Layout, Need, densest_placement};
 use crate::request::parts_on;
 use crate::timetable::{planned_end, planned_length};
 
@@ -250,8 +250,12 @@ impl FreeCapacity {
     pub(crate) fn earliest_booking(&self, job: &Pending, from: SimTime) -> Option<(SimTime, Placement)> {
         let bookings = self.bookings.as_ref()?;
         // Room on a node grows only when one of its bookings ends. `None` stands for all nodes.
-        let on_nodes = bookings.by_node.iter().flatten().map(|booking| {
-            (booking.until, Some(booking.share.node).filter(|_| bookings.exclusive_layout.is_none()))
+        let on_nodes = bookings.by_node.iter().flatten().flat_map(|Booking { until, share, .. }| {
+            // Under `--exclusive=topo`, an end can open the node's whole block.
+            let layout = bookings.exclusive_layout.as_ref();
+            let nodes =
+                layout.map_or(std::slice::from_ref(&share.node), |layout| layout.neighbors(share.node));
+            nodes.iter().map(|node| (*until, Some(*node)))
         });
         let anywhere =
             bookings.licensed.iter().map(|booking| booking.until).chain(self.returns()).chain([from]);
@@ -262,6 +266,9 @@ impl FreeCapacity {
         ends.dedup();
         // An upper bound on the parts that each node can take.
         let (mut parts, mut total) = (vec![0; self.nodes().len()], 0);
+        // The same for each base block or leaf switch.
+        let mut units =
+            self.topology.restricting(job).map(|layout| (layout, Need::of(job), layout.no_rooms()));
         for group in ends.chunk_by(|one, next| one.0 == next.0) {
             let &(at, _) = group.first()?;
             let usable = |node| self.usable_at(job, node, at, &[]);
@@ -269,11 +276,16 @@ impl FreeCapacity {
                 for index in node.map_or(0..parts.len(), |node| node.index()..node.index() + 1) {
                     let here = usable(NodeId(index as u32))
                         .map_or(0, |(free, _)| parts_on(&job.request.shape, &free));
-                    total =
-                        total + u64::from(here) - u64::from(std::mem::replace(parts.get_mut(index)?, here));
+                    let before = std::mem::replace(parts.get_mut(index)?, here);
+                    total = total + u64::from(here) - u64::from(before);
+                    if let Some((layout, _, rooms)) = &mut units {
+                        let room = rooms.get_mut(layout.unit_of(NodeId(index as u32)))?;
+                        *room = *room + u64::from(here) - u64::from(before);
+                    }
                 }
             }
             if total >= u64::from(job.request.parts())
+                && units.as_ref().is_none_or(|(layout, need, rooms)| layout.may_hold(need, rooms))
                 && self.in_its_reservation(at, job)
                 && bookings.has_licenses(job, at)
                 && let Some(placement) = self.place_within(job, at, &usable)

@@ -26,6 +26,19 @@ pub(crate) struct Bounds {
     pub(crate) most_inner: u32,
 }
 
+impl Bounds {
+    /// Whether a block holds `parts` within these bounds, given the `room` in each of its base blocks.
+    fn hold<T>(&self, parts: u32, block: &[T], room: impl Fn(&T) -> u64) -> bool {
+        let inner = block.chunks(self.inner_width as usize).map(|inner| inner.iter().map(&room).sum::<u64>());
+        if inner.len() <= self.most_inner as usize {
+            return inner.sum::<u64>() >= u64::from(parts);
+        }
+        let mut inner: Vec<u64> = inner.collect();
+        inner.sort_unstable_by_key(|room| Reverse(*room));
+        inner.iter().take(self.most_inner as usize).sum::<u64>() >= u64::from(parts)
+    }
+}
+
 impl Blocks {
     /// `None` without sizes.
     pub(super) fn new(sizes: &[u32]) -> Option<Blocks> {
@@ -44,13 +57,22 @@ impl Blocks {
         Bounds { width: self.width_for(nodes), inner_width, most_inner }
     }
 
+    /// A quick test that fails only if [`choose`](Self::choose) would, from the room in each base block alone.
+    pub(super) fn may_hold(&self, need: &Need, rooms: &[u64]) -> bool {
+        let (bounds, count) = (self.bounds(need.segment_size()), need.segment_count());
+        let parts = (need.parts / count).max(1);
+        let width = bounds.width.map_or(rooms.len().max(1), |width| width as usize);
+        let blocks = rooms.chunks(width).filter(|block| bounds.hold(parts, block, |room| *room));
+        blocks.map(|block| block.iter().sum::<u64>() / u64::from(parts)).sum::<u64>() >= u64::from(count)
+    }
+
     /// Chooses from what is free in each base block.
     pub(super) fn choose(&self, need: &Need, mut units: Vec<Unit>) -> Option<Chosen> {
-        let size = if need.segments.size == 0 { need.nodes } else { need.segments.size };
+        let size = need.segment_size();
         if !need.is_even() || units.is_empty() {
             return None;
         }
-        let (bounds, count) = (self.bounds(size), need.nodes / size.max(1));
+        let (bounds, count) = (self.bounds(size), need.segment_count());
         // Tasks that don't divide evenly go to the first segments.
         let parts = |segment: u32| need.parts / count + u32::from(segment < need.parts % count);
         let place_all = |segments: std::ops::Range<u32>, units: &mut [Unit], chosen: &mut Chosen| {
@@ -86,13 +108,7 @@ fn room(units: &[Unit]) -> u64 {
 /// Places one segment, takes its nodes out of `units`, and returns the first base block of the block that it went to.
 fn place(bounds: Bounds, parts: u32, spread: bool, units: &mut [Unit], chosen: &mut Chosen) -> Option<usize> {
     let width = bounds.width.map_or(units.len(), |width| width as usize);
-    let holds = |block: &[Unit]| {
-        room(block) >= u64::from(parts) && {
-            let mut inner: Vec<u64> = block.chunks(bounds.inner_width as usize).map(room).collect();
-            inner.sort_unstable_by_key(|room| Reverse(*room));
-            inner.iter().take(bounds.most_inner as usize).sum::<u64>() >= u64::from(parts)
-        }
-    };
+    let holds = |block: &[Unit]| bounds.hold(parts, block, |unit| unit.room);
     let blocks = units.chunks_mut(width).enumerate().rev().filter(|(_, block)| holds(block));
     // Of equal blocks, `min_by_key` returns the first that it sees, which is the last one.
     let (index, block) =

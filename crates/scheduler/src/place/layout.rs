@@ -54,6 +54,15 @@ impl Need {
         }
     }
 
+    /// The nodes that are placed at a time.
+    pub(super) fn segment_size(&self) -> u32 {
+        if self.segments.size == 0 { self.nodes.max(1) } else { self.segments.size }
+    }
+
+    pub(super) fn segment_count(&self) -> u32 {
+        (self.nodes / self.segment_size()).max(1)
+    }
+
     /// Whether its nodes can be divided into its segments.
     pub(crate) const fn is_even(&self) -> bool {
         self.segments.size == 0 || self.nodes.is_multiple_of(self.segments.size)
@@ -113,12 +122,31 @@ impl Layout {
         units.len() as u32
     }
 
+    /// No room in any base block or leaf switch, for adding up what [`may_hold`](Self::may_hold) takes.
+    pub(crate) fn no_rooms(&self) -> Vec<u64> {
+        vec![0; self.members.len()]
+    }
+
+    /// A quick test that fails only if [`choose`](Self::choose) would, from how many of the job's nodes or tasks fit in each unit.
+    pub(crate) fn may_hold(&self, need: &Need, rooms: &[u64]) -> bool {
+        let Some((blocks, (unlisted, listed))) = self.blocks().zip(rooms.split_last()) else { return true };
+        need.parts <= 1 || *unlisted >= u64::from(need.parts) || blocks.may_hold(need, listed)
+    }
+
     /// Chooses among offers in node order; `None` if the topology has no room for the job.
     pub(crate) fn choose(&self, need: &Need, offers: &[Offer]) -> Option<Chosen> {
         if need.parts <= 1 {
             // Slurm doesn't consult the topology for a job of one node.
             let lightest = (0..offers.len()).min_by_key(|&index| self.weight(offers[index].node))?;
             return Some(vec![(lightest, need.parts)]);
+        }
+        // Planning ahead mostly asks about moments at which the job doesn't fit yet.
+        let mut rooms = self.no_rooms();
+        for offer in offers {
+            *rooms.get_mut(self.unit_of(offer.node))? += u64::from(offer.parts);
+        }
+        if !self.may_hold(need, &rooms) {
+            return None;
         }
         let chosen = self.choose_with(need, offers, 1)?;
         match need.max_nodes {
