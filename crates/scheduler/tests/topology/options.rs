@@ -7,6 +7,7 @@ use switchyard_model::{
     SimDuration, SimTime, Site,
 };
 use switchyard_scheduler::{PlacementRule, Policy, Run, SlurmSettings};
+use switchyard_workload::{ReadOptions, read_from};
 
 use super::by_hand::policies;
 use super::{racks, run, spec, start_of};
@@ -69,6 +70,25 @@ fn options_are_keys_in_files_and_no_features() {
         let error = serde_json::from_str::<JobConstraints>(text).unwrap_err().to_string();
         assert!(error.contains(said), "{error}");
     }
+}
+
+#[test]
+fn traces_carry_segments_and_switches() {
+    let read = |text: &'static str| {
+        let workload = read_from("jobs", Box::new(text.as_bytes()), &ReadOptions::default()).unwrap().0;
+        let options = |terms: &JobConstraints| {
+            let wait = terms.option(JobOption::SWITCH_WAIT).map(SimDuration::as_secs_f64);
+            (terms.option(JobOption::SEGMENT), terms.option(JobOption::SWITCHES), wait)
+        };
+        workload.jobs.iter().map(|job| options(&job.spec.terms)).collect::<Vec<_>>()
+    };
+    let expected = [(Some(8), None, None), (None, Some(2), Some(90.0))];
+    assert_eq!(read("id,submit,runtime,nodes,segment,switches\n1,0,60,16,8,\n2,0,60,16,,2@1:30\n"), expected);
+    let sacct = "JobID|State|Submit|Start|Elapsed|NCPUS|SubmitLine\n\
+        1|COMPLETED|2026-01-01T00:00:00|2026-01-01T00:00:00|00:01:00|16|sbatch --segment=8 a.sh\n\
+        2|COMPLETED|2026-01-01T00:00:00|2026-01-01T00:00:00|00:01:00|16|sbatch --switches=2@1:30 b.sh\n";
+    assert_eq!(read(sacct), expected);
+    assert_eq!(read("id,submit,runtime,nodes,segment\n1,0,60,16,retail\n"), [(None, None, None)]);
 }
 
 /// The recording `time-min`: maintenance begins in the fourth minute.

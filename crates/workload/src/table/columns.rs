@@ -3,6 +3,7 @@
 use switchyard_model::{Profile, ProfileError};
 
 use super::names::{self, Fit, MEANINGS, Meaning, has_all, meaning_of};
+use super::values;
 use crate::error::{ReadError, shown};
 use crate::sheet::heading::{self, Unit};
 use crate::sheet::{Dialect, Layout, Role, number};
@@ -116,9 +117,9 @@ impl<'l> Columns<'l> {
         for (place, name) in self.layout.names.iter().enumerate() {
             let Some((meaning, fit)) = meaning_of(name) else { continue };
             let is_implausible = !self.is_plausible(meaning, place);
-            if is_implausible && meaning == Meaning::Profile {
-                // Batsim's results, among others, have a column of this name that means something else.
-                self.has_foreign_profiles = true;
+            if is_implausible && matches!(meaning, Meaning::Profile | Meaning::Segment | Meaning::Switches) {
+                // Batsim's results, among others, have columns of these names that mean something else.
+                self.passed_over.push(format!("{}={}", meaning.name(), shown(name)));
                 continue;
             }
             if !is_implausible || matches!(fit, Fit::Standard(_)) && self.named.is_empty() {
@@ -192,6 +193,8 @@ impl<'l> Columns<'l> {
             Meaning::MemoryMib => unit != Unit::None || number::memory(text).is_some(),
             Meaning::Partition => key != "queue" || number::any(text).is_none(),
             Meaning::Profile => resembles_profile(text),
+            Meaning::Segment => values::count(text).is_some(),
+            Meaning::Switches => values::switches(text).is_some(),
             Meaning::Gpus if text.starts_with("gpu:") => true,
             Meaning::Start | Meaning::End => text.len() > 1 || key.len() <= 5 || key.contains("time"),
             _ if meaning.role() == Role::Count => {

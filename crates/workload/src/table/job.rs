@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, JobConstraints, JobId, JobSpec, PerMille, Profile, Resources, Shape, SimDuration, SimTime,
+    FleetSpec, JobConstraints, JobId, JobOption, JobSpec, PerMille, Profile, Resources, Shape, SimDuration,
+    SimTime,
 };
 
 use super::columns::Columns;
@@ -268,11 +269,17 @@ impl JobReader {
             let factor: f64 = text.parse().ok()?;
             (0.0..=1.0).contains(&factor).then(|| PerMille(libm::rint(factor * 1000.0) as u16))
         })?;
-        let terms = JobConstraints {
+        let mut terms = JobConstraints {
             partition: optional(Meaning::Partition, names),
             qos: optional(Meaning::Qos, names),
             ..JobConstraints::default()
         };
+        terms.set_option(JobOption::SEGMENT, row.count(Meaning::Segment)?);
+        let expected = "a number of switches, optionally with a time, as in 2@10:00";
+        if let Some((count, wait)) = row.read(Meaning::Switches, expected, values::switches)? {
+            terms.set_option(JobOption::SWITCHES, count);
+            terms.set_option(JobOption::SWITCH_WAIT, wait);
+        }
         Ok(JobSpec {
             user: name(row, Meaning::User, names),
             account: name(row, Meaning::Account, names),

@@ -31,11 +31,13 @@ pub(super) enum Meaning {
     Status,
     Wait,
     Profile,
+    Segment,
+    Switches,
 }
 
 /// Each meaning with its standard names, of which the first is its own, and the keys of other usual names. Earlier ones are preferred.
 #[rustfmt::skip]
-pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 24] = [
+pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 26] = [
     (Meaning::Id, Role::Id, "id job_id jobid", "idjob jobnumber jobno jid cobaltjobid job"),
     (Meaning::Submit, Role::Submit, "submit submit_time submit_s timestamp",
         "submissiontime submission submitted submittedtime submittedat submitdate submissiondate submittimestamp timesubmit subtime \
@@ -74,6 +76,8 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 24] = [
     (Meaning::Status, Role::Text, "status state", "jobstatus jobstate finalstate"),
     (Meaning::Wait, Role::Wait, "wait wait_s", "waittime waitingtime queuewait"),
     (Meaning::Profile, Role::Text, "profile", ""),
+    (Meaning::Segment, Role::Text, "segment segment_size", ""),
+    (Meaning::Switches, Role::Text, "switches", ""),
 ];
 
 /// The keys of all names. Most cells that are tried as a name are none, and this tells it quickly.

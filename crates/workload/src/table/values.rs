@@ -1,6 +1,6 @@
 //! The values in a table: times and amounts as several programs write them.
 
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{SimDuration, SimTime, slurm_time};
 
 use crate::sacct::values as slurm;
 use crate::workload::Status;
@@ -68,6 +68,15 @@ pub(super) fn status(text: &str) -> Status {
         _ if text.starts_with("cancel") => Status::Cancelled,
         _ => Status::Unknown,
     }
+}
+
+/// The value of Slurm's `--switches`: a count, and perhaps how long to wait for it.
+pub(super) fn switches(text: &str) -> Option<(u32, Option<SimDuration>)> {
+    let (number, wait) = match text.split_once('@') {
+        Some((number, wait)) => (number, Some(slurm_time(wait)?)),
+        None => (text, None),
+    };
+    Some((count(number)?.try_into().ok()?, wait))
 }
 
 #[cfg(test)]
