@@ -35,7 +35,7 @@ use crate::web::guest::{CurrentSurroundings, enlarge};
 
 pub(crate) use self::mirror::Shown;
 
-/// What of the page is open, and the number of the run that it was opened in.
+/// Which parts of the page are open, and the number of the run that it was opened in.
 #[derive(Resource, Default)]
 pub(crate) struct Page(pub(crate) PageState, u64);
 

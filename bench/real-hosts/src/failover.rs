@@ -44,7 +44,7 @@ pub(crate) async fn run(options: &Options) -> Result<ExitCode> {
     for system in System::all(options.etcd.as_ref()) {
         let (name, sample) = (system.name()?, measure(system, options).await?);
         let (distance, by_chance) = sample.distance(&simulated);
-        print_row(&name, &sample, &format!("{distance:.2} (chance gives up to {by_chance:.2})"));
+        print_row(&name, &sample, &format!("{distance:.2} (significant above {by_chance:.2})"));
         hosts.format_disks()?;
     }
     Ok(ExitCode::SUCCESS)

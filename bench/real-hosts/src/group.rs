@@ -54,9 +54,11 @@ impl Writer {
     pub(crate) async fn write(&mut self, session: u64, seq: u64) -> Result<()> {
         let (job, request) = client::submission(session, seq);
         match self {
-            Writer::Switchyard(connection) => {
-                connection.write(request).await?.map(drop).map_err(|_| anyhow::anyhow!("not the leader"))
-            }
+            Writer::Switchyard(connection) => match connection.write(request).await? {
+                Ok(switchyard_sim::Reply::Accepted) => Ok(()),
+                Ok(refusal) => bail!("job {job} was refused: {refusal:?}"),
+                Err(_) => bail!("not the leader"),
+            },
             Writer::Etcd(connection) => {
                 connection.put(&job.0.to_be_bytes(), &postcard::to_stdvec(&request)?).await
             }

@@ -10,6 +10,7 @@ use anyhow::Result;
 use crate::sandbox::run;
 
 pub(crate) const HOSTS: usize = 5;
+const EXT4: &str = "ext4 on a loop device";
 
 pub(crate) fn address(host: usize, port: u16) -> SocketAddr {
     (Ipv4Addr::new(10, 77, 0, host as u8 + 1), port).into()
@@ -26,6 +27,8 @@ pub(crate) fn disk(host: usize) -> PathBuf {
 #[derive(Debug)]
 pub(crate) struct Hosts {
     disk_mib: u64,
+    /// If the first disks were ext4, all later ones must be, or measurements couldn't be compared.
+    needs_ext4: bool,
 }
 
 impl Hosts {
@@ -43,44 +46,37 @@ impl Hosts {
                 "add table inet faults; add chain inet faults input { type filter hook input priority 0; }",
             )?;
         }
-        let hosts = Hosts { disk_mib };
-        println!("Hosts: {HOSTS} network namespaces, each with {disk_mib} MiB of {}", hosts.format_disks()?);
-        Ok(hosts)
+        let kind = Hosts { disk_mib, needs_ext4: false }.format_disks()?;
+        println!("Hosts: {HOSTS} network namespaces, each with {disk_mib} MiB of {kind}");
+        Ok(Hosts { disk_mib, needs_ext4: kind == EXT4 })
     }
 
     /// Gives every host an empty disk, and says what kind.
     pub(crate) fn format_disks(&self) -> Result<&'static str> {
-        let mut kind = "ext4 on a loop device";
+        let mut kind = EXT4;
         for host in 0..HOSTS {
             let path = disk(host).display().to_string();
             if disk(host).exists() {
                 run(&["umount", &path])?;
             }
             fs::create_dir_all(&path)?;
-            if self.mount_image(&path).is_err() {
-                kind = "tmpfs, where fsync does nothing (no loop device is available)";
+            if let Err(error) = self.mount_image(&path) {
+                if self.needs_ext4 {
+                    return Err(error);
+                }
+                kind = "tmpfs, where fsync does nothing (ext4 needs mkfs.ext4 and loop devices)";
                 run(&["mount", "-t", "tmpfs", "-o", &format!("size={}m", self.disk_mib), "none", &path])?;
             }
         }
         Ok(kind)
     }
 
-    /// The image is deleted as soon as it is mounted, so that its space returns when the mount goes.
+    /// The image is deleted while it is still empty, so that its space returns when the harness exits.
     fn mount_image(&self, path: &str) -> Result<()> {
-        let image = run(&["mktemp", "--tmpdir", "real-hosts.XXXXXX"])?;
-        let mounted = run(&[
-            "mkfs.ext4",
-            "-q",
-            "-m",
-            "0",
-            "-E",
-            "lazy_itable_init=0",
-            &image,
-            &format!("{}m", self.disk_mib),
-        ])
-        .and_then(|_| run(&["mount", "-o", "loop", &image, path]));
-        fs::remove_file(&image)?;
-        mounted.map(drop)
+        let script = "image=$(mktemp) && exec 3<>\"$image\" && rm \"$image\" && \
+            mkfs.ext4 -q -m 0 -E lazy_itable_init=0 /proc/$$/fd/3 \"$1\"m && \
+            mount --no-canonicalize -o loop /proc/$$/fd/3 \"$2\"";
+        run(&["sh", "-c", script, "sh", &self.disk_mib.to_string(), path]).map(drop)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Runs the control plane's own Raft core and cluster state as five processes, each with its own network stack and disk.
 //!
-//! This checks the simulation against reality, and is not part of the product. `docs/real-hosts.md` has the method and the results.
+//! This checks the simulation against reality, and is not part of the product. `docs/real-hosts.md` describes the method.
 
 mod client;
 mod etcd;

@@ -29,9 +29,14 @@ impl<'a> Slots<'a> {
         (self.physical as usize).min(SLOTS_PER_NODE)
     }
 
+    /// The number of the physical GPU that a unit is, or is part of.
+    pub fn gpu_of(&self, unit: u32) -> u32 {
+        self.devices.get(unit as usize).map_or(unit, |device| device.gpu)
+    }
+
     /// The slot that shows a unit.
     pub fn of_unit(&self, unit: u32) -> u8 {
-        let physical = self.devices.get(unit as usize).map_or(unit, |device| device.gpu);
+        let physical = self.gpu_of(unit);
         let slot = (u64::from(physical) * self.count() as u64).checked_div(self.physical.into());
         u8::try_from(slot.unwrap_or(0)).unwrap_or(u8::MAX)
     }

@@ -1,4 +1,4 @@
-//! Figures of the hardware and of a job's speed, in words that the scene, the cards and the inspector share.
+//! Text about the hardware and a job's speed, shared by the scene, the cards and the inspector.
 
 use switchyard_actions::words::counted;
 use switchyard_fabric::{Bottleneck, Hardware, Step};
@@ -13,7 +13,7 @@ pub(crate) fn link_rate(hardware: &Hardware) -> String {
             rate * f64::from(hardware.nvlinks())
         )
     } else {
-        format!("{rate:.0} GB/s each way, shared by way of the CPUs")
+        format!("{rate:.0} GB/s each way, shared and routed through the CPUs")
     }
 }
 
@@ -28,7 +28,7 @@ pub(crate) fn bottleneck_sentence(bottleneck: &Bottleneck) -> String {
     }
 }
 
-/// `0.507 s`, with three significant digits.
+/// `0.507 s`, `5.07 s` or `50.7 s`.
 pub(crate) fn step_time(step: &Step) -> String {
     match step.total() {
         secs if !secs.is_finite() => "stalled".to_owned(),

@@ -104,7 +104,9 @@ impl History {
             });
         }
         for (job, operations) in &jobs {
-            if check_operations_timeout(operations, Duration::from_secs(20)) != CheckResult::Ok {
+            let verdict = check_operations_timeout(operations, Duration::from_secs(20));
+            ensure!(verdict != CheckResult::Unknown, "checking the history of job {job} took too long");
+            if verdict != CheckResult::Ok {
                 let line = |one: &Operation<OneJob>| {
                     format!(
                         "\n  {:9.3} to {:9.3} s  {:?}",
@@ -137,6 +139,11 @@ impl History {
                 "job {job} was acknowledged as {wanted:?}, but the replicas have {found:?}"
             );
         }
+        ensure!(!expected.is_empty(), "no job was accepted");
+        ensure!(
+            self.records.iter().any(|record| matches!(record.observed, Observed::Read(_))),
+            "no read was answered"
+        );
         ensure!(
             state.jobs().len() == expected.len(),
             "{} jobs were acknowledged, but the replicas have {}",

@@ -33,10 +33,10 @@ pub(crate) struct Options {
     #[arg(long, default_value_t = 1)]
     seed: u64,
     /// How many seeds to run, counting up
-    #[arg(long, default_value_t = 1)]
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..))]
     runs: u64,
     /// How long each run injects faults
-    #[arg(long, default_value_t = 50)]
+    #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u64).range(1..))]
     seconds: u64,
     /// Break a Raft rule, such as `commit_majority`, to see the checks fail
     #[arg(long = "break", value_name = "RULE", value_parser = |text: &str| serde_json::from_value::<Rule>(text.into()))]

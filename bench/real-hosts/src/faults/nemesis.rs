@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use anyhow::{Result, bail};
+use anyhow::{Context as _, Result, bail};
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
 use switchyard_model::stream;
-use tokio::time::sleep;
+use tokio::time::{sleep, timeout};
 
-use crate::client::PORT;
+use crate::client::{Connection, PORT};
 use crate::group::Group;
 use crate::hosts::{self, HOSTS};
 use crate::replica::DISK_FAILED;
@@ -92,6 +92,15 @@ pub(super) async fn run(group: &mut Group, seed: u64, length: Duration) -> Resul
         );
         fault.inject(group, &victims)?;
         sleep(Duration::from_millis(random.random_range(600..2_500))).await;
+        // A leader that is cut off from a majority must step down. If it doesn't, either it or the firewall is broken.
+        if matches!(fault, Fault::Partition | Fault::Mute | Fault::Deafen)
+            && victims.len() <= 2
+            && victims.contains(&leader)
+        {
+            timeout(Duration::from_secs(20), steps_down(leader))
+                .await
+                .context("the leader stayed on although it was cut off")??;
+        }
         fault.repair(group, &victims)?;
         sleep(Duration::from_millis(random.random_range(300..1_200))).await;
         for host in 0..HOSTS {
@@ -108,4 +117,12 @@ pub(super) async fn run(group: &mut Group, seed: u64, length: Duration) -> Resul
     }
     let counts: Vec<String> = counts.iter().map(|(fault, count)| format!("{count} {fault:?}")).collect();
     Ok(format!("{}; {stopped} stopped by a full disk", counts.join(", ")))
+}
+
+async fn steps_down(leader: usize) -> Result<()> {
+    let mut connection = Connection::open(hosts::address(leader, PORT)).await?;
+    while connection.status().await?.is_leader {
+        sleep(Duration::from_millis(20)).await;
+    }
+    Ok(())
 }

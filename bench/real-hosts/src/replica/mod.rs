@@ -21,7 +21,7 @@ use self::network::Peers;
 use self::store::Store;
 use crate::wire::{Answer, Call, Status};
 
-/// The exit code of a replica that could not write to its disk. It can no longer keep its promises, so it stops.
+/// The exit code of a replica that could not write to its disk. Raft isn't safe without durable writes, so it stops.
 pub(crate) const DISK_FAILED: u8 = 3;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -28,7 +28,7 @@ impl NodeCard {
     pub(super) fn of(world: &World, colors: &JobColours, node: NodeId, selected: Option<JobId>) -> Self {
         let (slots, has_gpus) = (Slots::of(world, node), shows_gpus(world.fleet(), node));
         let capacity = world.fleet().node(node).map(|node| node.capacity).unwrap_or_default();
-        let title = match world.fabric().map(|fabric| fabric.hardware()) {
+        let title = match world.fabric().filter(|_| capacity.gpus > 0).map(|fabric| fabric.hardware()) {
             Some(hardware) => hardware.title.to_string(),
             None if has_gpus => {
                 format!("{}, {}", counted(capacity.gpus.into(), "GPU"), counted(capacity.cpus.into(), "CPU"))
@@ -74,7 +74,7 @@ impl NodeCard {
 
 /// `GPU 3`, `GPUs 0–3, 6`, or `Part of GPU 7`.
 fn gpus(slots: &Slots<'_>, units: &[u32]) -> String {
-    let mut numbers: Vec<u8> = units.iter().map(|unit| slots.of_unit(*unit)).collect();
+    let mut numbers: Vec<u32> = units.iter().map(|unit| slots.gpu_of(*unit)).collect();
     numbers.sort_unstable();
     numbers.dedup();
     let runs = numbers.chunk_by(|one, next| one + 1 == *next).map(|run| match run {

@@ -1,7 +1,7 @@
 //! A job's time per step, next to what it would be without faults and in its best placement.
 
 use switchyard_actions::words::counted;
-use switchyard_fabric::Step;
+use switchyard_fabric::{Cause, Step};
 use switchyard_model::JobId;
 use switchyard_sim::World;
 
@@ -54,7 +54,7 @@ impl StepCard {
         };
         let mut rows = vec![row("Now", traffic.nodes, &traffic.now)];
         if is_stalled || longer(&traffic.now, &traffic.repaired).is_some() {
-            let has_fault = world.fabric()?.faults().next().is_some();
+            let has_fault = traffic.bottleneck.as_ref().is_some_and(|found| found.cause != Cause::Shared);
             rows.push(row(
                 if has_fault { "Repaired" } else { "No neighbors" },
                 traffic.nodes,

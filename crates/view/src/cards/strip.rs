@@ -12,7 +12,7 @@ const LEAST_AHEAD: SimDuration = SimDuration::from_secs(1_800);
 #[derive(Clone, Debug, PartialEq)]
 pub struct StripCard {
     pub title: String,
-    /// The figures behind the title.
+    /// The metrics shown after the title.
     pub figures: String,
     pub color: u8,
     pub segments: Vec<Segment>,
@@ -60,16 +60,15 @@ impl StripCard {
             };
             Segment { kind: stretch.kind, from: place(stretch.from), to: place(stretch.until), label }
         });
-        let title = match (lost > 0.0, has_checkpoints) {
-            (false, _) => {
-                format!("Job {job} has written {}", counted(strip.checkpoints.into(), "checkpoint"))
-            }
-            (true, _) => format!(
+        let title = if lost > 0.0 {
+            format!(
                 "Job {job} lost {} {}-hours in {}",
                 hours(lost),
                 unit(world.fleet()),
                 counted(strip.interruptions.max(1).into(), "interruption")
-            ),
+            )
+        } else {
+            format!("Job {job} has written {}", counted(strip.checkpoints.into(), "checkpoint"))
         };
         let mut figures = counted(strip.units.into(), unit(world.fleet()));
         match strip.ettr {

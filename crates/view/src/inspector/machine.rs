@@ -255,7 +255,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
                 ("an uncorrectable memory error", "it is reset")
             }
             GpuFault::OffBus => ("fallen off the bus", "its node restarts"),
-            GpuFault::Unavailable => ("been taken out by a failed part", "that part is repaired"),
+            GpuFault::Unavailable => ("been disabled because another part failed", "that part is repaired"),
         };
         view.say(format!("{has} {predicate}"));
         view.detail = format!("GPU {gpu} cannot run jobs until {until}.");

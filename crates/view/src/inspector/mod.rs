@@ -135,7 +135,9 @@ impl InspectorView {
             Thing::Part(part) => part::view(world, part),
             Thing::Mig(node, unit) => part::instance(world, accounts, node, unit),
         }?;
-        if let Thing::Job(job) = thing {
+        if let Thing::Job(job) = thing
+            && !world.has_hidden_faults()
+        {
             speed::complete(world, job, &mut view);
         }
         let own = if let Thing::Slot(node, _) = thing { Thing::Node(node) } else { thing };

@@ -4,7 +4,7 @@ use switchyard_actions::accounts::Accounts;
 use switchyard_actions::fault_display::part_name;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
-use switchyard_actions::thing::Thing;
+use switchyard_actions::thing::{SLOTS_PER_NODE, Thing};
 use switchyard_actions::words::{counted, fault_name, listed, node_name};
 use switchyard_fabric::{Fabric, Health, Part};
 use switchyard_model::{GpuFault, JobId, NodeId};
@@ -16,7 +16,8 @@ use crate::hardware_words::link_rate;
 
 /// The commands that break a part in each way, or repair it.
 pub(crate) fn fault_commands(world: &World, part: Part) -> Vec<Command> {
-    if world.fabric().is_none_or(|fabric| fabric.check(part).is_err()) {
+    let fabric = Thing::Part(part).node().map_or(world.fabric(), |node| with_parts(world, node));
+    if fabric.is_none_or(|fabric| fabric.check(part).is_err()) {
         return Vec::new();
     }
     match world.fault_of(part) {
@@ -50,9 +51,18 @@ pub(super) fn view(world: &World, part: Part) -> Option<InspectorView> {
     Some(view)
 }
 
+/// The fabric, if the node has GPUs and each has a slot of its own. The parts of larger nodes are reached in the terminal.
+fn with_parts(world: &World, node: NodeId) -> Option<&Fabric> {
+    let is_drawn = |fabric: &&Fabric| {
+        !fabric.devices(node).is_empty() && fabric.hardware().node.gpus as usize <= SLOTS_PER_NODE
+    };
+    world.fabric().filter(is_drawn)
+}
+
 /// Links to the first part of each kind. With [`link_next`], that lets the keyboard reach them all.
 pub(super) fn list(world: &World, node: NodeId, view: &mut InspectorView) {
-    let Some(hardware) = world.fabric().map(Fabric::hardware) else { return };
+    let Some(fabric) = with_parts(world, node) else { return };
+    let hardware = fabric.hardware();
     let (gpus, nvlinks) = (hardware.node.gpus, hardware.nvlinks() * hardware.node.gpus);
     for (count, kind, first) in [
         (gpus, "GPU", Part::Gpu(node, 0)),
@@ -130,10 +140,11 @@ fn describe(world: &World, fabric: &Fabric, part: Part, view: &mut InspectorView
             });
         }
         Part::Nic(node, nic) => {
-            view.say("connects its GPU to the other nodes");
+            let gpus = if hardware.node.gpus > network.nics { "GPUs" } else { "GPU" };
+            view.say(format!("connects its {gpus} to the other nodes"));
             let (bits, bytes) = (network.nic_gbit_per_s, network.nic_gbit_per_s / 8.0);
             view.detail = format!(
-                "It runs at {bits:.0} Gb/s, which is {bytes:.0} GB/s. A job that spans nodes needs it in every step."
+                "It runs at {bits:.0} Gb/s, which is {bytes:.0} GB/s. Jobs use it between nodes that NVLink doesn't connect."
             );
             if let Some(leaf) = fabric.leaf_of(node, nic) {
                 view.link("Cable to", format!("leaf {leaf}"), Thing::Part(Part::Leaf(leaf)));
@@ -232,7 +243,7 @@ pub(super) fn instance(world: &World, accounts: &Accounts, node: NodeId, unit: u
 
 /// Adds what the hardware preset knows about a GPU.
 pub(super) fn complete_gpu(world: &World, node: NodeId, slot: u8, view: &mut InspectorView) {
-    let Some(fabric) = world.fabric() else { return };
+    let Some(fabric) = with_parts(world, node) else { return };
     let (hardware, part) = (fabric.hardware(), Part::Gpu(node, slot.into()));
     view.fact("Model", format!("{}, {} GB", hardware.gpu.model.to_uppercase(), hardware.gpu.memory_gb));
     let own = (0..).zip(fabric.devices(node)).filter(|(_, device)| device.gpu == u32::from(slot));

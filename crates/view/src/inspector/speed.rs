@@ -62,7 +62,7 @@ fn progress(world: &World, job: JobId, view: &mut InspectorView) {
             strip.stretches.last().filter(|last| last.kind == StretchKind::Expected).map(|last| last.until);
         view.fact(
             "Expected end",
-            end.map_or("not while it is stalled".to_owned(), |end| {
+            end.map_or("unknown while it is stalled".to_owned(), |end| {
                 format!("{}, {}", moment(end, now), relative(now, end))
             }),
         );

@@ -101,7 +101,7 @@ pub fn rack_outlet(rack: &Pose, shape: &RackShape, nic: u8) -> Vec3 {
     ))
 }
 
-/// The way of a flow from its NIC to the top of the rack.
+/// The path of a flow from its NIC to the top of the rack.
 pub fn rack_cable(rack: &Pose, shape: &RackShape, place: usize, flow: Flow, nics: u8) -> Vec<Vec3> {
     let (face, outlet) = (shape.face(place), rack_outlet(rack, shape, flow.nic));
     let port = face.nic(flow.nic, nics).point(0.02);

@@ -32,7 +32,7 @@ pub fn close_up_labels(scene: &SceneState) -> Option<Vec<Label>> {
     }
 }
 
-/// The words are left out, or shortened to their last one, where they would be wider than twice the way from `at` to `until`.
+/// A label wider than twice the distance from `at` to `until` is shortened to its last word, or left out.
 fn on_part(at: Vec3, until: Vec3, text: String, surface: Surface) -> Label {
     Label { at, text, kind: LabelKind::OnPart(surface), thing: None, until: Some(until) }
 }

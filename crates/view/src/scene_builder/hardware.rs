@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::{SLOTS_PER_NODE, Thing};
-use switchyard_fabric::{Fabric, Hardware, Health, Part, Traffic};
+use switchyard_fabric::{Fabric, Hardware, Health, Part};
 use switchyard_model::{JobId, NodeId};
 use switchyard_sim::World;
 
+use super::traffic::TrafficCache;
 use crate::hardware_words::{link_rate, nic_rate};
 use crate::inspector::job_of;
 use crate::job_colors::JobColours;
@@ -27,9 +28,14 @@ pub struct Subject {
     pub thing: Option<Thing>,
 }
 
-pub(super) fn hardware(world: &World, colors: &JobColours, subject: Subject) -> HardwareState {
+pub(super) fn hardware(
+    world: &World,
+    colors: &JobColours,
+    subject: Subject,
+    cache: &mut TrafficCache,
+) -> HardwareState {
     let open = subject.open.filter(|node| world.fleet().node(*node).is_some());
-    let open = open.map(|node| open_node(world, colors, node, subject.thing));
+    let open = open.map(|node| open_node(world, colors, node, subject.thing, cache));
     let Some(fabric) = world.fabric() else { return HardwareState { open, ..HardwareState::default() } };
     let condition = |health| if health == Health::Failed { Condition::Dead } else { Condition::Slow };
     let faults = fabric.faults().filter(|_| !world.has_hidden_faults());
@@ -37,7 +43,10 @@ pub(super) fn hardware(world: &World, colors: &JobColours, subject: Subject) -> 
         build: build(fabric.hardware()),
         faults: faults.map(|(part, health)| (part, condition(health))).collect(),
         instances: instances(world, fabric, colors),
-        network: subject.thing.filter(|_| open.is_none()).and_then(|thing| network(world, fabric, thing)),
+        network: subject
+            .thing
+            .filter(|_| open.is_none() && !world.has_hidden_faults())
+            .and_then(|thing| network(world, fabric, thing, cache)),
         open,
     }
 }
@@ -85,7 +94,13 @@ fn instances(world: &World, fabric: &Fabric, colors: &JobColours) -> Vec<Instanc
 }
 
 /// The traffic of the selected job, or of every job on the node if none of them is selected.
-fn open_node(world: &World, colors: &JobColours, id: NodeId, selected: Option<Thing>) -> OpenNode {
+fn open_node(
+    world: &World,
+    colors: &JobColours,
+    id: NodeId,
+    selected: Option<Thing>,
+    cache: &mut TrafficCache,
+) -> OpenNode {
     let mut open = OpenNode {
         id,
         link_traffic: Vec::new(),
@@ -103,7 +118,7 @@ fn open_node(world: &World, colors: &JobColours, id: NodeId, selected: Option<Th
         jobs = vec![job];
     }
     for job in jobs {
-        let Some((traffic, run)) = fabric.traffic(job).zip(run_of(world, colors, job)) else { continue };
+        let Some((traffic, run)) = cache.of(world, job).zip(run_of(world, colors, job)) else { continue };
         let light = |all: &mut [Option<u8>], index: u32| {
             all.get_mut(index as usize).into_iter().for_each(|lit| *lit = Some(run.colour));
         };
@@ -118,9 +133,11 @@ fn open_node(world: &World, colors: &JobColours, id: NodeId, selected: Option<Th
 }
 
 /// The network is shown for a job that uses it, and for its own switches.
-fn network(world: &World, fabric: &Fabric, thing: Thing) -> Option<Network> {
-    let (job, traffic): (_, Option<Traffic>) = match thing {
-        Thing::Job(job) => (Some(job), Some(fabric.traffic(job).filter(|traffic| !traffic.nics.is_empty())?)),
+fn network(world: &World, fabric: &Fabric, thing: Thing, cache: &mut TrafficCache) -> Option<Network> {
+    let (job, traffic) = match thing {
+        Thing::Job(job) => {
+            (Some(job), Some(cache.of(world, job).filter(|traffic| !traffic.nics.is_empty())?))
+        }
         Thing::Part(Part::Leaf(_) | Part::Spine(_)) => (None, None),
         _ => return None,
     };

@@ -3,6 +3,7 @@
 mod footprint;
 mod hardware;
 mod parted;
+mod traffic;
 
 use std::sync::Arc;
 
@@ -44,6 +45,7 @@ pub struct SceneBuilder {
     /// The open node and the selection, whose hardware is drawn in more detail.
     pub subject: Subject,
     job_colours: JobColours,
+    traffic: traffic::TrafficCache,
     events_seen: u64,
     losses_seen: u64,
     racks: Glow,
@@ -83,7 +85,7 @@ impl SceneBuilder {
         SceneState {
             palette: self.job_colours.by.palette(),
             racks: self.racks(world, reservation, &apart),
-            hardware: hardware::hardware(world, &self.job_colours, self.subject),
+            hardware: hardware::hardware(world, &self.job_colours, self.subject, &mut self.traffic),
             node_names: world.fleet().nodes().iter().map(|node| Arc::clone(&node.name)).collect(),
             replicas: world.replicas().iter().map(|replica| replica_of(world, replica, &apart)).collect(),
             services: services(world),
