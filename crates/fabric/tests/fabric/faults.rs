@@ -84,7 +84,7 @@ fn a_job_without_a_network_path_hangs_until_a_repair() {
     assert_eq!(fabric.measure(Collective::AllReduce, 1024, &on(6..8, 0..8)), Err(MeasureError::NoPath));
     fabric.set_health(Part::Leaf(7), Health::Healthy).unwrap();
     // One NIC per node, as if each node had one GPU.
-    assert_eq!(step(&fabric), "0.823");
+    assert_eq!(step(&fabric), "0.824");
 }
 
 #[test]

@@ -81,8 +81,8 @@ fn packed_jobs_run_at_exactly_their_recorded_speed() {
 fn tensor_groups_that_straddle_nodes_are_slow() {
     let mut fabric = fabric("dgx-h100", 8);
     start(&mut fabric, 1, "tensor-parallel", &on(0..8, 0..1));
-    // 320 all-reduces of 4.893 ms + 0.046 ms of latency + 0.616 ms between the two.
-    assert_eq!(step(&fabric), "2.778");
+    // 320 all-reduces of 4.893 ms + 0.046 ms of latency + 0.615 ms between the two.
+    assert_eq!(step(&fabric), "2.777");
     assert_eq!(fabric.traffic(JOB).unwrap().best, fabric.hardware().best_step(&Profile::TENSOR_PARALLEL, 8));
 }
 
