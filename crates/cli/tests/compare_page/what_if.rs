@@ -64,10 +64,19 @@ fn the_compare_tab_keeps_a_planned_clusters_hardware_and_failures() {
         for (key, text) in [("nodes", nodes), ("failure_rate", "100"), ("checkpoint", "15min")] {
             planner.set(key, text).unwrap();
         }
-        let saved = Saved::of(test, &planner.source().unwrap(), &[CompareIntent::Run]);
+        let saved =
+            Saved::of(test, &planner.source().unwrap(), &[CompareIntent::Workloads(1), CompareIntent::Run]);
         assert!(saved.finished.command.contains("--hardware dgx-h100"), "{}", saved.finished.command);
         saved.assert_same_figures();
     }
+    let intents = [
+        CompareIntent::TogglePolicy("first-fit-fifo".into()),
+        CompareIntent::Workloads(1),
+        CompareIntent::Run,
+    ];
+    let per_pod = Saved::of("planned-pods", &RunSource::first(), &intents);
+    assert!(!per_pod.finished.command.contains("--hardware"), "{}", per_pod.finished.command);
+    per_pod.assert_same_figures();
 }
 
 #[test]

@@ -13,22 +13,22 @@ pub(super) const JOBS_FILE: &str = "switchyard-jobs.json";
 pub(crate) const FLEET_FILE: &str = "switchyard-fleet.json";
 
 /// The size of a cluster that is just so many nodes of its hardware.
-fn hardware_nodes(subject: &Subject) -> Option<u32> {
+fn hardware_nodes(subject: &Subject, plan: &Plan) -> Option<u32> {
     let scenario = &subject.source().scenario;
     let fleet = scenario.fleet.as_ref()?;
     let nodes = fleet.classes.first()?.count;
-    (scenario.hardware()?.fleet(nodes).ok()? == *fleet).then_some(nodes)
+    (subject.conditions(plan).hardware?.fleet(nodes).ok()? == *fleet).then_some(nodes)
 }
 
 /// The options for the run's hardware, failures and checkpoints.
-fn condition_flags(subject: &Subject) -> Vec<(&'static str, String)> {
-    let (conditions, mut flags) = (subject.source().conditions(), Vec::new());
+fn condition_flags(subject: &Subject, plan: &Plan) -> Vec<(&'static str, String)> {
+    let (conditions, mut flags) = (subject.conditions(plan), Vec::new());
     if let Some(hardware) = &conditions.hardware {
         flags.push((
             "--hardware",
             if hardware.is_preset() { hardware.name.to_string() } else { "hardware.json".to_owned() },
         ));
-        flags.extend(hardware_nodes(subject).map(|nodes| ("--nodes", nodes.to_string())));
+        flags.extend(hardware_nodes(subject, plan).map(|nodes| ("--nodes", nodes.to_string())));
         flags.extend(
             (!conditions.profiles.is_default()).then(|| ("--profiles", conditions.profiles.to_string())),
         );
@@ -65,11 +65,11 @@ fn condition_flags(subject: &Subject) -> Vec<(&'static str, String)> {
 }
 
 /// What `--fleet` takes; none where the command derives the same machines, or has them from dropped files.
-pub(super) fn fleet(subject: &Subject) -> Option<&'static str> {
+pub(super) fn fleet(subject: &Subject, plan: &Plan) -> Option<&'static str> {
     if subject.source().is_snapshot() || !subject.source().site.is_empty() {
         return None;
     }
-    if hardware_nodes(subject).is_some() {
+    if hardware_nodes(subject, plan).is_some() {
         return None;
     }
     let chosen = &subject.source().scenario.fleet;
@@ -100,10 +100,10 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
         (_, Some(file)) => add(&[&path(file), "--skip-damaged"]),
         _ => add(&[JOBS_FILE]),
     }
-    if let Some(fleet) = fleet(subject) {
+    if let Some(fleet) = fleet(subject, plan) {
         add(&["--fleet", fleet]);
     }
-    for (flag, value) in condition_flags(subject) {
+    for (flag, value) in condition_flags(subject, plan) {
         add(&[flag, &value]);
     }
     if subject.is_scaled() {
@@ -148,7 +148,7 @@ pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
                 .to_owned(),
         ];
     }
-    let needs_files = subject.is_listed() || fleet(subject) == Some(FLEET_FILE);
+    let needs_files = subject.is_listed() || fleet(subject, plan) == Some(FLEET_FILE);
     let files = needs_files
         .then(|| "Use \"Save results\" to download the JSON files that the command reads.".to_owned());
     let is_unknown = |name: &&String| Policy::named(name).is_err() && subject.source().site.is_empty();
@@ -165,12 +165,22 @@ pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
         .then(|| "Save the scenario's \"site\" as a file, and add it with --site.".to_owned());
     let initial =
         environment.initial.map(|_| "The command can't start from the scenario's initial state.".to_owned());
-    let conditions = subject.source().conditions();
+    let conditions = subject.conditions(plan);
     let hardware = conditions
         .hardware
+        .as_ref()
         .filter(|hardware| !hardware.is_preset())
         .map(|_| "Save the scenario's \"hardware\" as hardware.json.".to_owned());
     let faults = (!conditions.reliability.fault_trace.is_empty())
         .then(|| "The command needs the scenario's fault trace as faults.csv.".to_owned());
-    files.into_iter().chain(site).chain(hardware).chain(faults).chain(initial).chain(own).collect()
+    let dropped = (conditions.is_off() && !subject.source().conditions().is_off()).then(|| "Per-pod policies don't model hardware, failures or checkpoints, so this comparison leaves them out.".to_owned());
+    dropped
+        .into_iter()
+        .chain(files)
+        .chain(site)
+        .chain(hardware)
+        .chain(faults)
+        .chain(initial)
+        .chain(own)
+        .collect()
 }

@@ -146,7 +146,7 @@ impl Work {
             fleet_spec,
             pods,
             environment,
-            conditions: Some(source.conditions()).filter(|conditions| !conditions.is_off()),
+            conditions: Some(subject.conditions(plan)).filter(|conditions| !conditions.is_off()),
             conf: subject.site()?.and_then(|site| site.read.conf),
             processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
             forms: variants.iter().map(form).collect(),

@@ -238,7 +238,7 @@ fn downloads(subject: &Subject, plan: &Plan, workload: &str) -> Vec<MenuItem> {
         items.push(item(&format!("Start times with {name}, {workload} (CSV)"), Download::Starts(variant)));
     }
     items.extend(subject.is_listed().then(|| item("Jobs for the command line (JSON)", Download::Jobs)));
-    let own_fleet = command::fleet(subject) == Some(FLEET_FILE);
+    let own_fleet = command::fleet(subject, plan) == Some(FLEET_FILE);
     items.extend(own_fleet.then(|| item("Cluster for the command line (JSON)", Download::Fleet)));
     items
 }

@@ -1,7 +1,7 @@
 //! The jobs and machines that policies are compared on.
 
 use switchyard_model::{FleetSpec, SimTime};
-use switchyard_scheduler::{NamedPolicy, Policy};
+use switchyard_scheduler::{Conditions, NamedPolicy, Policy};
 use switchyard_sim::{Command, Intervention, Scenario, WorkloadSource};
 use switchyard_workload::kubernetes::{Dump, PodTrace, is_dump};
 use switchyard_workload::{LimitModel, Recipe, Workload, fleet_for};
@@ -87,10 +87,18 @@ impl Subject {
         own.cloned().map_or_else(|| Policy::named(name).map_err(|error| error.to_string()), Ok)
     }
 
+    fn has_per_pod_policy(&self, plan: &Plan) -> bool {
+        plan.policies.iter().any(|name| self.policy(name).is_ok_and(|policy| policy.discipline.is_per_pod()))
+    }
+
+    /// The run's hardware, failures and checkpoints. A per-pod policy can't have them, and then no policy gets them.
+    pub(super) fn conditions(&self, plan: &Plan) -> Conditions {
+        if self.has_per_pod_policy(plan) { Conditions::default() } else { self.0.conditions() }
+    }
+
     /// A policy for single pods can't take over a running cluster, so a plan that has one replays a dump from its first pod.
     pub(super) fn replays_dump(&self, plan: &Plan) -> bool {
-        let is_per_pod = |name: &String| self.policy(name).is_ok_and(|policy| policy.discipline.is_per_pod());
-        self.0.is_snapshot() && plan.policies.iter().any(is_per_pod)
+        self.0.is_snapshot() && self.has_per_pod_policy(plan)
     }
 
     /// The pods of its files, as `switchyard compare` reads them.
