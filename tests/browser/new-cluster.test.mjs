@@ -25,6 +25,9 @@ test('an engineer describes 64 DGX H100 nodes and answers three questions', asyn
   await visited.press('New cluster');
   await visited.untilText(/Hardware: NVIDIA DGX H100/);
   await visited.press(/^Workload:/);
+  // Escape closes the list, and not the form.
+  await visited.key('Escape');
+  await visited.press(/^Workload:/);
   await visited.press('Large training run');
   await visited.fill('Nodes', '6400');
   await visited.untilText(/Enter a whole number from 1 to 2,048/);

@@ -6,7 +6,7 @@ use switchyard_run::planner::{Answer, Planner, answer};
 use super::*;
 
 const CONF: &str = "ClusterName=c\nSchedulerType=sched/builtin\nNodeName=gpu[1-4] CPUs=32 Gres=gpu:4\nPartitionName=batch Nodes=gpu[1-4]\n";
-const TRACE: &str = "submit,runtime,limit,nodes,gpus\n0,90000,99000,2,8\n10,50000,60000,3,12\n20,7000,9000,1,2\n30,80000,90000,4,16\n";
+const TRACE: &str = "submit,runtime,limit,nodes,gpus\n0,90000,99000,2,4\n10,50000,60000,3,4\n20,7000,9000,1,2\n30,80000,90000,4,4\n";
 
 fn assert_agree(test: &str, files: &[(&str, &str)], fields: &[(&str, &str)], question: &str) {
     let mut import = Import::default();

@@ -32,7 +32,7 @@ fn on(preset: &str, nodes: u32) -> Cluster {
 /// `jobs` jobs that arrive together and each take `nodes` whole nodes for an hour, in five equal runs.
 fn batch(cluster: Cluster, jobs: usize, nodes: u32) -> Study {
     let text = "submit,runtime,limit,nodes,cpus,gpus\n".to_owned()
-        + &format!("0,3600,3600,{nodes},{nodes},{}\n", 8 * nodes).repeat(jobs);
+        + &format!("0,3600,3600,{nodes},1,8\n").repeat(jobs);
     let workload = Arc::new(read("jobs.csv", text.as_bytes(), &ReadOptions::default()).unwrap().0);
     Study { cluster, jobs: Jobs::PerSeed(vec![workload; 5]), seeds: (0..5).collect() }
 }

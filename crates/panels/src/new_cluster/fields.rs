@@ -1,5 +1,6 @@
 //! The rows of the form: a label, a control, and below them whatever is wrong.
 
+use egui::style::ScrollStyle;
 use egui::text::LayoutJob;
 use egui::{
     Align, Button, EventFilter, FontId, Frame, Id, Key, Margin, Popup, PopupCloseBehavior, Rect, Response,
@@ -212,6 +213,8 @@ pub(super) fn choices_ui(button: &Response, width: f32, choices: &[Choice], curr
         ui.set_width(width - 14.0);
         (ui.spacing_mut().item_spacing.y, ui.spacing_mut().button_padding) = (1.0, vec2(6.0, 6.0));
         let height = (ui.ctx().content_rect().bottom() - button.rect.bottom()).max(button.rect.top()) - 28.0;
+        ui.spacing_mut().scroll =
+            ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
         ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, |ui| {
             let is_outside = ui.memory(|memory| memory.focused() == Some(button.id)) && ui.is_enabled();
             let first = choices.iter().position(|choice| choice.value == current).unwrap_or(0);

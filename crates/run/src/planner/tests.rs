@@ -99,7 +99,7 @@ fn a_slurm_conf_alone_runs_generated_jobs() {
 fn a_hardware_file_and_a_trace_fill_in_their_parts() {
     let files = [
         ("ours.json", r#"{"base": "pcie", "title": "Ours"}"#),
-        ("jobs.csv", "submit,runtime,nodes,gpus\n0,60,2,16\n"),
+        ("jobs.csv", "submit,runtime,nodes,gpus\n0,60,2,8\n"),
     ];
     let world = at(&form(&files, &[("nodes", "3")]).source().unwrap(), SimTime::from_secs(30));
     assert_eq!(&*world.fabric().unwrap().hardware().title, "Ours");
