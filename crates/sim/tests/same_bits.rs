@@ -84,7 +84,6 @@ fn a_copy_of_the_world_goes_on_like_the_original() {
     assert_eq!(world.digest(), copy.digest());
 }
 
-/// The browsers must give this digest too.
 #[test]
 fn hardware_faults_and_failures_have_one_digest_however_time_is_cut() {
     let text = include_str!("../../../traces/scenarios/hardware-failures.json");

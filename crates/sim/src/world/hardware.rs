@@ -95,6 +95,10 @@ impl World {
             self.with_agent(node, |agent, context| agent.set_unavailable(gpus, context));
         }
         self.follow_fabric();
+        // A replay makes a pass now too. That matters while slowed jobs are past their expected ends.
+        for leader in self.replicas.iter_mut().filter_map(|replica| replica.controller_mut()) {
+            leader.site_changed(&mut self.context);
+        }
         Ok(())
     }
 

@@ -71,7 +71,8 @@ fn a_failed_nvswitch_aborts_the_job_and_keeps_the_node_empty_until_its_repair() 
     for command in [json!({"crash_node": "n1"}), json!({"restart_node": "n1"})] {
         apply(&mut world, command).unwrap();
     }
-    pass(&mut world, 60);
+    // Not a multiple of the heartbeat interval: a heartbeat sent in the instant of the repair could overtake the news.
+    pass(&mut world, 62);
     assert_eq!(record(&world, 2).state, JobState::Pending, "a reboot repairs nothing");
     assert_eq!(world.cluster_state().gpu_faults(NodeId(1)).with(GpuFault::Unavailable).len(), 8);
     let reset = apply(&mut world, json!({"reset_gpu": {"node": "n1", "gpu": 0}}));

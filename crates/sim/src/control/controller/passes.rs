@@ -33,7 +33,7 @@ impl LeaderController {
         self.want_pass(context);
     }
 
-    /// The site has other limits from now on.
+    /// The site's limits or the health of its hardware have changed.
     pub(crate) fn site_changed(&mut self, context: &mut SimContext) {
         self.want_pass(context);
     }
