@@ -1,9 +1,10 @@
 //! What a pod requests and a node has, in the units of the Kubernetes API.
 
+use serde::{Deserialize, Serialize};
 use switchyard_model::Resources;
 
 /// CPU, memory and whole GPUs.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Amounts {
     /// Thousandths of a core.
     pub cpu_milli: u64,

@@ -31,6 +31,8 @@ pub(crate) struct NodeInfo {
     pub(crate) node: Arc<Node>,
     pub(crate) requested: Amounts,
     pub(crate) scored: Amounts,
+    /// The node's extended resources, which are slow to read from its labels.
+    pub(crate) offered: NamedResources,
     /// The extended resources that its pods request.
     pub(crate) extended: NamedResources,
     pub(crate) pods: Vec<Resident>,
@@ -75,6 +77,7 @@ impl Cluster {
         let nothing = Amounts::default();
         let node = Arc::new(node);
         self.nodes.push(NodeInfo {
+            offered: node.extended(),
             node,
             requested: nothing,
             scored: nothing,

@@ -86,7 +86,7 @@ impl<'a> Filter<'a> {
 
     pub(crate) fn reject(&self, place: u32, info: &NodeInfo) -> Rejections {
         let (pod, node) = (self.pod, &*info.node);
-        if node.unschedulable {
+        if node.unschedulable && !pod.tolerates_cordon() {
             return Rejections::CORDONED;
         }
         if !pod.tolerates_all(node) {
@@ -110,14 +110,14 @@ impl<'a> Filter<'a> {
     }
 
     fn reject_extended(&self, info: &NodeInfo) -> Rejections {
-        let (allocatable, mut taken) = (info.node.extended(), info.extended.clone());
+        let mut promised = NamedResources::new();
         for spec in info.nominated_before(self.id, self.pod.priority) {
-            taken.add_all(&spec.extended());
+            promised.add_all(&spec.extended());
         }
         let mut rejections = Rejections::NONE;
         for (index, (name, count)) in self.extended.iter().enumerate() {
-            let capacity = allocatable.get(name);
-            if count > capacity.saturating_sub(taken.get(name)) {
+            let capacity = info.offered.get(name);
+            if count > capacity.saturating_sub(info.extended.get(name)).saturating_sub(promised.get(name)) {
                 let too_small = Rejections::TOO_SMALL.when(count > capacity);
                 rejections = rejections.with(Rejections::extended(index)).with(too_small);
             }

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
 use switchyard_model::NamedResources;
 
 /// Keys with their values.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Labels(pub Vec<(Arc<str>, Arc<str>)>);
 
 impl Labels {
@@ -31,7 +32,7 @@ impl Labels {
 }
 
 /// How a [`Requirement`] compares; the names are the API's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Operator {
     In,
@@ -43,7 +44,7 @@ pub enum Operator {
 }
 
 /// A condition on one label.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct Requirement {
     pub key: Arc<str>,
@@ -73,7 +74,7 @@ impl Requirement {
 }
 
 /// Requirements that must all hold. The empty one matches everything.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Selector(pub Vec<Requirement>);
 
 impl Selector {

@@ -5,6 +5,7 @@ use switchyard_model::NamedResources;
 use crate::cluster::Cluster;
 use crate::filter::{Filter, Rejections};
 use crate::preempt::{NoRoom, Preemptor};
+use crate::{CLAIM_PREFIX, HOST_PORT_PREFIX};
 
 const WORDS: [(Rejections, &str); 12] = [
     (Rejections::CORDONED, "node(s) were unschedulable"),
@@ -62,11 +63,22 @@ fn summary(nodes: &[NoRoom], extended: &NamedResources) -> String {
     for (rejection, words) in WORDS {
         add(words, &|node| matches!(node, NoRoom::Still(by) if by.meets(rejection)));
     }
+    let (mut ports, mut claims) = (Rejections::NONE, Rejections::NONE);
+    let mut add_short = |words: &str, short: Rejections| {
+        add(words, &|node| matches!(node, NoRoom::Still(by) if by.meets(short)));
+    };
     for (index, (name, _)) in extended.iter().enumerate() {
-        let is_short =
-            |node: &NoRoom| matches!(node, NoRoom::Still(by) if by.meets(Rejections::extended(index)));
-        add(&format!("Insufficient {name}"), &is_short);
+        let short = Rejections::extended(index);
+        if name.starts_with(HOST_PORT_PREFIX) {
+            ports = ports.with(short);
+        } else if name.starts_with(CLAIM_PREFIX) {
+            claims = claims.with(short);
+        } else {
+            add_short(&format!("Insufficient {name}"), short);
+        }
     }
+    add_short("node(s) didn't have free ports for the requested pod ports", ports);
+    add_short("cannot allocate all claims", claims);
     add("No preemption victims found for incoming pod", &|node| *node == NoRoom::NoVictims);
     add("Preemption is not helpful for scheduling", &|node| *node == NoRoom::NotHelpful);
     format!("0/{} nodes are available: {}.", nodes.len(), reasons.join(", "))

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
 use switchyard_model::NamedResources;
 
 use crate::{Amounts, Labels, NODE_NAME, Selector};
@@ -17,7 +18,7 @@ pub const GPU_PRODUCT: &str = "nvidia.com/gpu.product";
 const MAX_PODS: u32 = 110;
 
 /// What a taint does to pods that don't tolerate it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Effect {
     /// They are not placed there.
     NoSchedule,
@@ -28,7 +29,7 @@ pub enum Effect {
 }
 
 /// A mark on a node that keeps pods off.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct Taint {
     pub key: Arc<str>,
@@ -37,7 +38,7 @@ pub struct Taint {
 }
 
 /// A node.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub struct Node {
     pub name: Arc<str>,

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
 use switchyard_model::{NamedResources, PodRecord};
 
 use crate::{
@@ -13,11 +14,16 @@ pub const NODE_NAME: &str = "metadata.name";
 /// A pod's namespace is kept as a label with this key, so that a selector says which namespaces it means.
 pub const NAMESPACE: &str = "metadata.namespace";
 
+/// A host port is an extended resource with this prefix, of which each node has one.
+pub const HOST_PORT_PREFIX: &str = "hostport/";
+/// The devices that resource claims request are an extended resource, named by this prefix and their device class.
+pub const CLAIM_PREFIX: &str = "claims/";
+
 /// What scoring assumes of a container that requests no CPU, or no memory (`GetNonzeroRequests`).
 const ASSUMED: Amounts = Amounts { cpu_milli: 100, memory_bytes: 200 << 20, gpus: 0 };
 
 /// Lets a pod onto tainted nodes.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Toleration {
     /// `None` is every key.
     pub key: Option<Arc<str>>,
@@ -28,7 +34,7 @@ pub struct Toleration {
 }
 
 /// A term of affinity or anti-affinity to other pods.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AffinityTerm {
     /// The other pods.
     pub selector: Selector,
@@ -41,7 +47,7 @@ pub struct AffinityTerm {
 }
 
 /// A topology spread constraint.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpreadConstraint {
     /// The pods that are spread.
     pub selector: Selector,
@@ -54,7 +60,7 @@ pub struct SpreadConstraint {
 }
 
 /// A pod's spec, as far as scheduling reads it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub struct PodSpec {
     /// Of all containers together.
@@ -148,6 +154,14 @@ impl PodSpec {
 
     pub(crate) fn tolerates_all(&self, node: &Node) -> bool {
         node.taints.iter().all(|taint| taint.effect == Effect::PreferNoSchedule || self.tolerates(taint))
+    }
+
+    pub(crate) fn tolerates_cordon(&self) -> bool {
+        self.tolerations.iter().any(|toleration| {
+            toleration.key.as_deref().is_none_or(|key| key == "node.kubernetes.io/unschedulable")
+                && toleration.value.as_deref().is_none_or(str::is_empty)
+                && toleration.effect.is_none_or(|effect| effect == Effect::NoSchedule)
+        })
     }
 
     pub(crate) fn tolerates(&self, taint: &Taint) -> bool {

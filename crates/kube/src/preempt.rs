@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use rand::RngExt as _;
+use serde::{Deserialize, Serialize};
 use switchyard_model::{SimTime, Stream};
 
 use crate::cluster::{Cluster, Resident};
@@ -13,7 +14,7 @@ use crate::{PodId, PodSpec, Selector};
 const CANDIDATES_MIN: usize = 100;
 
 /// A `PodDisruptionBudget`. Preemption avoids breaking it where it has a choice.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DisruptionBudget {
     /// The pods that it protects.
     pub selector: Selector,

@@ -101,6 +101,7 @@ impl KubeScheduler {
     pub fn update_node(&mut self, place: u32, node: Node, now: SimTime) {
         let Some(info) = self.cluster.node_mut(place) else { return };
         let new = Arc::new(node);
+        info.offered = new.extended();
         let old = std::mem::replace(&mut info.node, Arc::clone(&new));
         self.forget_failures();
         let pods = &self.pods;
@@ -149,6 +150,22 @@ impl KubeScheduler {
         let id = self.add_gated_pod(spec);
         self.bind(id, node, since, now);
         id
+    }
+
+    /// A bound pod is being deleted. It keeps its resources until it is removed, but no longer counts for spreading.
+    pub fn mark_terminating(&mut self, id: PodId) {
+        if let Some(Stage::Bound { node }) = self.pods.get(id.index()).map(|pod| pod.stage)
+            && let Some(info) = self.cluster.node_mut(node)
+        {
+            info.pods.iter_mut().filter(|pod| pod.id == id).for_each(|pod| pod.terminating = true);
+        }
+    }
+
+    /// A queued pod has already preempted others on this node (`status.nominatedNodeName`), so room is kept for it there.
+    pub fn nominate(&mut self, id: PodId, node: u32) {
+        if self.pods.get(id.index()).is_some_and(|pod| matches!(pod.stage, Stage::Queued { .. })) {
+            self.set_nomination(id, Some(node));
+        }
     }
 
     /// A waiting pod gets other tolerations, and is woken if taints kept it waiting.
@@ -239,7 +256,7 @@ impl KubeScheduler {
             let has_extended = |place: u32, info: &NodeInfo| {
                 let mut all = info.extended.clone();
                 placed.iter().filter(|(other, _)| *other == place).for_each(|(_, more)| all.add_all(more));
-                let allocatable = info.node.extended();
+                let allocatable = &info.offered;
                 extended
                     .iter()
                     .all(|(name, count)| count <= allocatable.get(name).saturating_sub(all.get(name)))

@@ -1,9 +1,58 @@
-//! The plugin `PodTopologySpread`, with the default policies for node affinity (honoured) and taints (ignored).
+//! The plugin `PodTopologySpread`.
 
 use crate::affinity::Tally;
 use crate::cluster::Cluster;
 use crate::filter::Rejections;
-use crate::{HOSTNAME, Node, PodSpec, SpreadConstraint};
+use crate::{HOSTNAME, Node, Operator, PodSpec, Requirement, SpreadConstraint};
+
+/// Keys that no label can have, since they contain a space.
+const HONORS_TAINTS: &str = "spread nodeTaintsPolicy";
+const IGNORES_AFFINITY: &str = "spread nodeAffinityPolicy";
+const MIN_DOMAINS: &str = "spread minDomains";
+
+/// Which nodes a spread constraint counts. The default is that of Kubernetes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SpreadPolicies {
+    /// `nodeTaintsPolicy: Honor`: nodes with a taint that the pod doesn't tolerate are left out.
+    pub honors_taints: bool,
+    /// `nodeAffinityPolicy: Ignore`: nodes count even if the pod's selector or node affinity rejects them.
+    pub ignores_affinity: bool,
+    /// `minDomains`: with fewer domains than this, the emptiest one counts as having no pods.
+    pub min_domains: u32,
+}
+
+impl SpreadConstraint {
+    /// Its policies.
+    pub fn policies(&self) -> SpreadPolicies {
+        let stored = |key: &str| {
+            let requirement = self.selector.0.iter().find(|requirement| *requirement.key == *key)?;
+            requirement.values.first()?.parse::<u32>().ok()
+        };
+        SpreadPolicies {
+            honors_taints: stored(HONORS_TAINTS).is_some(),
+            ignores_affinity: stored(IGNORES_AFFINITY).is_some(),
+            min_domains: stored(MIN_DOMAINS).unwrap_or(0),
+        }
+    }
+
+    /// Sets its policies. A new field would break struct literals, so they are stored in the selector, as requirements
+    /// that every pod meets. Assign the selector first.
+    pub fn set_policies(&mut self, policies: SpreadPolicies) {
+        let SpreadPolicies { honors_taints, ignores_affinity, min_domains } = policies;
+        for (key, value) in [
+            (HONORS_TAINTS, honors_taints.into()),
+            (IGNORES_AFFINITY, ignores_affinity.into()),
+            (MIN_DOMAINS, min_domains),
+        ] {
+            self.selector.0.retain(|requirement| *requirement.key != *key);
+            if value > 0 {
+                let values = vec![value.to_string().into()];
+                self.selector.0.push(Requirement { key: key.into(), operator: Operator::NotIn, values });
+            }
+        }
+    }
+}
 
 /// The pod's required constraints, or those that only score.
 fn constraints(pod: &PodSpec, required: bool) -> impl Iterator<Item = &SpreadConstraint> {
@@ -18,9 +67,11 @@ fn has_labels(pod: &PodSpec, required: bool, node: &Node) -> bool {
 
 /// How many of the selected pods each place has.
 fn counted<'a>(cluster: &'a Cluster, pod: &PodSpec, rule: &'a SpreadConstraint) -> Tally<'a> {
-    let mut tally = Tally::default();
+    let (mut tally, policies) = (Tally::default(), rule.policies());
     for (place, info) in cluster.all() {
-        if pod.selects(place, &info.node) && has_labels(pod, rule.required, &info.node) {
+        if (policies.ignores_affinity || pod.selects(place, &info.node))
+            && (!policies.honors_taints || pod.tolerates_all(&info.node))
+            && has_labels(pod, rule.required, &info.node) {
             let pods = info
                 .pods
                 .iter()
@@ -39,7 +90,9 @@ impl<'a> SpreadFilter<'a> {
         let of = |rule: &'a SpreadConstraint| {
             let tally = counted(cluster, pod, rule);
             let itself = i64::from(rule.selector.matches(&pod.labels));
-            let most = tally.numbers().min().unwrap_or(0) + i64::from(rule.max_skew) - itself;
+            let has_enough_domains = tally.numbers().count() >= rule.policies().min_domains as usize;
+            let fewest = tally.numbers().min().filter(|_| has_enough_domains).unwrap_or(0);
+            let most = fewest + i64::from(rule.max_skew) - itself;
             (&*rule.topology_key, tally, most)
         };
         SpreadFilter(constraints(pod, true).map(of).collect())

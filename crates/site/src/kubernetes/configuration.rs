@@ -16,7 +16,7 @@ const KNOWN: &str = "apiVersion kind clientConnection leaderElection enableProfi
     podMaxBackoffSeconds";
 
 /// The profile of the name `scheduler`, or else the first, with a sentence for each setting that is not modelled. The configuration may
-/// stand in a ConfigMap. `file` is what messages call it.
+/// be in a ConfigMap, and among other documents. `file` is what messages call it.
 ///
 /// # Errors
 /// When the text is no such configuration in YAML or JSON, or a value is out of its range.
@@ -25,37 +25,75 @@ pub fn read_scheduler_configuration(
     yaml: &str,
     scheduler: &str,
 ) -> Result<(Profile, Vec<String>), KubernetesError> {
-    let parse = |yaml: &str| {
-        crate::parse::yaml::read::<Value>(yaml).map_err(|fault| {
-            KubernetesError(format!(
-                "{file}, line {}, column {}: {}",
-                fault.line, fault.column, fault.problem
-            ))
-        })
-    };
-    let mut document = parse(yaml)?;
-    let inner = document["data"].as_object().into_iter().flatten().filter_map(|(_, value)| value.as_str());
-    if let Some(inner) = inner.map(str::to_owned).find(|text| text.contains(KIND)) {
-        document = parse(&inner)?;
-    }
-    if document["kind"] != KIND {
-        return Err(KubernetesError(format!(
+    let mut found = None;
+    super::yaml::each(file, yaml, &mut |object, _| {
+        if found.is_none() {
+            found = find_configuration(object).map_err(|error| error.0)?;
+        }
+        Ok(())
+    })?;
+    let document = found.ok_or_else(|| {
+        KubernetesError(format!(
             "{file}: expected \"kind: {KIND}\"; use the file that you pass to kube-scheduler --config"
-        )));
+        ))
+    })?;
+    profile_of(file, &document, scheduler)
+}
+
+/// The object itself if it is a scheduler's configuration, or the one that it holds as a ConfigMap.
+pub(crate) fn find_configuration(object: &Value) -> Result<Option<Value>, KubernetesError> {
+    if object["kind"] == KIND {
+        return Ok(Some(object.clone()));
     }
-    let mut reader = Reader { profile: Profile::default(), notes: Vec::new() };
-    reader.document(&document, scheduler).map_err(|problem| KubernetesError(format!("{file}: {problem}")))?;
+    let mut entries = object["data"].as_object().into_iter().flatten();
+    let Some((key, inner)) =
+        entries.find_map(|(key, value)| Some((key, value.as_str().filter(|text| text.contains(KIND))?)))
+    else {
+        return Ok(None);
+    };
+    let mut found = None;
+    super::yaml::each(&shown(key), inner, &mut |object, _| {
+        found = found.take().or_else(|| (object["kind"] == KIND).then(|| object.clone()));
+        Ok(())
+    })?;
+    Ok(found)
+}
+
+/// Whether a configuration has a profile for this scheduler.
+pub(super) fn has_profile(document: &Value, scheduler: &str) -> bool {
+    list(document, "profiles").iter().any(|profile| scheduler_name(profile) == scheduler)
+}
+
+pub(super) fn profile_of(
+    file: &str,
+    document: &Value,
+    scheduler: &str,
+) -> Result<(Profile, Vec<String>), KubernetesError> {
+    let profile = Profile::default();
+    let mut reader = Reader { profile, weights: profile.weights.map(u32::from), notes: Vec::new() };
+    reader.document(document, scheduler).map_err(|problem| KubernetesError(format!("{file}: {problem}")))?;
+    reader.fit_weights();
     Ok((reader.profile, reader.notes.iter().map(|note| format!("{file}: {note}")).collect()))
 }
 
 struct Reader {
     profile: Profile,
+    /// Of the score plugins. They can be larger than a profile holds.
+    weights: [u32; 7],
     notes: Vec<String>,
 }
 
 impl Reader {
     fn not_modelled(&mut self, what: &str) {
         self.notes.push(format!("{} is not modeled and has no effect.", shown(what)));
+    }
+
+    fn fit_weights(&mut self) {
+        let divisor = self.weights.iter().max().map_or(1, |most| most.div_ceil(u16::MAX.into()).max(1));
+        self.profile.weights = self.weights.map(|weight| weight.div_ceil(divisor) as u16);
+        if divisor > 1 {
+            self.notes.push(format!("all plugin weights are divided by {divisor} and rounded up."));
+        }
     }
 
     fn document(&mut self, document: &Value, scheduler: &str) -> Result<(), String> {
@@ -96,13 +134,13 @@ impl Reader {
             for entry in list(plugins, state) {
                 let name = text(entry, "name");
                 let plugin = Plugin::ALL.into_iter().find(|plugin| plugin.name() == name);
-                let weight = if is_on { number(entry, "weight", 0, 10_000, 1)?.max(1) as u16 } else { 0 };
+                let weight = if is_on { number(entry, "weight", 0, i32::MAX as u32, 1)?.max(1) } else { 0 };
                 match plugin {
-                    Some(plugin) if scores => self.profile.weights[plugin as usize] = weight,
+                    Some(plugin) if scores => self.weights[plugin as usize] = weight,
                     Some(_) if point == "preScore" => {}
                     None if name == "DefaultPreemption" && preempts => self.profile.preemption = is_on,
                     None if name == "*" && !is_on && (scores || preempts) => {
-                        self.profile.weights = if scores { [0; 7] } else { self.profile.weights };
+                        self.weights = if scores { [0; 7] } else { self.weights };
                         self.profile.preemption &= !preempts;
                     }
                     _ => self.not_modelled(&format!("{name} {state} at {point}")),

@@ -1,14 +1,21 @@
-//! Kubernetes files: the objects that `kubectl get -o json` prints, and a scheduler's configuration.
+//! Kubernetes files: the objects that `kubectl get` prints as JSON or YAML, and a scheduler's configuration.
 
 mod configuration;
+mod devices;
+mod inventory;
 mod object;
 mod resources;
 mod spec;
+mod state;
+pub mod yaml;
 
 pub use configuration::read_scheduler_configuration;
-pub use object::{ListedNode, ListedPod, Object, last_condition};
+pub(crate) use configuration::find_configuration;
+pub use inventory::Inventory;
+pub use object::{Caveat, ListedNode, ListedPod, Object, last_condition};
 pub use resources::{Scarce, add_to_class, add_to_job};
 pub use spec::{gpu_model, node, pod_spec};
+pub use state::{ClusterState, NodeState, PodState};
 
 /// The name of the scheduler of pods that name none.
 pub const DEFAULT_SCHEDULER: &str = "default-scheduler";

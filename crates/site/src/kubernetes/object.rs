@@ -1,25 +1,64 @@
-//! The one reader of the objects that `kubectl get -o json` prints. Both traces and snapshots are built from its results.
+//! The one reader of the objects that `kubectl get` prints. Both traces and snapshots are built from its results.
 
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use switchyard_kube::{DisruptionBudget, NAMESPACE, Node, PodSpec, Requirement, Selector};
+use switchyard_kube::{DisruptionBudget, HOST_PORT_PREFIX, NAMESPACE, Node, PodSpec, Requirement, Selector};
 use switchyard_model::{NamedResources, SimTime};
 
 use super::KubernetesError;
-use super::resources::{allocatable, requests};
+use super::devices::{Claim, claims_of};
+use super::resources::{allocatable, is_gpu_share, requests};
 use super::spec::{self, equal_to, namespace, selector};
 use crate::parse::json::{at, list, text};
 use crate::parse::{shown, stamp};
 
-/// Labels and annotations that name a pod's gang.
-const GROUP_KEYS: [&str; 7] = [
+/// Labels and annotations that ask a scheduler to start a group of pods together.
+const GANG_KEYS: [&str; 8] = [
     "scheduling.x-k8s.io/pod-group",
     "scheduling.k8s.io/group-name",
     "kueue.x-k8s.io/pod-group-name",
     "pod-group-name",
+    "pod-group.scheduling.sigs.k8s.io",
+    "pod-group.scheduling.sigs.k8s.io/name",
+    "scheduling.volcano.sh/group-name",
+    "gang.scheduling.koordinator.sh/name",
+];
+/// Those that name the job that a pod works for.
+const JOB_KEYS: [&str; 8] = [
     "jobset.sigs.k8s.io/jobset-name",
     "training.kubeflow.org/job-name",
     "ray.io/cluster",
+    "volcano.sh/job-name",
+    "mpi-job-name",
+    "mpi_job_name",
+    "pytorch-job-name",
+    "tf-job-name",
 ];
+pub(super) const KUEUE_PREFIX: &str = "kueue.x-k8s.io/";
+/// The default of `terminationGracePeriodSeconds`.
+const GRACE_SECS: u64 = 30;
+
+/// Something that affects where or when a pod runs, and that the simulation leaves out.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Caveat {
+    /// A noun phrase, such as `resource claims`.
+    pub what: String,
+    /// The command whose output would let it be modeled, if there is one.
+    pub command: Option<String>,
+}
+
+impl Caveat {
+    pub(super) fn unmodeled(what: &str) -> Caveat {
+        Caveat { what: what.to_owned(), command: None }
+    }
+
+    pub(super) fn missing(what: &str, kinds: &str) -> Caveat {
+        Caveat { what: what.to_owned(), command: Some(format!("kubectl get {kinds} -A -o json")) }
+    }
+}
 
 /// An entry of a dump. Objects in a namespace come with that and their name.
 #[derive(Debug)]
@@ -50,7 +89,7 @@ pub struct ListedNode {
 }
 
 /// A pod and what has happened to it.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub struct ListedPod {
@@ -65,8 +104,26 @@ pub struct ListedPod {
     /// Whether it is meant to run indefinitely.
     pub is_service: bool,
     pub deadline_secs: Option<u64>,
-    pub is_gated: bool,
-    pub has_claims: bool,
+    /// The names of its scheduling gates.
+    pub gates: Vec<String>,
+    /// The kind and name of its first owner; empty if it has none.
+    pub owner: (String, String),
+    pub grace_secs: u64,
+    /// The node on which it has preempted others; empty if there is none.
+    pub nominated: String,
+    /// The scheduler's explanation of its last failed attempt; may be empty.
+    pub message: String,
+    /// Why a container of a bound pod hasn't started, such as `ImagePullBackOff`; may be empty.
+    pub container_problem: String,
+    /// The Kueue, Volcano or KAI that admits or schedules it.
+    pub queue_manager: Option<&'static str>,
+    /// Its resource claims and volume claims that an [`Inventory`](super::Inventory) hasn't resolved yet.
+    pub(super) claims: Vec<Claim>,
+    pub(super) volumes: Vec<String>,
+    pub(super) caveats: Vec<Caveat>,
+    pub(super) is_gang: bool,
+    /// Its priority class, as long as the value of that is unknown. Only a manifest lacks the value.
+    pub(super) priority_class: Option<String>,
     /// The node that it is bound to; empty if there is none.
     pub node: String,
     /// Why it isn't scheduled; may be empty.
@@ -77,6 +134,8 @@ pub struct ListedPod {
     pub ended: Option<SimTime>,
     pub has_failed: bool,
     pub is_terminating: bool,
+    /// When its grace period ends, if it is terminating.
+    pub deleted: Option<SimTime>,
 }
 
 impl Object {
@@ -100,7 +159,7 @@ impl Object {
             "Node" | "" if has("status.allocatable") || has("status.capacity") => Object::Node(ListedNode {
                 node: spec::node(object)?,
                 named: allocatable(object)?.named,
-                is_ready: condition(object, "Ready").is_none_or(|ready| ready["status"] == "True"),
+                is_ready: condition(object, "Ready").is_none_or(|ready| ready["status"] == "True" || ready["status"] == true),
                 is_cordoned: at(object, "spec.unschedulable") == true,
             }),
             "Service" if has("spec.selector") => {
@@ -131,6 +190,21 @@ impl ListedPod {
     /// `namespace/name`.
     pub fn label(&self) -> String {
         format!("{}/{}", self.namespace, self.name)
+    }
+
+    /// What a simulation leaves out about it, besides its scheduler and its gang.
+    pub fn caveats(&self) -> Vec<Caveat> {
+        let missing = [
+            (
+                !self.claims.is_empty(),
+                "resource claims",
+                "resourceslices,deviceclasses,resourceclaims,resourceclaimtemplates",
+            ),
+            (!self.volumes.is_empty(), "persistent volumes", "pvc,pv"),
+            (self.priority_class.is_some(), "priority classes", "priorityclasses"),
+        ];
+        let missing = missing.into_iter().filter(|(applies, ..)| *applies);
+        missing.map(|(_, what, kinds)| Caveat::missing(what, kinds)).chain(self.caveats.clone()).collect()
     }
 }
 
@@ -168,37 +242,103 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
         let changed = latest(pod, "status.conditions", "lastTransitionTime");
         finished.or(changed).or(started).or(created).unwrap_or_default()
     });
-    let owner = text(&at(pod, "metadata.ownerReferences")[0], "kind");
+    let owner = ["kind", "name"].map(|member| text(&at(pod, "metadata.ownerReferences")[0], member));
+    let scheduled = |member| condition(pod, "PodScheduled").map(|one| text(one, member)).unwrap_or_default();
+    let mut named = requests(spec, |given| given)?.named;
+    let shares = named.iter().map(|(name, _)| name).filter(|name| is_gpu_share(name)).take(1);
+    let mut caveats: Vec<Caveat> =
+        shares.map(|name| Caveat::unmodeled(&format!("GPU sharing through {}", shown(name)))).collect();
+    if spec::selects_namespaces_by_label(spec) {
+        caveats.push(Caveat::unmodeled("namespace labels in pod affinity"));
+    }
+    named.add_all(&host_ports(spec));
+    let max_runtime = label(pod, "kueue.x-k8s.io/max-exec-time-seconds").and_then(|secs| secs.parse().ok());
+    let waiting = ["status.initContainerStatuses", "status.containerStatuses"]
+        .iter()
+        .flat_map(|path| list(pod, path))
+        .map(|status| text(status, "state.waiting.reason"))
+        .find(|reason| !matches!(reason.as_str(), "" | "PodInitializing" | "ContainerCreating"));
+    let volume_claim = |volume: &Value| match &volume["ephemeral"] {
+        Value::Null => at(volume, "persistentVolumeClaim.claimName").as_str().map(str::to_owned),
+        _ => Some(format!("{name}-{}", text(volume, "name"))),
+    };
+    let volumes = list(spec, "volumes").iter().filter_map(volume_claim).collect();
     Ok(ListedPod {
         namespace,
         name,
         spec: spec::pod_spec(pod)?,
-        named: requests(spec, |given| given)?.named,
+        named,
         group: group_of(pod),
         scheduler: spec::scheduler_name(spec),
         is_service: spec["restartPolicy"] == "Always"
-            || matches!(owner.as_str(), "DaemonSet" | "ReplicaSet" | "StatefulSet" | "Node"),
-        deadline_secs: spec["activeDeadlineSeconds"].as_u64(),
-        is_gated: !list(spec, "schedulingGates").is_empty(),
-        has_claims: spec["resourceClaims"].is_array(),
+            || matches!(owner[0].as_str(), "DaemonSet" | "ReplicaSet" | "StatefulSet" | "Node"),
+        deadline_secs: spec["activeDeadlineSeconds"].as_u64().into_iter().chain(max_runtime).min(),
+        gates: list(spec, "schedulingGates").iter().map(|gate| text(gate, "name")).collect(),
+        owner: owner.into(),
+        grace_secs: spec["terminationGracePeriodSeconds"].as_u64().unwrap_or(GRACE_SECS),
+        nominated: text(pod, "status.nominatedNodeName"),
+        message: scheduled("message"),
+        container_problem: waiting.unwrap_or_default(),
+        queue_manager: queue_manager(pod),
+        claims: claims_of(pod),
+        volumes,
+        caveats,
+        is_gang: gang_of(pod).is_some(),
+        priority_class: spec["priorityClassName"].as_str().filter(|_| spec["priority"].is_null()).map(str::to_owned),
         node: text(spec, "nodeName"),
-        reason: condition(pod, "PodScheduled").map(|scheduled| text(scheduled, "reason")).unwrap_or_default(),
+        reason: scheduled("reason"),
         created,
         started,
         ended,
         has_failed: phase == "Failed",
         is_terminating: at(pod, "metadata.deletionTimestamp").is_string(),
+        deleted: time("metadata.deletionTimestamp")?,
     })
+}
+
+fn host_ports(spec: &Value) -> NamedResources {
+    let sidecars = list(spec, "initContainers").iter().filter(|container| container["restartPolicy"] == "Always");
+    let name = |port: &Value| {
+        let implied = port["containerPort"].as_u64().filter(|_| spec["hostNetwork"] == true);
+        let number = port["hostPort"].as_u64().or(implied).filter(|number| *number > 0)?;
+        let protocol = if port["protocol"] == "UDP" { "udp" } else { "tcp" };
+        Some(format!("{HOST_PORT_PREFIX}{protocol}-{number}"))
+    };
+    let ports = list(spec, "containers").iter().chain(sidecars).flat_map(|container| list(container, "ports"));
+    let names: BTreeSet<String> = ports.filter_map(name).collect();
+    names.into_iter().map(|name| (name, 1)).collect()
+}
+
+fn queue_manager(pod: &Value) -> Option<&'static str> {
+    let scheduler = text(pod, "spec.schedulerName");
+    let keys = ["metadata.labels", "metadata.annotations"].into_iter().filter_map(|path| at(pod, path).as_object());
+    let gates = list(pod, "spec.schedulingGates").iter().filter_map(|gate| gate["name"].as_str());
+    let mut names = keys.flat_map(|map| map.keys().map(String::as_str)).chain(gates);
+    if scheduler.starts_with("volcano") {
+        Some("Volcano")
+    } else if scheduler.starts_with("kai-") || scheduler.starts_with("runai-") {
+        Some("KAI")
+    } else {
+        names.any(|name| name.starts_with(KUEUE_PREFIX)).then_some("Kueue")
+    }
+}
+
+/// The value of a label, or else of an annotation.
+fn label<'a>(pod: &'a Value, key: &str) -> Option<&'a str> {
+    at(pod, "metadata.labels")[key].as_str().or(at(pod, "metadata.annotations")[key].as_str())
+}
+
+fn gang_of(pod: &Value) -> Option<&str> {
+    let native = || ["spec.schedulingGroup.podGroupName", "spec.workloadRef.name"].iter().find_map(|path| at(pod, path).as_str());
+    GANG_KEYS.into_iter().find_map(|key| label(pod, key)).or_else(native)
 }
 
 /// The gang that a label or an annotation names, or else the Indexed Job that owns the pod.
 fn group_of(pod: &Value) -> Option<String> {
-    let named = |key: &str| {
-        at(pod, "metadata.labels")[key].as_str().or(at(pod, "metadata.annotations")[key].as_str())
-    };
+    let named = |key: &str| label(pod, key);
     let indexed = || {
         named("batch.kubernetes.io/job-completion-index")
             .and(at(pod, "metadata.ownerReferences")[0]["name"].as_str())
     };
-    Some(format!("{}/{}", namespace(pod), GROUP_KEYS.into_iter().find_map(named).or_else(indexed)?))
+    Some(format!("{}/{}", namespace(pod), gang_of(pod).or_else(|| JOB_KEYS.into_iter().find_map(named)).or_else(indexed)?))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde_json::Value;
-use switchyard_kube::{Amounts, Node};
+use switchyard_kube::{Amounts, CLAIM_PREFIX, Node};
 use switchyard_model::{JobSpec, NamedResources, NodeClass};
 
 use super::KubernetesError;
@@ -91,16 +91,39 @@ pub(super) fn kind(name: &str) -> &str {
     name.rsplit('/').next().unwrap_or_default()
 }
 
+/// Whether a resource counts whole devices or slices of them, each of which one pod uses as its GPU.
 pub(super) fn is_accelerator(name: &str) -> bool {
-    matches!(kind(name), "gpu" | "gpu.shared" | "i915" | "xe" | "gaudi" | "tpu" | "neuron")
-        || kind(name).starts_with("mig-")
+    let is_known = matches!(
+        kind(name),
+        "gpu" | "gpu.shared" | "vgpu-number" | "i915" | "xe" | "gaudi" | "tpu" | "neuron" | "neurondevice" | "dcu"
+    );
+    let is_claimed = name.strip_prefix(CLAIM_PREFIX).is_some_and(|class| class.starts_with("gpu."));
+    !is_gpu_share(name) && (is_known || is_claimed || kind(name).starts_with("mig-") || is_gpu_model(name))
 }
 
-fn quantity(text: &str) -> Option<f64> {
+/// Sites rename the resource after the model, as in `nvidia.com/a100`. NVIDIA's network devices share that domain.
+fn is_gpu_model(name: &str) -> bool {
+    let Some(model) = name.strip_prefix("nvidia.com/").map(str::to_ascii_lowercase) else { return false };
+    let is_network = ["rdma", "roce", "sriov", "mlnx", "mlx", "net", "nic", "hostdev", "switch", "cx", "ib", "eth", "bf"]
+        .iter()
+        .any(|word| model.split(['-', '_', '.']).any(|part| part.starts_with(word) || part.ends_with(word)));
+    let is_named = ["gpu", "titan", "tesla", "quadro", "rtx"].iter().any(|word| model.contains(word));
+    !is_network && (is_named || model.contains(|letter: char| letter.is_ascii_digit()))
+}
+
+/// Whether a resource measures part of a GPU, in percent or memory. An extender or another scheduler picks the device.
+pub(super) fn is_gpu_share(name: &str) -> bool {
+    let parts = ["gpumem", "gpucores", "gpu-mem", "gpu-core", "vgpu-mem", "vgpu-core", "vcuda-", "qgpu-"];
+    name.starts_with("koordinator.sh/gpu") || parts.iter().any(|part| kind(name).starts_with(part))
+}
+
+pub(super) fn quantity(text: &str) -> Option<f64> {
     let digits = text.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
     let factor = match &text.as_bytes()[digits.len()..] {
         b"" => 1.0,
         b"m" => 1e-3,
+        b"u" => 1e-6,
+        b"n" => 1e-9,
         [unit] => 1000u64.pow(1 + "kMGTPE".find(char::from(*unit))? as u32) as f64,
         [unit, b'i'] => 1024u64.pow(1 + "KMGTPE".find(char::from(*unit))? as u32) as f64,
         _ => return None,

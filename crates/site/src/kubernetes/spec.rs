@@ -5,15 +5,17 @@ use std::sync::Arc;
 use serde_json::Value;
 use switchyard_kube::{
     AffinityTerm, Effect, GPU_PRODUCT, Labels, NAMESPACE, Node, Operator, PodSpec, Requirement, Selector,
-    SpreadConstraint, Taint, Toleration,
+    SpreadConstraint, SpreadPolicies, Taint, Toleration,
 };
 
 use super::KubernetesError;
-use super::resources::{allocatable, requests};
+use super::resources::{allocatable, quantity, requests};
 use crate::parse::json::{at, list, plain, text};
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+/// The label that the API server gives each namespace.
+const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 
 /// A node as it is while in service: not cordoned, and without the taints that only say that it isn't.
 ///
@@ -31,7 +33,10 @@ pub fn node(node: &Value) -> Result<Node, KubernetesError> {
         (!of_state).then(|| Taint { key: key.into(), value: text(taint, "value").into(), effect })
     };
     Ok(Node {
-        max_pods: text(node, "status.allocatable.pods").parse().unwrap_or(plain_node.max_pods),
+        max_pods: ["status.allocatable.pods", "status.capacity.pods"]
+            .iter()
+            .find_map(|path| quantity(&text(node, path)))
+            .map_or(plain_node.max_pods, |pods| pods as u32),
         labels: labels(at(node, "metadata.labels")),
         taints: list(node, "spec.taints").iter().filter_map(taint).collect(),
         ..plain_node
@@ -64,16 +69,10 @@ pub fn pod_spec(pod: &Value) -> Result<PodSpec, KubernetesError> {
     for (kind, anti) in [("affinity.podAffinity", false), ("affinity.podAntiAffinity", true)] {
         for entry in list(at(spec, kind), REQUIRED).iter().chain(list(at(spec, kind), PREFERRED)) {
             let term = entry.get("podAffinityTerm").unwrap_or(entry);
-            let (selector, topology_key) = (other_pods(term, &namespace), text(term, "topologyKey").into());
+            let (selector, topology_key) = (other_pods(term, pod), text(term, "topologyKey").into());
             affinity.push(AffinityTerm { selector, topology_key, anti, weight: weight(entry) });
         }
     }
-    let spread = |rule: &Value| SpreadConstraint {
-        selector: other_pods(rule, &namespace),
-        topology_key: text(rule, "topologyKey").into(),
-        max_skew: text(rule, "maxSkew").parse().unwrap_or(1).max(1),
-        required: rule["whenUnsatisfiable"] != "ScheduleAnyway",
-    };
     let mut own = labels(at(pod, "metadata.labels"));
     own.0.push((NAMESPACE.into(), namespace.as_str().into()));
     Ok(PodSpec {
@@ -89,9 +88,32 @@ pub fn pod_spec(pod: &Value) -> Result<PodSpec, KubernetesError> {
         preferred_nodes: list(of_nodes, PREFERRED).iter().map(preferred).collect(),
         tolerations: list(spec, "tolerations").iter().map(toleration).collect(),
         affinity,
-        spread: list(spec, "topologySpreadConstraints").iter().map(spread).collect(),
+        spread: list(spec, "topologySpreadConstraints").iter().map(|rule| spread(rule, pod)).collect(),
         ..PodSpec::default()
     })
+}
+
+fn spread(rule: &Value, pod: &Value) -> SpreadConstraint {
+    let mut constraint = SpreadConstraint {
+        selector: other_pods(rule, pod),
+        topology_key: text(rule, "topologyKey").into(),
+        max_skew: text(rule, "maxSkew").parse().unwrap_or(1).max(1),
+        required: rule["whenUnsatisfiable"] != "ScheduleAnyway",
+    };
+    let mut policies = SpreadPolicies::default();
+    policies.honors_taints = rule["nodeTaintsPolicy"] == "Honor";
+    policies.ignores_affinity = rule["nodeAffinityPolicy"] == "Ignore";
+    policies.min_domains = text(rule, "minDomains").parse().unwrap_or(0);
+    constraint.set_policies(policies);
+    constraint
+}
+
+/// Whether a required affinity term picks namespaces by a label other than their name. Such a term applies to all of them here.
+pub(super) fn selects_namespaces_by_label(spec: &Value) -> bool {
+    ["affinity.podAffinity", "affinity.podAntiAffinity"]
+        .iter()
+        .flat_map(|kind| list(at(spec, kind), REQUIRED))
+        .any(|term| selector(&term["namespaceSelector"]).0.iter().any(|rule| *rule.key != *NAMESPACE_NAME))
 }
 
 /// The namespace of an object.
@@ -135,14 +157,25 @@ pub(super) fn selector(term: &Value) -> Selector {
     all
 }
 
-/// The pods that a term means: those of its namespaces, or of the pod's own. A selector of namespaces is taken for all of them.
-fn other_pods(term: &Value, own: &str) -> Selector {
+/// The pods that a term means: those of its namespaces, or of the pod's own. A namespace selector counts only as far as it names them.
+fn other_pods(term: &Value, pod: &Value) -> Selector {
+    let by_name = selector(&term["namespaceSelector"]).0.into_iter().filter(|rule| *rule.key == *NAMESPACE_NAME);
     let mut selector = selector(&term["labelSelector"]);
+    for (member, operator) in [("matchLabelKeys", Operator::In), ("mismatchLabelKeys", Operator::NotIn)] {
+        for key in texts(term, member) {
+            let own = at(pod, "metadata.labels").get(&*key);
+            selector.0.extend(own.map(|value| Requirement { key, operator, values: vec![plain(value).into()] }));
+        }
+    }
     let listed = Some(texts(term, "namespaces")).filter(|names| !names.is_empty());
     let values = match &term["labelSelector"] {
         Value::Null => Vec::new(),
-        _ if term["namespaceSelector"].is_object() => return selector,
-        _ => listed.unwrap_or_else(|| vec![own.into()]),
+        _ if term["namespaceSelector"].is_object() => {
+            let by_name = by_name.filter(|_| listed.is_none());
+            selector.0.extend(by_name.map(|rule| Requirement { key: NAMESPACE.into(), ..rule }));
+            return selector;
+        }
+        _ => listed.unwrap_or_else(|| vec![namespace(pod).into()]),
     };
     selector.0.push(Requirement { key: NAMESPACE.into(), operator: Operator::In, values });
     selector

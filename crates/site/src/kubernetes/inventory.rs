@@ -1,0 +1,194 @@
+//! The objects of a dump that say more about its nodes and pods: devices, volumes, Jobs, priority classes and events.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use serde_json::Value;
+use switchyard_kube::{CLAIM_PREFIX, HOST_PORT_PREFIX, Selector};
+use switchyard_model::{NamedResources, SimTime};
+
+use super::devices::{Counted, Devices};
+use super::object::KUEUE_PREFIX;
+use super::resources::{is_accelerator, is_gpu_share};
+use super::spec::{namespace, selector};
+use super::{Caveat, ListedNode, ListedPod};
+use crate::parse::json::{at, list, text};
+use crate::parse::stamp;
+
+/// A pod's volumes may multiply its node affinity to this many terms.
+const TERMS_MAX: usize = 256;
+
+/// A namespace and a name.
+type Key = (String, String);
+
+/// Collects these objects, and applies them to nodes and pods.
+#[derive(Debug, Default)]
+pub struct Inventory {
+    devices: Devices,
+    /// The volume that each claim is bound to; empty if there is none.
+    volume_claims: BTreeMap<Key, String>,
+    /// The node affinity of each volume.
+    volumes: BTreeMap<String, Vec<Selector>>,
+    /// The `activeDeadlineSeconds` of each Job that has one, and when the Job started.
+    deadlines: BTreeMap<Key, (u64, Option<SimTime>)>,
+    /// The value of each priority class, and whether it preempts.
+    priorities: BTreeMap<String, (i32, bool)>,
+    /// The latest `FailedScheduling` event of each pod.
+    failures: BTreeMap<Key, (Option<SimTime>, String)>,
+    /// The pods for which an autoscaler is adding a node.
+    pub(super) scaling_up: BTreeSet<Key>,
+    /// Whether Kueue holds a suspended Job, which has no pods yet.
+    pub(super) has_kueue_jobs: bool,
+    /// The time of the latest event.
+    pub latest: Option<SimTime>,
+}
+
+impl Inventory {
+    /// Takes note of an object, and returns whether it was of a kind that matters here.
+    pub fn add(&mut self, object: &Value) -> bool {
+        let key = (namespace(object), text(object, "metadata.name"));
+        match object["kind"].as_str() {
+            Some("PersistentVolumeClaim") => _ = self.volume_claims.insert(key, text(object, "spec.volumeName")),
+            Some("PersistentVolume") => {
+                let terms = list(object, "spec.nodeAffinity.required.nodeSelectorTerms");
+                self.volumes.insert(key.1, terms.iter().map(selector).collect());
+            }
+            Some("Job") => {
+                let labels = at(object, "metadata.labels").as_object();
+                self.has_kueue_jobs |= at(object, "spec.suspend") == true
+                    && labels.is_some_and(|labels| labels.keys().any(|key| key.starts_with(KUEUE_PREFIX)));
+                if let Some(secs) = at(object, "spec.activeDeadlineSeconds").as_u64() {
+                    self.deadlines.insert(key, (secs, stamp(&text(object, "status.startTime"))));
+                }
+                // A Job that was never submitted has no pods, and the caller should say that it is ignored.
+                return at(object, "metadata.creationTimestamp").is_string();
+            }
+            Some("PriorityClass") => {
+                let value = text(object, "value").parse().unwrap_or(0);
+                self.priorities.insert(key.1, (value, object["preemptionPolicy"] != "Never"));
+            }
+            Some("Event") => self.add_event(object),
+            _ => return self.devices.add(object),
+        }
+        true
+    }
+
+    /// Reads both `v1` and `events.k8s.io/v1`.
+    fn add_event(&mut self, event: &Value) {
+        let subject = event.get("involvedObject").unwrap_or(&event["regarding"]);
+        let in_namespace = subject["namespace"].as_str().map_or_else(|| namespace(event), str::to_owned);
+        let key = (in_namespace, text(subject, "name"));
+        let times = ["lastTimestamp", "eventTime", "series.lastObservedTime", "metadata.creationTimestamp"];
+        let time = times.iter().filter_map(|path| stamp(&text(event, path))).max();
+        self.latest = self.latest.max(time);
+        match event["reason"].as_str() {
+            Some("FailedScheduling") if self.failures.get(&key).is_none_or(|known| known.0 <= time) => {
+                let message = event.get("message").unwrap_or(&event["note"]);
+                self.failures.insert(key, (time, text_of(message)));
+            }
+            Some("TriggeredScaleUp" | "Nominated") => _ = self.scaling_up.insert(key),
+            _ => {}
+        }
+    }
+
+    /// Applies what is known so far to all pods of a dump. It can be called again after more objects were added.
+    pub fn resolve<'a>(&self, pods: impl Iterator<Item = &'a mut ListedPod>) {
+        let mut pods: Vec<&mut ListedPod> = pods.collect();
+        let mut users: BTreeMap<Key, usize> = BTreeMap::new();
+        for pod in &pods {
+            for claim in pod.claims.iter().filter(|claim| !claim.name.is_empty()) {
+                *users.entry((pod.namespace.clone(), claim.name.clone())).or_default() += 1;
+            }
+        }
+        for pod in &mut pods {
+            self.resolve_claims(pod, &users);
+            self.resolve_volumes(pod);
+            let key = |name: &str| (pod.namespace.clone(), name.to_owned());
+            if let Some(&(secs, job_start)) = self.deadlines.get(&key(&pod.owner.1)).filter(|_| pod.owner.0 == "Job") {
+                let used = pod.started.zip(job_start).map_or(0, |(own, job)| own.since(job).as_micros() / 1_000_000);
+                let left = secs.saturating_sub(used).max(1);
+                pod.deadline_secs = Some(pod.deadline_secs.map_or(left, |own| own.min(left)));
+            }
+            // An older event is about an earlier pod of the same name.
+            let failure = self.failures.get(&key(&pod.name)).filter(|(time, _)| time.is_none() || *time >= pod.created);
+            if let Some((_, message)) = failure.filter(|_| pod.message.is_empty()) {
+                pod.message.clone_from(message);
+            }
+            if let Some(&(value, preempts)) = pod.priority_class.as_ref().and_then(|class| self.priorities.get(class)) {
+                (pod.spec.priority, pod.spec.preempts, pod.priority_class) = (value, preempts, None);
+            }
+        }
+    }
+
+    fn resolve_claims(&self, pod: &mut ListedPod, users: &BTreeMap<Key, usize>) {
+        for claim in std::mem::take(&mut pod.claims) {
+            let is_shared = users.get(&(pod.namespace.clone(), claim.name.clone())) > Some(&1);
+            match self.devices.count(&pod.namespace, &claim) {
+                _ if is_shared => pod.caveats.push(Caveat::unmodeled("resource claims that several pods share")),
+                Counted::Missing => pod.claims.push(claim),
+                Counted::Unmodeled => {
+                    pod.caveats.push(Caveat::unmodeled("resource claims that select or partition devices"));
+                }
+                Counted::Exactly(devices) => {
+                    for amounts in [&mut pod.spec.requests, &mut pod.spec.scored_requests] {
+                        amounts.gpus = amounts.gpus.saturating_add(gpus_among(&devices));
+                    }
+                    pod.named.add_all(&devices);
+                }
+            }
+        }
+        pod.caveats.dedup();
+    }
+
+    /// A bound volume limits the pod to the nodes that can reach it.
+    fn resolve_volumes(&self, pod: &mut ListedPod) {
+        for claim in std::mem::take(&mut pod.volumes) {
+            let volume = self.volume_claims.get(&(pod.namespace.clone(), claim.clone()));
+            let own = &mut pod.spec.required_nodes;
+            match volume.and_then(|volume| self.volumes.get(volume)) {
+                _ if volume.is_some_and(String::is_empty) => {
+                    pod.caveats.push(Caveat::unmodeled("volume claims that aren't bound yet"));
+                }
+                None => pod.volumes.push(claim),
+                Some(terms) if terms.is_empty() => {}
+                Some(terms) if own.is_empty() => own.clone_from(terms),
+                Some(terms) if own.len() * terms.len() > TERMS_MAX => {
+                    pod.caveats.push(Caveat::unmodeled("volumes with very long node affinities"));
+                }
+                Some(terms) => {
+                    let both = |one: &Selector, other: &Selector| Selector([&one.0[..], &other.0].concat());
+                    *own = own.iter().flat_map(|one| terms.iter().map(move |other| both(one, other))).collect();
+                }
+            }
+        }
+        pod.caveats.dedup();
+    }
+
+    /// Gives nodes what these pods request and `allocatable` doesn't list: host ports and claimed devices. Shares of a
+    /// GPU that no node lists are counted outside kube-scheduler, so they are unlimited here.
+    pub fn complete<'a>(&self, nodes: &mut BTreeMap<Arc<str>, ListedNode>, pods: impl Iterator<Item = &'a ListedPod>) {
+        let requested: BTreeSet<&Arc<str>> = pods.flat_map(|pod| pod.named.iter().map(|(name, _)| name)).collect();
+        for name in requested {
+            let is_unlisted = is_gpu_share(name) && nodes.values().all(|node| node.named.get(name) == 0);
+            for ListedNode { node, named, .. } in nodes.values_mut() {
+                if name.starts_with(CLAIM_PREFIX) {
+                    let count = self.devices.on_node(&node.name, name);
+                    named.add(name, count);
+                    node.allocatable.gpus = node.allocatable.gpus.saturating_add(if is_accelerator(name) { count } else { 0 });
+                } else if name.starts_with(HOST_PORT_PREFIX) {
+                    named.add(name, 1);
+                } else if is_unlisted {
+                    named.add(name, 1 << 60);
+                }
+            }
+        }
+    }
+}
+
+fn text_of(value: &Value) -> String {
+    value.as_str().unwrap_or_default().to_owned()
+}
+
+fn gpus_among(resources: &NamedResources) -> u64 {
+    resources.iter().filter(|(name, _)| is_accelerator(name)).fold(0, |sum, (_, count)| sum.saturating_add(count))
+}

@@ -1,0 +1,213 @@
+//! A cluster at the moment of a dump, exactly as kube-scheduler sees it. Forecasts start from this.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use switchyard_kube::{DisruptionBudget, Labels, Node, PodSpec, Profile, Selector};
+use switchyard_model::{NamedResources, SimTime};
+
+use super::configuration::{has_profile, profile_of};
+use super::{Caveat, DEFAULT_SCHEDULER, Inventory, KubernetesError, ListedNode, ListedPod};
+use crate::parse::shown;
+
+/// The one resource that `Amounts::gpus` counts here. All other accelerators keep their own names.
+const GPU: &str = "nvidia.com/gpu";
+/// Labels that Karpenter and the cluster autoscaler put on the nodes that they manage.
+const AUTOSCALER_LABELS: [&str; 3] = ["karpenter.sh/", "cluster-autoscaler.kubernetes.io/", "k8s.io/cluster-autoscaler/"];
+
+/// The nodes of a dump, and the pods that hold or await resources.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ClusterState {
+    /// Sorted by name.
+    pub nodes: Vec<NodeState>,
+    /// In the order of their creation.
+    pub pods: Vec<PodState>,
+    /// Each distinct spec once.
+    pub specs: Vec<Arc<PodSpec>>,
+    /// What preemption heeds.
+    pub budgets: Vec<DisruptionBudget>,
+    /// From the scheduler's configuration, if the files have one.
+    pub profile: Option<Profile>,
+    /// What the configuration says that isn't modeled, a sentence each.
+    pub notes: Vec<String>,
+    /// The queue managers and other schedulers that pods name. They affect every pod.
+    pub other_schedulers: Vec<String>,
+    /// Nodes that have pods but aren't listed.
+    pub unlisted_nodes: Vec<String>,
+    /// Whether an autoscaler manages some of the nodes.
+    pub has_autoscaler: bool,
+}
+
+/// A node.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct NodeState {
+    /// The node as it is while in service, with only the labels and extended resources that matter to some pod.
+    pub node: Node,
+    /// Whether its `Ready` condition is true or missing.
+    pub is_ready: bool,
+}
+
+/// A pod that hasn't ended.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PodState {
+    /// `namespace/name`.
+    pub label: String,
+    /// An index into [`ClusterState::specs`].
+    pub spec: usize,
+    /// The index of the node that it is bound to.
+    pub node: Option<u32>,
+    /// The index of the node on which it has preempted others.
+    pub nominated: Option<u32>,
+    /// When its grace period ends, in Unix time, if it is terminating.
+    pub deleted: Option<SimTime>,
+    /// `terminationGracePeriodSeconds`.
+    pub grace_secs: u64,
+    /// Whether a controller replaces it after it is preempted.
+    pub is_replaced: bool,
+    /// Whether it is expected to end, but nothing says by when.
+    pub lacks_deadline: bool,
+    /// The names of its scheduling gates.
+    pub gates: Vec<String>,
+    /// The scheduler's explanation of its last failed attempt; may be empty.
+    pub message: String,
+    /// Why one of its containers hasn't started; may be empty.
+    pub container_problem: String,
+    /// Whether an autoscaler has announced a node for it.
+    pub is_scaling_up: bool,
+    /// What the simulation leaves out about it.
+    pub caveats: Vec<Caveat>,
+}
+
+impl ClusterState {
+    /// `configuration` is a file's name and the `KubeSchedulerConfiguration` in it.
+    pub(crate) fn of(
+        nodes: &BTreeMap<Arc<str>, ListedNode>,
+        pods: &[&ListedPod],
+        budgets: Vec<DisruptionBudget>,
+        inventory: &Inventory,
+        configuration: Option<&(Arc<str>, Value)>,
+    ) -> Result<ClusterState, KubernetesError> {
+        let mut pods: Vec<&ListedPod> = pods.to_vec();
+        pods.retain(|pod| pod.ended.is_none() && !(pod.is_terminating && pod.node.is_empty()));
+        let mut seen = BTreeSet::new();
+        pods.retain(|pod| seen.insert((&pod.namespace, &pod.name)));
+        // A manifest that hasn't been applied has no creation time, and comes last.
+        pods.sort_by_key(|pod| pod.created.unwrap_or(SimTime::MAX));
+        let mut state = ClusterState { budgets, ..ClusterState::default() };
+        state.find_schedulers(&pods, inventory, configuration)?;
+
+        let (node_keys, pod_keys) = selected_keys(&pods, &state.budgets);
+        let requested: NamedResources = pods.iter().flat_map(|pod| pod.named.iter()).collect();
+        let is_scarce = |(name, total): &(&Arc<str>, u64)| ***name != *GPU && nodes.values().any(|node| node.named.get(name) < *total);
+        let scarce: NamedResources = requested.iter().filter(is_scarce).collect();
+        let extended = |named: &NamedResources| named.iter().filter(|(name, _)| scarce.get(name) > 0).collect();
+        for listed in nodes.values() {
+            let mut node = listed.node.clone();
+            let is_managed = |key: &str| AUTOSCALER_LABELS.iter().any(|prefix| key.starts_with(prefix));
+            state.has_autoscaler |= node.labels.0.iter().any(|(key, _)| is_managed(key));
+            keep(&mut node.labels, &node_keys);
+            node.allocatable.gpus = listed.named.get(GPU);
+            node.add_extended(&extended(&listed.named));
+            state.nodes.push(NodeState { node, is_ready: listed.is_ready });
+        }
+
+        let places: BTreeMap<&str, u32> = nodes.keys().map(|name| &**name).zip(0..).collect();
+        let lowest_priority = pods.iter().map(|pod| pod.spec.priority).min().unwrap_or(0);
+        let (mut specs, mut unlisted) = (BTreeMap::new(), BTreeSet::new());
+        for pod in &pods {
+            let node = places.get(&*pod.node).copied();
+            if node.is_none() && !pod.node.is_empty() {
+                unlisted.insert(shown(&pod.node));
+                continue;
+            }
+            let mut spec = pod.spec.clone();
+            keep(&mut spec.labels, &pod_keys);
+            (spec.requests.gpus, spec.scored_requests.gpus) = (pod.named.get(GPU), pod.named.get(GPU));
+            spec.add_extended(&extended(&pod.named));
+            // This spares the search for victims that can't exist.
+            spec.preempts &= spec.priority > lowest_priority;
+            let spec = *specs.entry(format!("{spec:?}")).or_insert_with(|| {
+                state.specs.push(Arc::new(spec));
+                state.specs.len() - 1
+            });
+            let mut caveats = pod.caveats();
+            if pod.is_gang && pod.queue_manager.is_none() {
+                caveats.push(Caveat::unmodeled("gang scheduling"));
+            }
+            state.pods.push(PodState {
+                label: pod.label(),
+                spec,
+                node,
+                nominated: places.get(&*pod.nominated).copied(),
+                deleted: pod.deleted,
+                grace_secs: pod.grace_secs,
+                is_replaced: !pod.owner.0.is_empty(),
+                lacks_deadline: pod.deadline_secs.is_none() && !pod.is_service && !pod.is_terminating,
+                gates: pod.gates.clone(),
+                message: if node.is_none() { pod.message.clone() } else { String::new() },
+                container_problem: pod.container_problem.clone(),
+                is_scaling_up: inventory.scaling_up.contains(&(pod.namespace.clone(), pod.name.clone())),
+                caveats,
+            });
+        }
+        state.unlisted_nodes = unlisted.into_iter().collect();
+        Ok(state)
+    }
+
+    /// Picks the profile that most pending pods name, and lists the schedulers that aren't simulated.
+    fn find_schedulers(
+        &mut self,
+        pods: &[&ListedPod],
+        inventory: &Inventory,
+        configuration: Option<&(Arc<str>, Value)>,
+    ) -> Result<(), KubernetesError> {
+        let mut simulated = DEFAULT_SCHEDULER;
+        if let Some((file, document)) = configuration {
+            let mut pending: BTreeMap<&str, usize> = BTreeMap::new();
+            for pod in pods.iter().filter(|pod| pod.node.is_empty() && has_profile(document, &pod.scheduler)) {
+                *pending.entry(&pod.scheduler).or_default() += 1;
+            }
+            simulated = pending.into_iter().max_by_key(|(_, count)| *count).map_or(simulated, |(name, _)| name);
+            let (profile, notes) = profile_of(file, document, simulated)?;
+            (self.profile, self.notes) = (Some(profile), notes);
+        }
+        let other = |pod: &&ListedPod| match pod.queue_manager {
+            Some(name) => Some(name.to_owned()),
+            // A pod that is already bound is no longer up to its scheduler.
+            None if pod.node.is_empty() && pod.scheduler != simulated && pod.scheduler != DEFAULT_SCHEDULER => {
+                Some(format!("the scheduler \"{}\"", shown(&pod.scheduler)))
+            }
+            None => None,
+        };
+        let mut others: BTreeSet<String> = pods.iter().filter_map(other).collect();
+        others.extend(inventory.has_kueue_jobs.then(|| "Kueue".to_owned()));
+        self.other_schedulers = others.into_iter().collect();
+        Ok(())
+    }
+}
+
+/// The label keys of nodes, and of pods, that some selector reads. Real objects have many others, which only cost time.
+fn selected_keys(pods: &[&ListedPod], budgets: &[DisruptionBudget]) -> (BTreeSet<Arc<str>>, BTreeSet<Arc<str>>) {
+    let keys = |selector: &Selector| selector.0.iter().map(|rule| Arc::clone(&rule.key)).collect::<Vec<_>>();
+    let mut of_nodes = BTreeSet::new();
+    let mut of_pods: BTreeSet<Arc<str>> = budgets.iter().flat_map(|budget| keys(&budget.selector)).collect();
+    for ListedPod { spec, .. } in pods {
+        let preferred = spec.preferred_nodes.iter().map(|(_, term)| term);
+        of_nodes.extend(spec.required_nodes.iter().chain(preferred).chain([&spec.node_selector]).flat_map(keys));
+        let affinity = spec.affinity.iter().map(|term| (&term.selector, &term.topology_key));
+        for (selector, topology_key) in affinity.chain(spec.spread.iter().map(|rule| (&rule.selector, &rule.topology_key))) {
+            of_pods.extend(keys(selector));
+            of_nodes.insert(Arc::clone(topology_key));
+        }
+    }
+    (of_nodes, of_pods)
+}
+
+fn keep(labels: &mut Labels, keys: &BTreeSet<Arc<str>>) {
+    labels.0.retain(|(key, _)| keys.contains(key));
+}
