@@ -88,12 +88,6 @@ pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<PodTr
                     "{name} is a kube-scheduler configuration; pass it with --scheduler-config"
                 )));
             }
-            _ if head.starts_with(b"apiVersion:") => {
-                return Err(Failure::Lab {
-                    file: name,
-                    problem: "YAML output from kubectl is not supported; use kubectl with -o json".to_owned(),
-                });
-            }
             _ => {
                 let (workload, report) = load::read(&name, reader, request.format)?;
                 show::say(&format!("{name}: {report}"));

@@ -166,7 +166,7 @@ fn wrong_input_names_its_remedy() {
         (&["--demand", "1.3"], 2, "openb"),
         (&["-o", "json"], 2, "--json"),
         (&[&empty], 3, "no nodes or pods"),
-        (&[&yaml], 3, "-o json"),
+        (&[&yaml], 3, "no nodes or pods"),
         (&[&only_pods], 2, "--fleet"),
     ] {
         let said = switchyard(&[&["lab"], args].concat());

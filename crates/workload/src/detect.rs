@@ -10,6 +10,9 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
     if crate::slurm_json::recognises(head) {
         return Ok(Format::Sacct);
     }
+    if crate::gpu_traces::recognizes(head) {
+        return Ok(Format::Csv);
+    }
     if let Some(kind) = kind::misplaced_snapshot(head) {
         return Err(refusal(file, kind));
     }

@@ -37,6 +37,7 @@ mod error;
 mod fleet;
 mod foreign;
 pub mod generate;
+mod gpu_traces;
 mod inflate;
 mod json;
 mod kind;
@@ -198,6 +199,9 @@ pub fn read_from<'a>(
             slurm_json::read(&mut source, options, &mut report)?
         }
         Format::Sacct => sacct::read(&mut source, options, &mut report)?,
+        Format::Csv if options.columns.is_none() && gpu_traces::recognizes(source.head()) => {
+            gpu_traces::read(&mut source, options, &mut report)?
+        }
         Format::Csv => table::read(&mut source, options, &mut report)?,
         Format::Json => json::read(&mut source, &mut report)?,
     };

@@ -1,5 +1,7 @@
 //! `switchyard now`: a snapshot of a real cluster, played forward.
 
+mod backtest;
+
 use std::io::IsTerminal;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -73,6 +75,17 @@ pub(crate) struct NowArgs {
     /// Skip the search for remedies, which is the slowest step
     #[arg(long, help_heading = "Forecast")]
     pub(crate) no_remedies: bool,
+
+    /// Measure how good forecasts would have been on this job history (sacct output with submit and start times)
+    ///
+    /// Rebuilds the queue at many past moments, forecasts every pending job, and compares with the real starts. Each FILE
+    /// is then a slurm.conf or a site file.
+    #[arg(long, value_name = "HISTORY", help_heading = "Backtest", conflicts_with_all = ["example", "job", "user", "all", "utc_offset", "WhatIfArgs"])]
+    pub(crate) backtest: Option<PathBuf>,
+
+    /// Number of past moments to forecast from
+    #[arg(long, value_name = "N", default_value_t = 100, requires = "backtest", value_parser = clap::value_parser!(u16).range(1..=10_000), help_heading = "Backtest")]
+    pub(crate) moments: u16,
 
     #[command(flatten)]
     pub(crate) what_if: WhatIfArgs,
@@ -165,6 +178,9 @@ pub(crate) fn run(args: &NowArgs) -> Result<Exit, Failure> {
         show::result(SCRIPT.trim_end())?;
         return Ok(Exit::Ok);
     }
+    if let Some(history) = &args.backtest {
+        return backtest::run(args, history);
+    }
     let live = Arc::new(read(args)?);
     let question = question(args, &live).map_err(Failure::Question)?;
     let mut forecaster = Forecaster::new(Arc::clone(&live))?;
@@ -203,13 +219,7 @@ fn read(args: &NowArgs) -> Result<LiveCluster, Failure> {
             files.push((open::name_of(path), open::bytes_of(path)?));
         }
     }
-    let mut given = SiteFiles::default();
-    if let Some(path) = args.slurm.slurm_conf.as_ref().or_else(|| take_conf(&args.files, &mut files)) {
-        let conf = conf::of_text(path, &open::text_of(path)?, &args.slurm)?;
-        let (policy, mut notes) = policy_of(&conf)?;
-        notes.extend(conf.notes().iter().map(ToString::to_string));
-        given = SiteFiles { fleet: conf.fleet(), conf: Some(conf), policy: Some(policy), notes, ..given };
-    }
+    let given = given_conf(args, &mut files)?;
     let mut options = SnapshotOptions::default();
     let written = args
         .files
@@ -220,6 +230,18 @@ fn read(args: &NowArgs) -> Result<LiveCluster, Failure> {
     options.utc_offset = args.utc_offset;
     let files: Vec<(&str, &[u8])> = files.iter().map(|(name, bytes)| (name.as_str(), &bytes[..])).collect();
     Ok(LiveCluster::read_with(&files, given, options)?)
+}
+
+/// The `slurm.conf` of `--slurm-conf`, or else the one among the files.
+fn given_conf(args: &NowArgs, files: &mut Vec<(String, Vec<u8>)>) -> Result<SiteFiles, Failure> {
+    let mut given = SiteFiles::default();
+    if let Some(path) = args.slurm.slurm_conf.as_ref().or_else(|| take_conf(&args.files, files)) {
+        let conf = conf::of_text(path, &open::text_of(path)?, &args.slurm)?;
+        let (policy, mut notes) = policy_of(&conf)?;
+        notes.extend(conf.notes().iter().map(ToString::to_string));
+        given = SiteFiles { fleet: conf.fleet(), conf: Some(conf), policy: Some(policy), notes, ..given };
+    }
+    Ok(given)
 }
 
 /// Takes a `slurm.conf` out of the files, to be read with what lies around it on the disk. With parts of it that are given
@@ -248,7 +270,7 @@ fn take_conf<'a>(paths: &'a [PathBuf], files: &mut Vec<(String, Vec<u8>)>) -> Op
 
 fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {
     if let Some(id) = args.job.as_ref().filter(|id| live.find(id).is_empty()) {
-        return Err(format!("job {id} not found in {}; use the ID that squeue shows", live.name));
+        return Err(format!("job {id} not found in {}; use the ID that {} shows", live.name, live.list_command()));
     }
     if let Some(user) =
         args.user.as_ref().filter(|user| live.jobs.iter().all(|job| *job.spec.user != ***user))

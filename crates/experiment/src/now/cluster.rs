@@ -10,6 +10,7 @@ use thiserror::Error;
 
 use super::LocalClock;
 use super::evidence::Evidence;
+use super::kubernetes::Pods;
 use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::{counted, grouped};
 
@@ -63,6 +64,8 @@ pub struct LiveCluster {
     pub(super) reported: Vec<Reported>,
     pub(super) limit_use: LimitUse,
     pub(super) evidence: Evidence,
+    /// For a Kubernetes dump with nodes.
+    pub(super) pods: Option<Arc<Pods>>,
 }
 
 impl LiveCluster {
@@ -80,7 +83,13 @@ impl LiveCluster {
         let is_meant = |one: &&Reported| {
             one.id.strip_prefix(id).is_some_and(|rest| rest.is_empty() || rest.starts_with(['_', '+']))
         };
-        self.reported.iter().filter(is_meant).map(|one| one.job).collect()
+        let is_pod_name = |one: &&Reported| self.evidence.is_kubernetes && *one.name == *id;
+        self.reported.iter().filter(|one| is_meant(one) || is_pod_name(one)).map(|one| one.job).collect()
+    }
+
+    /// The command that lists the IDs of its jobs.
+    pub const fn list_command(&self) -> &'static str {
+        if self.evidence.is_kubernetes { "kubectl get pods -A" } else { "squeue" }
     }
 
     /// `Mon 5 Jan 2026, 13:20: 64 nodes, 40 jobs running, 85 waiting`.
@@ -117,6 +126,7 @@ impl LiveCluster {
             reported,
             limit_use,
             evidence,
+            pods,
             ..
         } = self;
         let clock = (clock.unix_start, clock.utc_offset);
@@ -132,6 +142,7 @@ impl LiveCluster {
             reported,
             limit_use,
             evidence,
+            pods,
         );
         serde_json::to_string(&parts).unwrap_or_default()
     }
@@ -149,6 +160,7 @@ impl LiveCluster {
             reported,
             limit_use,
             evidence,
+            pods,
         ) = serde_json::from_str(text).map_err(NowError::of)?;
         let fleet = Arc::new(FleetSpec::build(&fleet_spec).map_err(NowError::of)?);
         let clock = LocalClock { unix_start, utc_offset };
@@ -166,6 +178,7 @@ impl LiveCluster {
             reported,
             limit_use,
             evidence,
+            pods,
         })
     }
 

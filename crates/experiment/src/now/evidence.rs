@@ -10,7 +10,7 @@ use switchyard_workload::snapshot::{ClusterSnapshot, GapKind, PartitionAccess};
 use super::forecaster::Queued;
 use super::range::AT_ONCE;
 use super::runtimes::UNLIMITED;
-use super::{LiveCluster, Start, evidence_pods};
+use super::{LiveCluster, Start};
 
 /// A job that has been eligible for this long has been through several backfill cycles.
 const EXAMINED: SimDuration = SimDuration::from_secs(300);
@@ -109,6 +109,10 @@ impl Evidence {
         }
     }
 
+    pub(super) fn clear(&mut self) {
+        self.unknowns.clear();
+    }
+
     pub(super) fn add(&mut self, unknown: Unknown, mut jobs: Vec<JobId>) {
         jobs.sort();
         self.unknowns.push((unknown, jobs));
@@ -186,14 +190,9 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
     let affects = |jobs: &[JobId]| jobs.binary_search(&queued.spec.id).is_ok();
     let known = live.evidence.unknowns.iter().filter(|(_, jobs)| affects(jobs));
     let mut all: Vec<Unknown> = known.map(|(unknown, _)| unknown.clone()).collect();
-    if all.iter().all(|unknown| unknown.kind != UnknownKind::Reason) {
-        let at_once = starts_at_once(live, by_limits);
-        let found = if live.evidence.is_kubernetes {
-            evidence_pods::check(live, queued, at_once)
-        } else {
-            check(live, queued, at_once)
-        };
-        all.extend(found);
+    // Pods were checked when their dump was read.
+    if !live.evidence.is_kubernetes && all.iter().all(|unknown| unknown.kind != UnknownKind::Reason) {
+        all.extend(check(live, queued, starts_at_once(live, by_limits)));
     }
     all.sort_by_key(|unknown| unknown.kind);
     // The files' own gap names the missing facts more precisely than a reason can.

@@ -10,7 +10,7 @@ use switchyard_scheduler::Reason;
 use super::answer::Findings;
 use super::change::Case;
 use super::play::{Played, never_starting, play};
-use super::{Answer, Change, LiveCluster, NowError, remedies};
+use super::{Answer, Change, LiveCluster, NowError, kubernetes, remedies};
 
 /// So many cases are kept beside those that the question needs.
 const KEPT: usize = 12;
@@ -70,6 +70,10 @@ pub struct Forecaster {
 
 impl Forecaster {
     pub fn new(live: Arc<LiveCluster>) -> Result<Self, NowError> {
+        if let Some(pods) = &live.pods {
+            let queue = kubernetes::queue(&live, pods);
+            return Ok(Forecaster { live, queue, setting: (0, 0, 0), kept: Vec::new() });
+        }
         let replay = live.resume(&live.jobs, &live.policy, &live.initial)?;
         let specs: BTreeMap<JobId, &Arc<JobSpec>> = live.waiting().map(|spec| (spec.id, spec)).collect();
         let plan = replay.explain();

@@ -4,12 +4,13 @@
 //! wait, when they start, who is starved, and what would help.
 
 mod answer;
+pub mod backtest;
 mod change;
 mod clock;
 mod cluster;
 mod evidence;
-mod evidence_pods;
 mod forecaster;
+mod kubernetes;
 mod order;
 mod play;
 mod range;

@@ -6,7 +6,7 @@ use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_scheduler::{Discipline, Policy, Reason, StepwiseReplay};
 
 use super::change::Case;
-use super::{LiveCluster, NowError, Start};
+use super::{LiveCluster, NowError, Start, kubernetes};
 
 /// No run looks further ahead.
 pub(super) const HORIZON: SimDuration = SimDuration::from_secs(30 * 86_400);
@@ -40,6 +40,10 @@ pub(super) fn starts(runs: &[Played], job: JobId) -> Vec<Start> {
 
 /// The jobs that can't start whatever ends, with those that depend on them.
 pub(super) fn never_starting(live: &LiveCluster, case: &Case) -> Result<BTreeSet<JobId>, NowError> {
+    if live.pods.as_ref().is_some_and(|pods| kubernetes::profile_for(live, pods, case).is_some()) {
+        // kube-scheduler finds the others by running out of pods that could end.
+        return Ok(case.cancelled.clone());
+    }
     let jobs = case.jobs(live, 0, 0);
     let mut never = case.cancelled.clone();
     for waiting in live.resume(&jobs, &case.policy.backfill_off(), &case.initial)?.explain().waiting {
@@ -75,6 +79,12 @@ pub(super) fn play(
     effort: u32,
     target: Option<JobId>,
 ) -> Result<Played, NowError> {
+    if let Some(pods) = &live.pods
+        && let Some(profile) = kubernetes::profile_for(live, pods, case)
+    {
+        let outcome = kubernetes::play(live, pods, (case, profile), &case.jobs(live, seed, run), effort, target);
+        return Ok(Played { starts: outcome.starts, never: never.clone(), stopped: outcome.stopped });
+    }
     let mut replay = live.resume(&case.jobs(live, seed, run), &case.policy, &case.initial)?;
     let is_awaited = |job: &JobId| !never.contains(job) && target.is_none_or(|target| target == *job);
     let mut awaited: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_awaited).collect();

@@ -11,7 +11,7 @@ use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Status, 
 use super::evidence::Evidence;
 use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::counted;
-use super::{LiveCluster, LocalClock, NowError, Reported, order, unseen_limits};
+use super::{LiveCluster, LocalClock, NowError, Reported, kubernetes, order, unseen_limits};
 use crate::form::Form;
 use crate::site_files::{OF_CONF, SiteFiles, fit};
 
@@ -111,6 +111,7 @@ impl LiveCluster {
             reported,
             limit_use,
             evidence,
+            pods: None,
         };
         unseen_limits::infer(&mut live)?;
         order::keep_reported(&mut live, &snapshot.reported)?;
@@ -119,6 +120,9 @@ impl LiveCluster {
         let drawn =
             |job: &Job| Job { spec: Arc::clone(&job.spec), truth: Truth::new(live.runtime(&job.spec, 0, 1)) };
         live.jobs = live.jobs.iter().map(drawn).collect();
+        if let Some(state) = snapshot.pods {
+            kubernetes::attach(&mut live, state);
+        }
         Ok(live)
     }
 }
@@ -141,19 +145,17 @@ fn over(mut first: SiteFiles, mut second: SiteFiles) -> SiteFiles {
     first
 }
 
-fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> Result<Policy, NowError> {
+pub(super) fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> Result<Policy, NowError> {
     let mut policy =
         Policy { name: OF_CONF.into(), ..SlurmSettings::default().policy().map_err(NowError::of)? };
-    let said = match &mut policy.discipline {
+    match &mut policy.discipline {
+        // The scene, and a dump without nodes, start pods in priority order wherever they fit.
         Discipline::Slurm(params) if kubernetes => {
             params.bf_min_prio_reserve = u32::MAX;
             policy.name = KUBERNETES.into();
-            "This forecast does not model kube-scheduler: pods start in priority order wherever they fit, \
-             with no preemption and no reservations."
         }
-        _ => "There is no slurm.conf, so the scheduler uses Slurm's default settings.",
-    };
-    assumptions.push(said.to_owned());
+        _ => assumptions.push("There is no slurm.conf, so the scheduler uses Slurm's default settings.".to_owned()),
+    }
     Ok(policy)
 }
 

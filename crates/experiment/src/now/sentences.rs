@@ -102,6 +102,9 @@ fn of_queue(findings: &Findings<'_>) -> String {
 /// When a running job ends.
 fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Option<String> {
     let (start, spec) = (live.started(job)?, &live.jobs.iter().find(|one| one.spec.id == job)?.spec);
+    if let Some(problem) = super::kubernetes::container_problem(live, job) {
+        return Some(problem);
+    }
     if spec.limit >= UNLIMITED {
         return Some(format!(
             "Job {} has been running since {} and has no time limit.",
@@ -149,6 +152,9 @@ pub(super) fn spread(findings: &Findings<'_>) -> String {
     let source = match findings.runs.len() {
         _ if findings.queue.is_empty() => return String::new(),
         0 | 1 => "Every job is assumed to run until its time limit".to_owned(),
+        runs if findings.live.evidence.is_kubernetes && !findings.live.limit_use.has_history() => format!(
+            "A pod can end at any time up to its deadline. The latest start is the worst of {runs} runs"
+        ),
         runs => format!(
             "The range comes from {}. The latest start is the worst of {runs} runs",
             findings.live.limit_use.source()

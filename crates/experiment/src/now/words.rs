@@ -51,6 +51,9 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
     let Some(reason) = reason else {
         return "It fits now and will start in the next scheduling pass.".to_owned();
     };
+    if let Some(text) = super::kubernetes::why(live, job, reason, with_evidence) {
+        return text;
+    }
     if *reason == Reason::Held {
         return match live.reported_reason(job) {
             "" => "Held.".to_owned(),

@@ -7,7 +7,7 @@
 use std::cmp::Reverse;
 
 use switchyard_kube::Amounts;
-use switchyard_model::{NodeId, SimDuration, SimTime};
+use switchyard_model::{NamedResources, NodeId, SimDuration, SimTime};
 use switchyard_scheduler::{FirstFit, PodOrder};
 use switchyard_workload::generate::PythonRandom;
 use switchyard_workload::kubernetes::PodTrace;
@@ -48,6 +48,8 @@ pub(super) struct Baseline<'a> {
     free: Vec<Amounts>,
     /// What is promised to preemptors.
     promised: Vec<Amounts>,
+    /// The same two for extended resources. Empty if no pod requests any.
+    extended: Vec<(NamedResources, NamedResources)>,
     /// The nodes on which something has become free, in order: a pod that has failed need look at no others.
     gains: Vec<usize>,
     /// In the baseline's order.
@@ -70,6 +72,9 @@ impl PodScheduler for Baseline<'_> {
     fn remove(&mut self, place: usize, span: &PodSpan) {
         let node = span.node as usize;
         self.free[node] = self.free[node].plus(span.pod.spec(self.trace).requests);
+        if let Some((free, _)) = self.extended.get_mut(node) {
+            free.add_all(&span.pod.spec(self.trace).extended());
+        }
         self.gains.push(node);
         if span.ending == Ending::Finished {
             self.running.remove(place, span);
@@ -95,7 +100,10 @@ impl PodScheduler for Baseline<'_> {
 
 impl<'a> Baseline<'a> {
     pub(super) fn new(trace: &'a PodTrace, rules: FirstFit) -> Self {
+        let has_extended = trace.jobs.iter().flat_map(|job| &job.pods).any(|pod| !pod.extended().is_empty());
+        let nodes = trace.nodes.iter().filter(|_| has_extended);
         Baseline {
+            extended: nodes.map(|node| (node.extended(), NamedResources::new())).collect(),
             trace,
             rules,
             chance: PythonRandom::new(rules.seed),
@@ -177,7 +185,7 @@ impl<'a> Baseline<'a> {
                 .filter(|gains| gains.len() < nodes.len())
                 .unwrap_or(&nodes);
             let mut candidates = pod.nominated.iter().chain(&nodes);
-            let fits = |node: &&usize| self.has_room(&pod, **node, Amounts::default());
+            let fits = |node: &&usize| self.has_room(&pod, **node, Amounts::default(), &NamedResources::new());
             if let Some(&node) =
                 news.iter().chain(&pod.nominated).find(fits).and_then(|_| candidates.find(fits))
             {
@@ -188,7 +196,7 @@ impl<'a> Baseline<'a> {
             let may_preempt = self.rules.order == PodOrder::Preempt && pod.nominated.is_none();
             let plan = |node: &usize| {
                 let priority = pod.key.spec(self.trace).priority;
-                victims(&self.running, *node, priority, &|freed| self.has_room(&pod, *node, freed))
+                victims(&self.running, *node, priority, &|freed, extended| self.has_room(&pod, *node, freed, extended))
                     .map(|found| (found, *node))
             };
             let chosen = may_preempt.then(|| {
@@ -198,6 +206,9 @@ impl<'a> Baseline<'a> {
             });
             if let Some((found, node)) = chosen.flatten() {
                 self.promised[node] = self.promised[node].plus(pod.key.spec(self.trace).requests);
+                if let Some((_, promised)) = self.extended.get_mut(node) {
+                    promised.add_all(&pod.key.spec(self.trace).extended());
+                }
                 self.pending[place].nominated = Some(node);
                 for victim in found.spans {
                     self.running.remove(victim, &pods.spans[victim]);
@@ -221,17 +232,32 @@ impl<'a> Baseline<'a> {
     }
 
     /// Whether the pod fits on the node if `freed` were free there too. What is promised to others doesn't count.
-    fn has_room(&self, pod: &Pending, node: usize, freed: Amounts) -> bool {
+    fn has_room(&self, pod: &Pending, node: usize, freed: Amounts, freed_extended: &NamedResources) -> bool {
         let spec = pod.key.spec(self.trace);
         let own = if pod.nominated == Some(node) { spec.requests } else { Amounts::default() };
         let room = self.free[node].minus(self.promised[node].minus(own)).plus(freed);
-        room.covers(&spec.requests) && spec.accepts(node as u32, &self.trace.nodes[node])
+        let has_extended = |(free, promised): &(NamedResources, NamedResources)| {
+            spec.extended().iter().all(|(name, count)| {
+                let own = if pod.nominated == Some(node) { count } else { 0 };
+                let left = free.get(name).saturating_sub(promised.get(name).saturating_sub(own));
+                count <= left.saturating_add(freed_extended.get(name))
+            })
+        };
+        room.covers(&spec.requests)
+            && spec.accepts(node as u32, &self.trace.nodes[node])
+            && self.extended.get(node).is_none_or(has_extended)
     }
 
     fn bind(&mut self, pod: Pending, node: usize, pods: &mut Pods<'_>) {
         let (requests, now) = (pod.key.spec(self.trace).requests, self.now);
         self.free[node] = self.free[node].minus(requests);
+        if let Some((free, _)) = self.extended.get_mut(node) {
+            free.remove_all(&pod.key.spec(self.trace).extended());
+        }
         if let Some(nominated) = pod.nominated {
+            if let Some((_, promised)) = self.extended.get_mut(nominated) {
+                promised.remove_all(&pod.key.spec(self.trace).extended());
+            }
             self.promised[nominated] = self.promised[nominated].minus(requests);
             self.gains.push(nominated);
         }

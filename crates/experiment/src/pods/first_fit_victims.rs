@@ -3,16 +3,18 @@
 use std::cmp::Reverse;
 
 use switchyard_kube::Amounts;
+use switchyard_model::NamedResources;
 use switchyard_workload::kubernetes::PodTrace;
 
 use super::PodSpan;
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 struct Pod {
     span: usize,
     job: usize,
     priority: i32,
     requests: Amounts,
+    extended: NamedResources,
 }
 
 /// The pods that may be evicted, known by the places of their spans.
@@ -33,6 +35,7 @@ impl Running {
             job,
             priority: spec.priority,
             requests: spec.requests,
+            extended: spec.extended(),
         });
         self.by_job[job].push(place);
     }
@@ -61,23 +64,27 @@ pub(super) fn victims(
     running: &Running,
     node: usize,
     priority: i32,
-    suffices: &dyn Fn(Amounts) -> bool,
+    suffices: &dyn Fn(Amounts, &NamedResources) -> bool,
 ) -> Option<Victims> {
     let mut jobs: Vec<Pod> = Vec::new();
     for pod in running.by_node[node].iter().filter(|pod| pod.priority < priority) {
         match jobs.iter_mut().find(|other| other.job == pod.job) {
-            Some(other) => other.requests = other.requests.plus(pod.requests),
-            None => jobs.push(*pod),
+            Some(other) => {
+ other.requests = other.requests.plus(pod.requests);
+ other.extended.add_all(&pod.extended);
+ }
+            None => jobs.push(pod.clone()),
         }
     }
     jobs.sort_by_key(|pod| {
         (pod.priority, running.by_job[pod.job].len(), Reverse(pod.requests.gpus), pod.job)
     });
-    let (mut freed, mut spans) = (Amounts::default(), Vec::new());
+    let (mut freed, mut extended, mut spans) = (Amounts::default(), NamedResources::new(), Vec::new());
     for pod in jobs {
         freed = freed.plus(pod.requests);
+        extended.add_all(&pod.extended);
         spans.extend(&running.by_job[pod.job]);
-        if suffices(freed) {
+        if suffices(freed, &extended) {
             return Some(Victims { spans, highest_priority: pod.priority });
         }
     }

@@ -9,9 +9,11 @@ use crate::parse::yaml;
 /// A shorter document is parsed as a whole, so that anchors work across its items. `kubectl` writes none.
 const WHOLE_BYTES: usize = 1 << 16;
 
+const HEAD_LINES: usize = 500;
+
 /// Whether a text that begins like this has Kubernetes objects in YAML.
 pub fn is_yaml(head: &str) -> bool {
-    let has = |key: &str| head.lines().any(|line| line.trim_start_matches([' ', '-']).starts_with(key));
+    let has = |key: &str| head.lines().take(HEAD_LINES).any(|line| line.trim_start_matches([' ', '-']).starts_with(key));
     has("apiVersion:") && (has("kind:") || has("items:"))
 }
 

@@ -39,7 +39,7 @@ pub(super) fn snapshot(
     let names = files.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ");
     let refuse = |problem: &dyn std::fmt::Display| SnapshotError(format!("{names}: {problem}"));
     let mut input = Input::read(files, assumptions)?;
-    let history = input.history.take();
+    let (history, pods) = (input.history.take(), input.pods.take());
     let conf = options.conf.as_ref().filter(|_| !input.kubernetes);
     if let Some(conf) = conf.filter(|_| options.site.is_some()) {
         input.add_configured(conf);
@@ -139,6 +139,7 @@ pub(super) fn snapshot(
         configuration,
         history,
         kubernetes: input.kubernetes,
+        pods,
         assumptions: Vec::new(),
         gaps: Vec::new(),
         lists_qos: !input.all(Kind::Qos).is_empty(),

@@ -165,6 +165,8 @@ pub struct ClusterSnapshot {
     pub history: Option<(String, String)>,
     /// Whether the jobs are pods.
     pub kubernetes: bool,
+    /// The same pods and their nodes as kube-scheduler sees them.
+    pub pods: Option<crate::kubernetes::ClusterState>,
     /// What the files don't say and what stands in for it, in sentences.
     pub assumptions: Vec<String>,
     /// What may make the forecast wrong for particular pending jobs.

@@ -7,22 +7,29 @@ use std::sync::Arc;
 use serde_json::Value;
 use switchyard_kube::{DisruptionBudget, Node, Selector};
 use switchyard_model::{NamedResources, SimDuration, SimTime};
-use switchyard_site::kubernetes::{ListedNode, ListedPod, Object, Scarce, last_condition};
+use switchyard_site::kubernetes::{Caveat, Inventory, ListedNode, ListedPod, Object, Scarce, last_condition, yaml};
 use switchyard_site::parse::{entries, shown};
 
 use super::trace::Group;
-use super::{KubernetesError, PodTrace};
+use super::{DumpSummary, KubernetesError, PodTrace};
 use crate::ReadError;
 use crate::source::Source;
 
 /// A pod that is created so much later than the first of its group belongs to a later run of it.
 const GROUP_WINDOW: SimDuration = SimDuration::from_secs(60);
 
+/// How the notes begin that belong next to the results of a comparison.
+pub(super) const NOT_MODELED: &str = "not modeled: ";
+
 const SCHEDULERS_NAMED: usize = 5;
 
-/// Whether a file begins like what `kubectl get -o json` prints.
+/// Whether a file begins like what `kubectl get` prints as JSON or YAML. A scheduler's configuration is not a dump.
 pub fn is_dump(head: &[u8]) -> bool {
     Source::open("", Box::new(head)).is_ok_and(|source| {
+        if yaml::is_yaml(source.head()) {
+            let has = |text: &str| source.head().contains(text);
+            return !has("KubeSchedulerConfiguration") || has("kind: Node") || has("kind: Pod");
+        }
         let has = |member: &str| source.head().contains(&format!("\"{member}\""));
         has("items") && (has("apiVersion") || has("kind") || has("metadata"))
             || has("apiVersion") && has("metadata")
@@ -42,6 +49,7 @@ struct JobPod<'a> {
 #[derive(Debug, Default)]
 pub struct Dump {
     files: Vec<File>,
+    inventory: Inventory,
 }
 
 #[derive(Debug, Default)]
@@ -64,12 +72,24 @@ impl Dump {
     /// Adds a file, which may be packed with gzip. `name` is what messages call it.
     ///
     /// # Errors
-    /// When it is no JSON, or an object lacks what it needs.
+    /// When it is neither JSON nor YAML, or an object lacks what it needs.
     pub fn add<'a>(&mut self, name: &str, input: Box<dyn BufRead + 'a>) -> Result<(), KubernetesError> {
         let mut file = File { name: name.to_owned(), ..File::default() };
-        let mut take = |object: &Value, _| file.object(object).map_err(|problem| problem.to_string());
-        entries::each(name, Source::open(name, input)?.reader(), &mut take).map_err(ReadError::from)?;
+        let mut take = |object: &Value, _| {
+            self.inventory.add(object);
+            file.object(object).map_err(|problem| problem.to_string())
+        };
+        let mut source = Source::open(name, input)?;
+        if yaml::is_yaml(source.head()) {
+            yaml::each(name, &source.whole()?, &mut take)?;
+        } else {
+            entries::each(name, source.reader(), &mut take).map_err(ReadError::from)?;
+        }
         self.files.insert(self.files.partition_point(|other| other.latest <= file.latest), file);
+        // File by file, since a pod that is in two dumps doesn't share its claims with itself.
+        for file in &mut self.files {
+            self.inventory.resolve(file.pods.values_mut().chain(file.services.values_mut()));
+        }
         Ok(())
     }
 
@@ -101,13 +121,15 @@ impl Dump {
 
     fn nodes_and_scarce(&self) -> (Vec<Node>, Scarce) {
         let mut nodes: BTreeMap<_, _> = self.files.iter().flat_map(|file| file.nodes.clone()).collect();
+        let jobs = self.pods();
+        self.inventory.complete(&mut nodes, jobs.iter().map(|one| one.pod).chain(self.services().into_values()));
         for service in self.services().into_values().filter(|service| service.ended.is_none()) {
             if let Some(node) = nodes.get_mut(&*service.node) {
                 node.reserve(service);
             }
         }
         let offered: Vec<_> = nodes.values().map(|node| &node.named).collect();
-        let scarce = Scarce::among(&offered, self.pods().iter().map(|one| &one.pod.named));
+        let scarce = Scarce::among(&offered, jobs.iter().map(|one| &one.pod.named));
         let with_extended = |ListedNode { mut node, named, .. }| {
             node.add_extended(&scarce.of(&named));
             node
@@ -127,6 +149,38 @@ impl Dump {
             }
         }
         pods.into_values().collect()
+    }
+
+    /// What a comparison on this dump leaves out, a sentence each.
+    pub fn cautions(&self) -> Vec<String> {
+        let pods = self.pods();
+        let (mut caveats, mut managers) = (BTreeMap::<Caveat, usize>::new(), BTreeMap::<&str, usize>::new());
+        for JobPod { pod, .. } in &pods {
+            pod.caveats().into_iter().for_each(|caveat| *caveats.entry(caveat).or_default() += 1);
+            pod.queue_manager.into_iter().for_each(|name| *managers.entry(name).or_default() += 1);
+        }
+        let managed = managers.into_iter().map(|(name, count)| {
+            format!("{NOT_MODELED}the queues and quotas of {name} (pods affected: {count}).")
+        });
+        let left_out = caveats.into_iter().map(|(Caveat { what, command, .. }, count)| {
+            let remedy = command.map(|command| format!(" Add the output of `{command}`.")).unwrap_or_default();
+            format!("{NOT_MODELED}{what} (pods affected: {count}).{remedy}")
+        });
+        let has_pod_rules = |one: &&JobPod<'_>| {
+            let spec = &one.pod.spec;
+            spec.affinity.iter().any(|term| term.weight.is_none()) || spec.spread.iter().any(|rule| rule.required)
+        };
+        let ruled = Some(pods.iter().filter(has_pod_rules).count()).filter(|count| *count > 0).map(|count| {
+            format!("{NOT_MODELED}pod affinity and topology spread, except under kube-scheduler (pods affected: {count}).")
+        });
+        managed.chain(left_out).chain(ruled).collect()
+    }
+
+    /// How many nodes and pods of each sort it has.
+    pub fn summary(&self) -> DumpSummary {
+        let nodes: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.nodes).collect();
+        let (jobs, services) = (self.pods(), self.services());
+        DumpSummary::of(nodes.into_values(), jobs.iter().map(|one| one.pod).chain(services.into_values()))
     }
 
     /// The pods as jobs on these nodes. If they aren't the dump's own, requests for resources that none of them has are ignored.
@@ -172,6 +226,7 @@ impl Dump {
                 );
             }
         }
+        notes.extend(self.cautions().iter().map(|words| format!("{name}: {words}")));
         let selectors: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.selectors).collect();
         let spec = |JobPod { pod, .. }: &JobPod<'_>| {
             let mut spec = pod.spec.clone();

@@ -2,12 +2,14 @@
 
 mod cuts;
 mod dump;
+mod summary;
 mod trace;
 
 pub use dump::{Dump, is_dump};
 pub use switchyard_site::kubernetes::{
-    DEFAULT_SCHEDULER, KubernetesError, node, pod_spec, read_scheduler_configuration,
+    Caveat, ClusterState, DEFAULT_SCHEDULER, KubernetesError, NodeState, PodState, node, pod_spec, read_scheduler_configuration,
 };
+pub use summary::DumpSummary;
 pub use trace::{PODS_MAX, PodJob, PodTrace};
 
 impl From<crate::ReadError> for KubernetesError {

@@ -1,6 +1,6 @@
 //! Jobs as groups of pods on nodes of Kubernetes, together with the same jobs and machines as Slurm would get them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{Amounts, DisruptionBudget, GPU_PRODUCT, Labels, Node, PodSpec, ZONE, pod_sizes};
@@ -74,6 +74,7 @@ impl PodTrace {
             .map(|run| (run[0].capacity, run.len() as u32))
             .collect();
         let (mut jobs, mut pods, mut with_terms, mut with_shards) = (Vec::new(), 0, 0, 0);
+        let (mut by_models, has_mixed_nodes) = (BTreeMap::<Vec<Arc<str>>, Arc<[u32]>>::new(), has_mixed_nodes(&fleet));
         for job in &workload.jobs {
             let mut terms = JobConstraints { qos: job.spec.terms.qos.clone(), ..JobConstraints::default() };
             let named = job
@@ -84,6 +85,15 @@ impl PodTrace {
                 .filter(|feature| NamedResources::parse_feature(feature).is_some());
             terms.features.extend(named.cloned());
             let named = terms.resources();
+            // As in a replay of whole jobs, a model that no node has is ignored.
+            let of_models = by_models.entry(job.spec.terms.gpu_models.clone()).or_insert_with(|| {
+                let count = |node: &switchyard_model::Node| fleet.gpus_of_models(node.id, &job.spec.terms.gpu_models).len();
+                let has_any = |(_, node): &(u32, &switchyard_model::Node)| count(node) > 0;
+                (0..).zip(fleet.nodes()).filter(has_any).map(|(place, _)| place).collect()
+            });
+            if !of_models.is_empty() {
+                terms.gpu_models.clone_from(&job.spec.terms.gpu_models);
+            }
             with_shards += usize::from(named.get(NamedResources::SHARD) > 0);
             with_terms += usize::from(terms != job.spec.terms);
             let sizes: Vec<Resources> = pod_sizes(job.spec.shape, &kinds).take(PODS_MAX + 1).collect();
@@ -98,6 +108,14 @@ impl PodTrace {
                     ..PodSpec::new(millicores.plus(equal[0].into()))
                 };
                 spec.add_extended(&extended(&named));
+                if !terms.gpu_models.is_empty() && equal[0].gpus > 0 {
+                    spec.only_nodes = Some(Arc::clone(of_models));
+                    if let [model] = &terms.gpu_models[..]
+                        && has_mixed_nodes
+                    {
+                        spec.add_extended(&[(model_resource(model), equal[0].gpus.into())].into_iter().collect());
+                    }
+                }
                 specs.extend(std::iter::repeat_n(Arc::new(spec), equal.len()));
             }
             let spec = Arc::new(JobSpec { submit: job.spec.submit + offset, terms, ..(*job.spec).clone() });
@@ -119,9 +137,15 @@ impl PodTrace {
             ),
         ]
         .into_iter();
+        let mut nodes = Self::nodes_of(&fleet);
+        let requested: BTreeSet<&Arc<str>> = by_models.keys().flatten().filter(|_| has_mixed_nodes).collect();
+        for (node, own) in nodes.iter_mut().zip(fleet.nodes()) {
+            let count = |model: &Arc<str>| fleet.gpus_of_models(own.id, std::slice::from_ref(model)).len().into();
+            node.add_extended(&requested.iter().map(|model| (model_resource(model), count(model))).collect());
+        }
         Ok(PodTrace {
             name: Arc::clone(&workload.name),
-            nodes: Self::nodes_of(&fleet),
+            nodes,
             fleet: Arc::new(fleet),
             jobs,
             budgets: Vec::new(),
@@ -274,17 +298,33 @@ impl PodTrace {
         })
     }
 
+    /// Those of a trace's notes that name something that isn't modeled, and so belong next to its results.
+    pub fn cautions_among(notes: &[String]) -> impl Iterator<Item = &String> {
+        notes.iter().filter(|note| note.contains(super::dump::NOT_MODELED))
+    }
+
     /// How many pods there are.
     pub fn pods(&self) -> usize {
         self.jobs.iter().map(|job| job.pods.len()).sum()
     }
 }
 
-/// Named resources without millicores, which are part of a pod's CPU request, and without GPU models, which are ignored.
+/// Named resources without millicores, which are part of a pod's CPU request, and without GPU models.
 fn extended(named: &NamedResources) -> NamedResources {
     let is_extended =
         |name: &str| name != NamedResources::MILLICPU && !name.starts_with(NamedResources::GPU_PREFIX);
     named.iter().filter(|(name, _)| is_extended(name)).collect()
+}
+
+/// Whether some node has GPUs of several models, so that picking the node doesn't pick the model.
+fn has_mixed_nodes(fleet: &Fleet) -> bool {
+    fleet.nodes().iter().any(|node| {
+        fleet.resources(node.id).gpu_models().any(|(_, count)| count < u64::from(node.capacity.gpus))
+    })
+}
+
+fn model_resource(model: &str) -> String {
+    format!("gpu-model/{model}")
 }
 
 fn check_count(name: &str, pods: usize) -> Result<(), KubernetesError> {

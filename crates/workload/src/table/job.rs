@@ -24,6 +24,9 @@ const GPUS_PER_NODE: u32 = 8;
 /// It is used to this part, in the mean over the trace.
 const USED_PART: f64 = 0.8;
 
+/// A spreadsheet may have dropped the seconds of a time.
+const ROUNDING: SimDuration = SimDuration::from_secs(60);
+
 /// The cells of a row, by their meanings.
 pub(super) struct TableRow<'a> {
     pub(super) file: &'a str,
@@ -164,6 +167,9 @@ impl JobReader {
             (None | Some(SimDuration::ZERO), None, Some(_)) if has_both => {
                 return Ok(Err(SkipReason::CancelledBeforeStart));
             }
+            (Some(runtime), Some(start), Some(end)) if start <= end && !row.is_none(Meaning::Runtime) => {
+                self.checked_runtime(row, runtime, [submit, start, end])
+            }
             (Some(runtime), ..) => runtime,
             (_, Some(start), Some(end)) if start <= end => end.since(start),
             (_, Some(_), Some(_)) => return Ok(Err(SkipReason::NegativeRuntime)),
@@ -198,6 +204,10 @@ impl JobReader {
         }
         remarks.into_iter().for_each(|kind| report.change(kind, row.line));
         let wait = row.time(Meaning::Wait)?;
+        if wait.zip(start).is_some_and(|(wait, start)| differ(wait, start.since(submit), ROUNDING)) {
+            let sentence = "the wait contradicts the submit and start times; the wait column is used";
+            self.notes.add(sentence, row.line, row.text(Meaning::Wait));
+        }
         let job = Row {
             place: Place::Line(row.line),
             start: wait.map(|wait| submit + wait).or(start),
@@ -207,6 +217,21 @@ impl JobReader {
             spec: Arc::new(spec),
         };
         Ok(Ok((job, number.is_some())))
+    }
+
+    /// Compares the runtime column with the times. Some traces, such as Acme's Kalos, count it from the submission.
+    fn checked_runtime(&mut self, row: &TableRow<'_>, runtime: SimDuration, [submit, start, end]: [SimTime; 3]) -> SimDuration {
+        let (ran, second) = (end.since(start), SimDuration::from_secs(1));
+        if differ(runtime, ran, second) && !differ(runtime, end.since(submit), SimDuration::from_millis(1)) {
+            let sentence = "the runtime column includes the wait; the time from start to end is used instead";
+            self.notes.add(sentence, row.line, row.text(Meaning::Runtime));
+            return ran;
+        }
+        if differ(runtime, ran, ROUNDING) {
+            let sentence = "the runtime contradicts the start and end times; the runtime column is used";
+            self.notes.add(sentence, row.line, row.text(Meaning::Runtime));
+        }
+        runtime
     }
 
     /// Whether the id is that of the job above with `.batch` or the like, as in a table that was made of a dump of sacct.
@@ -318,6 +343,10 @@ impl JobReader {
             .fold(mean.div_ceil(gpus), u32::max);
         Some(FleetSpec::uniform(file, nodes, node))
     }
+}
+
+fn differ(one: SimDuration, other: SimDuration, tolerance: SimDuration) -> bool {
+    one.as_micros().abs_diff(other.as_micros()) > tolerance.as_micros()
 }
 
 fn fits(fleet: &FleetSpec, rows: &[Row]) -> bool {

@@ -23,6 +23,14 @@ use names::Meaning;
 
 pub(crate) use names::{is_standard, recognises, resembles};
 
+/// The note for a request like 0.25 GPUs.
+pub(crate) const FRACTIONS: &str = "part of a GPU or CPU counts as a whole one";
+
+/// The cluster for GPU jobs that say nothing about nodes.
+pub(crate) fn fleet_for_gpu_jobs(rows: &[Row], file: &str) -> Option<switchyard_model::FleetSpec> {
+    JobReader::default().fleet(rows, file)
+}
+
 pub(crate) fn read(
     source: &mut Source<'_>,
     options: &ReadOptions,

@@ -18,6 +18,15 @@ pub(super) fn shape(
     notes: &mut Notes,
 ) -> Result<Option<Shape>, ReadError> {
     let count = |meaning| Ok::<_, ReadError>(row.count(meaning)?.map(u64::from));
+    let mut rounded_up = |meaning| {
+        count(meaning).or_else(|error| {
+            let is_part = |amount: &f64| *amount > 0.0 && *amount < 1e6 && !has_three_decimals(row.text(meaning));
+            let amount = row.text(meaning).parse::<f64>().ok().filter(is_part).ok_or(error)?;
+            notes.add(super::FRACTIONS, row.line, row.text(meaning));
+            Ok::<_, ReadError>(Some(amount.ceil() as u64))
+        })
+    };
+    let [own_procs, own_cpus, own_gpus] = [Meaning::Procs, Meaning::Cpus, Meaning::Gpus].map(&mut rounded_up);
     let tres =
         row.read(Meaning::Tres, "resources like cpu=8,mem=4000M,node=1", values::tres)?.unwrap_or_default();
     let (nodes, tasks) = (count(Meaning::Nodes)?.or(tres.nodes), count(Meaning::Tasks)?);
@@ -30,8 +39,8 @@ pub(super) fn shape(
         amount.map(|amount| amount.saturating_mul(parts.unwrap_or(1)))
     };
     let [of_cpus, of_gpus, of_memory] = row.columns.scopes;
-    let procs = tres.cpus.or(count(Meaning::Procs)?);
-    let cpus = total(count(Meaning::Cpus)?, of_cpus);
+    let procs = tres.cpus.or(own_procs?);
+    let cpus = total(own_cpus?, of_cpus);
     if cpus.is_some() && (procs.is_some() && procs != cpus || nodes.is_some() && tasks > cpus) {
         notes.add(
             "two columns give different processor counts; the larger one is used",
@@ -41,7 +50,7 @@ pub(super) fn shape(
     }
     let cpus = cpus.max(procs).max(nodes.and(tasks));
     let gpus =
-        count(Meaning::Gpus).or_else(|error| gres_gpus(row.text(Meaning::Gpus)).map(Some).ok_or(error))?;
+        own_gpus.or_else(|error| gres_gpus(row.text(Meaning::Gpus)).map(Some).ok_or(error))?;
     let gpus = tres.gpus.or(total(gpus, of_gpus)).unwrap_or(0);
     if gpus == 0 && values::has_site_resources(row.text(Meaning::Tres)) {
         let sentence = "site-specific numeric resource ID; replace it with gres/gpu to read it as GPUs";
@@ -71,4 +80,9 @@ pub(super) fn shape(
         Some(_) => Shape::Nodes { nodes: small(parts), per_node: each },
         None => Shape::Tasks { tasks: small(parts), per_task: each },
     }))
+}
+
+/// `1.024` may as well be a thousand and twenty-four.
+fn has_three_decimals(text: &str) -> bool {
+    text.split_once('.').is_some_and(|(whole, decimals)| whole != "0" && decimals.len() == 3)
 }

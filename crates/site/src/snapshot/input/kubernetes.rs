@@ -1,15 +1,16 @@
 //! Kubernetes nodes and pods as records: a pod is a job on one node, and its namespace is the user.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use serde_json::Value;
-use switchyard_kube::Amounts;
+use switchyard_kube::{Amounts, DisruptionBudget};
 use switchyard_model::SimTime;
 
 use super::{Input, Kind};
-use crate::kubernetes::{KubernetesError, ListedNode, ListedPod, Object, gpu_model, last_condition};
+use crate::kubernetes::{ClusterState, Inventory, KubernetesError, ListedNode, ListedPod, Object, find_configuration, gpu_model, last_condition};
 use crate::parse::json::text;
-use crate::snapshot::Result;
+use crate::snapshot::{Result, SnapshotError};
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::exact::Exact;
 use crate::snapshot::record::Record;
@@ -22,8 +23,10 @@ const CPUS_MAX: u64 = u32::MAX as u64;
 pub(super) struct Objects {
     nodes: Vec<(Record, ListedNode)>,
     pods: Vec<(Record, ListedPod)>,
-    /// Running services that request less than one CPU and no GPU, by label.
-    small: BTreeMap<String, (Record, ListedPod)>,
+    budgets: Vec<DisruptionBudget>,
+    inventory: Inventory,
+    /// A `KubeSchedulerConfiguration`, with the name of its file.
+    configuration: Option<(Arc<str>, Value)>,
 }
 
 impl Objects {
@@ -35,52 +38,61 @@ impl Objects {
         assumptions: &mut Assumptions,
     ) -> std::result::Result<(), KubernetesError> {
         input.kubernetes = true;
+        let is_noted = self.inventory.add(entry);
         let mut moment = record.clone();
-        moment.add("NotBefore", &unix_secs(last_condition(entry)));
+        moment.add("NotBefore", &unix_secs(last_condition(entry).max(self.inventory.latest)));
         input.add(Kind::Moment, moment);
-        let is_small = |pod: &ListedPod| pod.spec.requests.cpu_milli < 1000 && pod.spec.requests.gpus == 0;
+        if let Some(configuration) = find_configuration(entry)? {
+            self.configuration = Some((Arc::clone(&record.file), configuration));
+            return Ok(());
+        }
         match Object::read(entry)? {
             Object::Node(node) => self.nodes.push((record, node)),
-            Object::Pod(pod)
-                if pod.is_service && !has_ended(&pod) && !pod.node.is_empty() && is_small(&pod) =>
-            {
-                assumptions.about(
-                    "For long-running pods that request less than one CPU, the requests are subtracted from the node's capacity. On a node that isn't listed, \
-                     these pods are merged into one job, or ignored if they total less than half a CPU",
-                    &pod.label(),
-                );
-                self.small.insert(pod.label(), (record, *pod));
-            }
+            Object::Budget(_, budget) => self.budgets.push(budget),
             Object::Pod(pod) => self.pods.push((record, *pod)),
             Object::List => {}
-            _ => assumptions.about("Objects other than nodes and pods are ignored", &text(entry, "kind")),
+            _ if is_noted => {}
+            _ => assumptions.about("Objects of some kinds are ignored", &text(entry, "kind")),
         }
         Ok(())
     }
 
-    pub(super) fn finish(self, input: &mut Input, assumptions: &mut Assumptions) -> Result<()> {
+    pub(super) fn finish(mut self, input: &mut Input, assumptions: &mut Assumptions) -> Result<()> {
         if !input.kubernetes {
             return Ok(());
         }
         if let Some(other) = input.all(Kind::Job).first().or(input.all(Kind::Node).first()) {
             return Err(other.error("this file is from Slurm, but another is from Kubernetes; provide files from a single cluster"));
         }
-        assumptions.say("Quotas, volumes and autoscaling are not modeled");
+        assumptions.say("Resource quotas and autoscaling are not modeled");
+        self.inventory.resolve(self.pods.iter_mut().map(|(_, pod)| pod));
         let mut namespaces = self.pods.iter().map(|(_, pod)| &pod.namespace);
-        if self.small.is_empty()
-            && namespaces.next().is_some_and(|first| namespaces.all(|other| other == first))
-        {
+        if namespaces.next().is_some_and(|first| namespaces.all(|other| other == first)) {
             assumptions.say(
                 "All pods are in one namespace, so resources used by other namespaces appear free. Add -A to include them",
             );
         }
-        let mut nodes = BTreeMap::new();
+        let (mut nodes, mut records) = (BTreeMap::new(), BTreeMap::new());
         for (record, node) in self.nodes {
-            nodes.entry(node.node.name.to_string()).or_insert((record, node));
+            records.entry(Arc::clone(&node.node.name)).or_insert(record);
+            nodes.entry(Arc::clone(&node.node.name)).or_insert(node);
         }
-        input.has_queue |= !self.small.is_empty();
+        let all: Vec<&ListedPod> = self.pods.iter().map(|(_, pod)| pod).collect();
+        self.inventory.complete(&mut nodes, all.iter().copied());
+        let state = ClusterState::of(&nodes, &all, self.budgets, &self.inventory, self.configuration.as_ref());
+        input.pods = Some(state.map_err(|error| SnapshotError(error.to_string()))?);
+
+        let mut nodes: BTreeMap<String, _> =
+            nodes.into_iter().zip(records.into_values()).map(|((name, node), record)| (name.to_string(), (record, node))).collect();
+        let small: BTreeMap<String, _> =
+            self.pods.extract_if(.., |(_, pod)| is_small_service(pod)).map(|one| (one.1.label(), one)).collect();
+        input.has_queue |= !small.is_empty();
         let mut unlisted = BTreeMap::new();
-        for (record, service) in self.small.into_values() {
+        for (record, service) in small.into_values() {
+            assumptions.about(
+                "Long-running pods that request less than one CPU keep their resources, but aren't listed as jobs",
+                &service.label(),
+            );
             if let Some((_, node)) = nodes.get_mut(&service.node) {
                 // A record reads less than 2 MiB as "not counted", so a full node must keep that much.
                 let least = node.node.allocatable.memory_bytes.min(2 << 20);
@@ -116,7 +128,12 @@ impl Objects {
                     input.node_sets.push(accepted.map(|(name, _)| name.clone()).collect());
                 }
                 record.add("NodeSet", &set.to_string());
-                note_limits(&pod, !nodes.is_empty(), assumptions);
+                if nodes.is_empty() {
+                    assumptions.about(
+                        "Without a list of nodes, requests are rounded to whole CPUs, and only CPUs and GPUs are counted",
+                        &pod.label(),
+                    );
+                }
             }
             describe_pod(&pod, &mut record);
             input.add(Kind::Job, record);
@@ -152,26 +169,10 @@ fn unix_secs(time: Option<SimTime>) -> String {
     time.map(|time| (time.as_micros() / 1_000_000).to_string()).unwrap_or_default()
 }
 
-/// Names a pending pod for each of its rules that a forecast doesn't follow.
-fn note_limits(pod: &ListedPod, has_nodes: bool, assumptions: &mut Assumptions) {
-    let spec = &pod.spec;
-    for (applies, sentence) in [
-        (pod.group.is_some(), "The pods of a gang are scheduled independently"),
-        (
-            spec.affinity.iter().any(|term| term.weight.is_none())
-                || !spec.spread.is_empty()
-                || pod.has_claims,
-            "Pod affinity, topology spread constraints and resource claims are not modeled",
-        ),
-        (
-            !has_nodes,
-            "Without a list of nodes, requests are rounded to whole CPUs, and only CPUs and GPUs are counted",
-        ),
-    ] {
-        if applies {
-            assumptions.about(sentence, &pod.label());
-        }
-    }
+/// Whether a pod is only a fixed load on its node, and not worth a job of its own.
+fn is_small_service(pod: &ListedPod) -> bool {
+    let is_small = pod.spec.requests.cpu_milli < 1000 && pod.spec.requests.gpus == 0;
+    is_small && pod.is_service && pod.deadline_secs.is_none() && !has_ended(pod) && !pod.node.is_empty()
 }
 
 /// Returns the CPUs, rounded.
@@ -196,7 +197,7 @@ fn describe_pod(pod: &ListedPod, record: &mut Record) {
         Some(secs) => record.add("TimeLimit", &format!("{}:{}", secs / 60, secs % 60)),
         None => record.add("TimeLimit", if pod.is_service { "UNLIMITED" } else { "" }),
     }
-    record.add("Hold", if pod.is_gated { "1" } else { "0" });
+    record.add("Hold", if pod.gates.is_empty() { "0" } else { "1" });
 }
 
 fn describe_node(ListedNode { node, is_ready, is_cordoned, .. }: &ListedNode, record: &mut Record) {

@@ -15,6 +15,7 @@ use super::assumptions::Assumptions;
 use super::exact::Exact;
 use super::record::Record;
 use super::{Part, Result, SnapshotError};
+use crate::kubernetes::{ClusterState, yaml};
 use crate::parse::entries;
 use crate::parse::json::{failure, has_member, is_json};
 use crate::slurm_conf::SlurmConf;
@@ -65,6 +66,7 @@ pub(super) struct Input {
     /// The nodes that a job may use whose `NodeSet` is a place in here.
     pub(super) node_sets: Vec<Vec<String>>,
     pub(super) exact: Exact,
+    pub(super) pods: Option<ClusterState>,
     bundle: Option<Arc<str>>,
 }
 
@@ -81,11 +83,18 @@ impl Input {
             }
             let Some(part) = part_of(text) else {
                 return refuse(
-                    "is not output from squeue, sinfo, scontrol show, sacctmgr show or kubectl get -o json; \
+                    "is not output from squeue, sinfo, scontrol show, sacctmgr show or kubectl get -o json or yaml; \
                      tables must include their header",
                 );
             };
             input.has_queue |= matches!(part, Part::Queue | Part::Bundle);
+            if part == Part::Kubernetes && yaml::is_yaml(text) {
+                let read = yaml::each(name, text, &mut |entry, line| {
+                    objects.add(entry, Record::new(&file, line), &mut input, assumptions).map_err(|error| error.to_string())
+                });
+                read.map_err(|error| SnapshotError(error.to_string()))?;
+                continue;
+            }
             if !is_json(text) {
                 text::read(&file, text, &mut input, assumptions)?;
                 continue;
@@ -171,6 +180,9 @@ impl Input {
 pub fn part_of(head: &str) -> Option<Part> {
     let end = (0..=head.len().min(HEAD_BYTES)).rev().find(|&end| head.is_char_boundary(end))?;
     let head = head[..end].trim_start_matches('\u{feff}');
+    if yaml::is_yaml(head) {
+        return Some(Part::Kubernetes);
+    }
     if !is_json(head) {
         return text::part_of(head);
     }
@@ -191,6 +203,7 @@ pub fn part_of(head: &str) -> Option<Part> {
         ("metadata status capacity", Some(Part::Kubernetes)),
         ("metadata containers", Some(Part::Kubernetes)),
         ("apiVersion items", Some(Part::Kubernetes)),
+        ("apiVersion kind", Some(Part::Kubernetes)),
         ("name limits max", Some(Part::Limits)),
         ("account user parent_account", Some(Part::Limits)),
         ("associations account max", Some(Part::Limits)),

@@ -1,0 +1,147 @@
+//! `switchyard now --backtest`: forecasts at past moments of a history, scored against the real starts.
+
+use std::path::Path;
+
+use serde_json::json;
+use switchyard_experiment::now::Question;
+use switchyard_experiment::now::backtest::{Backtest, Sample, Score};
+use switchyard_experiment::site_files::SiteFiles;
+use switchyard_experiment::text::counted;
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_workload::{ReadOptions, read_from, text_of};
+
+use super::{NowArgs, given_conf};
+use crate::exit::Exit;
+use crate::failure::Failure;
+use crate::show::progress::Bar;
+use crate::{open, show};
+
+pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
+    let name = open::name_of(history);
+    // Jobs that are still running held their nodes in the past, too.
+    let options = ReadOptions { keep_running: true, skip_damaged: true, ..ReadOptions::default() };
+    let (workload, report) = read_from(&name, open::reader_of(history)?, &options)?;
+    show::say(&format!("{name}: {report}"));
+    let backtest = Backtest::new(workload, site_files(args)?)?;
+
+    let moments = backtest.moments(args.moments.into());
+    let settings = Question { seed: args.seed, draws: args.draws.map(usize::from), effort: args.effort, ..Question::default() };
+    let (mut samples, mut unplaced, mut bar) = (Vec::new(), 0, Bar::new("moments", moments.len() as u64));
+    for (done, at) in (1..).zip(&moments) {
+        let moment = backtest.at(*at, &settings)?;
+        samples.extend(moment.samples);
+        unplaced += moment.unplaced;
+        bar.at(done);
+    }
+    bar.clear();
+    let mut assumptions = backtest.assumptions.clone();
+    if unplaced > 0 {
+        assumptions.push(format!(
+            "Across all moments, {} didn't fit on the cluster and were left out, which makes the forecasts too early.",
+            counted(unplaced, "running job")
+        ));
+    }
+    let results = Results { backtest: &backtest, moments: moments.len(), samples, assumptions };
+    show::result(&if args.json { results.json() } else { results.table() })?;
+    Ok(if Score::of(&results.samples).is_some() { Exit::Ok } else { Exit::NoProgress })
+}
+
+fn site_files(args: &NowArgs) -> Result<SiteFiles, Failure> {
+    let mut files = Vec::new();
+    for path in &args.files {
+        files.push((open::name_of(path), open::bytes_of(path)?));
+    }
+    let given = given_conf(args, &mut files)?;
+    let texts = files.iter().map(|(name, bytes)| text_of(name, bytes)).collect::<Result<Vec<_>, _>>()?;
+    let named: Vec<(&str, &str)> = files.iter().zip(&texts).map(|((name, _), text)| (&**name, &**text)).collect();
+    let mut others = SiteFiles::read(&named)?;
+    if given.conf.is_none() {
+        return Ok(others);
+    }
+    others.notes.extend(given.notes.iter().cloned());
+    Ok(SiteFiles { own: others.own, notes: others.notes, ..given })
+}
+
+struct Results<'a> {
+    backtest: &'a Backtest,
+    moments: usize,
+    samples: Vec<Sample>,
+    assumptions: Vec<String>,
+}
+
+impl Results<'_> {
+    fn answered(&self) -> usize {
+        self.samples.iter().filter(|sample| sample.forecast.about.is_some()).count()
+    }
+
+    fn table(&self) -> String {
+        let (history, fleet) = (self.backtest.history(), self.backtest.fleet());
+        let head = show::table(&[
+            ("history", format!("{} ({})", history.name, counted(history.jobs.len(), "job"))),
+            ("cluster", format!("{}, {}", counted(fleet.nodes().len(), "node"), counted(fleet.capacity().cpus, "CPU"))),
+            ("moments", self.moments.to_string()),
+            ("pending jobs", self.samples.len().to_string()),
+            ("with a forecast", self.answered().to_string()),
+        ]);
+        let scores = match Score::of(&self.samples) {
+            Some(scores) => scores_table(&scores),
+            None => show::wrapped("No job had a forecast at any of these moments. Try more with --moments."),
+        };
+        let naive = show::wrapped(
+            "The naive guess is the median wait of the last 100 jobs that started, and its latest start is their longest \
+             wait. Both columns cover only the jobs with a forecast. A negative bias means that guesses are early.",
+        );
+        let assumptions: String =
+            self.assumptions.iter().map(|text| format!("\n{}", show::wrapped(&format!("- {text}")))).collect();
+        format!("{head}\n\n{scores}\n\n{naive}\n\nAssumptions{assumptions}")
+    }
+
+    fn json(&self) -> String {
+        let clock = self.backtest.clock();
+        let time = |at: Option<SimTime>| at.map(|at| clock.iso(at));
+        let sample = |one: &Sample| {
+            json!({
+                "job": one.job,
+                "at": clock.iso(one.at),
+                "started": clock.iso(one.started),
+                "about": time(one.forecast.about),
+                "latest": time(one.forecast.latest),
+                "naive_about": time(one.naive.about),
+                "naive_latest": time(one.naive.latest),
+            })
+        };
+        let scores = Score::of(&self.samples);
+        show::json(&json!({
+            "version": switchyard_experiment::VERSION,
+            "history": self.backtest.history().name,
+            "policy": self.backtest.policy().name,
+            "moments": self.moments,
+            "pending_jobs": self.samples.len(),
+            "with_forecast": self.answered(),
+            "forecast": scores.map(|[forecast, _]| forecast),
+            "naive": scores.map(|[_, naive]| naive),
+            "samples": self.samples.iter().map(sample).collect::<Vec<_>>(),
+            "assumptions": self.assumptions,
+        }))
+    }
+}
+
+fn scores_table(scores: &[Score; 2]) -> String {
+    let span = |secs: u64| SimDuration::from_secs(if secs < 60 { secs } else { (secs + 30) / 60 * 60 }).to_string();
+    let percent = |share: f64| format!("{:.1}%", 100.0 * share);
+    let rows = [
+        ("", ["forecast", "naive guess"].map(str::to_owned)),
+        ("median error", scores.map(|score| span(score.median_error_secs))),
+        ("mean error", scores.map(|score| span(score.mean_error_secs))),
+        ("90th percentile error", scores.map(|score| span(score.p90_error_secs))),
+        (
+            "median bias",
+            scores.map(|score| format!("{}{}", if score.bias_secs < 0 { "-" } else { "" }, span(score.bias_secs.unsigned_abs()))),
+        ),
+        ("within 15 min", scores.map(|score| percent(score.within_15_minutes))),
+        ("within 1 h", scores.map(|score| percent(score.within_an_hour))),
+        ("\"at the latest\" held", scores.map(|score| percent(score.latest_held))),
+        ("median time to latest", scores.map(|score| span(score.median_latest_secs))),
+    ];
+    rows.map(|(name, [forecast, naive])| format!("{name:22}{forecast:>16}{naive:>16}")).join("\n")
+}

@@ -1,0 +1,268 @@
+//! Checks the model against what kube-scheduler reported about each pod, and names what the model leaves out.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use switchyard_kube::{Amounts, PodSpec};
+use switchyard_model::{JobId, NamedResources, SimDuration};
+use switchyard_workload::kubernetes::{Caveat, PodState};
+
+use super::Pods;
+use super::play::{Outcome, play, removal};
+use crate::now::change::Case;
+use crate::now::range::AT_ONCE;
+use crate::now::words::counted;
+use crate::now::{LiveCluster, Unknown, UnknownKind};
+
+const GET_NODES: &str = "kubectl get nodes -o json";
+const GET_ALL: &str = "kubectl get nodes,pods -A -o json";
+const GET_EVENTS: &str = "kubectl get events -A -o json";
+/// kube-scheduler has tried a pod long before it is this old.
+const EXAMINED: SimDuration = SimDuration::from_secs(300);
+/// A reported message is cut to this length.
+const QUOTED_CHARS: usize = 120;
+
+/// What is unknown, and for which pending pods.
+#[derive(Default)]
+struct Found(BTreeMap<(UnknownKind, String, String), Vec<JobId>>);
+
+impl Found {
+    fn add(&mut self, kind: UnknownKind, sentence: String, command: &str, jobs: impl IntoIterator<Item = JobId>) {
+        self.0.entry((kind, sentence, command.to_owned())).or_default().extend(jobs);
+    }
+}
+
+pub(super) fn unknowns(live: &LiveCluster, pods: &Pods) -> Vec<(Unknown, Vec<JobId>)> {
+    let mut found = Found::default();
+    about_cluster(live, pods, &mut found);
+    for (pod, job) in pods.pending() {
+        about_pod(pod, job, &mut found);
+    }
+    if let Ok(case) = Case::of(live, &[])
+        && !pods.state.nodes.is_empty()
+    {
+        let profile = pods.state.profile.unwrap_or_default();
+        let outcome = play(live, pods, (&case, profile), &case.jobs(live, 0, 0), 1, None);
+        about_obstacles(live, pods, &outcome, &mut found);
+        about_nodes(live, pods, &mut found);
+    }
+    let all = found.0.into_iter().filter(|(_, jobs)| !jobs.is_empty());
+    all.map(|((kind, sentence, command), jobs)| (Unknown::new(kind, sentence, &command), jobs)).collect()
+}
+
+pub(super) fn describe_command(label: &str) -> String {
+    let (namespace, name) = label.split_once('/').unwrap_or(("default", label));
+    format!("kubectl describe pod -n {namespace} {name}")
+}
+
+fn about_cluster(live: &LiveCluster, pods: &Pods, found: &mut Found) {
+    let (state, all) = (&pods.state, || live.waiting().map(|spec| spec.id));
+    if !state.other_schedulers.is_empty() {
+        let names = state.other_schedulers.iter().take(3).cloned().collect::<Vec<_>>().join(" and ");
+        let sentence = format!("This cluster uses {names}, whose queues, quotas and gangs are not modeled.");
+        // It comes before other gaps, since it may well be what they are about.
+        found.add(UnknownKind::Allocation, sentence, "", all());
+    }
+    for note in &state.notes {
+        found.add(UnknownKind::Unmodeled, format!("In {note}"), "", all());
+    }
+    if state.nodes.is_empty() {
+        let sentence = "The dump has no nodes, so their number and sizes are guessed.";
+        found.add(UnknownKind::Missing, sentence.to_owned(), GET_NODES, all());
+    } else if let Some(first) = state.unlisted_nodes.first() {
+        let nodes = counted(state.unlisted_nodes.len(), "node");
+        let sentence = format!("Pods are running on {nodes} that the dump doesn't list, such as {first}.");
+        found.add(UnknownKind::Missing, sentence, GET_NODES, all());
+    }
+}
+
+fn about_pod(pod: &PodState, job: JobId, found: &mut Found) {
+    for Caveat { what, command, .. } in &pod.caveats {
+        let (kind, sentence) = match command {
+            Some(_) => (UnknownKind::Missing, format!("The pod uses {what} that the dump doesn't describe.")),
+            None => (UnknownKind::Unmodeled, format!("The pod uses {what}, which the forecast doesn't model.")),
+        };
+        found.add(kind, sentence, command.as_deref().unwrap_or_default(), [job]);
+    }
+    if let Some(gate) = pod.gates.first() {
+        let sentence = format!(
+            "The pod has the scheduling gate {}, and the dump doesn't say when its controller will remove it.",
+            quoted(gate)
+        );
+        found.add(UnknownKind::Reason, sentence, "", [job]);
+    }
+}
+
+/// Compares each pod's `FailedScheduling` message with the model's.
+fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Outcome, found: &mut Found) {
+    let (state, messages) = (&pods.state, pods.messages(live));
+    let submitted: BTreeMap<JobId, _> = live.waiting().map(|spec| (spec.id, spec.submit)).collect();
+    for (pod, job) in pods.pending().filter(|(pod, _)| pod.gates.is_empty()) {
+        let modeled = messages.get(&pod.spec).and_then(Option::as_deref);
+        let reported = Message::parse(&pod.message);
+        let own = Message::parse(modeled.unwrap_or_default());
+        let is_soon = outcome.starts.get(&job).is_some_and(|at| *at <= live.initial.at + AT_ONCE);
+        let reason = live.reported_reason(job);
+        let unexplained = reported.obstacles.iter().filter(|(kind, _)| !own.obstacles.contains_key(*kind));
+        // The obstacle of a few nodes may have changed since the last attempt, so the others have to be many or unknown.
+        let unexplained: Vec<_> = unexplained.collect();
+        let is_minor = |(kind, (nodes, _)): &&(&String, &(usize, &str))| {
+            modeled.is_some() && is_modeled(kind) && 4 * nodes < state.nodes.len()
+        };
+        if let Some(nodes) = reported.nodes.filter(|nodes| *nodes > state.nodes.len() && state.unlisted_nodes.is_empty()) {
+            let sentence = format!("kube-scheduler saw {}, but the dump has {}.", counted(nodes, "node"), state.nodes.len());
+            found.add(UnknownKind::Missing, sentence, GET_NODES, [job]);
+        }
+        let is_dump_partial = reported.nodes > Some(state.nodes.len()) && modeled.is_some();
+        if let Some((kind, (_, words))) = unexplained.iter().find(|one| !is_minor(one)).filter(|_| !is_dump_partial) {
+            let sentence = format!("kube-scheduler reports \"{}\", which this dump doesn't explain.", quoted(words));
+            found.add(UnknownKind::Reason, sentence, command_for(kind), [job]);
+        } else if modeled.is_none() && pod.nominated.is_none() && !reason.is_empty() {
+            let sentence = format!("Kubernetes reports {}, but the pod fits on a node in this dump.", quoted(reason));
+            let command = if pod.message.is_empty() { GET_EVENTS } else { GET_ALL };
+            found.add(UnknownKind::Reason, sentence, command, [job]);
+        } else if modeled.is_none() && pod.nominated.is_none() && submitted.get(&job).is_some_and(|at| *at + EXAMINED < live.initial.at) {
+            let sentence = "The pod fits on a node, but no scheduler has placed it.";
+            found.add(UnknownKind::Reason, sentence.to_owned(), GET_EVENTS, [job]);
+        } else if is_soon && outcome.preemptors.contains(&job) && pod.nominated.is_none() && !reason.is_empty() {
+            let sentence = "The pod could preempt others, but kube-scheduler hasn't nominated a node for it. \
+                Preemption may be turned off.";
+            found.add(UnknownKind::Reason, sentence.to_owned(), "", [job]);
+        }
+        if pod.is_scaling_up || state.has_autoscaler && !is_soon {
+            let sentence = "An autoscaler may add a node for the pod, which the forecast doesn't model.";
+            found.add(UnknownKind::Unmodeled, sentence.to_owned(), "", [job]);
+        }
+        if let Some(&other) = outcome.guessed.get(&job) {
+            let sentence = format!(
+                "The pod waits for pods without a deadline, such as {}, so its start is a guess and could be later.",
+                state.pods[other].label
+            );
+            found.add(UnknownKind::Missing, sentence, "", [job]);
+        }
+    }
+}
+
+/// Names what is wrong with a node for the pods that could use it.
+fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
+    let state = &pods.state;
+    let mut used = vec![(Amounts::default(), NamedResources::new()); state.nodes.len()];
+    // The first example of each problem, and the nodes that have it.
+    let mut problems: BTreeMap<(UnknownKind, &str), (String, &str, BTreeSet<u32>)> = BTreeMap::new();
+    for (pod, node) in state.pods.iter().filter_map(|pod| Some((pod, pod.node?))) {
+        let (amounts, extended) = &mut used[node as usize];
+        *amounts = amounts.plus(pods.spec(pod).requests);
+        extended.add_all(&pods.spec(pod).extended());
+        if pod.deleted.is_some_and(|deleted| removal(live, deleted).is_none()) {
+            let sentence = || format!("The pod {} is stuck terminating, and holds its resources until it is gone.", pod.label);
+            problems.entry((UnknownKind::Missing, "stuck")).or_insert_with(|| (sentence(), "", BTreeSet::new())).2.insert(node);
+        }
+    }
+    for ((listed, (amounts, extended)), place) in state.nodes.iter().zip(&used).zip(0..) {
+        if !listed.node.allocatable.covers(amounts) || !listed.node.extended().covers(extended) {
+            let sentence = || format!("The pods on node {} request more than it has allocatable.", listed.node.name);
+            problems.entry((UnknownKind::Allocation, "over")).or_insert_with(|| (sentence(), GET_ALL, BTreeSet::new())).2.insert(place);
+        }
+    }
+    for ((kind, _), (sentence, command, nodes)) in problems {
+        let accepts = |spec: &PodSpec| nodes.iter().any(|&place| spec.accepts(place, &state.nodes[place as usize].node));
+        let is_affected: Vec<bool> = state.specs.iter().map(|spec| accepts(spec)).collect();
+        found.add(kind, sentence, command, pods.pending().filter(|(pod, _)| is_affected[pod.spec]).map(|(_, job)| job));
+    }
+    // Devices that uncounted claims hold look free to the claims that are counted.
+    let mut bound = state.pods.iter().filter(|pod| pod.node.is_some());
+    if let Some(holder) = bound.find(|pod| pod.caveats.iter().any(|caveat| caveat.what.starts_with("resource claims"))) {
+        let has_claims = |pod: &PodState| pods.spec(pod).extended().iter().any(|(name, _)| name.starts_with(switchyard_kube::CLAIM_PREFIX));
+        let sentence = format!("The devices that {} holds through resource claims aren't counted.", holder.label);
+        found.add(UnknownKind::Allocation, sentence, "", pods.pending().filter(|(pod, _)| has_claims(pod)).map(|(_, job)| job));
+    }
+}
+
+/// A `FailedScheduling` message, such as `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) had untolerated taint(s).`
+#[derive(Debug, Default, PartialEq)]
+struct Message<'a> {
+    nodes: Option<usize>,
+    /// Each kind of obstacle, with the number of nodes that have it and the words for it.
+    obstacles: BTreeMap<String, (usize, &'a str)>,
+}
+
+impl<'a> Message<'a> {
+    fn parse(text: &'a str) -> Self {
+        let ends = [" preemption:", " no new claims to deallocate", " still not schedulable"];
+        let text = ends.iter().fold(text, |text, end| text.split(end).next().unwrap_or_default());
+        let counted = text.strip_prefix("0/").and_then(|rest| rest.split_once(" nodes are available"));
+        let nodes = counted.and_then(|(count, _)| count.parse().ok());
+        let list = counted.map_or(text, |(_, rest)| rest.trim_start_matches([':', '.', ' ']));
+        let mut message = Message { nodes, ..Message::default() };
+        // Old releases wrote "had taint {key: value}, that the pod didn't tolerate".
+        for item in list.split(", ").filter(|item| !item.starts_with("that the pod")) {
+            let item = item.trim().trim_end_matches(['.', ',']);
+            let numbered = item.split_once(' ').and_then(|(count, words)| Some((count.parse().ok()?, words)));
+            let (count, words) = numbered.unwrap_or((usize::MAX / 4, item));
+            if !words.is_empty() {
+                let entry = message.obstacles.entry(kind_of(words)).or_insert((0, words));
+                entry.0 = entry.0.saturating_add(count).min(usize::MAX / 4);
+            }
+        }
+        message
+    }
+}
+
+/// The obstacles that the model knows, by a word that every release has in its message for them. The first match counts.
+const KINDS: [(&str, &str); 11] = [
+    ("volume node affinity", "node selector"),
+    ("PersistentVolume's node affinity", "node selector"),
+    ("taint", "taint"),
+    ("were unschedulable", "taint"),
+    ("node affinity", "node selector"),
+    ("node selector", "node selector"),
+    ("NodeAffinity", "node selector"),
+    ("topology spread", "spread"),
+    ("affinity", "pod affinity"),
+    ("free ports", "ports"),
+    ("allocate all claims", "claims"),
+];
+
+fn kind_of(words: &str) -> String {
+    match KINDS.iter().find(|(word, _)| words.contains(word)) {
+        Some((_, kind)) => (*kind).to_owned(),
+        None if words == "Insufficient pods" => "Too many pods".to_owned(),
+        None => words.to_owned(),
+    }
+}
+
+fn is_modeled(kind: &str) -> bool {
+    kind.starts_with("Insufficient ") || kind == "Too many pods" || KINDS.iter().any(|(_, known)| *known == kind)
+}
+
+fn command_for(kind: &str) -> &'static str {
+    match kind.to_ascii_lowercase() {
+        words if words.contains("volume") => "kubectl get pvc,pv -A -o json",
+        words if words.contains("claim") => "kubectl get resourceslices,deviceclasses,resourceclaims -A -o json",
+        _ if is_modeled(kind) => GET_ALL,
+        _ => "",
+    }
+}
+
+fn quoted(text: &str) -> String {
+    let short: String = text.chars().filter(|letter| !letter.is_control()).take(QUOTED_CHARS).collect();
+    if text.chars().count() > QUOTED_CHARS { short + "…" } else { short }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn messages_of_old_and_new_releases_name_the_same_obstacles() {
+        let kinds = |text| Message::parse(text).obstacles.into_iter().map(|(kind, (nodes, _))| (kind, nodes)).collect::<Vec<_>>();
+        let old = "0/5 nodes are available: 1 node(s) had taint {a: b}, that the pod didn't tolerate, 2 Insufficient \
+            nvidia.com/gpu, 2 node(s) didn't match node selector.";
+        let new = "0/5 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient nvidia.com/gpu, 2 node(s) \
+            didn't match Pod's node affinity/selector. no new claims to deallocate, preemption: 0/5 nodes are available: \
+            5 Preemption is not helpful for scheduling.";
+        let expected = [("Insufficient nvidia.com/gpu", 2), ("node selector", 2), ("taint", 1)];
+        assert_eq!(kinds(old), expected.map(|(kind, nodes)| (kind.to_owned(), nodes)));
+        assert_eq!(kinds(new), kinds(old));
+        assert_eq!(Message::parse("0/1 nodes are available."), Message { nodes: Some(1), ..Message::default() });
+    }
+}

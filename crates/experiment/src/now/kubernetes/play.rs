@@ -1,0 +1,217 @@
+//! One run of a dump under kube-scheduler. This loop plays the kubelets and controllers: it ends pods and replaces preempted ones.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
+use std::sync::Arc;
+
+use switchyard_kube::{Decision, Effect, KubeScheduler, Node, PodId, PodSpec, Profile, Taint};
+use switchyard_model::{InitialState, Job, JobId, Oracle, SimDuration, SimTime};
+use switchyard_scheduler::Discipline;
+use switchyard_workload::kubernetes::PodState;
+
+use super::Pods;
+use crate::now::LiveCluster;
+use crate::now::change::Case;
+use crate::now::play::HORIZON;
+use crate::now::runtimes::UNLIMITED;
+
+/// How many scheduling attempts one run may make.
+const ATTEMPTS: u64 = 1_000_000;
+/// A pod that is still there this long after its grace period is stuck, and nothing says when it will go.
+const STUCK: SimDuration = SimDuration::from_secs(300);
+
+/// When the pending pods started.
+#[derive(Default)]
+pub(in crate::now) struct Outcome {
+    pub(in crate::now) starts: BTreeMap<JobId, SimTime>,
+    /// Where the run was stopped, if more pods might have started.
+    pub(in crate::now) stopped: Option<SimTime>,
+    /// The pods that started after preempting others.
+    pub(super) preemptors: BTreeSet<JobId>,
+    /// The pods whose start followed the assumed end of a pod without a deadline, with that pod's index.
+    pub(super) guessed: BTreeMap<JobId, usize>,
+}
+
+/// The scheduler's settings in a case, or `None` if the case tries a policy other than kube-scheduler.
+pub(in crate::now) fn profile_for(live: &LiveCluster, pods: &Pods, case: &Case) -> Option<Profile> {
+    match case.policy.discipline {
+        _ if case.policy == live.policy => Some(pods.state.profile.unwrap_or_default()),
+        Discipline::Kubernetes(profile) | Discipline::KubeScheduler(profile) => Some(profile),
+        _ => None,
+    }
+}
+
+/// The nodes, with those that are out of service cordoned or tainted.
+pub(super) fn nodes(live: &LiveCluster, pods: &Pods, initial: &InitialState) -> Vec<Node> {
+    let out: BTreeSet<&str> =
+        initial.unavailable.iter().filter_map(|one| Some(&*live.fleet.node(one.node)?.name)).collect();
+    let mut nodes = Vec::new();
+    for listed in &pods.state.nodes {
+        let mut node = listed.node.clone();
+        if out.contains(&*node.name) && listed.is_ready {
+            node.unschedulable = true;
+        } else if out.contains(&*node.name) {
+            let key = "node.kubernetes.io/not-ready".into();
+            node.taints.push(Taint { key, value: "".into(), effect: Effect::NoSchedule });
+        }
+        nodes.push(node);
+    }
+    nodes
+}
+
+/// When a terminating pod frees its resources, or `None` if it is stuck.
+pub(super) fn removal(live: &LiveCluster, deleted: SimTime) -> Option<SimTime> {
+    let at = SimTime::ZERO + deleted.since(SimTime::from_secs(live.clock.unix_start));
+    (at + STUCK > live.initial.at).then(|| at.max(live.initial.at + SimDuration::from_secs(1)))
+}
+
+/// A pod that the scheduler knows.
+struct Known {
+    /// Into the dump's pods.
+    index: usize,
+    spec: Arc<PodSpec>,
+    runtime: Option<SimDuration>,
+    /// When it leaves its node.
+    end: Option<SimTime>,
+    is_victim: bool,
+    /// The pod without a deadline on whose assumed end its own end depends.
+    guess: Option<usize>,
+}
+
+struct Run<'a> {
+    pods: &'a Pods,
+    scheduler: KubeScheduler,
+    known: BTreeMap<PodId, Known>,
+    /// An entry counts only while it agrees with its pod's `end`.
+    ends: BinaryHeap<Reverse<(SimTime, PodId)>>,
+}
+
+/// Plays until all pods have started that can, or the `target` has. `jobs` have the runtimes of this run.
+pub(in crate::now) fn play(
+    live: &LiveCluster,
+    pods: &Pods,
+    (case, profile): (&Case, Profile),
+    jobs: &[Job],
+    effort: u32,
+    target: Option<JobId>,
+) -> Outcome {
+    // Every change that could help a pod is an event here, so the timed retries would only repeat failures.
+    let profile = Profile { max_unschedulable_secs: u32::MAX, ..profile };
+    let scheduler = KubeScheduler::new(profile, nodes(live, pods, &case.initial));
+    let mut run = Run { pods, scheduler, known: BTreeMap::new(), ends: BinaryHeap::new() };
+    let mut awaited = run.load(live, case, jobs);
+    awaited.retain(|job| target.is_none_or(|target| target == *job));
+
+    let (mut outcome, mut attempts, mut guess) = (Outcome::default(), 0, None);
+    let horizon = live.initial.at + HORIZON;
+    while !awaited.is_empty() {
+        let next_end = run.ends.peek().map(|Reverse((at, _))| *at);
+        let Some(attempt) = run.scheduler.attempt_before(next_end.unwrap_or(horizon).min(horizon)) else {
+            match run.ends.pop() {
+                Some(Reverse((at, id))) if at <= horizon => guess = run.end(id, at).unwrap_or(guess),
+                beyond => {
+                    outcome.stopped = beyond.map(|_| horizon);
+                    break;
+                }
+            }
+            continue;
+        };
+        let job = run.known.get(&attempt.pod).and_then(|pod| pods.jobs[pod.index]);
+        match attempt.decision {
+            Decision::Bound { .. } => {
+                // Attempts take milliseconds, but a dump has whole seconds.
+                let at = SimTime::from_secs(attempt.at.as_micros() / 1_000_000);
+                run.start(attempt.pod, attempt.at, guess);
+                if let Some(job) = job.filter(|job| awaited.remove(job)) {
+                    outcome.starts.insert(job, at);
+                    outcome.guessed.extend(guess.map(|pod| (job, pod)));
+                }
+            }
+            Decision::Preempts { victims, .. } => {
+                outcome.preemptors.extend(job);
+                victims.into_iter().for_each(|victim| run.evict(victim, attempt.at));
+            }
+            Decision::Unschedulable => {}
+        }
+        attempts += 1;
+        if attempts > ATTEMPTS * u64::from(effort) {
+            outcome.stopped = Some(attempt.at);
+            break;
+        }
+    }
+    outcome
+}
+
+impl Run<'_> {
+    /// Tells the scheduler about the dump's pods, and returns the jobs of those that it has to place.
+    fn load(&mut self, live: &LiveCluster, case: &Case, jobs: &[Job]) -> BTreeSet<JobId> {
+        let (pods, now) = (self.pods, live.initial.at);
+        let jobs: BTreeMap<JobId, &Job> = jobs.iter().map(|job| (job.spec.id, job)).collect();
+        let [held, was_held] = [&case.initial, &*live.initial].map(|state| state.held.iter().collect::<BTreeSet<_>>());
+        // The snapshot also holds pods that no node accepts, which is for the scheduler to find out.
+        let is_held = |pod: &PodState, job| held.contains(&job) && (!pod.gates.is_empty() || !was_held.contains(&job));
+        pods.state.budgets.iter().for_each(|budget| self.scheduler.add_budget(budget.clone()));
+        let mut queued = BTreeSet::new();
+        for (index, (pod, id)) in pods.all().enumerate() {
+            if id.is_some_and(|id| case.cancelled.contains(&id) || is_held(pod, id)) {
+                continue;
+            }
+            let job = id.and_then(|id| jobs.get(&id));
+            let runtime = job.filter(|job| job.spec.limit < UNLIMITED).map(|job| Oracle::new().runtime(&job.truth));
+            let mut spec = Arc::clone(pods.spec(pod));
+            if job.is_some_and(|job| job.spec.terms.nice == -i32::MAX) {
+                spec = Arc::new(PodSpec { priority: i32::MAX, preempts: false, ..PodSpec::clone(&spec) });
+            }
+            let guess = pod.lacks_deadline.then_some(index);
+            let mut known = Known { index, spec: Arc::clone(&spec), runtime, end: None, is_victim: false, guess };
+            let own = if let Some(node) = pod.node {
+                let since = id.and_then(|id| live.started(id)).unwrap_or(SimTime::ZERO);
+                let own = self.scheduler.add_bound_pod(spec, node, since, now);
+                known.end = runtime.map(|runtime| (since + runtime).max(now));
+                if let Some(deleted) = pod.deleted {
+                    self.scheduler.mark_terminating(own);
+                    known.end = removal(live, deleted);
+                }
+                own
+            } else {
+                let own = self.scheduler.add_pod(spec, now);
+                pod.nominated.into_iter().for_each(|node| self.scheduler.nominate(own, node));
+                queued.extend(id);
+                own
+            };
+            self.ends.extend(known.end.map(|end| Reverse((end, own))));
+            self.known.insert(own, known);
+        }
+        queued
+    }
+
+    fn start(&mut self, id: PodId, now: SimTime, guess: Option<usize>) {
+        if let Some(pod) = self.known.get_mut(&id) {
+            (pod.end, pod.guess) = (pod.runtime.map(|runtime| now + runtime), pod.guess.or(guess));
+            self.ends.extend(pod.end.map(|end| Reverse((end, id))));
+        }
+    }
+
+    fn evict(&mut self, id: PodId, now: SimTime) {
+        let Some(pod) = self.known.get_mut(&id) else { return };
+        let end = now + SimDuration::from_secs(self.pods.state.pods[pod.index].grace_secs.min(1 << 32));
+        // A victim that finishes within its grace period loses nothing.
+        if pod.end.is_none_or(|own| end < own) {
+            (pod.end, pod.is_victim) = (Some(end), true);
+            self.ends.push(Reverse((end, id)));
+        }
+    }
+
+    /// Removes a pod if this is its end, and returns the guess that this moment depends on.
+    fn end(&mut self, id: PodId, now: SimTime) -> Option<Option<usize>> {
+        self.known.get(&id).filter(|pod| pod.end == Some(now))?;
+        let pod = self.known.remove(&id)?;
+        self.scheduler.remove_pod(id, now);
+        let guess = pod.guess.filter(|_| !pod.is_victim);
+        if pod.is_victim && self.pods.state.pods[pod.index].is_replaced {
+            let replacement = self.scheduler.add_pod(Arc::clone(&pod.spec), now);
+            self.known.insert(replacement, Known { end: None, is_victim: false, ..pod });
+        }
+        Some(guess)
+    }
+}
