@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use switchyard_model::{Fleet, FleetSpec, JobId, SimDuration, SimTime, Site};
 use switchyard_scheduler::Policy;
-use switchyard_workload::{Workload, fleet_for};
+use switchyard_workload::{Report, Workload, fit_terms, fleet_for};
 
 use super::read::usual_policy;
 use super::{Forecaster, LocalClock, NowError, Question, Step};
@@ -66,7 +66,9 @@ impl Backtest {
         let fleet = fleet_spec.build().map_err(NowError::of)?;
         let (site, site_notes) = files.site(&fleet, files.fleet.is_none()).map_err(NowError::of)?;
         let policy = files.policy.map_or_else(|| usual_policy(false, &mut assumptions), Ok)?;
-        assumptions.extend(switchyard_workload::fit_terms(&mut history, &fleet, &site));
+        let mut report = Report::default();
+        fit_terms(&mut history, &fleet, &site, &mut report);
+        assumptions.append(&mut report.notes);
         assumptions.extend(site_notes.into_iter().chain(files.notes));
         let policy = dated(policy.without_foresight(), &history);
         Ok(Backtest { history, fleet_spec, fleet: Arc::new(fleet), site: Arc::new(site), policy, assumptions })

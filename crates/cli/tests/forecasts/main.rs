@@ -1,0 +1,10 @@
+//! Forecasts and comparisons on Kubernetes dumps, public GPU traces, and the backtest.
+#![allow(clippy::unwrap_used, missing_docs)]
+
+mod backtest;
+#[path = "../common/mod.rs"]
+mod common;
+mod comparisons;
+mod dumps;
+mod gpu_traces;
+mod kubernetes;
