@@ -8,3 +8,4 @@ mod comparisons;
 mod dumps;
 mod gpu_traces;
 mod kubernetes;
+mod simulated;

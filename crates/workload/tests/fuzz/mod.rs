@@ -8,7 +8,7 @@ use rand::{Rng as _, RngExt as _};
 use switchyard_model::{Stream, stream};
 use switchyard_workload::Format;
 
-use rules::{fleet_yaml, gres_conf, jobs, nodes, pods, slurm_conf, topology_conf, words};
+use rules::{fleet_yaml, gres_conf, jobs, kubernetes, nodes, pods, slurm_conf, topology_conf, words};
 
 /// A parser and files that it reads.
 pub(crate) struct Target {
@@ -50,6 +50,30 @@ const CSV: &[&str] = &[
     "timestamp,duration,num_gpus\n2017-10-09 07:01:55,66.0,1\n2017-10-09T06:13:03.5Z,1-00:00:00,8\n",
     "job_id,account,submit_time,duration,gpus,gang_size,priority\n1,research,22.327,2742.097,8,1,0\n2,a,23,1,4,8,500\n",
     "dt;job_id;wall_time;user;wall_limit;n_tasks\n0;1001;15;user5;7;12\n9;1002;-1;u;8;1\n",
+];
+const GPU_TRACES: &[&str] = &[
+    r#"[{"status":"Pass","vc":"v","jobid":"a","submitted_time":"2017-11-01 08:00:00","attempts":[
+      {"start_time":"2017-11-01 08:10:00","end_time":"2017-11-01 09:10:00","detail":[{"gpus":["gpu0"]}]},{"start_time":"None"}]}]"#,
+    "j,worker,2.0,Terminated,100.0,160.0,600.0,29.3,50.0,T4\nj,ps,1.0,Running,101.0,,400.0,2.0,,\n",
+    "job_name,organization,gpu_model,cpu_request,gpu_request,worker_num,submit_time,duration,job_type\n7,13,A10,15,0.5,16,0,500,Spot\n",
+    "node_num,gpu_num,submit_time,start_time,end_time,duration,wait\n1,0.25,0,10,70,70,500\n",
+];
+const KUBERNETES: &[&str] = &[
+    r#"{"apiVersion":"v1","items":[
+      {"kind":"Node","metadata":{"name":"n"},"status":{"allocatable":{"cpu":"7910m","pods":"1k","nvidia.com/a100":"2"}}},
+      {"kind":"Pod","metadata":{"name":"a","creationTimestamp":"2026-01-05T08:00:00Z","labels":{"k":"v"},"ownerReferences":[{"kind":"Job","name":"j"}]},
+       "spec":{"nodeName":"n","containers":[{"ports":[{"hostPort":80}],"resources":{"limits":{"nvidia.com/a100":1}}}],
+        "resourceClaims":[{"resourceClaimName":"c"}],"volumes":[{"persistentVolumeClaim":{"claimName":"d"}}],
+        "topologySpreadConstraints":[{"topologyKey":"z","minDomains":2,"labelSelector":{},"matchLabelKeys":["k"]}]},
+       "status":{"startTime":"2026-01-05T08:00:00Z"}},
+      {"kind":"Job","metadata":{"name":"j"},"spec":{"activeDeadlineSeconds":60},"status":{"startTime":"2026-01-05T07:59:50Z"}},
+      {"kind":"ResourceSlice","spec":{"driver":"gpu.x","nodeName":"n","devices":[{"name":"g","attributes":{"type":{"string":"gpu"}}}]}},
+      {"kind":"DeviceClass","metadata":{"name":"gpu.x"},"spec":{"selectors":[{"cel":{"expression":"device.driver == 'gpu.x'"}}]}},
+      {"kind":"ResourceClaim","metadata":{"name":"c"},"spec":{"devices":{"requests":[{"deviceClassName":"gpu.x","count":1}]}}},
+      {"kind":"PersistentVolumeClaim","metadata":{"name":"d"},"spec":{"volumeName":"v"}},{"kind":"PersistentVolume","metadata":{"name":"v"}}]}"#,
+    "apiVersion: v1\nitems:\n- kind: Node\n  metadata: {name: n1}\n  status:\n    allocatable: {cpu: 4}\n- kind: Pod\n  metadata: {name: p}\n  \
+     spec: {containers: [{}]}\n---\nkind: ConfigMap\ndata:\n  c: |\n    kind: KubeSchedulerConfiguration\n    \
+     profiles: [{plugins: {score: {enabled: [{name: NodeAffinity, weight: 161051}]}}}]\n",
 ];
 const JSON: &[&str] = &[
     "```\n{“format”: \"switchyard-jobs\", /* a */ \"jobs\": [{\"id\":1.0,\"submit_s\":0,\"runtime_s\":2E+00,\"tasks\":3,\"each\":{\"cpus\":1}},], // b\n}",
@@ -97,11 +121,13 @@ const WORDS: &[&str] = &[
 ];
 
 /// All parsers.
-pub(crate) const TARGETS: [Target; 12] = [
+pub(crate) const TARGETS: [Target; 14] = [
     Target { name: "swf", run: |bytes| jobs(bytes, Format::Swf), seeds: SWF },
     Target { name: "sacct", run: |bytes| jobs(bytes, Format::Sacct), seeds: SACCT },
     Target { name: "batsim", run: |bytes| jobs(bytes, Format::Batsim), seeds: BATSIM },
     Target { name: "csv", run: |bytes| jobs(bytes, Format::Csv), seeds: CSV },
+    Target { name: "gpu_traces", run: |bytes| jobs(bytes, Format::Csv), seeds: GPU_TRACES },
+    Target { name: "kubernetes", run: kubernetes, seeds: KUBERNETES },
     Target { name: "json", run: |bytes| jobs(bytes, Format::Json), seeds: JSON },
     Target { name: "slurm_conf", run: slurm_conf, seeds: CONF },
     Target { name: "topology_conf", run: topology_conf, seeds: TOPOLOGY },

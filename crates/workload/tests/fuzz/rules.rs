@@ -1,6 +1,8 @@
 //! What has to hold for whatever a parser makes of any bytes. Shared with the targets in `fuzz/`, which are guided by coverage.
 #![allow(dead_code)] // each target there uses one of them
 
+use switchyard_workload::kubernetes::{Dump, read_scheduler_configuration};
+use switchyard_workload::snapshot::ClusterSnapshot;
 use switchyard_workload::openb::{read_nodes, read_pods};
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
 use switchyard_workload::{
@@ -77,6 +79,23 @@ fn cluster(conf: &SlurmConf) {
     let _ = conf.notes();
     if let Some(Ok(fleet)) = conf.fleet().map(|spec| spec.build()) {
         let _ = conf.site(&fleet);
+    }
+}
+
+/// A dump of `kubectl`, as a trace and as a snapshot, and a scheduler's configuration.
+pub(crate) fn kubernetes(bytes: &[u8]) {
+    let text = String::from_utf8_lossy(bytes);
+    drop(read_scheduler_configuration("f", &text, ""));
+    if let Some(state) = ClusterSnapshot::read(&[("f", &text)], None).ok().and_then(|snapshot| snapshot.pods) {
+        for pod in &state.pods {
+            assert!(pod.spec < state.specs.len() && pod.node.is_none_or(|node| (node as usize) < state.nodes.len()));
+        }
+    }
+    let mut dump = Dump::default();
+    if dump.add("f", Box::new(bytes)).is_ok() {
+        drop((dump.summary(), dump.cautions()));
+        let nodes = dump.nodes();
+        drop(dump.trace(nodes));
     }
 }
 

@@ -1,0 +1,9 @@
+//! Any bytes as public GPU traces. It is the `csv` target with seeds of its own.
+#![no_main]
+
+#[path = "../../crates/workload/tests/fuzz/rules.rs"]
+mod rules;
+
+use switchyard_workload::Format;
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| rules::jobs(bytes, Format::Csv));
