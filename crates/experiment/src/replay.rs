@@ -10,7 +10,7 @@ use switchyard_scheduler::metrics::{
     Curves, CutOff, Goodput, Horizon, Metrics, MetricsOptions, Resource, ResourceTime, UsageLedger,
 };
 use switchyard_scheduler::{
-    Conditions, Discipline, Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, Span,
+    Conditions, Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, Span,
     StepwiseReplay, Stopped, replay_with_ledger,
 };
 use switchyard_workload::Workload;
@@ -147,15 +147,11 @@ pub fn jobs_of(trace: &PodTrace) -> Workload {
 
 /// What a reader must know before comparing this policy with one that starts whole jobs.
 pub fn caveat(policy: &Policy) -> Option<String> {
-    let ignored = match policy.discipline {
-        Discipline::FirstFit(_) => "named resources other than millicores",
-        _ => "the GPU models requested in a job trace. It counts shards separately from GPUs",
-    };
     policy.discipline.is_per_pod().then(|| {
         format!(
             "Under {0}, a pod counts as making progress as soon as it is bound, even if the rest of its job is pending. This makes the \
              results optimistic for jobs whose pods must run together; the kubernetes policy makes those pods wait. {0} also \
-             ignores partitions, features, dependencies, account limits and {ignored}.",
+             ignores partitions, features, dependencies and account limits, and counts shards separately from GPUs.",
             policy.name
         )
     })

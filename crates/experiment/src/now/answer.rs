@@ -183,7 +183,7 @@ impl<'a> Findings<'a> {
             all_runs.filter_map(|run| run.stopped).min().filter(|at| *at < self.live.initial.at + HORIZON);
         Answer {
             job: self.focus.map(|one| one.spec.id),
-            headline: sentences::headline(self),
+            headline: super::kubernetes::with_other_schedulers(self.live, sentences::headline(self)),
             unknowns: self.all_unknowns(),
             why: sentences::reason(self),
             spread: sentences::spread(self),

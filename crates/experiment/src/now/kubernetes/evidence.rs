@@ -54,13 +54,15 @@ pub(super) fn describe_command(label: &str) -> String {
     format!("kubectl describe pod -n {namespace} {name}")
 }
 
+pub(super) fn other_schedulers(pods: &Pods) -> Option<String> {
+    let names = pods.state.other_schedulers.iter().take(3).cloned().collect::<Vec<_>>().join(" and ");
+    (!names.is_empty()).then(|| format!("This cluster uses {names}, whose queues, quotas and gangs are not modeled."))
+}
+
 fn about_cluster(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     let (state, all) = (&pods.state, || live.waiting().map(|spec| spec.id));
-    if !state.other_schedulers.is_empty() {
-        let names = state.other_schedulers.iter().take(3).cloned().collect::<Vec<_>>().join(" and ");
-        let sentence = format!("This cluster uses {names}, whose queues, quotas and gangs are not modeled.");
-        // It comes before other gaps, since it may well be what they are about.
-        found.add(UnknownKind::Allocation, sentence, "", all());
+    if let Some(sentence) = other_schedulers(pods) {
+        found.add(UnknownKind::Unmodeled, sentence, "", all());
     }
     for note in &state.notes {
         found.add(UnknownKind::Unmodeled, format!("In {note}"), "", all());
@@ -102,19 +104,16 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Outcome, found: &m
         let own = Message::parse(modeled.unwrap_or_default());
         let is_soon = outcome.starts.get(&job).is_some_and(|at| *at <= live.initial.at + AT_ONCE);
         let reason = live.reported_reason(job);
-        let unexplained = reported.obstacles.iter().filter(|(kind, _)| !own.obstacles.contains_key(*kind));
-        // The obstacle of a few nodes may have changed since the last attempt, so the others have to be many or unknown.
-        let unexplained: Vec<_> = unexplained.collect();
-        let is_minor = |(kind, (nodes, _)): &&(&String, &(usize, &str))| {
-            modeled.is_some() && is_modeled(kind) && 4 * nodes < state.nodes.len()
-        };
+        // A few nodes may have changed since the scheduler's last attempt.
+        let is_outdated = |kind: &str, nodes: usize| modeled.is_some() && is_modeled(kind) && 4 * nodes < state.nodes.len();
+        let unexplained = reported.obstacles.iter().find(|(kind, (nodes, _))| !own.obstacles.contains_key(*kind) && !is_outdated(kind, *nodes));
         if let Some(nodes) = reported.nodes.filter(|nodes| *nodes > state.nodes.len() && state.unlisted_nodes.is_empty()) {
-            let sentence = format!("kube-scheduler saw {}, but the dump has {}.", counted(nodes, "node"), state.nodes.len());
+            let sentence = format!("The scheduler saw {}, but the dump has {}.", counted(nodes, "node"), state.nodes.len());
             found.add(UnknownKind::Missing, sentence, GET_NODES, [job]);
         }
         let is_dump_partial = reported.nodes > Some(state.nodes.len()) && modeled.is_some();
-        if let Some((kind, (_, words))) = unexplained.iter().find(|one| !is_minor(one)).filter(|_| !is_dump_partial) {
-            let sentence = format!("kube-scheduler reports \"{}\", which this dump doesn't explain.", quoted(words));
+        if let Some((kind, (_, words))) = unexplained.filter(|_| !is_dump_partial && pod.nominated.is_none()) {
+            let sentence = format!("The scheduler reports \"{}\", which this dump doesn't explain.", quoted(words));
             found.add(UnknownKind::Reason, sentence, command_for(kind), [job]);
         } else if modeled.is_none() && pod.nominated.is_none() && !reason.is_empty() {
             let sentence = format!("Kubernetes reports {}, but the pod fits on a node in this dump.", quoted(reason));

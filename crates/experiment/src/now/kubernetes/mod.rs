@@ -134,3 +134,11 @@ pub(super) fn container_problem(live: &LiveCluster, job: JobId) -> Option<String
         evidence::describe_command(&pod.label)
     ))
 }
+
+/// Makes sure that a headline names the schedulers that aren't simulated, even if other doubts come first or no pod is pending.
+pub(super) fn with_other_schedulers(live: &LiveCluster, headline: String) -> String {
+    match live.pods.as_deref().and_then(evidence::other_schedulers) {
+        Some(sentence) if !headline.contains(&sentence) => format!("{headline} {sentence}"),
+        _ => headline,
+    }
+}
