@@ -10,8 +10,8 @@ use switchyard_scheduler::metrics::{
     Curves, CutOff, Goodput, Horizon, Metrics, MetricsOptions, Resource, ResourceTime, UsageLedger,
 };
 use switchyard_scheduler::{
-    Conditions, Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, Span,
-    StepwiseReplay, Stopped, replay_with_ledger,
+    Conditions, Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, Span, StepwiseReplay,
+    Stopped, replay_with_ledger,
 };
 use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};

@@ -39,7 +39,9 @@ pub use cluster::PodId;
 pub use gangs::{GangEvent, Gangs, pod_sizes};
 pub use labels::{Labels, Operator, Requirement, Selector};
 pub use node::{Effect, GPU_PRODUCT, HOSTNAME, Node, Taint, ZONE};
-pub use pod::{AffinityTerm, CLAIM_PREFIX, HOST_PORT_PREFIX, NAMESPACE, NODE_NAME, PodSpec, SpreadConstraint, Toleration};
+pub use pod::{
+    AffinityTerm, CLAIM_PREFIX, HOST_PORT_PREFIX, NAMESPACE, NODE_NAME, PodSpec, SpreadConstraint, Toleration,
+};
 pub use preempt::DisruptionBudget;
 pub use profile::{Plugin, Profile, ResourceWeights, SHAPE_POINTS_MAX, Strategy};
 pub use scheduler::{Attempt, Decision, KubeScheduler};

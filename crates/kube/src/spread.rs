@@ -71,7 +71,8 @@ fn counted<'a>(cluster: &'a Cluster, pod: &PodSpec, rule: &'a SpreadConstraint) 
     for (place, info) in cluster.all() {
         if (policies.ignores_affinity || pod.selects(place, &info.node))
             && (!policies.honors_taints || pod.tolerates_all(&info.node))
-            && has_labels(pod, rule.required, &info.node) {
+            && has_labels(pod, rule.required, &info.node)
+        {
             let pods = info
                 .pods
                 .iter()

@@ -270,7 +270,11 @@ fn take_conf<'a>(paths: &'a [PathBuf], files: &mut Vec<(String, Vec<u8>)>) -> Op
 
 fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {
     if let Some(id) = args.job.as_ref().filter(|id| live.find(id).is_empty()) {
-        return Err(format!("job {id} not found in {}; use the ID that {} shows", live.name, live.list_command()));
+        return Err(format!(
+            "job {id} not found in {}; use the ID that {} shows",
+            live.name,
+            live.list_command()
+        ));
     }
     if let Some(user) =
         args.user.as_ref().filter(|user| live.jobs.iter().all(|job| *job.spec.user != ***user))

@@ -29,13 +29,19 @@ fn resource_claims_are_counted_or_named_next_to_the_results() {
     let items = [node("n1", json!({})), claiming(ended("a", json!({}))), claiming(ended("b", json!({})))];
     assert_eq!(makespans(&[&dump(&[&items[..], &devices("n1", 1)].concat())]), [2; 4]);
     let said = switchyard(&["lab", &dump(&items), "--configs", "K0", "--repeats", "1"]);
-    assert!(said.out.split_whitespace().collect::<Vec<_>>().join(" ").contains("not modeled: resource claims"), "{}", said.out);
+    assert!(
+        said.out.split_whitespace().collect::<Vec<_>>().join(" ").contains("not modeled: resource claims"),
+        "{}",
+        said.out
+    );
 }
 
 #[test]
 fn pods_get_the_gpu_model_that_their_job_requests() {
     let job = |id: u32| json!({"id": id, "submit_s": 0, "runtime_s": 3600, "nodes": 1, "each": {"cpus": 1, "gpus": 1}, "terms": {"gpu_models": ["a100"]}});
-    let class = |name: &str, gpus: u32, more: Value| with(json!({"name": name, "count": 1, "nodes_per_rack": 1, "node": {"cpus": 8, "gpus": gpus}}), more);
+    let class = |name: &str, gpus: u32, more: Value| {
+        with(json!({"name": name, "count": 1, "nodes_per_rack": 1, "node": {"cpus": 8, "gpus": gpus}}), more)
+    };
     let apart = vec![class("a", 1, json!({"gpu_model": "a100"})), class("t", 4, json!({"gpu_model": "t4"}))];
     let mixed = vec![class("m", 4, json!({"gpu_model": "t4", "resources": {"gpu:a100": 1}}))];
     for classes in [apart, mixed] {
@@ -46,10 +52,25 @@ fn pods_get_the_gpu_model_that_their_job_requests() {
 
 #[test]
 fn older_gang_labels_make_one_job() {
-    for key in ["pod-group.scheduling.sigs.k8s.io/name", "pod-group.scheduling.sigs.k8s.io", "gang.scheduling.koordinator.sh/name"] {
+    for key in [
+        "pod-group.scheduling.sigs.k8s.io/name",
+        "pod-group.scheduling.sigs.k8s.io",
+        "gang.scheduling.koordinator.sh/name",
+    ] {
         let member = |name| with(ended(name, gpus(1)), json!({"metadata": {"labels": {key: "g"}}}));
-        let said = switchyard(&["lab", &dump(&[node("n1", gpus(8)), member("a"), member("b")]), "--configs", "K0", "--repeats", "1"]);
-        assert!(said.out.split_whitespace().collect::<Vec<_>>().join(" ").contains("(1 job, 2 pods)"), "{}", said.out);
+        let said = switchyard(&[
+            "lab",
+            &dump(&[node("n1", gpus(8)), member("a"), member("b")]),
+            "--configs",
+            "K0",
+            "--repeats",
+            "1",
+        ]);
+        assert!(
+            said.out.split_whitespace().collect::<Vec<_>>().join(" ").contains("(1 job, 2 pods)"),
+            "{}",
+            said.out
+        );
     }
 }
 
@@ -58,7 +79,11 @@ fn a_scheduler_configuration_can_be_among_documents_and_have_large_weights() {
     let manifest = "apiVersion: v1\nkind: ServiceAccount\n---\napiVersion: v1\nkind: ConfigMap\ndata:\n  config.yaml: |\n    \
         kind: KubeSchedulerConfiguration\n    profiles:\n    - plugins: {score: {enabled: [{name: NodeAffinity, weight: WEIGHT}]}}\n---\n";
     let weights = |weight: &str| {
-        let read = switchyard_workload::kubernetes::read_scheduler_configuration("f", &manifest.replace("WEIGHT", weight), "");
+        let read = switchyard_workload::kubernetes::read_scheduler_configuration(
+            "f",
+            &manifest.replace("WEIGHT", weight),
+            "",
+        );
         read.map(|(profile, notes)| (profile.weights, notes.len())).unwrap()
     };
     assert_eq!(weights("14631"), ([3, 14_631, 1, 2, 2, 1, 1], 0));
@@ -69,7 +94,10 @@ fn a_scheduler_configuration_can_be_among_documents_and_have_large_weights() {
 fn inspect_describes_a_dump() {
     let path = dump(&[node("n1", gpus(8)), ended("a", gpus(1)), crate::dumps::pending("b", gpus(2))]);
     let found = figures(&["inspect", &path]);
-    assert_eq!([&found["kind"], &found["nodes"], &found["ended"], &found["pending"]], [&json!("kubernetes"), &json!(1), &json!(1), &json!(1)]);
+    assert_eq!(
+        [&found["kind"], &found["nodes"], &found["ended"], &found["pending"]],
+        [&json!("kubernetes"), &json!(1), &json!(1), &json!(1)]
+    );
     assert_eq!([&found["allocatable"]["nvidia.com/gpu"], &found["waiting"]["nvidia.com/gpu"]], [8, 2]);
     assert!(switchyard(&["inspect", &path]).out.contains("0 running, 1 pending, 1 ended"));
 }

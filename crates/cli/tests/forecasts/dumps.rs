@@ -55,7 +55,10 @@ pub(crate) fn running(name: &str, node: &str, until: u32, requests: Value) -> Va
 }
 
 pub(crate) fn service(name: &str, node: &str, requests: Value) -> Value {
-    with(running(name, node, 13, requests), json!({"spec": {"restartPolicy": "Always", "activeDeadlineSeconds": null}}))
+    with(
+        running(name, node, 13, requests),
+        json!({"spec": {"restartPolicy": "Always", "activeDeadlineSeconds": null}}),
+    )
 }
 
 /// A pod that ran from 10:00 to 11:00.
@@ -65,7 +68,8 @@ pub(crate) fn ended(name: &str, requests: Value) -> Value {
 }
 
 pub(crate) fn unschedulable(pod: Value, message: &str) -> Value {
-    let condition = json!({"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": message});
+    let condition =
+        json!({"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": message});
     with(pod, json!({"status": {"conditions": [condition]}}))
 }
 

@@ -3,7 +3,9 @@
 use serde_json::{Value, json};
 
 use crate::common::{figures, switchyard};
-use crate::dumps::{claiming, devices, dump, gpus, node, pending, running, saved, service, unschedulable, with};
+use crate::dumps::{
+    claiming, devices, dump, gpus, node, pending, running, saved, service, unschedulable, with,
+};
 
 fn answer(files: &[&str]) -> Value {
     figures(&[&["now", "--job", "next", "--draws", "1", "--no-remedies"], files].concat())
@@ -27,7 +29,13 @@ fn start(items: &[Value]) -> String {
 #[track_caller]
 fn assert_admits(items: &[Value], words: &[&str]) {
     let said = switchyard(&["now", &dump(items), "--job", "next", "--draws", "1"]);
-    assert!(said.code == 0 && ["scontrol", "squeue", "sacct", "Slurm"].iter().all(|word| !said.out.contains(word)), "{}{}", said.out, said.err);
+    assert!(
+        said.code == 0
+            && ["scontrol", "squeue", "sacct", "Slurm"].iter().all(|word| !said.out.contains(word)),
+        "{}{}",
+        said.out,
+        said.err
+    );
     let headline = answer(&[&dump(items)])["sentence"].to_string();
     assert!(words.iter().all(|word| headline.contains(word)), "{headline}");
 }
@@ -43,14 +51,32 @@ fn labeled(pod: Value, app: &str) -> Value {
 #[test]
 fn every_resource_is_counted_exactly_and_by_its_own_name() {
     for name in ["nvidia.com/a100", "amd.com/gpu", "rdma/shared_ib", "hugepages-1Gi", "ephemeral-storage"] {
-        let others = json!({"nvidia.com/gpu": 1, "nvidia.com/mig-1g.10gb": 7, "koordinator.sh/gpu": 100, name: 1});
-        let next = unschedulable(pending("next", json!({name: 1})), &format!("0/1 nodes are available: 1 Insufficient {name}."));
-        assert_eq!(start(&[node("n1", others), running("a", "n1", 18, json!({name: 1})), next]), "18:00", "{name}");
+        let others =
+            json!({"nvidia.com/gpu": 1, "nvidia.com/mig-1g.10gb": 7, "koordinator.sh/gpu": 100, name: 1});
+        let next = unschedulable(
+            pending("next", json!({name: 1})),
+            &format!("0/1 nodes are available: 1 Insufficient {name}."),
+        );
+        assert_eq!(
+            start(&[node("n1", others), running("a", "n1", 18, json!({name: 1})), next]),
+            "18:00",
+            "{name}"
+        );
     }
     assert_eq!(start(&[node("n1", json!({"cpu": "7910m"})), pending("next", json!({"cpu": 8}))]), "never");
     let cache = service("cache", "n1", json!({"cpu": "250m", "memory": "48Gi"}));
-    assert_eq!(start(&[node("n1", json!({"memory": "64Gi"})), cache, pending("next", json!({"memory": "32Gi"}))]), "never");
-    assert_eq!(start(&[node("n1", json!({"pods": "1"})), running("a", "n1", 15, json!({})), pending("next", json!({}))]), "15:00");
+    assert_eq!(
+        start(&[node("n1", json!({"memory": "64Gi"})), cache, pending("next", json!({"memory": "32Gi"}))]),
+        "never"
+    );
+    assert_eq!(
+        start(&[
+            node("n1", json!({"pods": "1"})),
+            running("a", "n1", 15, json!({})),
+            pending("next", json!({}))
+        ]),
+        "15:00"
+    );
 }
 
 #[test]
@@ -82,12 +108,20 @@ fn pod_affinity_and_anti_affinity_apply() {
 
 #[test]
 fn topology_spread_follows_its_policies() {
-    let tainted = with(node("n0", json!({})), json!({"spec": {"taints": [{"key": "control", "effect": "NoSchedule"}]}}));
+    let tainted = with(
+        node("n0", json!({})),
+        json!({"spec": {"taints": [{"key": "control", "effect": "NoSchedule"}]}}),
+    );
     let spread = |policies: Value, selector: Value| {
         let rule = json!({"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "s"}}});
         let more = json!({"topologySpreadConstraints": [with(rule, policies)], "nodeSelector": selector});
         let next = labeled(spec(pending("next", json!({})), more), "s");
-        start(&[tainted.clone(), node("n1", json!({})), labeled(running("a", "n1", 14, json!({})), "s"), next])
+        start(&[
+            tainted.clone(),
+            node("n1", json!({})),
+            labeled(running("a", "n1", 14, json!({})), "s"),
+            next,
+        ])
     };
     let only_n1 = || json!({"kubernetes.io/hostname": "n1"});
     assert_eq!(spread(json!({}), json!({})), "14:00");
@@ -100,7 +134,8 @@ fn topology_spread_follows_its_policies() {
 #[test]
 fn a_preemptor_waits_for_the_grace_period_of_its_victim() {
     let victim = spec(running("a", "n1", 18, gpus(1)), json!({"terminationGracePeriodSeconds": 600}));
-    let next = |policy: &str| spec(pending("next", gpus(1)), json!({"priority": 10, "preemptionPolicy": policy}));
+    let next =
+        |policy: &str| spec(pending("next", gpus(1)), json!({"priority": 10, "preemptionPolicy": policy}));
     assert_eq!(start(&[node("n1", gpus(1)), victim.clone(), next("PreemptLowerPriority")]), "12:10");
     assert_eq!(start(&[node("n1", gpus(1)), victim.clone(), next("Never")]), "18:00");
 
@@ -112,7 +147,8 @@ fn a_preemptor_waits_for_the_grace_period_of_its_victim() {
 #[test]
 fn a_terminating_pod_holds_its_resources() {
     let items = |deleted: &str| {
-        let leaving = with(running("a", "n1", 18, gpus(1)), json!({"metadata": {"deletionTimestamp": deleted}}));
+        let leaving =
+            with(running("a", "n1", 18, gpus(1)), json!({"metadata": {"deletionTimestamp": deleted}}));
         [node("n1", gpus(1)), leaving, pending("next", gpus(1))]
     };
     assert_eq!(start(&items("2026-03-10T12:20:00Z")), "12:20");
@@ -133,7 +169,11 @@ fn a_deadline_can_come_from_the_job_and_is_admitted_to_be_a_guess_otherwise() {
 
 #[test]
 fn resource_claims_are_counted_if_the_dump_describes_them() {
-    let items = [node("n1", json!({})), claiming(running("a", "n1", 17, json!({}))), claiming(pending("next", json!({})))];
+    let items = [
+        node("n1", json!({})),
+        claiming(running("a", "n1", 17, json!({}))),
+        claiming(pending("next", json!({}))),
+    ];
     assert_admits(&items, &["resource claims", "kubectl get resourceslices"]);
     assert_eq!(start(&[&items[..], &devices("n1", 1)].concat()), "17:00");
     assert_eq!(start(&[&items[..], &devices("n1", 2)].concat()), "12:00");
@@ -141,10 +181,14 @@ fn resource_claims_are_counted_if_the_dump_describes_them() {
 
 #[test]
 fn a_local_volume_ties_a_pod_to_its_node() {
-    let next = spec(pending("next", gpus(1)), json!({"volumes": [{"persistentVolumeClaim": {"claimName": "data"}}]}));
+    let next = spec(
+        pending("next", gpus(1)),
+        json!({"volumes": [{"persistentVolumeClaim": {"claimName": "data"}}]}),
+    );
     let items = [node("n1", gpus(1)), node("n2", gpus(1)), running("a", "n1", 15, gpus(1)), next];
     assert_admits(&items, &["persistent volumes", "kubectl get pvc,pv"]);
-    let term = json!({"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["n1"]}]});
+    let term =
+        json!({"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["n1"]}]});
     let volume = [
         json!({"kind": "PersistentVolumeClaim", "metadata": {"name": "data", "namespace": "ml"}, "spec": {"volumeName": "v"}}),
         json!({"kind": "PersistentVolume", "metadata": {"name": "v"}, "spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [term]}}}}),
@@ -162,7 +206,10 @@ fn the_headline_says_where_the_scheduler_and_the_model_disagree() {
     assert_admits(&[n1(), next(), event], &words);
     assert_admits(&[n1(), unschedulable(next(), "")], &["no reliable start", "kubectl get events"]);
     let unbound = "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/1 nodes are available.";
-    assert_admits(&[n1(), running("a", "n1", 15, gpus(1)), unschedulable(next(), unbound)], &["unbound", "pvc,pv", "before 15:00"]);
+    assert_admits(
+        &[n1(), running("a", "n1", 15, gpus(1)), unschedulable(next(), unbound)],
+        &["unbound", "pvc,pv", "before 15:00"],
+    );
     assert_admits(&[running("a", "n1", 15, gpus(1)), next()], &["no nodes", "kubectl get nodes"]);
     assert_admits(&[n1(), running("a", "n1", 15, gpus(2)), next()], &["node n1 request more"]);
 }
@@ -175,7 +222,10 @@ fn the_headline_names_what_is_not_modeled() {
         (json!({"spec": {"schedulerName": "yunikorn"}}), "yunikorn"),
         (json!({"spec": {"schedulingGates": [{"name": "kueue.x-k8s.io/admission"}]}}), "Kueue"),
         (json!({"metadata": {"labels": {"pod-group.scheduling.sigs.k8s.io": "g"}}}), "gang scheduling"),
-        (json!({"spec": {"containers": [{"resources": {"limits": {"nvidia.com/gpumem": 3000}}}]}}), "nvidia.com/gpumem"),
+        (
+            json!({"spec": {"containers": [{"resources": {"limits": {"nvidia.com/gpumem": 3000}}}]}}),
+            "nvidia.com/gpumem",
+        ),
     ] {
         assert_admits(&[node("n1", gpus(1)), with(pending("next", gpus(1)), more)], &[words]);
     }
@@ -185,7 +235,9 @@ fn the_headline_names_what_is_not_modeled() {
 fn yaml_gives_the_same_answer_as_json_however_it_is_laid_out() {
     let mut items = vec![node("n1", gpus(1)), running("a", "n1", 15, gpus(1)), pending("next", gpus(1))];
     // Long enough to be read item by item.
-    items.extend((0..3).map(|index| with(node(&format!("x{index}"), json!({})), json!({"note": "x".repeat(30_000)}))));
+    items.extend(
+        (0..3).map(|index| with(node(&format!("x{index}"), json!({})), json!({"note": "x".repeat(30_000)}))),
+    );
     let block = |item: &Value, indent: &str| {
         let members = item.as_object().unwrap().iter().map(|(name, value)| format!("{name}: {value}"));
         members.collect::<Vec<_>>().join(&format!("\n{indent}"))
@@ -203,9 +255,20 @@ fn yaml_gives_the_same_answer_as_json_however_it_is_laid_out() {
 #[test]
 fn what_ifs_change_the_pods_and_nodes() {
     let cordoned = with(node("n2", gpus(1)), json!({"spec": {"unschedulable": true}}));
-    let path = dump(&[node("n1", gpus(1)), cordoned, running("a", "n1", 15, gpus(1)), pending("first", gpus(1)), pending("next", gpus(1))]);
+    let path = dump(&[
+        node("n1", gpus(1)),
+        cordoned,
+        running("a", "n1", 15, gpus(1)),
+        pending("first", gpus(1)),
+        pending("next", gpus(1)),
+    ]);
     assert_eq!(start_in(&[&path]), "16:00");
-    for (option, value, expected) in [("--top", "ml/next", "15:00"), ("--hold", "ml/first", "15:00"), ("--cancel", "ml/a", "13:00"), ("--resume", "n2", "13:00")] {
+    for (option, value, expected) in [
+        ("--top", "ml/next", "15:00"),
+        ("--hold", "ml/first", "15:00"),
+        ("--cancel", "ml/a", "13:00"),
+        ("--resume", "n2", "13:00"),
+    ] {
         let start = &answer(&[&path, option, value])["jobs"][0]["what_ifs"][0]["start"]["by_limits"];
         assert_eq!(&start.as_str().unwrap()[11..16], expected, "{option}");
     }

@@ -4,12 +4,15 @@
 use std::sync::Arc;
 
 use switchyard_experiment::now::{Forecaster, LiveCluster, Question, Step};
-use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Partition, Resources, Shape, SimDuration, SimTime, Site, Truth};
+use switchyard_model::{
+    FleetSpec, Job, JobId, JobSpec, Partition, Resources, Shape, SimDuration, SimTime, Site, Truth,
+};
 use switchyard_scheduler::{Policy, SlurmSettings};
 use switchyard_sim::{Environment, Event, Scenario, Timing, World};
 use switchyard_workload::generate::PythonRandom;
 
-const COMMANDS: [&str; 4] = ["scontrol -d show job", "scontrol show node", "scontrol show partition", "scontrol show config"];
+const COMMANDS: [&str; 4] =
+    ["scontrol -d show job", "scontrol show node", "scontrol show partition", "scontrol show config"];
 /// A snapshot doesn't tell when the next backfill cycle is due, and each of them is 30 s from the last.
 const TOLERANCE_SECS: u64 = 60;
 /// Monday, January 5, 2026.
@@ -36,10 +39,20 @@ fn random_world(seed: u64) -> World {
         Job { spec: Arc::new(spec), truth: Truth::new(limit) }
     };
     let jobs: Vec<Job> = (1..=10).map(job).collect();
-    let site = Site { partitions: vec![Partition { default: true, ..Partition::new("batch", None) }], ..Site::default() };
-    let environment = Environment { site: Arc::new(site), unix_start: Some(UNIX_START), instant: true, ..Environment::default() };
+    let site = Site {
+        partitions: vec![Partition { default: true, ..Partition::new("batch", None) }],
+        ..Site::default()
+    };
+    let environment = Environment {
+        site: Arc::new(site),
+        unix_start: Some(UNIX_START),
+        instant: true,
+        ..Environment::default()
+    };
     let mut settings = SlurmSettings::default();
-    settings.set("SchedulerType", pick(chance, ["sched/backfill", "sched/backfill", "sched/builtin"])).unwrap();
+    settings
+        .set("SchedulerType", pick(chance, ["sched/backfill", "sched/backfill", "sched/builtin"]))
+        .unwrap();
     // Rare heartbeats keep the test fast.
     let timing = Timing {
         tick_micros: 5_000_000,
@@ -65,7 +78,8 @@ fn with_exact_limits_the_forecast_is_what_happens() {
         let mut world = random_world(seed);
         world.run_until(SimTime::from_secs(3_090), u64::MAX);
         let outputs = COMMANDS.map(|command| switchyard_terminal::answer(&world, command).text);
-        let files: Vec<(&str, &[u8])> = COMMANDS.into_iter().zip(outputs.iter().map(String::as_bytes)).collect();
+        let files: Vec<(&str, &[u8])> =
+            COMMANDS.into_iter().zip(outputs.iter().map(String::as_bytes)).collect();
         let live = Arc::new(LiveCluster::read(&files).unwrap());
         let question = Question { rows: usize::MAX, draws: Some(0), ..Question::default() };
         let mut forecaster = Forecaster::new(Arc::clone(&live)).unwrap();
@@ -79,9 +93,13 @@ fn with_exact_limits_the_forecast_is_what_happens() {
             world.run_until(world.now() + SimDuration::from_secs(3_600), u64::MAX);
         }
         for row in &answer.rows {
-            let placed = world.events().iter().find(|record| matches!(record.event, Event::JobPlaced { job, .. } if job == row.job));
+            let placed = world
+                .events()
+                .iter()
+                .find(|record| matches!(record.event, Event::JobPlaced { job, .. } if job == row.job));
             let real = UNIX_START + placed.unwrap().at.as_micros() / 1_000_000;
-            let forecast = row.start.by_limits.at().map(|at| live.clock.unix_start + at.as_micros() / 1_000_000);
+            let forecast =
+                row.start.by_limits.at().map(|at| live.clock.unix_start + at.as_micros() / 1_000_000);
             assert!(
                 forecast.is_some_and(|forecast| forecast.abs_diff(real) <= TOLERANCE_SECS),
                 "seed {seed}: started at {real}, not {forecast:?}: {row:?}\n{}",

@@ -218,7 +218,10 @@ impl Results {
             (having("stranded_gang_gpu_h").iter().any(|name| !name.contains("gangs=wait")), GANGS.to_owned()),
         ];
         let of_runs = cautions.into_iter().filter_map(|(applies, words)| applies.then_some(words));
-        switchyard_workload::kubernetes::PodTrace::cautions_among(&self.notes).cloned().chain(of_runs).collect()
+        switchyard_workload::kubernetes::PodTrace::cautions_among(&self.notes)
+            .cloned()
+            .chain(of_runs)
+            .collect()
     }
 }
 

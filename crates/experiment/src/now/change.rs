@@ -253,7 +253,10 @@ fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
         }
     }
     match unseen.first().copied().or(jobs.is_empty().then_some(ids)) {
-        Some(id) => Err(format!("job \"{id}\" is not in the snapshot; use the job IDs that {} shows", live.list_command())),
+        Some(id) => Err(format!(
+            "job \"{id}\" is not in the snapshot; use the job IDs that {} shows",
+            live.list_command()
+        )),
         None => Ok(jobs),
     }
 }

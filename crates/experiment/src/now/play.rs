@@ -82,7 +82,8 @@ pub(super) fn play(
     if let Some(pods) = &live.pods
         && let Some(profile) = kubernetes::profile_for(live, pods, case)
     {
-        let outcome = kubernetes::play(live, pods, (case, profile), &case.jobs(live, seed, run), effort, target);
+        let outcome =
+            kubernetes::play(live, pods, (case, profile), &case.jobs(live, seed, run), effort, target);
         return Ok(Played { starts: outcome.starts, never: never.clone(), stopped: outcome.stopped });
     }
     let mut replay = live.resume(&case.jobs(live, seed, run), &case.policy, &case.initial)?;

@@ -154,7 +154,8 @@ pub(super) fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> R
             params.bf_min_prio_reserve = u32::MAX;
             policy.name = KUBERNETES.into();
         }
-        _ => assumptions.push("There is no slurm.conf, so the scheduler uses Slurm's default settings.".to_owned()),
+        _ => assumptions
+            .push("There is no slurm.conf, so the scheduler uses Slurm's default settings.".to_owned()),
     }
     Ok(policy)
 }

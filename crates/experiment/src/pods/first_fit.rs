@@ -185,7 +185,8 @@ impl<'a> Baseline<'a> {
                 .filter(|gains| gains.len() < nodes.len())
                 .unwrap_or(&nodes);
             let mut candidates = pod.nominated.iter().chain(&nodes);
-            let fits = |node: &&usize| self.has_room(&pod, **node, Amounts::default(), &NamedResources::new());
+            let fits =
+                |node: &&usize| self.has_room(&pod, **node, Amounts::default(), &NamedResources::new());
             if let Some(&node) =
                 news.iter().chain(&pod.nominated).find(fits).and_then(|_| candidates.find(fits))
             {
@@ -196,8 +197,10 @@ impl<'a> Baseline<'a> {
             let may_preempt = self.rules.order == PodOrder::Preempt && pod.nominated.is_none();
             let plan = |node: &usize| {
                 let priority = pod.key.spec(self.trace).priority;
-                victims(&self.running, *node, priority, &|freed, extended| self.has_room(&pod, *node, freed, extended))
-                    .map(|found| (found, *node))
+                victims(&self.running, *node, priority, &|freed, extended| {
+                    self.has_room(&pod, *node, freed, extended)
+                })
+                .map(|found| (found, *node))
             };
             let chosen = may_preempt.then(|| {
                 news.iter()

@@ -70,9 +70,9 @@ pub(super) fn victims(
     for pod in running.by_node[node].iter().filter(|pod| pod.priority < priority) {
         match jobs.iter_mut().find(|other| other.job == pod.job) {
             Some(other) => {
- other.requests = other.requests.plus(pod.requests);
- other.extended.add_all(&pod.extended);
- }
+                other.requests = other.requests.plus(pod.requests);
+                other.extended.add_all(&pod.extended);
+            }
             None => jobs.push(pod.clone()),
         }
     }

@@ -65,7 +65,9 @@ impl Devices {
             Some("ResourceSlice") => self.add_slice(&object["spec"]),
             Some("DeviceClass") => _ = self.classes.insert(key.1, class_traits(object)),
             Some("ResourceClaim") => _ = self.claims.insert(key, requests(&object["spec"])),
-            Some("ResourceClaimTemplate") => _ = self.templates.insert(key, requests(at(object, "spec.spec"))),
+            Some("ResourceClaimTemplate") => {
+                _ = self.templates.insert(key, requests(at(object, "spec.spec")))
+            }
             _ => return false,
         }
         true
@@ -84,9 +86,13 @@ impl Devices {
                 let value = typed.as_object().and_then(|typed| typed.values().next()).map(plain);
                 (name.rsplit('/').next().unwrap_or_default().to_owned(), value.unwrap_or_default())
             };
-            let mut traits: Traits = device["attributes"].as_object().into_iter().flatten().map(attribute).collect();
+            let mut traits: Traits =
+                device["attributes"].as_object().into_iter().flatten().map(attribute).collect();
             traits.insert(("driver".to_owned(), driver.clone()));
-            self.by_node.entry(node.clone()).or_default().insert((driver.clone(), text(entry, "name")), traits);
+            self.by_node
+                .entry(node.clone())
+                .or_default()
+                .insert((driver.clone(), text(entry, "name")), traits);
         }
         *self.drivers.entry(driver).or_insert(true) &= is_countable;
     }
@@ -99,7 +105,8 @@ impl Devices {
 
     pub(super) fn count(&self, namespace: &str, claim: &Claim) -> Counted {
         let key = |name: &str| (namespace.to_owned(), name.to_owned());
-        let described = self.claims.get(&key(&claim.name)).or_else(|| self.templates.get(&key(&claim.template)));
+        let described =
+            self.claims.get(&key(&claim.name)).or_else(|| self.templates.get(&key(&claim.template)));
         let Some(requests) = described.filter(|_| !self.drivers.is_empty()) else { return Counted::Missing };
         let Some(requests) = requests else { return Counted::Unmodeled };
         for (class, _) in requests.iter() {
@@ -109,7 +116,9 @@ impl Devices {
                 return Counted::Unmodeled;
             }
         }
-        Counted::Exactly(requests.iter().map(|(class, count)| (format!("{CLAIM_PREFIX}{class}"), count)).collect())
+        Counted::Exactly(
+            requests.iter().map(|(class, count)| (format!("{CLAIM_PREFIX}{class}"), count)).collect(),
+        )
     }
 
     /// How many devices a node has of a resource that [`count`](Self::count) named.
@@ -123,7 +132,9 @@ impl Devices {
 fn requests(spec: &Value) -> Requests {
     let request = |entry: &Value| {
         let exact = entry.get("exactly").unwrap_or(entry);
-        let is_plain = list(exact, "selectors").is_empty() && exact["allocationMode"] != "All" && exact["adminAccess"] != true;
+        let is_plain = list(exact, "selectors").is_empty()
+            && exact["allocationMode"] != "All"
+            && exact["adminAccess"] != true;
         let class = exact["deviceClassName"].as_str().filter(|class| is_plain && !class.contains(':'))?;
         Some((class.to_owned(), exact["count"].as_u64().unwrap_or(1)))
     };
@@ -144,6 +155,7 @@ fn class_traits(class: &Value) -> Option<Traits> {
         let is_simple = !value.contains(['\'', '"']) && name.chars().all(char::is_alphanumeric);
         is_simple.then(|| (name.to_owned(), value.to_owned()))
     };
-    let expressions: Vec<String> = list(class, "spec.selectors").iter().map(|one| text(one, "cel.expression")).collect();
+    let expressions: Vec<String> =
+        list(class, "spec.selectors").iter().map(|one| text(one, "cel.expression")).collect();
     expressions.iter().flat_map(|expression| expression.split("&&")).map(equality).collect()
 }

@@ -48,7 +48,9 @@ impl Inventory {
     pub fn add(&mut self, object: &Value) -> bool {
         let key = (namespace(object), text(object, "metadata.name"));
         match object["kind"].as_str() {
-            Some("PersistentVolumeClaim") => _ = self.volume_claims.insert(key, text(object, "spec.volumeName")),
+            Some("PersistentVolumeClaim") => {
+                _ = self.volume_claims.insert(key, text(object, "spec.volumeName"))
+            }
             Some("PersistentVolume") => {
                 let terms = list(object, "spec.nodeAffinity.required.nodeSelectorTerms");
                 self.volumes.insert(key.1, terms.iter().map(selector).collect());
@@ -104,17 +106,23 @@ impl Inventory {
             self.resolve_claims(pod, &users);
             self.resolve_volumes(pod);
             let key = |name: &str| (pod.namespace.clone(), name.to_owned());
-            if let Some(&(secs, job_start)) = self.deadlines.get(&key(&pod.owner.1)).filter(|_| pod.owner.0 == "Job") {
-                let used = pod.started.zip(job_start).map_or(0, |(own, job)| own.since(job).as_micros() / 1_000_000);
+            if let Some(&(secs, job_start)) =
+                self.deadlines.get(&key(&pod.owner.1)).filter(|_| pod.owner.0 == "Job")
+            {
+                let used =
+                    pod.started.zip(job_start).map_or(0, |(own, job)| own.since(job).as_micros() / 1_000_000);
                 let left = secs.saturating_sub(used).max(1);
                 pod.deadline_secs = Some(pod.deadline_secs.map_or(left, |own| own.min(left)));
             }
             // An older event is about an earlier pod of the same name.
-            let failure = self.failures.get(&key(&pod.name)).filter(|(time, _)| time.is_none() || *time >= pod.created);
+            let failure =
+                self.failures.get(&key(&pod.name)).filter(|(time, _)| time.is_none() || *time >= pod.created);
             if let Some((_, message)) = failure.filter(|_| pod.message.is_empty()) {
                 pod.message.clone_from(message);
             }
-            if let Some(&(value, preempts)) = pod.priority_class.as_ref().and_then(|class| self.priorities.get(class)) {
+            if let Some(&(value, preempts)) =
+                pod.priority_class.as_ref().and_then(|class| self.priorities.get(class))
+            {
                 (pod.spec.priority, pod.spec.preempts, pod.priority_class) = (value, preempts, None);
             }
         }
@@ -124,7 +132,9 @@ impl Inventory {
         for claim in std::mem::take(&mut pod.claims) {
             let is_shared = users.get(&(pod.namespace.clone(), claim.name.clone())) > Some(&1);
             match self.devices.count(&pod.namespace, &claim) {
-                _ if is_shared => pod.caveats.push(Caveat::unmodeled("resource claims that several pods share")),
+                _ if is_shared => {
+                    pod.caveats.push(Caveat::unmodeled("resource claims that several pods share"))
+                }
                 Counted::Missing => pod.claims.push(claim),
                 Counted::Unmodeled => {
                     pod.caveats.push(Caveat::unmodeled("resource claims that select or partition devices"));
@@ -157,7 +167,8 @@ impl Inventory {
                 }
                 Some(terms) => {
                     let both = |one: &Selector, other: &Selector| Selector([&one.0[..], &other.0].concat());
-                    *own = own.iter().flat_map(|one| terms.iter().map(move |other| both(one, other))).collect();
+                    *own =
+                        own.iter().flat_map(|one| terms.iter().map(move |other| both(one, other))).collect();
                 }
             }
         }
@@ -166,15 +177,21 @@ impl Inventory {
 
     /// Gives nodes what these pods request and `allocatable` doesn't list: host ports and claimed devices. Shares of a
     /// GPU that no node lists are counted outside kube-scheduler, so they are unlimited here.
-    pub fn complete<'a>(&self, nodes: &mut BTreeMap<Arc<str>, ListedNode>, pods: impl Iterator<Item = &'a ListedPod>) {
-        let requested: BTreeSet<&Arc<str>> = pods.flat_map(|pod| pod.named.iter().map(|(name, _)| name)).collect();
+    pub fn complete<'a>(
+        &self,
+        nodes: &mut BTreeMap<Arc<str>, ListedNode>,
+        pods: impl Iterator<Item = &'a ListedPod>,
+    ) {
+        let requested: BTreeSet<&Arc<str>> =
+            pods.flat_map(|pod| pod.named.iter().map(|(name, _)| name)).collect();
         for name in requested {
             let is_unlisted = is_gpu_share(name) && nodes.values().all(|node| node.named.get(name) == 0);
             for ListedNode { node, named, .. } in nodes.values_mut() {
                 if name.starts_with(CLAIM_PREFIX) {
                     let count = self.devices.on_node(&node.name, name);
                     named.add(name, count);
-                    node.allocatable.gpus = node.allocatable.gpus.saturating_add(if is_accelerator(name) { count } else { 0 });
+                    node.allocatable.gpus =
+                        node.allocatable.gpus.saturating_add(if is_accelerator(name) { count } else { 0 });
                 } else if name.starts_with(HOST_PORT_PREFIX) {
                     named.add(name, 1);
                 } else if is_unlisted {
@@ -190,5 +207,8 @@ fn text_of(value: &Value) -> String {
 }
 
 fn gpus_among(resources: &NamedResources) -> u64 {
-    resources.iter().filter(|(name, _)| is_accelerator(name)).fold(0, |sum, (_, count)| sum.saturating_add(count))
+    resources
+        .iter()
+        .filter(|(name, _)| is_accelerator(name))
+        .fold(0, |sum, (_, count)| sum.saturating_add(count))
 }

@@ -9,8 +9,8 @@ mod spec;
 mod state;
 pub mod yaml;
 
-pub use configuration::read_scheduler_configuration;
 pub(crate) use configuration::find_configuration;
+pub use configuration::read_scheduler_configuration;
 pub use inventory::Inventory;
 pub use object::{Caveat, ListedNode, ListedPod, Object, last_condition};
 pub use resources::{Scarce, add_to_class, add_to_job};

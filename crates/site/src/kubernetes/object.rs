@@ -159,7 +159,8 @@ impl Object {
             "Node" | "" if has("status.allocatable") || has("status.capacity") => Object::Node(ListedNode {
                 node: spec::node(object)?,
                 named: allocatable(object)?.named,
-                is_ready: condition(object, "Ready").is_none_or(|ready| ready["status"] == "True" || ready["status"] == true),
+                is_ready: condition(object, "Ready")
+                    .is_none_or(|ready| ready["status"] == "True" || ready["status"] == true),
                 is_cordoned: at(object, "spec.unschedulable") == true,
             }),
             "Service" if has("spec.selector") => {
@@ -284,7 +285,10 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
         volumes,
         caveats,
         is_gang: gang_of(pod).is_some(),
-        priority_class: spec["priorityClassName"].as_str().filter(|_| spec["priority"].is_null()).map(str::to_owned),
+        priority_class: spec["priorityClassName"]
+            .as_str()
+            .filter(|_| spec["priority"].is_null())
+            .map(str::to_owned),
         node: text(spec, "nodeName"),
         reason: scheduled("reason"),
         created,
@@ -297,21 +301,24 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
 }
 
 fn host_ports(spec: &Value) -> NamedResources {
-    let sidecars = list(spec, "initContainers").iter().filter(|container| container["restartPolicy"] == "Always");
+    let sidecars =
+        list(spec, "initContainers").iter().filter(|container| container["restartPolicy"] == "Always");
     let name = |port: &Value| {
         let implied = port["containerPort"].as_u64().filter(|_| spec["hostNetwork"] == true);
         let number = port["hostPort"].as_u64().or(implied).filter(|number| *number > 0)?;
         let protocol = if port["protocol"] == "UDP" { "udp" } else { "tcp" };
         Some(format!("{HOST_PORT_PREFIX}{protocol}-{number}"))
     };
-    let ports = list(spec, "containers").iter().chain(sidecars).flat_map(|container| list(container, "ports"));
+    let ports =
+        list(spec, "containers").iter().chain(sidecars).flat_map(|container| list(container, "ports"));
     let names: BTreeSet<String> = ports.filter_map(name).collect();
     names.into_iter().map(|name| (name, 1)).collect()
 }
 
 fn queue_manager(pod: &Value) -> Option<&'static str> {
     let scheduler = text(pod, "spec.schedulerName");
-    let keys = ["metadata.labels", "metadata.annotations"].into_iter().filter_map(|path| at(pod, path).as_object());
+    let keys =
+        ["metadata.labels", "metadata.annotations"].into_iter().filter_map(|path| at(pod, path).as_object());
     let gates = list(pod, "spec.schedulingGates").iter().filter_map(|gate| gate["name"].as_str());
     let mut names = keys.flat_map(|map| map.keys().map(String::as_str)).chain(gates);
     if scheduler.starts_with("volcano") {
@@ -329,7 +336,11 @@ fn label<'a>(pod: &'a Value, key: &str) -> Option<&'a str> {
 }
 
 fn gang_of(pod: &Value) -> Option<&str> {
-    let native = || ["spec.schedulingGroup.podGroupName", "spec.workloadRef.name"].iter().find_map(|path| at(pod, path).as_str());
+    let native = || {
+        ["spec.schedulingGroup.podGroupName", "spec.workloadRef.name"]
+            .iter()
+            .find_map(|path| at(pod, path).as_str())
+    };
     GANG_KEYS.into_iter().find_map(|key| label(pod, key)).or_else(native)
 }
 
@@ -340,5 +351,9 @@ fn group_of(pod: &Value) -> Option<String> {
         named("batch.kubernetes.io/job-completion-index")
             .and(at(pod, "metadata.ownerReferences")[0]["name"].as_str())
     };
-    Some(format!("{}/{}", namespace(pod), gang_of(pod).or_else(|| JOB_KEYS.into_iter().find_map(named)).or_else(indexed)?))
+    Some(format!(
+        "{}/{}",
+        namespace(pod),
+        gang_of(pod).or_else(|| JOB_KEYS.into_iter().find_map(named)).or_else(indexed)?
+    ))
 }

@@ -95,7 +95,16 @@ pub(super) fn kind(name: &str) -> &str {
 pub(super) fn is_accelerator(name: &str) -> bool {
     let is_known = matches!(
         kind(name),
-        "gpu" | "gpu.shared" | "vgpu-number" | "i915" | "xe" | "gaudi" | "tpu" | "neuron" | "neurondevice" | "dcu"
+        "gpu"
+            | "gpu.shared"
+            | "vgpu-number"
+            | "i915"
+            | "xe"
+            | "gaudi"
+            | "tpu"
+            | "neuron"
+            | "neurondevice"
+            | "dcu"
     );
     let is_claimed = name.strip_prefix(CLAIM_PREFIX).is_some_and(|class| class.starts_with("gpu."));
     !is_gpu_share(name) && (is_known || is_claimed || kind(name).starts_with("mig-") || is_gpu_model(name))
@@ -104,9 +113,12 @@ pub(super) fn is_accelerator(name: &str) -> bool {
 /// Sites rename the resource after the model, as in `nvidia.com/a100`. NVIDIA's network devices share that domain.
 fn is_gpu_model(name: &str) -> bool {
     let Some(model) = name.strip_prefix("nvidia.com/").map(str::to_ascii_lowercase) else { return false };
-    let is_network = ["rdma", "roce", "sriov", "mlnx", "mlx", "net", "nic", "hostdev", "switch", "cx", "ib", "eth", "bf"]
-        .iter()
-        .any(|word| model.split(['-', '_', '.']).any(|part| part.starts_with(word) || part.ends_with(word)));
+    let is_network =
+        ["rdma", "roce", "sriov", "mlnx", "mlx", "net", "nic", "hostdev", "switch", "cx", "ib", "eth", "bf"]
+            .iter()
+            .any(|word| {
+                model.split(['-', '_', '.']).any(|part| part.starts_with(word) || part.ends_with(word))
+            });
     let is_named = ["gpu", "titan", "tesla", "quadro", "rtx"].iter().any(|word| model.contains(word));
     !is_network && (is_named || model.contains(|letter: char| letter.is_ascii_digit()))
 }

@@ -159,12 +159,17 @@ pub(super) fn selector(term: &Value) -> Selector {
 
 /// The pods that a term means: those of its namespaces, or of the pod's own. A namespace selector counts only as far as it names them.
 fn other_pods(term: &Value, pod: &Value) -> Selector {
-    let by_name = selector(&term["namespaceSelector"]).0.into_iter().filter(|rule| *rule.key == *NAMESPACE_NAME);
+    let by_name =
+        selector(&term["namespaceSelector"]).0.into_iter().filter(|rule| *rule.key == *NAMESPACE_NAME);
     let mut selector = selector(&term["labelSelector"]);
     for (member, operator) in [("matchLabelKeys", Operator::In), ("mismatchLabelKeys", Operator::NotIn)] {
         for key in texts(term, member) {
             let own = at(pod, "metadata.labels").get(&*key);
-            selector.0.extend(own.map(|value| Requirement { key, operator, values: vec![plain(value).into()] }));
+            selector.0.extend(own.map(|value| Requirement {
+                key,
+                operator,
+                values: vec![plain(value).into()],
+            }));
         }
     }
     let listed = Some(texts(term, "namespaces")).filter(|names| !names.is_empty());

@@ -15,7 +15,8 @@ use crate::parse::shown;
 /// The one resource that `Amounts::gpus` counts here. All other accelerators keep their own names.
 const GPU: &str = "nvidia.com/gpu";
 /// Labels that Karpenter and the cluster autoscaler put on the nodes that they manage.
-const AUTOSCALER_LABELS: [&str; 3] = ["karpenter.sh/", "cluster-autoscaler.kubernetes.io/", "k8s.io/cluster-autoscaler/"];
+const AUTOSCALER_LABELS: [&str; 3] =
+    ["karpenter.sh/", "cluster-autoscaler.kubernetes.io/", "k8s.io/cluster-autoscaler/"];
 
 /// The nodes of a dump, and the pods that hold or await resources.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -103,9 +104,12 @@ impl ClusterState {
 
         let (node_keys, pod_keys) = selected_keys(&pods, &state.budgets);
         let requested: NamedResources = pods.iter().flat_map(|pod| pod.named.iter()).collect();
-        let is_scarce = |(name, total): &(&Arc<str>, u64)| ***name != *GPU && nodes.values().any(|node| node.named.get(name) < *total);
+        let is_scarce = |(name, total): &(&Arc<str>, u64)| {
+            ***name != *GPU && nodes.values().any(|node| node.named.get(name) < *total)
+        };
         let scarce: NamedResources = requested.iter().filter(is_scarce).collect();
-        let extended = |named: &NamedResources| named.iter().filter(|(name, _)| scarce.get(name) > 0).collect();
+        let extended =
+            |named: &NamedResources| named.iter().filter(|(name, _)| scarce.get(name) > 0).collect();
         for listed in nodes.values() {
             let mut node = listed.node.clone();
             let is_managed = |key: &str| AUTOSCALER_LABELS.iter().any(|prefix| key.starts_with(prefix));
@@ -169,17 +173,22 @@ impl ClusterState {
         let mut simulated = DEFAULT_SCHEDULER;
         if let Some((file, document)) = configuration {
             let mut pending: BTreeMap<&str, usize> = BTreeMap::new();
-            for pod in pods.iter().filter(|pod| pod.node.is_empty() && has_profile(document, &pod.scheduler)) {
+            for pod in pods.iter().filter(|pod| pod.node.is_empty() && has_profile(document, &pod.scheduler))
+            {
                 *pending.entry(&pod.scheduler).or_default() += 1;
             }
-            simulated = pending.into_iter().max_by_key(|(_, count)| *count).map_or(simulated, |(name, _)| name);
+            simulated =
+                pending.into_iter().max_by_key(|(_, count)| *count).map_or(simulated, |(name, _)| name);
             let (profile, notes) = profile_of(file, document, simulated)?;
             (self.profile, self.notes) = (Some(profile), notes);
         }
         let other = |pod: &&ListedPod| match pod.queue_manager {
             Some(name) => Some(name.to_owned()),
             // A pod that is already bound is no longer up to its scheduler.
-            None if pod.node.is_empty() && pod.scheduler != simulated && pod.scheduler != DEFAULT_SCHEDULER => {
+            None if pod.node.is_empty()
+                && pod.scheduler != simulated
+                && pod.scheduler != DEFAULT_SCHEDULER =>
+            {
                 Some(format!("the scheduler \"{}\"", shown(&pod.scheduler)))
             }
             None => None,
@@ -192,15 +201,21 @@ impl ClusterState {
 }
 
 /// The label keys of nodes, and of pods, that some selector reads. Real objects have many others, which only cost time.
-fn selected_keys(pods: &[&ListedPod], budgets: &[DisruptionBudget]) -> (BTreeSet<Arc<str>>, BTreeSet<Arc<str>>) {
+fn selected_keys(
+    pods: &[&ListedPod],
+    budgets: &[DisruptionBudget],
+) -> (BTreeSet<Arc<str>>, BTreeSet<Arc<str>>) {
     let keys = |selector: &Selector| selector.0.iter().map(|rule| Arc::clone(&rule.key)).collect::<Vec<_>>();
     let mut of_nodes = BTreeSet::new();
     let mut of_pods: BTreeSet<Arc<str>> = budgets.iter().flat_map(|budget| keys(&budget.selector)).collect();
     for ListedPod { spec, .. } in pods {
         let preferred = spec.preferred_nodes.iter().map(|(_, term)| term);
-        of_nodes.extend(spec.required_nodes.iter().chain(preferred).chain([&spec.node_selector]).flat_map(keys));
+        of_nodes
+            .extend(spec.required_nodes.iter().chain(preferred).chain([&spec.node_selector]).flat_map(keys));
         let affinity = spec.affinity.iter().map(|term| (&term.selector, &term.topology_key));
-        for (selector, topology_key) in affinity.chain(spec.spread.iter().map(|rule| (&rule.selector, &rule.topology_key))) {
+        for (selector, topology_key) in
+            affinity.chain(spec.spread.iter().map(|rule| (&rule.selector, &rule.topology_key)))
+        {
             of_pods.extend(keys(selector));
             of_nodes.insert(Arc::clone(topology_key));
         }

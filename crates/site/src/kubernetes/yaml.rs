@@ -13,7 +13,9 @@ const HEAD_LINES: usize = 500;
 
 /// Whether a text that begins like this has Kubernetes objects in YAML.
 pub fn is_yaml(head: &str) -> bool {
-    let has = |key: &str| head.lines().take(HEAD_LINES).any(|line| line.trim_start_matches([' ', '-']).starts_with(key));
+    let has = |key: &str| {
+        head.lines().take(HEAD_LINES).any(|line| line.trim_start_matches([' ', '-']).starts_with(key))
+    };
     has("apiVersion:") && (has("kind:") || has("items:"))
 }
 
@@ -23,7 +25,9 @@ pub fn is_yaml(head: &str) -> bool {
 /// When the text isn't valid YAML, or `take` refuses an object.
 pub fn each(file: &str, text: &str, take: &mut Take<'_>) -> Result<(), KubernetesError> {
     let text = text.trim_start_matches('\u{feff}');
-    let is_separator = |line: &str| line.strip_prefix("---").is_some_and(|rest| rest.trim().is_empty() || rest.starts_with(" #"));
+    let is_separator = |line: &str| {
+        line.strip_prefix("---").is_some_and(|rest| rest.trim().is_empty() || rest.starts_with(" #"))
+    };
     for (line, document) in split(text, 1, is_separator) {
         let parts = if document.len() > WHOLE_BYTES { items(document, line) } else { None };
         for (line, part) in parts.unwrap_or_else(|| vec![(line, document)]) {
@@ -34,7 +38,8 @@ pub fn each(file: &str, text: &str, take: &mut Take<'_>) -> Result<(), Kubernete
             for value in &values {
                 let listed = value.as_array().or_else(|| value["items"].as_array());
                 for object in listed.map_or(std::slice::from_ref(value), Vec::as_slice) {
-                    take(object, line).map_err(|problem| KubernetesError(format!("{file}, line {line}: {problem}")))?;
+                    take(object, line)
+                        .map_err(|problem| KubernetesError(format!("{file}, line {line}: {problem}")))?;
                 }
             }
         }

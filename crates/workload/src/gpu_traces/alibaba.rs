@@ -10,8 +10,18 @@ use crate::table::FRACTIONS;
 use crate::workload::Status;
 
 /// The published file has no header.
-const PAI_COLUMNS: [&str; 10] =
-    ["job_name", "task_name", "inst_num", "status", "start_time", "end_time", "plan_cpu", "plan_mem", "plan_gpu", "gpu_type"];
+const PAI_COLUMNS: [&str; 10] = [
+    "job_name",
+    "task_name",
+    "inst_num",
+    "status",
+    "start_time",
+    "end_time",
+    "plan_cpu",
+    "plan_mem",
+    "plan_gpu",
+    "gpu_type",
+];
 const PAI_STATES: [&str; 4] = ["Terminated", "Failed", "Running", "Waiting"];
 const SPOT_COLUMNS: [&str; 5] = ["cpu_request", "gpu_request", "worker_num", "submit_time", "duration"];
 
@@ -31,8 +41,12 @@ impl Layout {
         let first = head.lines().find(|line| !line.trim().is_empty())?;
         let separator = [',', ';', '\t'].into_iter().find(|separator| first.contains(*separator))?;
         let found = cells(first, separator);
-        let has = |names: &[&str]| names.iter().all(|name| found.iter().any(|cell| cell.eq_ignore_ascii_case(name)));
-        let is_pai_row = found.len() == PAI_COLUMNS.len() && PAI_STATES.contains(&found[3]) && found[2].parse::<f64>().is_ok();
+        let has = |names: &[&str]| {
+            names.iter().all(|name| found.iter().any(|cell| cell.eq_ignore_ascii_case(name)))
+        };
+        let is_pai_row = found.len() == PAI_COLUMNS.len()
+            && PAI_STATES.contains(&found[3])
+            && found[2].parse::<f64>().is_ok();
         let (is_pai, names) = match () {
             () if is_pai_row => (true, &PAI_COLUMNS[..]),
             () if has(&PAI_COLUMNS[2..9]) => (true, &found[..]),
@@ -53,7 +67,9 @@ pub(super) fn read(source: &mut Source<'_>, layout: &Layout, jobs: &mut Jobs<'_>
         }
         let row = Row { file: jobs.file, line, layout, cells };
         let outcome = match () {
-            () if row.cells.len() < layout.names.len() => Err(row.wrong(row.cells.len(), "a value in every column")),
+            () if row.cells.len() < layout.names.len() => {
+                Err(row.wrong(row.cells.len(), "a value in every column"))
+            }
             () if layout.is_pai => row.pai_task(jobs),
             () => row.spot_job(jobs),
         };

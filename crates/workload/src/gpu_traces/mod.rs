@@ -20,7 +20,11 @@ pub(crate) fn recognizes(head: &str) -> bool {
     philly::recognizes(head) || alibaba::Layout::of(head).is_some()
 }
 
-pub(crate) fn read(source: &mut Source<'_>, options: &ReadOptions, report: &mut Report) -> Result<Workload, ReadError> {
+pub(crate) fn read(
+    source: &mut Source<'_>,
+    options: &ReadOptions,
+    report: &mut Report,
+) -> Result<Workload, ReadError> {
     let file = source.file().to_owned();
     let mut jobs = Jobs {
         file: &file,
@@ -94,6 +98,13 @@ impl Jobs<'_> {
         self.report.change(ChangeKind::NoLimit, line);
         self.unnumbered.extend(entry.number.is_none().then_some(self.rows.len()));
         let Entry { start, runtime, status, .. } = *entry;
-        self.rows.push(Row { place: Place::Line(line), start, runtime, status, limit_given: false, spec: Arc::new(spec) });
+        self.rows.push(Row {
+            place: Place::Line(line),
+            start,
+            runtime,
+            status,
+            limit_given: false,
+            spec: Arc::new(spec),
+        });
     }
 }

@@ -67,7 +67,11 @@ fn entry(job: &Value, line: u64, jobs: &mut Jobs<'_>) -> Outcome {
     }
     let Some(start) = first_start else { return Ok(Err(SkipReason::NoRuntime)) };
     if attempts.len() > 1 {
-        jobs.notes.add("several attempts; the runtime is their sum, and the wait ends with the first", line, &id);
+        jobs.notes.add(
+            "several attempts; the runtime is their sum, and the wait ends with the first",
+            line,
+            &id,
+        );
     }
     if start < submit {
         jobs.notes.add("start time is before the submit time; the recorded wait is set to 0", line, &id);

@@ -7,7 +7,9 @@ use std::sync::Arc;
 use serde_json::Value;
 use switchyard_kube::{DisruptionBudget, Node, Selector};
 use switchyard_model::{NamedResources, SimDuration, SimTime};
-use switchyard_site::kubernetes::{Caveat, Inventory, ListedNode, ListedPod, Object, Scarce, last_condition, yaml};
+use switchyard_site::kubernetes::{
+    Caveat, Inventory, ListedNode, ListedPod, Object, Scarce, last_condition, yaml,
+};
 use switchyard_site::parse::{entries, shown};
 
 use super::trace::Group;
@@ -122,7 +124,8 @@ impl Dump {
     fn nodes_and_scarce(&self) -> (Vec<Node>, Scarce) {
         let mut nodes: BTreeMap<_, _> = self.files.iter().flat_map(|file| file.nodes.clone()).collect();
         let jobs = self.pods();
-        self.inventory.complete(&mut nodes, jobs.iter().map(|one| one.pod).chain(self.services().into_values()));
+        self.inventory
+            .complete(&mut nodes, jobs.iter().map(|one| one.pod).chain(self.services().into_values()));
         for service in self.services().into_values().filter(|service| service.ended.is_none()) {
             if let Some(node) = nodes.get_mut(&*service.node) {
                 node.reserve(service);
@@ -163,12 +166,14 @@ impl Dump {
             format!("{NOT_MODELED}the queues and quotas of {name} (pods affected: {count}).")
         });
         let left_out = caveats.into_iter().map(|(Caveat { what, command, .. }, count)| {
-            let remedy = command.map(|command| format!(" Add the output of `{command}`.")).unwrap_or_default();
+            let remedy =
+                command.map(|command| format!(" Add the output of `{command}`.")).unwrap_or_default();
             format!("{NOT_MODELED}{what} (pods affected: {count}).{remedy}")
         });
         let has_pod_rules = |one: &&JobPod<'_>| {
             let spec = &one.pod.spec;
-            spec.affinity.iter().any(|term| term.weight.is_none()) || spec.spread.iter().any(|rule| rule.required)
+            spec.affinity.iter().any(|term| term.weight.is_none())
+                || spec.spread.iter().any(|rule| rule.required)
         };
         let ruled = Some(pods.iter().filter(has_pod_rules).count()).filter(|count| *count > 0).map(|count| {
             format!("{NOT_MODELED}pod affinity and topology spread, except under kube-scheduler (pods affected: {count}).")

@@ -6,10 +6,11 @@ mod summary;
 mod trace;
 
 pub use dump::{Dump, is_dump};
-pub use switchyard_site::kubernetes::{
-    Caveat, ClusterState, DEFAULT_SCHEDULER, KubernetesError, NodeState, PodState, node, pod_spec, read_scheduler_configuration,
-};
 pub use summary::DumpSummary;
+pub use switchyard_site::kubernetes::{
+    Caveat, ClusterState, DEFAULT_SCHEDULER, KubernetesError, NodeState, PodState, node, pod_spec,
+    read_scheduler_configuration,
+};
 pub use trace::{PODS_MAX, PodJob, PodTrace};
 
 impl From<crate::ReadError> for KubernetesError {

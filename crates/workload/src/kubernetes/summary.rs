@@ -32,7 +32,10 @@ pub struct DumpSummary {
 }
 
 impl DumpSummary {
-    pub(super) fn of<'a>(nodes: impl Iterator<Item = &'a ListedNode>, pods: impl Iterator<Item = &'a ListedPod>) -> Self {
+    pub(super) fn of<'a>(
+        nodes: impl Iterator<Item = &'a ListedNode>,
+        pods: impl Iterator<Item = &'a ListedPod>,
+    ) -> Self {
         let add = |sum: &mut NamedResources, amounts: switchyard_kube::Amounts, named: &NamedResources| {
             sum.add("cpu", amounts.cpu_milli);
             sum.add("memory", amounts.memory_bytes);

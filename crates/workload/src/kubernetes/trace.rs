@@ -74,7 +74,8 @@ impl PodTrace {
             .map(|run| (run[0].capacity, run.len() as u32))
             .collect();
         let (mut jobs, mut pods, mut with_terms, mut with_shards) = (Vec::new(), 0, 0, 0);
-        let (mut by_models, has_mixed_nodes) = (BTreeMap::<Vec<Arc<str>>, Arc<[u32]>>::new(), has_mixed_nodes(&fleet));
+        let (mut by_models, has_mixed_nodes) =
+            (BTreeMap::<Vec<Arc<str>>, Arc<[u32]>>::new(), has_mixed_nodes(&fleet));
         for job in &workload.jobs {
             let mut terms = JobConstraints { qos: job.spec.terms.qos.clone(), ..JobConstraints::default() };
             let named = job
@@ -87,7 +88,9 @@ impl PodTrace {
             let named = terms.resources();
             // As in a replay of whole jobs, a model that no node has is ignored.
             let of_models = by_models.entry(job.spec.terms.gpu_models.clone()).or_insert_with(|| {
-                let count = |node: &switchyard_model::Node| fleet.gpus_of_models(node.id, &job.spec.terms.gpu_models).len();
+                let count = |node: &switchyard_model::Node| {
+                    fleet.gpus_of_models(node.id, &job.spec.terms.gpu_models).len()
+                };
                 let has_any = |(_, node): &(u32, &switchyard_model::Node)| count(node) > 0;
                 (0..).zip(fleet.nodes()).filter(has_any).map(|(place, _)| place).collect()
             });
@@ -113,7 +116,9 @@ impl PodTrace {
                     if let [model] = &terms.gpu_models[..]
                         && has_mixed_nodes
                     {
-                        spec.add_extended(&[(model_resource(model), equal[0].gpus.into())].into_iter().collect());
+                        spec.add_extended(
+                            &[(model_resource(model), equal[0].gpus.into())].into_iter().collect(),
+                        );
                     }
                 }
                 specs.extend(std::iter::repeat_n(Arc::new(spec), equal.len()));
@@ -140,7 +145,8 @@ impl PodTrace {
         let mut nodes = Self::nodes_of(&fleet);
         let requested: BTreeSet<&Arc<str>> = by_models.keys().flatten().filter(|_| has_mixed_nodes).collect();
         for (node, own) in nodes.iter_mut().zip(fleet.nodes()) {
-            let count = |model: &Arc<str>| fleet.gpus_of_models(own.id, std::slice::from_ref(model)).len().into();
+            let count =
+                |model: &Arc<str>| fleet.gpus_of_models(own.id, std::slice::from_ref(model)).len().into();
             node.add_extended(&requested.iter().map(|model| (model_resource(model), count(model))).collect());
         }
         Ok(PodTrace {

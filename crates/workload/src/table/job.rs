@@ -220,7 +220,12 @@ impl JobReader {
     }
 
     /// Compares the runtime column with the times. Some traces, such as Acme's Kalos, count it from the submission.
-    fn checked_runtime(&mut self, row: &TableRow<'_>, runtime: SimDuration, [submit, start, end]: [SimTime; 3]) -> SimDuration {
+    fn checked_runtime(
+        &mut self,
+        row: &TableRow<'_>,
+        runtime: SimDuration,
+        [submit, start, end]: [SimTime; 3],
+    ) -> SimDuration {
         let (ran, second) = (end.since(start), SimDuration::from_secs(1));
         if differ(runtime, ran, second) && !differ(runtime, end.since(submit), SimDuration::from_millis(1)) {
             let sentence = "the runtime column includes the wait; the time from start to end is used instead";

@@ -20,7 +20,8 @@ pub(super) fn shape(
     let count = |meaning| Ok::<_, ReadError>(row.count(meaning)?.map(u64::from));
     let mut rounded_up = |meaning| {
         count(meaning).or_else(|error| {
-            let is_part = |amount: &f64| *amount > 0.0 && *amount < 1e6 && !has_three_decimals(row.text(meaning));
+            let is_part =
+                |amount: &f64| *amount > 0.0 && *amount < 1e6 && !has_three_decimals(row.text(meaning));
             let amount = row.text(meaning).parse::<f64>().ok().filter(is_part).ok_or(error)?;
             notes.add(super::FRACTIONS, row.line, row.text(meaning));
             Ok::<_, ReadError>(Some(amount.ceil() as u64))
@@ -49,8 +50,7 @@ pub(super) fn shape(
         );
     }
     let cpus = cpus.max(procs).max(nodes.and(tasks));
-    let gpus =
-        own_gpus.or_else(|error| gres_gpus(row.text(Meaning::Gpus)).map(Some).ok_or(error))?;
+    let gpus = own_gpus.or_else(|error| gres_gpus(row.text(Meaning::Gpus)).map(Some).ok_or(error))?;
     let gpus = tres.gpus.or(total(gpus, of_gpus)).unwrap_or(0);
     if gpus == 0 && values::has_site_resources(row.text(Meaning::Tres)) {
         let sentence = "site-specific numeric resource ID; replace it with gres/gpu to read it as GPUs";

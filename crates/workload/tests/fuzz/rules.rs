@@ -2,9 +2,9 @@
 #![allow(dead_code)] // each target there uses one of them
 
 use switchyard_workload::kubernetes::{Dump, read_scheduler_configuration};
-use switchyard_workload::snapshot::ClusterSnapshot;
 use switchyard_workload::openb::{read_nodes, read_pods};
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
+use switchyard_workload::snapshot::ClusterSnapshot;
 use switchyard_workload::{
     Format, LimitModel, LoadScale, Profile, ReadOptions, Recipe, Shake, Slice, SlurmConf, WriteFormat,
     fleet_for, kind_of, plain_json, read, read_fleet_yaml, text_of, write,
@@ -86,9 +86,13 @@ fn cluster(conf: &SlurmConf) {
 pub(crate) fn kubernetes(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     drop(read_scheduler_configuration("f", &text, ""));
-    if let Some(state) = ClusterSnapshot::read(&[("f", &text)], None).ok().and_then(|snapshot| snapshot.pods) {
+    if let Some(state) = ClusterSnapshot::read(&[("f", &text)], None).ok().and_then(|snapshot| snapshot.pods)
+    {
         for pod in &state.pods {
-            assert!(pod.spec < state.specs.len() && pod.node.is_none_or(|node| (node as usize) < state.nodes.len()));
+            assert!(
+                pod.spec < state.specs.len()
+                    && pod.node.is_none_or(|node| (node as usize) < state.nodes.len())
+            );
         }
     }
     let mut dump = Dump::default();

@@ -18,7 +18,8 @@ pub(super) fn page(name: &str, input: Box<dyn BufRead + '_>, as_json: bool) -> R
         return Ok(show::json(&page));
     }
     let DumpSummary { nodes, nodes_out_of_service, running, pending, ended, services, .. } = summary;
-    let schedulers: Vec<String> = summary.schedulers.iter().map(|(name, pods)| format!("{name} ({pods})")).collect();
+    let schedulers: Vec<String> =
+        summary.schedulers.iter().map(|(name, pods)| format!("{name} ({pods})")).collect();
     let head = show::table(&[
         ("file", name.to_owned()),
         ("format", "Kubernetes dump".to_owned()),

@@ -25,7 +25,12 @@ pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
     let backtest = Backtest::new(workload, site_files(args)?)?;
 
     let moments = backtest.moments(args.moments.into());
-    let settings = Question { seed: args.seed, draws: args.draws.map(usize::from), effort: args.effort, ..Question::default() };
+    let settings = Question {
+        seed: args.seed,
+        draws: args.draws.map(usize::from),
+        effort: args.effort,
+        ..Question::default()
+    };
     let (mut samples, mut unplaced, mut bar) = (Vec::new(), 0, Bar::new("moments", moments.len() as u64));
     for (done, at) in (1..).zip(&moments) {
         let moment = backtest.at(*at, &settings)?;
@@ -53,7 +58,8 @@ fn site_files(args: &NowArgs) -> Result<SiteFiles, Failure> {
     }
     let given = given_conf(args, &mut files)?;
     let texts = files.iter().map(|(name, bytes)| text_of(name, bytes)).collect::<Result<Vec<_>, _>>()?;
-    let named: Vec<(&str, &str)> = files.iter().zip(&texts).map(|((name, _), text)| (&**name, &**text)).collect();
+    let named: Vec<(&str, &str)> =
+        files.iter().zip(&texts).map(|((name, _), text)| (&**name, &**text)).collect();
     let mut others = SiteFiles::read(&named)?;
     if given.conf.is_none() {
         return Ok(others);
@@ -78,7 +84,14 @@ impl Results<'_> {
         let (history, fleet) = (self.backtest.history(), self.backtest.fleet());
         let head = show::table(&[
             ("history", format!("{} ({})", history.name, counted(history.jobs.len(), "job"))),
-            ("cluster", format!("{}, {}", counted(fleet.nodes().len(), "node"), counted(fleet.capacity().cpus, "CPU"))),
+            (
+                "cluster",
+                format!(
+                    "{}, {}",
+                    counted(fleet.nodes().len(), "node"),
+                    counted(fleet.capacity().cpus, "CPU")
+                ),
+            ),
             ("moments", self.moments.to_string()),
             ("pending jobs", self.samples.len().to_string()),
             ("with a forecast", self.answered().to_string()),
@@ -91,8 +104,11 @@ impl Results<'_> {
             "The naive guess is the median wait of the last 100 jobs that started, and its latest start is their longest \
              wait. Both columns cover only the jobs with a forecast. A negative bias means that guesses are early.",
         );
-        let assumptions: String =
-            self.assumptions.iter().map(|text| format!("\n{}", show::wrapped(&format!("- {text}")))).collect();
+        let assumptions: String = self
+            .assumptions
+            .iter()
+            .map(|text| format!("\n{}", show::wrapped(&format!("- {text}"))))
+            .collect();
         format!("{head}\n\n{scores}\n\n{naive}\n\nAssumptions{assumptions}")
     }
 
@@ -127,7 +143,8 @@ impl Results<'_> {
 }
 
 fn scores_table(scores: &[Score; 2]) -> String {
-    let span = |secs: u64| SimDuration::from_secs(if secs < 60 { secs } else { (secs + 30) / 60 * 60 }).to_string();
+    let span =
+        |secs: u64| SimDuration::from_secs(if secs < 60 { secs } else { (secs + 30) / 60 * 60 }).to_string();
     let percent = |share: f64| format!("{:.1}%", 100.0 * share);
     let rows = [
         ("", ["forecast", "naive guess"].map(str::to_owned)),
@@ -136,7 +153,13 @@ fn scores_table(scores: &[Score; 2]) -> String {
         ("90th percentile error", scores.map(|score| span(score.p90_error_secs))),
         (
             "median bias",
-            scores.map(|score| format!("{}{}", if score.bias_secs < 0 { "-" } else { "" }, span(score.bias_secs.unsigned_abs()))),
+            scores.map(|score| {
+                format!(
+                    "{}{}",
+                    if score.bias_secs < 0 { "-" } else { "" },
+                    span(score.bias_secs.unsigned_abs())
+                )
+            }),
         ),
         ("within 15 min", scores.map(|score| percent(score.within_15_minutes))),
         ("within 1 h", scores.map(|score| percent(score.within_an_hour))),

@@ -71,7 +71,14 @@ impl Backtest {
         assumptions.append(&mut report.notes);
         assumptions.extend(site_notes.into_iter().chain(files.notes));
         let policy = dated(policy.without_foresight(), &history);
-        Ok(Backtest { history, fleet_spec, fleet: Arc::new(fleet), site: Arc::new(site), policy, assumptions })
+        Ok(Backtest {
+            history,
+            fleet_spec,
+            fleet: Arc::new(fleet),
+            site: Arc::new(site),
+            policy,
+            assumptions,
+        })
     }
 
     pub fn history(&self) -> &Workload {
@@ -97,7 +104,8 @@ impl Backtest {
         let jobs = &self.history.jobs;
         let secs = |index: usize| jobs.get(index).map_or(0, |job| job.spec.submit.as_micros() / 1_000_000);
         let (first, last) = (secs(jobs.len() / 20), secs(jobs.len().saturating_sub(1 + jobs.len() / 20)));
-        let moment = |step: u64| SimTime::from_secs(first + (last - first) * (2 * step + 1) / (2 * count as u64));
+        let moment =
+            |step: u64| SimTime::from_secs(first + (last - first) * (2 * step + 1) / (2 * count as u64));
         let mut moments: Vec<SimTime> = (0..count as u64).map(moment).collect();
         moments.dedup();
         moments
@@ -107,7 +115,8 @@ impl Backtest {
     pub fn at(&self, at: SimTime, settings: &Question) -> Result<Moment, NowError> {
         let past = past::rebuild(self, at);
         let mut moment = Moment { samples: Vec::new(), unplaced: past.unplaced };
-        let submits: BTreeMap<JobId, SimTime> = past.live.waiting().map(|spec| (spec.id, spec.submit)).collect();
+        let submits: BTreeMap<JobId, SimTime> =
+            past.live.waiting().map(|spec| (spec.id, spec.submit)).collect();
         if submits.is_empty() {
             return Ok(moment);
         }
@@ -123,7 +132,9 @@ impl Backtest {
         let mut waits = past.recent_waits;
         waits.sort();
         let (median, longest) = (waits.get(waits.len() / 2).copied(), waits.last().copied());
-        for (index, job) in self.history.jobs.iter().enumerate().filter(|(_, job)| submits.contains_key(&job.spec.id)) {
+        for (index, job) in
+            self.history.jobs.iter().enumerate().filter(|(_, job)| submits.contains_key(&job.spec.id))
+        {
             let (id, submit, range) = (job.spec.id, job.spec.submit, ranges.get(&job.spec.id));
             let after = |wait: Option<SimDuration>| Some((submit + wait.unwrap_or_default()).max(at));
             moment.samples.push(Sample {

@@ -56,15 +56,26 @@ pub(super) fn rebuild(backtest: &Backtest, at: SimTime) -> Past {
     let count = running.len();
     // The largest parts go first, since small ones fit almost anywhere.
     running.sort_by_key(|(spec, _)| Reverse((spec.shape.parts().1.gpus, spec.shape.parts().1.cpus)));
-    let mut free: Vec<(Resources, GpuSet)> =
-        backtest.fleet.nodes().iter().map(|node| (node.capacity, GpuSet::first(node.capacity.gpus))).collect();
+    let mut free: Vec<(Resources, GpuSet)> = backtest
+        .fleet
+        .nodes()
+        .iter()
+        .map(|node| (node.capacity, GpuSet::first(node.capacity.gpus)))
+        .collect();
     for (spec, start) in running {
-        initial.running.extend(place(backtest, spec, &mut free).map(|placement| StartedJob { job: spec.id, start, placement }));
+        initial.running.extend(place(backtest, spec, &mut free).map(|placement| StartedJob {
+            job: spec.id,
+            start,
+            placement,
+        }));
     }
     initial.running.sort_by_key(|one| one.job);
-    present.retain(|(spec, start)| start.is_none() || initial.running.binary_search_by_key(&spec.id, |one| one.job).is_ok());
+    present.retain(|(spec, start)| {
+        start.is_none() || initial.running.binary_search_by_key(&spec.id, |one| one.job).is_ok()
+    });
 
-    let mut reported: Vec<Reported> = present.iter().map(|(spec, started)| reported(spec, *started)).collect();
+    let mut reported: Vec<Reported> =
+        present.iter().map(|(spec, started)| reported(spec, *started)).collect();
     reported.sort_by_key(|one| one.job);
     let unplaced = count - initial.running.len();
     let live = LiveCluster {
@@ -74,7 +85,10 @@ pub(super) fn rebuild(backtest: &Backtest, at: SimTime) -> Past {
         fleet: Arc::clone(&backtest.fleet),
         site: Arc::clone(&backtest.site),
         policy: backtest.policy.clone(),
-        jobs: present.into_iter().map(|(spec, _)| Job { truth: Truth::new(spec.limit), spec: Arc::new(spec) }).collect(),
+        jobs: present
+            .into_iter()
+            .map(|(spec, _)| Job { truth: Truth::new(spec.limit), spec: Arc::new(spec) })
+            .collect(),
         initial: Arc::new(initial),
         clock: backtest.clock(),
         assumptions: Vec::new(),
@@ -92,7 +106,9 @@ fn as_known(backtest: &Backtest, spec: &JobSpec, is_limit_assumed: bool, elapsed
     // The readers put the real runtime in place of a missing limit.
     if is_limit_assumed {
         let of_partition = match backtest.site.destination(&spec.terms) {
-            Destination::Partition(index) => backtest.site.partitions.get(index).and_then(|one| one.default_time.or(one.max_time)),
+            Destination::Partition(index) => {
+                backtest.site.partitions.get(index).and_then(|one| one.default_time.or(one.max_time))
+            }
             _ => None,
         };
         spec.limit = of_partition.unwrap_or(DAY.max(elapsed.saturating_mul(2)));
@@ -120,7 +136,9 @@ fn reported(spec: &JobSpec, started: Option<SimTime>) -> Reported {
 /// Puts a running job on the first nodes of its partition that have room.
 fn place(backtest: &Backtest, spec: &JobSpec, free: &mut [(Resources, GpuSet)]) -> Option<Placement> {
     let members = match backtest.site.destination(&spec.terms) {
-        Destination::Partition(index) => backtest.site.partitions.get(index).and_then(|one| one.nodes.as_ref()),
+        Destination::Partition(index) => {
+            backtest.site.partitions.get(index).and_then(|one| one.nodes.as_ref())
+        }
         _ => None,
     };
     let (mut left, each) = spec.shape.parts();
@@ -133,7 +151,12 @@ fn place(backtest: &Backtest, spec: &JobSpec, free: &mut [(Resources, GpuSet)]) 
         }
         let of_model = gpus.intersection(backtest.fleet.gpus_of_models(node, &spec.terms.gpu_models));
         if let Some(gpus) = of_model.lowest(each.gpus * parts) {
-            shares.push(NodeShare { node, cpus: each.cpus * parts, memory_mib: each.memory_mib * u64::from(parts), gpus });
+            shares.push(NodeShare {
+                node,
+                cpus: each.cpus * parts,
+                memory_mib: each.memory_mib * u64::from(parts),
+                gpus,
+            });
             left -= parts;
         }
     }

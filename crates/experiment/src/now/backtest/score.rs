@@ -43,15 +43,21 @@ pub struct Score {
 impl Score {
     /// The scores of the forecast and of the naive guess, both on the samples for which the forecast gave a time.
     pub fn of(samples: &[Sample]) -> Option<[Score; 2]> {
-        let answered: Vec<&Sample> = samples.iter().filter(|sample| sample.forecast.about.is_some()).collect();
-        Some([Score::of_one(&answered, |sample| sample.forecast)?, Score::of_one(&answered, |sample| sample.naive)?])
+        let answered: Vec<&Sample> =
+            samples.iter().filter(|sample| sample.forecast.about.is_some()).collect();
+        Some([
+            Score::of_one(&answered, |sample| sample.forecast)?,
+            Score::of_one(&answered, |sample| sample.naive)?,
+        ])
     }
 
     fn of_one(samples: &[&Sample], guess: fn(&Sample) -> Guess) -> Option<Score> {
         let secs = |time: SimTime| (time.as_micros() / 1_000_000) as i64;
-        let mut signed: Vec<i64> = samples.iter().filter_map(|one| Some(secs(guess(one).about?) - secs(one.started))).collect();
+        let mut signed: Vec<i64> =
+            samples.iter().filter_map(|one| Some(secs(guess(one).about?) - secs(one.started))).collect();
         let mut errors: Vec<u64> = signed.iter().map(|error| error.unsigned_abs()).collect();
-        let mut bounds: Vec<u64> = samples.iter().filter_map(|one| Some(secs(guess(one).latest?).abs_diff(secs(one.at)))).collect();
+        let mut bounds: Vec<u64> =
+            samples.iter().filter_map(|one| Some(secs(guess(one).latest?).abs_diff(secs(one.at)))).collect();
         let share = |count: usize| count as f64 / samples.len() as f64;
         let held = samples.iter().filter(|one| guess(one).latest.is_some_and(|latest| one.started <= latest));
         Some(Score {

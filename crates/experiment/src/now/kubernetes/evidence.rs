@@ -26,7 +26,13 @@ const QUOTED_CHARS: usize = 120;
 struct Found(BTreeMap<(UnknownKind, String, String), Vec<JobId>>);
 
 impl Found {
-    fn add(&mut self, kind: UnknownKind, sentence: String, command: &str, jobs: impl IntoIterator<Item = JobId>) {
+    fn add(
+        &mut self,
+        kind: UnknownKind,
+        sentence: String,
+        command: &str,
+        jobs: impl IntoIterator<Item = JobId>,
+    ) {
         self.0.entry((kind, sentence, command.to_owned())).or_default().extend(jobs);
     }
 }
@@ -56,7 +62,8 @@ pub(super) fn describe_command(label: &str) -> String {
 
 pub(super) fn other_schedulers(pods: &Pods) -> Option<String> {
     let names = pods.state.other_schedulers.iter().take(3).cloned().collect::<Vec<_>>().join(" and ");
-    (!names.is_empty()).then(|| format!("This cluster uses {names}, whose queues, quotas and gangs are not modeled."))
+    (!names.is_empty())
+        .then(|| format!("This cluster uses {names}, whose queues, quotas and gangs are not modeled."))
 }
 
 fn about_cluster(live: &LiveCluster, pods: &Pods, found: &mut Found) {
@@ -81,7 +88,9 @@ fn about_pod(pod: &PodState, job: JobId, found: &mut Found) {
     for Caveat { what, command, .. } in &pod.caveats {
         let (kind, sentence) = match command {
             Some(_) => (UnknownKind::Missing, format!("The pod uses {what} that the dump doesn't describe.")),
-            None => (UnknownKind::Unmodeled, format!("The pod uses {what}, which the forecast doesn't model.")),
+            None => {
+                (UnknownKind::Unmodeled, format!("The pod uses {what}, which the forecast doesn't model."))
+            }
         };
         found.add(kind, sentence, command.as_deref().unwrap_or_default(), [job]);
     }
@@ -105,24 +114,44 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Outcome, found: &m
         let is_soon = outcome.starts.get(&job).is_some_and(|at| *at <= live.initial.at + AT_ONCE);
         let reason = live.reported_reason(job);
         // A few nodes may have changed since the scheduler's last attempt.
-        let is_outdated = |kind: &str, nodes: usize| modeled.is_some() && is_modeled(kind) && 4 * nodes < state.nodes.len();
-        let unexplained = reported.obstacles.iter().find(|(kind, (nodes, _))| !own.obstacles.contains_key(*kind) && !is_outdated(kind, *nodes));
-        if let Some(nodes) = reported.nodes.filter(|nodes| *nodes > state.nodes.len() && state.unlisted_nodes.is_empty()) {
-            let sentence = format!("The scheduler saw {}, but the dump has {}.", counted(nodes, "node"), state.nodes.len());
+        let is_outdated =
+            |kind: &str, nodes: usize| modeled.is_some() && is_modeled(kind) && 4 * nodes < state.nodes.len();
+        let unexplained = reported
+            .obstacles
+            .iter()
+            .find(|(kind, (nodes, _))| !own.obstacles.contains_key(*kind) && !is_outdated(kind, *nodes));
+        if let Some(nodes) =
+            reported.nodes.filter(|nodes| *nodes > state.nodes.len() && state.unlisted_nodes.is_empty())
+        {
+            let sentence = format!(
+                "The scheduler saw {}, but the dump has {}.",
+                counted(nodes, "node"),
+                state.nodes.len()
+            );
             found.add(UnknownKind::Missing, sentence, GET_NODES, [job]);
         }
         let is_dump_partial = reported.nodes > Some(state.nodes.len()) && modeled.is_some();
-        if let Some((kind, (_, words))) = unexplained.filter(|_| !is_dump_partial && pod.nominated.is_none()) {
-            let sentence = format!("The scheduler reports \"{}\", which this dump doesn't explain.", quoted(words));
+        if let Some((kind, (_, words))) = unexplained.filter(|_| !is_dump_partial && pod.nominated.is_none())
+        {
+            let sentence =
+                format!("The scheduler reports \"{}\", which this dump doesn't explain.", quoted(words));
             found.add(UnknownKind::Reason, sentence, command_for(kind), [job]);
         } else if modeled.is_none() && pod.nominated.is_none() && !reason.is_empty() {
-            let sentence = format!("Kubernetes reports {}, but the pod fits on a node in this dump.", quoted(reason));
+            let sentence =
+                format!("Kubernetes reports {}, but the pod fits on a node in this dump.", quoted(reason));
             let command = if pod.message.is_empty() { GET_EVENTS } else { GET_ALL };
             found.add(UnknownKind::Reason, sentence, command, [job]);
-        } else if modeled.is_none() && pod.nominated.is_none() && submitted.get(&job).is_some_and(|at| *at + EXAMINED < live.initial.at) {
+        } else if modeled.is_none()
+            && pod.nominated.is_none()
+            && submitted.get(&job).is_some_and(|at| *at + EXAMINED < live.initial.at)
+        {
             let sentence = "The pod fits on a node, but no scheduler has placed it.";
             found.add(UnknownKind::Reason, sentence.to_owned(), GET_EVENTS, [job]);
-        } else if is_soon && outcome.preemptors.contains(&job) && pod.nominated.is_none() && !reason.is_empty() {
+        } else if is_soon
+            && outcome.preemptors.contains(&job)
+            && pod.nominated.is_none()
+            && !reason.is_empty()
+        {
             let sentence = "The pod could preempt others, but kube-scheduler hasn't nominated a node for it. \
                 Preemption may be turned off.";
             found.add(UnknownKind::Reason, sentence.to_owned(), "", [job]);
@@ -152,27 +181,58 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
         *amounts = amounts.plus(pods.spec(pod).requests);
         extended.add_all(&pods.spec(pod).extended());
         if pod.deleted.is_some_and(|deleted| removal(live, deleted).is_none()) {
-            let sentence = || format!("The pod {} is stuck terminating, and holds its resources until it is gone.", pod.label);
-            problems.entry((UnknownKind::Missing, "stuck")).or_insert_with(|| (sentence(), "", BTreeSet::new())).2.insert(node);
+            let sentence = || {
+                format!(
+                    "The pod {} is stuck terminating, and holds its resources until it is gone.",
+                    pod.label
+                )
+            };
+            problems
+                .entry((UnknownKind::Missing, "stuck"))
+                .or_insert_with(|| (sentence(), "", BTreeSet::new()))
+                .2
+                .insert(node);
         }
     }
     for ((listed, (amounts, extended)), place) in state.nodes.iter().zip(&used).zip(0..) {
         if !listed.node.allocatable.covers(amounts) || !listed.node.extended().covers(extended) {
-            let sentence = || format!("The pods on node {} request more than it has allocatable.", listed.node.name);
-            problems.entry((UnknownKind::Allocation, "over")).or_insert_with(|| (sentence(), GET_ALL, BTreeSet::new())).2.insert(place);
+            let sentence =
+                || format!("The pods on node {} request more than it has allocatable.", listed.node.name);
+            problems
+                .entry((UnknownKind::Allocation, "over"))
+                .or_insert_with(|| (sentence(), GET_ALL, BTreeSet::new()))
+                .2
+                .insert(place);
         }
     }
     for ((kind, _), (sentence, command, nodes)) in problems {
-        let accepts = |spec: &PodSpec| nodes.iter().any(|&place| spec.accepts(place, &state.nodes[place as usize].node));
+        let accepts = |spec: &PodSpec| {
+            nodes.iter().any(|&place| spec.accepts(place, &state.nodes[place as usize].node))
+        };
         let is_affected: Vec<bool> = state.specs.iter().map(|spec| accepts(spec)).collect();
-        found.add(kind, sentence, command, pods.pending().filter(|(pod, _)| is_affected[pod.spec]).map(|(_, job)| job));
+        found.add(
+            kind,
+            sentence,
+            command,
+            pods.pending().filter(|(pod, _)| is_affected[pod.spec]).map(|(_, job)| job),
+        );
     }
     // Devices that uncounted claims hold look free to the claims that are counted.
     let mut bound = state.pods.iter().filter(|pod| pod.node.is_some());
-    if let Some(holder) = bound.find(|pod| pod.caveats.iter().any(|caveat| caveat.what.starts_with("resource claims"))) {
-        let has_claims = |pod: &PodState| pods.spec(pod).extended().iter().any(|(name, _)| name.starts_with(switchyard_kube::CLAIM_PREFIX));
-        let sentence = format!("The devices that {} holds through resource claims aren't counted.", holder.label);
-        found.add(UnknownKind::Allocation, sentence, "", pods.pending().filter(|(pod, _)| has_claims(pod)).map(|(_, job)| job));
+    if let Some(holder) =
+        bound.find(|pod| pod.caveats.iter().any(|caveat| caveat.what.starts_with("resource claims")))
+    {
+        let has_claims = |pod: &PodState| {
+            pods.spec(pod).extended().iter().any(|(name, _)| name.starts_with(switchyard_kube::CLAIM_PREFIX))
+        };
+        let sentence =
+            format!("The devices that {} holds through resource claims aren't counted.", holder.label);
+        found.add(
+            UnknownKind::Allocation,
+            sentence,
+            "",
+            pods.pending().filter(|(pod, _)| has_claims(pod)).map(|(_, job)| job),
+        );
     }
 }
 
@@ -230,13 +290,17 @@ fn kind_of(words: &str) -> String {
 }
 
 fn is_modeled(kind: &str) -> bool {
-    kind.starts_with("Insufficient ") || kind == "Too many pods" || KINDS.iter().any(|(_, known)| *known == kind)
+    kind.starts_with("Insufficient ")
+        || kind == "Too many pods"
+        || KINDS.iter().any(|(_, known)| *known == kind)
 }
 
 fn command_for(kind: &str) -> &'static str {
     match kind.to_ascii_lowercase() {
         words if words.contains("volume") => "kubectl get pvc,pv -A -o json",
-        words if words.contains("claim") => "kubectl get resourceslices,deviceclasses,resourceclaims -A -o json",
+        words if words.contains("claim") => {
+            "kubectl get resourceslices,deviceclasses,resourceclaims -A -o json"
+        }
         _ if is_modeled(kind) => GET_ALL,
         _ => "",
     }
@@ -253,7 +317,13 @@ mod tests {
 
     #[test]
     fn messages_of_old_and_new_releases_name_the_same_obstacles() {
-        let kinds = |text| Message::parse(text).obstacles.into_iter().map(|(kind, (nodes, _))| (kind, nodes)).collect::<Vec<_>>();
+        let kinds = |text| {
+            Message::parse(text)
+                .obstacles
+                .into_iter()
+                .map(|(kind, (nodes, _))| (kind, nodes))
+                .collect::<Vec<_>>()
+        };
         let old = "0/5 nodes are available: 1 node(s) had taint {a: b}, that the pod didn't tolerate, 2 Insufficient \
             nvidia.com/gpu, 2 node(s) didn't match node selector.";
         let new = "0/5 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient nvidia.com/gpu, 2 node(s) \
@@ -262,6 +332,9 @@ mod tests {
         let expected = [("Insufficient nvidia.com/gpu", 2), ("node selector", 2), ("taint", 1)];
         assert_eq!(kinds(old), expected.map(|(kind, nodes)| (kind.to_owned(), nodes)));
         assert_eq!(kinds(new), kinds(old));
-        assert_eq!(Message::parse("0/1 nodes are available."), Message { nodes: Some(1), ..Message::default() });
+        assert_eq!(
+            Message::parse("0/1 nodes are available."),
+            Message { nodes: Some(1), ..Message::default() }
+        );
     }
 }

@@ -48,7 +48,12 @@ impl Pods {
         let mut scheduler = KubeScheduler::new(profile, play::nodes(live, self, &live.initial));
         for pod in &self.state.pods {
             if let Some(node) = pod.node {
-                let id = scheduler.add_bound_pod(Arc::clone(self.spec(pod)), node, live.initial.at, live.initial.at);
+                let id = scheduler.add_bound_pod(
+                    Arc::clone(self.spec(pod)),
+                    node,
+                    live.initial.at,
+                    live.initial.at,
+                );
                 if pod.deleted.is_some() {
                     scheduler.mark_terminating(id);
                 }
@@ -76,8 +81,12 @@ pub(super) fn attach(live: &mut LiveCluster, state: ClusterState) {
     live.assumptions.retain(|sentence| !is_for_slurm(sentence));
     live.assume("Each pod is equally likely to end at any time between now and its activeDeadlineSeconds.");
     live.assume(match (has_nodes, pods.state.profile) {
-        (false, _) => "Without a list of nodes, pods start in priority order on the nodes that running pods name.",
-        (true, None) => "kube-scheduler has its default settings. Add its KubeSchedulerConfiguration if it has one.",
+        (false, _) => {
+            "Without a list of nodes, pods start in priority order on the nodes that running pods name."
+        }
+        (true, None) => {
+            "kube-scheduler has its default settings. Add its KubeSchedulerConfiguration if it has one."
+        }
         (true, Some(_)) => "kube-scheduler has the settings of the KubeSchedulerConfiguration.",
     });
     live.evidence.clear();
@@ -97,10 +106,15 @@ pub(super) fn queue(live: &LiveCluster, pods: &Pods) -> Vec<Queued> {
         let reason = match messages.get(&pod.spec).cloned().flatten() {
             _ if !pod.gates.is_empty() => Some(Reason::Held),
             // Released output lists a pod that no node accepts as held, unless the scheduler has said why.
-            Some(_) if live.reported_reason(job).is_empty() && live.initial.held.contains(&job) => Some(Reason::Held),
-            Some(message) => {
-                Some(Reason::PodsPending { pods: 1, bound: 0, held: Resources::default(), message: Some(message) })
+            Some(_) if live.reported_reason(job).is_empty() && live.initial.held.contains(&job) => {
+                Some(Reason::Held)
             }
+            Some(message) => Some(Reason::PodsPending {
+                pods: 1,
+                bound: 0,
+                held: Resources::default(),
+                message: Some(message),
+            }),
             None => None,
         };
         Some(Queued { spec: Arc::clone(specs.get(&job)?), reason })
@@ -126,7 +140,11 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: &Reason, with_evidence
 
 /// What keeps the containers of a bound pod from running, as a sentence to follow the headline.
 pub(super) fn container_problem(live: &LiveCluster, job: JobId) -> Option<String> {
-    let (pod, _) = live.pods.as_ref()?.all().find(|(pod, own)| *own == Some(job) && !pod.container_problem.is_empty())?;
+    let (pod, _) = live
+        .pods
+        .as_ref()?
+        .all()
+        .find(|(pod, own)| *own == Some(job) && !pod.container_problem.is_empty())?;
     Some(format!(
         "Job {} is bound to a node and holds its resources, but a container is waiting with {}. Run `{}` for details.",
         pod.label,

@@ -147,9 +147,11 @@ impl Run<'_> {
     fn load(&mut self, live: &LiveCluster, case: &Case, jobs: &[Job]) -> BTreeSet<JobId> {
         let (pods, now) = (self.pods, live.initial.at);
         let jobs: BTreeMap<JobId, &Job> = jobs.iter().map(|job| (job.spec.id, job)).collect();
-        let [held, was_held] = [&case.initial, &*live.initial].map(|state| state.held.iter().collect::<BTreeSet<_>>());
+        let [held, was_held] =
+            [&case.initial, &*live.initial].map(|state| state.held.iter().collect::<BTreeSet<_>>());
         // The snapshot also holds pods that no node accepts, which is for the scheduler to find out.
-        let is_held = |pod: &PodState, job| held.contains(&job) && (!pod.gates.is_empty() || !was_held.contains(&job));
+        let is_held =
+            |pod: &PodState, job| held.contains(&job) && (!pod.gates.is_empty() || !was_held.contains(&job));
         pods.state.budgets.iter().for_each(|budget| self.scheduler.add_budget(budget.clone()));
         let mut queued = BTreeSet::new();
         for (index, (pod, id)) in pods.all().enumerate() {
@@ -157,13 +159,15 @@ impl Run<'_> {
                 continue;
             }
             let job = id.and_then(|id| jobs.get(&id));
-            let runtime = job.filter(|job| job.spec.limit < UNLIMITED).map(|job| Oracle::new().runtime(&job.truth));
+            let runtime =
+                job.filter(|job| job.spec.limit < UNLIMITED).map(|job| Oracle::new().runtime(&job.truth));
             let mut spec = Arc::clone(pods.spec(pod));
             if job.is_some_and(|job| job.spec.terms.nice == -i32::MAX) {
                 spec = Arc::new(PodSpec { priority: i32::MAX, preempts: false, ..PodSpec::clone(&spec) });
             }
             let guess = pod.lacks_deadline.then_some(index);
-            let mut known = Known { index, spec: Arc::clone(&spec), runtime, end: None, is_victim: false, guess };
+            let mut known =
+                Known { index, spec: Arc::clone(&spec), runtime, end: None, is_victim: false, guess };
             let own = if let Some(node) = pod.node {
                 let since = id.and_then(|id| live.started(id)).unwrap_or(SimTime::ZERO);
                 let own = self.scheduler.add_bound_pod(spec, node, since, now);

@@ -8,13 +8,16 @@ use switchyard_kube::{Amounts, DisruptionBudget};
 use switchyard_model::SimTime;
 
 use super::{Input, Kind};
-use crate::kubernetes::{ClusterState, Inventory, KubernetesError, ListedNode, ListedPod, Object, find_configuration, gpu_model, last_condition};
+use crate::kubernetes::{
+    ClusterState, Inventory, KubernetesError, ListedNode, ListedPod, Object, find_configuration, gpu_model,
+    last_condition,
+};
 use crate::parse::json::text;
-use crate::snapshot::{Result, SnapshotError};
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::exact::Exact;
 use crate::snapshot::record::Record;
 use crate::snapshot::waiting::NODE_SETS_MAX;
+use crate::snapshot::{Result, SnapshotError};
 
 const CPUS_MAX: u64 = u32::MAX as u64;
 
@@ -79,13 +82,20 @@ impl Objects {
         }
         let all: Vec<&ListedPod> = self.pods.iter().map(|(_, pod)| pod).collect();
         self.inventory.complete(&mut nodes, all.iter().copied());
-        let state = ClusterState::of(&nodes, &all, self.budgets, &self.inventory, self.configuration.as_ref());
+        let state =
+            ClusterState::of(&nodes, &all, self.budgets, &self.inventory, self.configuration.as_ref());
         input.pods = Some(state.map_err(|error| SnapshotError(error.to_string()))?);
 
-        let mut nodes: BTreeMap<String, _> =
-            nodes.into_iter().zip(records.into_values()).map(|((name, node), record)| (name.to_string(), (record, node))).collect();
-        let small: BTreeMap<String, _> =
-            self.pods.extract_if(.., |(_, pod)| is_small_service(pod)).map(|one| (one.1.label(), one)).collect();
+        let mut nodes: BTreeMap<String, _> = nodes
+            .into_iter()
+            .zip(records.into_values())
+            .map(|((name, node), record)| (name.to_string(), (record, node)))
+            .collect();
+        let small: BTreeMap<String, _> = self
+            .pods
+            .extract_if(.., |(_, pod)| is_small_service(pod))
+            .map(|one| (one.1.label(), one))
+            .collect();
         input.has_queue |= !small.is_empty();
         let mut unlisted = BTreeMap::new();
         for (record, service) in small.into_values() {

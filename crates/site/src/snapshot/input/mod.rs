@@ -90,7 +90,9 @@ impl Input {
             input.has_queue |= matches!(part, Part::Queue | Part::Bundle);
             if part == Part::Kubernetes && yaml::is_yaml(text) {
                 let read = yaml::each(name, text, &mut |entry, line| {
-                    objects.add(entry, Record::new(&file, line), &mut input, assumptions).map_err(|error| error.to_string())
+                    objects
+                        .add(entry, Record::new(&file, line), &mut input, assumptions)
+                        .map_err(|error| error.to_string())
                 });
                 read.map_err(|error| SnapshotError(error.to_string()))?;
                 continue;
