@@ -31,7 +31,7 @@ pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
         effort: args.effort,
         ..Question::default()
     };
-    let (mut samples, mut unplaced, mut bar) = (Vec::new(), 0, Bar::new("moments", moments.len() as u64));
+    let (mut samples, mut unplaced, bar) = (Vec::new(), 0, Bar::new("moments", moments.len() as u64));
     for (done, at) in (1..).zip(&moments) {
         let moment = backtest.at(*at, &settings)?;
         samples.extend(moment.samples);
