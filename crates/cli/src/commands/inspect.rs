@@ -1,5 +1,6 @@
 //! `switchyard inspect`: what a file is and what is in it.
 
+mod dump;
 mod hardware;
 
 use std::io::{BufRead, Cursor, Read as _};
@@ -23,8 +24,8 @@ use crate::{conf, fleet, load, open};
 pub(crate) struct InspectArgs {
     /// File or hardware preset to inspect, or `-` for standard input
     ///
-    /// Accepts a job trace, a list of pods or GPU nodes, a cluster description (YAML or JSON), a slurm.conf, or a
-    /// hardware file. The presets are dgx-a100, dgx-h100, dgx-b200, gb200-nvl72, and pcie.
+    /// Accepts a job trace, a list of pods or GPU nodes, a cluster description (YAML or JSON), a slurm.conf, a
+    /// kubectl dump, or a hardware file. The presets are dgx-a100, dgx-h100, dgx-b200, gb200-nvl72, and pcie.
     pub(crate) file: PathBuf,
 
     /// Print the results as JSON
@@ -71,6 +72,8 @@ pub(crate) fn run(args: &InspectArgs) -> Result<Exit, Failure> {
     let page = if args.hardware.is_given() || hardware::looks_like_hardware(&name, &head) {
         let bytes = open::rest_of(&args.file, Cursor::new(head).chain(input))?;
         args.hardware.page(&hardware::read(&name, &bytes)?, args.json)?
+    } else if args.format.from.is_none() && switchyard_workload::kubernetes::is_dump(&head) {
+        dump::page(&name, Box::new(Cursor::new(head).chain(input)), args.json)?
     } else if args.json {
         inspect_json::page(&name, &find(args, &name, head, input)?)?
     } else {
