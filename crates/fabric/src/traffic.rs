@@ -187,13 +187,18 @@ impl Fabric {
     /// Tries the GPUs, NVLink, and the network one at a time, and blames the one that lengthens the step the most.
     fn slowest_part(&self, model: &JobModel, ranks: &[Rank], gpus: u32) -> Option<Bottleneck> {
         let (hardware, plan) = (self.hardware(), &model.plan);
-        let on_one_nic =
-            |a: &Rank, b: &Rank| a.node == b.node && hardware.nic_of(a.gpu) == hardware.nic_of(b.gpu);
-        let ideal = hardware.healthy_speeds(ranks.chunk_by(on_one_nic).map(<[Rank]>::len).max()? as u32);
-        let baseline = plan.step(hardware, 1.0, |_| ideal).total();
-        let by_gpu = plan.step(hardware, plan.gpu.speed, |_| ideal).total();
+        // GPUs of the job that share a NIC with each other are part of its placement, not a bottleneck.
+        let healthy = Network { layout: &self.layout, faults: &Faults::default() };
+        let nics_only = Tracking { nics: true, uplinks: false };
+        let alone = Plan::new(healthy, &model.work, ranks, nics_only);
+        let ideal = |phase: &Phase| {
+            Phase::new(healthy, phase.exchange, ranks, nics_only)
+                .speeds(healthy, |link| load_on(&alone.links, link))
+        };
+        let baseline = plan.step(hardware, 1.0, ideal).total();
+        let by_gpu = plan.step(hardware, plan.gpu.speed, ideal).total();
         let by_nvlink = plan
-            .step(hardware, 1.0, |phase| Speeds { interconnect: phase.interconnect.speed, ..ideal })
+            .step(hardware, 1.0, |phase| Speeds { interconnect: phase.interconnect.speed, ..ideal(phase) })
             .total();
         let by_network = plan
             .step(hardware, 1.0, |phase| Speeds { interconnect: 1.0, ..self.current_speeds(phase) })
@@ -215,7 +220,8 @@ impl Fabric {
             let detail = format!("NVLink is running at {available:.0} of {nominal:.0} GB/s.{everyone}");
             Some(self.blame(slowest.part?, Cause::Degraded, available, nominal, detail))
         } else {
-            self.slowest_link(plan, ranks, ideal.network, &everyone)
+            let share = plan.phases.iter().flatten().map(|phase| ideal(phase).network).fold(1.0, f64::min);
+            self.slowest_link(plan, ranks, share, &everyone)
         }
     }
 
