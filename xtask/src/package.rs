@@ -10,7 +10,7 @@ use crate::run::{cargo, command, run, step};
 pub(crate) fn check() -> Outcome<PathBuf> {
     // Verifying would compile every crate again; `tidy` finds files that are included from outside a crate.
     step("Packaging the crates", "under a minute", || {
-        run(&mut cargo(&["package", "--workspace", "--locked", "--allow-dirty", "--no-verify", "--quiet"])
+        run(cargo(&["package", "--workspace", "--locked", "--allow-dirty", "--no-verify", "--quiet"])
             .args(["--exclude", "real-hosts"]))
     })?;
     step("Installing the command-line tool", "several minutes the first time", || {

@@ -1,5 +1,5 @@
 //! One replica on the loopback interface, which needs no root.
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, clippy::panic)]
 
 #[path = "../src/wire.rs"]
 mod wire;

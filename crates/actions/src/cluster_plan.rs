@@ -154,7 +154,7 @@ impl ClusterPlan {
         match field {
             Field::Hardware if text == "none" => self.hardware = None,
             Field::Hardware => {
-                self.hardware = Some(text.parse::<Hardware>().map_err(|error| error.to_string())?)
+                self.hardware = Some(text.parse::<Hardware>().map_err(|error| error.to_string())?);
             }
             Field::Nodes => self.nodes = optional(1, MOST_NODES)?,
             Field::Policy if text.is_empty() => self.policy = None,
@@ -168,7 +168,7 @@ impl ClusterPlan {
                 self.mix = Mix { kind: new.kind, load, ..old };
             }
             Field::Load => {
-                self.mix.load = words::whole(text.trim_end_matches('%'), Mix::LOADS.0, Mix::LOADS.1)?
+                self.mix.load = words::whole(text.trim_end_matches('%'), Mix::LOADS.0, Mix::LOADS.1)?;
             }
             Field::RunNodes => self.mix.run_nodes = optional(1, MOST_NODES)?,
             Field::RunDays => self.mix.run_days = words::whole(text, 1, Mix::MOST_DAYS)?,

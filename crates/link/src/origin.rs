@@ -237,7 +237,7 @@ impl Origin {
             }
             Base::Plan(planned) => {
                 let at_hand = files.import.filter(|_| !planned.files.is_empty()).map(Import::given);
-                let given = at_hand.unwrap_or_else(Given::default).matching(planned.files)?;
+                let given = at_hand.unwrap_or_default().matching(planned.files)?;
                 let mut source = RunSource::planned(&planned.plan, &given).map_err(
                     |_| "The link's settings are impossible with these files. Ask the sender for a new link.",
                 )?;

@@ -16,6 +16,15 @@ pub struct JobOption<T> {
     value: PhantomData<T>,
 }
 
+// Deriving these would require `T` to be `Copy`, although an option holds no value.
+impl<T> Clone for JobOption<T> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<T> Copy for JobOption<T> {}
+
 impl JobOption<u32> {
     /// The job's nodes come in groups of this many, and each group must fit in one block (Slurm: `--segment`).
     pub const SEGMENT: Self = Self::new("segment");

@@ -134,7 +134,7 @@ pub(super) fn mpirun(context: &Context<'_>, words: &[&str]) -> Printed {
             }
             match hosts.iter_mut().find(|(other, _)| other.id == node.id) {
                 Some((_, all)) => {
-                    *all = per_node.unwrap_or(all.saturating_add(slots)).min(node.capacity.cpus)
+                    *all = per_node.unwrap_or(all.saturating_add(slots)).min(node.capacity.cpus);
                 }
                 None => hosts.push((node, per_node.unwrap_or(slots).min(node.capacity.cpus))),
             }

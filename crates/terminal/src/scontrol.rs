@@ -103,7 +103,7 @@ fn order_jobs(
             Some(OrderError::IsSo) => {}
             Some(OrderError::HasEnded(_)) => failed("Job has already finished"),
             Some(OrderError::Runs(_) | OrderError::HasStarted(_)) => {
-                failed("Job is no longer pending execution")
+                failed("Job is no longer pending execution");
             }
             Some(OrderError::Waits(_)) => failed("Job is pending execution"),
             Some(error) => {

@@ -139,7 +139,7 @@ impl Site {
         for line in text.lines() {
             match line.split('\t').collect::<Vec<_>>()[..] {
                 ["partition", partition, qos] => {
-                    _ = quotas.partition_qos.insert(partition.into(), qos.into())
+                    _ = quotas.partition_qos.insert(partition.into(), qos.into());
                 }
                 ["over", qos] => _ = quotas.over_partition.insert(qos.into()),
                 ["limit", ref fields @ ..] => quotas.limits.extend(Quota::load(fields)),

@@ -76,7 +76,7 @@ pub(crate) fn cards_ui(
         {
             let height = node::height(card).min(rest.height() - for_step);
             card_area(ctx, "node card", take_top(&mut rest, height), |ui, rect| {
-                node::ui(ui, rect, card, &color, out)
+                node::ui(ui, rect, card, &color, out);
             });
             rest.min.y += GAP;
         }
@@ -91,7 +91,7 @@ pub(crate) fn cards_ui(
     }
     if let Some((card, rect)) = cards.strip.as_ref().zip(places.strip) {
         card_area(ctx, "progress strip", inset(rect), |ui, rect| {
-            strip::ui(ui, rect, card, color(card.color))
+            strip::ui(ui, rect, card, color(card.color));
         });
     }
     (has_controls && !cards.trail.is_empty()).then(|| trail_ui(ctx, &cards.trail, free, out))

@@ -113,7 +113,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
     };
     let story = story(world, Context { scenario: &Scenario::yard(5), baseline, previous: None });
     let cost = story.as_ref().and_then(|story| story.cost.clone());
-    let caption = inspector.as_ref().map(Caption::of_selection).or(story);
+    let caption = inspector.as_ref().map(|view| Caption::of_selection(view, None)).or(story);
     let view = PageView {
         cards: Cards::default(),
         state,

@@ -19,6 +19,7 @@ use crate::slurm_conf::fleet_of;
 const HEAD: usize = 256 << 10;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(clippy::large_enum_variant, reason = "there is only one for each file")]
 pub enum Kind {
     Trace(TraceReport),
     /// It describes a cluster, or a part of one; the files beside it decide which.

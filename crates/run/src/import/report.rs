@@ -61,6 +61,7 @@ pub struct TraceReport {
 
 /// What a script is told of the files that came last.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[allow(clippy::large_enum_variant, reason = "there is only one for each file")]
 pub enum ImportView {
     /// None of them could be read.
     Failed { file: String, sentence: String },

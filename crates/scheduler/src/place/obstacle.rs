@@ -110,18 +110,14 @@ impl Layout {
         let nodes = counted(need.nodes, "node");
         let Some(blocks) = self.blocks() else { return format!("{nodes} in one tree of switches") };
         let Segments { size, spread, consolidate } = need.segments;
-        if size > 0 {
+        if let Some(segments) = need.nodes.checked_div(size) {
             let options = match (spread, consolidate) {
                 (false, false) => "",
                 (true, false) => " in separate blocks",
                 (false, true) => " in one common block",
                 (true, true) => " in separate base blocks of one larger block",
             };
-            return format!(
-                "{} of {}{options}",
-                counted(need.nodes / size, "segment"),
-                counted(size, "node")
-            );
+            return format!("{} of {}{options}", counted(segments, "segment"), counted(size, "node"));
         }
         let bounds = blocks.bounds(need.nodes);
         let inner = format!("at most {} blocks of {}", bounds.most_inner, bounds.inner_width * blocks.base);

@@ -102,7 +102,7 @@ impl Ledger {
         if wanted.is_empty() || spec.terms.exclusive {
             return;
         }
-        if let Some(place) = placement.nodes().map(|node| node.index()).find(lacks) {
+        if let Some(place) = placement.nodes().map(switchyard_model::NodeId::index).find(lacks) {
             let sentence = "The generic resources of running jobs don't fit their nodes";
             assumptions.gap(GapKind::Allocation, Affects::Node(&nodes[place].name), sentence, "");
         } else if spec.add_resources(&wanted).is_ok() {

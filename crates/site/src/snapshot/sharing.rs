@@ -64,7 +64,7 @@ pub(super) fn oversubscribe(
         let own = configured.iter().flat_map(|site| &site.partitions).find(|one| *one.name == *name);
         match own.filter(|_| record.has("IsConfigured")).map(|one| &one.nodes) {
             Some(Some(all)) => {
-                members.extend(all.iter().map(|node| node.index()).filter(|&place| place < counts.len()))
+                members.extend(all.iter().map(|node| node.index()).filter(|&place| place < counts.len()));
             }
             Some(None) => members.extend(0..counts.len()),
             None => {}

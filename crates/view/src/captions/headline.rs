@@ -40,7 +40,7 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
 pub fn inside_node(world: &World, node: NodeId, has_touch: bool) -> Caption {
     let (name, click) = (node_name(world.fleet(), node), if has_touch { "Tap" } else { "Click" });
     let hint = format!("{click} a part to see what it does, or to break it.");
-    let (title, body) = match world.fabric().map(|fabric| fabric.hardware()) {
+    let (title, body) = match world.fabric().map(switchyard_fabric::Fabric::hardware) {
         Some(hardware) if !hardware.has_nvlink() => {
             (format!("The GPUs in {name} talk over PCIe, without NVSwitches."), hint)
         }

@@ -73,7 +73,7 @@ fn aborted(world: &World, fabric: &Fabric, part: Part, at: SimTime, happened: &s
 
 /// The largest job that waits for this part.
 fn slowed(world: &World, fabric: &Fabric, part: Part, happened: &str) -> Option<Caption> {
-    let running = world.agents().iter().flat_map(|agent| agent.running()).map(|part| part.job);
+    let running = world.agents().iter().flat_map(switchyard_sim::Agent::running).map(|part| part.job);
     let slow: BTreeSet<JobId> = running.filter(|job| fabric.rate(*job) < Rate::NOMINAL).collect();
     let waits = |(_, traffic): &(JobId, Traffic)| {
         traffic.bottleneck.as_ref().is_some_and(|found| found.part == Some(part))

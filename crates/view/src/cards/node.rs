@@ -28,7 +28,11 @@ impl NodeCard {
     pub(super) fn of(world: &World, colors: &JobColours, node: NodeId, selected: Option<JobId>) -> Self {
         let (slots, has_gpus) = (Slots::of(world, node), shows_gpus(world.fleet(), node));
         let capacity = world.fleet().node(node).map(|node| node.capacity).unwrap_or_default();
-        let title = match world.fabric().filter(|_| capacity.gpus > 0).map(|fabric| fabric.hardware()) {
+        let title = match world
+            .fabric()
+            .filter(|_| capacity.gpus > 0)
+            .map(switchyard_fabric::Fabric::hardware)
+        {
             Some(hardware) => hardware.title.to_string(),
             None if has_gpus => {
                 format!("{}, {}", counted(capacity.gpus.into(), "GPU"), counted(capacity.cpus.into(), "CPU"))

@@ -188,7 +188,7 @@ fn carried(
     view: &mut InspectorView,
     rate: impl Fn(&switchyard_fabric::Traffic) -> Option<f64>,
 ) {
-    let jobs = world.agents().get(node.index()).into_iter().flat_map(|agent| agent.running());
+    let jobs = world.agents().get(node.index()).into_iter().flat_map(switchyard_sim::Agent::running);
     let rates: Vec<(JobId, f64)> =
         jobs.filter_map(|part| Some((part.job, rate(&fabric.traffic(part.job)?)?))).collect();
     if rates.is_empty() {
