@@ -7,12 +7,19 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-/** A GPU in the fifth of eight racks, on a page of 1280 by 720. */
+/** @type {[number, number]} A GPU in the fifth of eight racks, on a page of 1280 by 720. */
 const GPU = [583, 230];
 
-const middle = ([left, top, right, bottom]) => [(left + right) / 2, (top + bottom) / 2];
+/**
+ * @param {number[]} [rect]
+ * @returns {[number, number]}
+ */
+const middle = ([left, top, right, bottom] = []) => [(left + right) / 2, (top + bottom) / 2];
 
-/** Waits until the open node's parts have their labels, and returns them by their text. */
+/**
+ * Waits until the open node's parts have their labels, and returns them by their text.
+ * @param {import('./harness/visit.mjs').Visit} visited
+ */
 async function partLabels(visited) {
   await visited.settle();
   const state = await visited.until('the parts are named', (now) =>
@@ -77,8 +84,9 @@ test('a job with a slow NIC shows its traffic, its bottleneck and its time per s
 });
 
 test('with reduced motion on a phone, the whole node is in view at once and its labels stay apart', async (t) => {
-  const settings = { viewport: { width: 390, height: 844 }, reducedMotion: 'reduce', colorScheme: 'light' };
-  const visited = await visitReady(t, { settings });
+  const visited = await visitReady(t, {
+    settings: { viewport: { width: 390, height: 844 }, reducedMotion: 'reduce', colorScheme: 'light' },
+  });
   await visited.act({ open_node: 0 });
   await partLabels(visited);
   const { placed_labels: labels, notes } = (await visited.state()).captions;

@@ -9,7 +9,7 @@ use switchyard_model::SimTime;
 use switchyard_run::compare::Subject;
 use switchyard_run::import::Import;
 use switchyard_run::input_file::{InputFile, joint_checksum};
-use switchyard_run::planner::{Given, Planned};
+use switchyard_run::planner::Planned;
 use switchyard_run::run_source::{BrowserClock, JobSource, RunSource};
 use switchyard_run::slurm_conf::SiteImport;
 use switchyard_sim::{Command, Scenario, WorkloadSource};

@@ -47,6 +47,7 @@ export interface State {
   compare: { stage: 'idle' | 'running' | 'done'; words: string; command: string; tables: string[][][] };
   incident: { number: string; step: string; ready: boolean } | null;
   lab: { name: string; step: string; ready: boolean } | null;
+  hardware: { open: number | null; network: { job: number | null; flows: number } | null };
   captions: {
     title: string;
     body: string;

@@ -224,8 +224,10 @@ impl Mix {
             drawn[YARD_BURST + index].spec.submit.since(drawn[YARD_BURST].spec.submit).as_secs_f64()
         };
         let scale = later_work / demand / arrival(total - burst);
+        // Reading a jobs file moves its first job to time zero, so a saved mix only repeats if it starts there.
+        let first = if self.training_time().is_some() { 1.0 } else { 0.0 };
         let submit = |index: usize| match index.checked_sub(burst) {
-            None => 1.0 + (BURST_SECS - 1.0) * index as f64 / burst as f64,
+            None => first + (BURST_SECS - first) * index as f64 / burst as f64,
             Some(later) => BURST_SECS + scale * arrival(later + 1),
         };
         let end = self.training_time().map_or(f64::INFINITY, SimDuration::as_secs_f64);
