@@ -27,6 +27,15 @@ test('all scenarios and labs of the repository and the manual are valid', () => 
   for (const page of ['scenario.md', 'labs.md', 'checking.md']) assert.equal(errors(example(page)), '', page);
 });
 
+test('the hardware presets are valid, and a mistake in one is found', () => {
+  const validate = new Ajv({ strict: true }).compile(JSON.parse(read('docs/hardware.schema.json')));
+  const folder = 'crates/fabric/presets/';
+  const presets = readdirSync(new URL(folder, ROOT)).map((name) => JSON.parse(read(folder + name)));
+  assert.equal(presets.length, 5);
+  for (const preset of presets) assert.ok(validate(preset), JSON.stringify(validate.errors));
+  assert.ok(!validate({ base: 'dgx-h100', network: { nics: 'eight' } }));
+});
+
 test('a mistake is found at its place', () => {
   for (const [page, right, wrong, place] of [
     ['scenario.md', '"version": 1', '"version": 2', 'data/version'],
