@@ -78,12 +78,31 @@ async function film(browser, address, name, { from, seconds, acts }) {
   await context.close();
 }
 
+/** @type {Record<string, (visited: Visit) => Promise<void>>} What is done on the first screen before each picture is taken. */
+const PICTURES = {
+  'yard.png': async (visited) => {
+    await visited.act('kill_node');
+    await visited.runTo(960);
+    await visited.until('the baseline', (state) => state.baseline?.at_micros === 960e6);
+    await visited.untilCaption(/back in the queue/);
+  },
+  'node.png': async (visited) => {
+    await visited.act({ open_node: 9 });
+    await visited.untilNote(/NVSwitches/);
+  },
+  'traffic.png': async (visited) => {
+    await visited.act({ do: { inject: { fault: 'nic_slow', node: 'n12', nic: 5 } } });
+    await visited.press('Show traffic');
+    await visited.untilNote(/Bottleneck/);
+  },
+};
+
 /**
- * The page after Kill a node, with the job back in the queue.
  * @param {import('playwright-core').Browser} browser
  * @param {string} address
+ * @param {string} name
  */
-async function yard(browser, address) {
+async function picture(browser, address, name) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
   await page.addInitScript(allowSkippingTime);
   await page.addInitScript(deferDrawing);
@@ -91,12 +110,9 @@ async function yard(browser, address) {
   const visited = new Visit(page, []);
   await visited.ready();
   await visited.pauseAt(600);
-  await visited.act('kill_node');
-  await visited.runTo(960);
-  await visited.until('the baseline', (state) => state.baseline?.at_micros === 960e6);
-  await visited.untilCaption(/back in the queue/);
+  await PICTURES[name](visited);
   await visited.settle();
-  await writeFile(new URL('yard.png', DOCS), await visited.shot('yard'));
+  await writeFile(new URL(name, DOCS), await visited.shot(name.replace('.png', '')));
   await page.close();
 }
 
@@ -106,14 +122,14 @@ function gantt() {
   execFileSync(CLI[0], [...CLI.slice(1), ...replay], { cwd: new URL('samples', DOCS) });
 }
 
-const all = ['schedule.svg', 'yard.png', ...Object.keys(FILMS)];
+const all = ['schedule.svg', ...Object.keys(PICTURES), ...Object.keys(FILMS)];
 const wanted = process.argv.length > 2 ? process.argv.slice(2) : all;
 if (!wanted.every((name) => all.includes(name))) throw new Error(`Choose among ${all.join(', ')}.`);
 const site = await serveSite();
 const browser = await launch();
 for (const name of wanted) {
   if (name === 'schedule.svg') gantt();
-  else if (name === 'yard.png') await yard(browser, site.address);
+  else if (name in PICTURES) await picture(browser, site.address, name);
   else await film(browser, site.address, name, FILMS[name]);
 }
 await browser.close();

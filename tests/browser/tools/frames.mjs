@@ -1,5 +1,5 @@
 // How soon the page is there, and what a frame costs the processor without the graphics card: for docs/performance.md.
-// cargo xtask dist && node tests/browser/tools/frames.mjs
+// cargo xtask dist && node tests/browser/tools/frames.mjs [TEXT]     TEXT selects the runs whose names contain it
 
 import { launch } from '../harness/browser.mjs';
 import { timeFrames } from '../harness/clock.mjs';
@@ -9,7 +9,9 @@ import { Visit } from '../harness/visit.mjs';
 const FRAMES = 400;
 /** @type {(nodes: number) => typeof dropped} */
 const yard = (nodes) => async (visited) => {
-  await visited.act({ new_run: { seed: 5, nodes } });
+  await visited.page.evaluate((link) => window.wasmBindings.switchyard_open_link(link), `v=1&hardware=dgx-h100&nodes=${nodes}`);
+  await visited.until('the cluster', (state) => state.nodes.length === nodes);
+  await visited.act('play');
   return nodes / 8;
 };
 /** @type {typeof dropped} */
@@ -17,11 +19,24 @@ const withCharts = async (visited) => {
   await visited.act({ open_tab: 'charts' });
   return yard(128)(visited);
 };
-/** @type {[string, typeof dropped][]} */
+/** @param {Visit} visited */
+const openNode = (visited) => visited.act({ open_node: 9 });
+/** Selects a job on several nodes, unless one is selected already. @param {Visit} visited */
+async function showTraffic(visited) {
+  for (let job = (await visited.state()).finished + 1; !(await visited.state()).hardware.network; job += 1) {
+    await visited.act({ select: { job } });
+    await visited.frames(5);
+  }
+}
+/** @type {[string, typeof dropped, ((visited: Visit) => Promise<unknown>)?][]} A name, how the run begins, and what is looked at. */
 const RUNS = [
   ['1,024 GPUs', yard(128)],
   ['1,024 GPUs, with Details open', withCharts],
+  ['1,024 GPUs, with a node open', yard(128), openNode],
+  ['1,024 GPUs, with traffic', yard(128), showTraffic],
   ['16,384 GPUs', yard(2048)],
+  ['16,384 GPUs, with a node open', yard(2048), openNode],
+  ['16,384 GPUs, with traffic', yard(2048), showTraffic],
   ['a dropped trace of 10,000 jobs', dropped],
 ];
 /** @type {[string, import('../harness/types.js').Intent][]} */
@@ -29,13 +44,14 @@ const PACES = [['paused', 'pause'], ['a minute a second', { set_speed: 60 }], ['
 
 const site = await serveSite({ brotli: true });
 const browser = await launch();
-for (const link of ['', '#v=1&lab=backfill']) {
+const wanted = process.argv[2];
+for (const link of wanted ? [] : ['', '#v=1&lab=backfill']) {
   const times = [];
   for (let visit = 0; visit < 5; visit += 1) times.push((await start(link)).toFixed(2));
   console.log(`First picture of /${link} after the last byte: ${times.join(', ')} s.\n`);
 }
 console.log('| run | time | median ms | 95 of 100 frames within | draw calls | reached |\n|---|---|---|---|---|---|');
-for (const [run, begin] of RUNS) {
+for (const [run, begin, look] of RUNS.filter(([name]) => name.includes(wanted ?? ''))) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
   const page = await context.newPage();
   await timeFrames(page);
@@ -49,6 +65,7 @@ for (const [run, begin] of RUNS) {
   await visited.act('kill_node');
   await visited.until('the baseline is there', (state) => state.baseline !== null, 300_000);
   for (const [pace, intent] of PACES) {
+    await look?.(visited);
     await visited.act(intent);
     if (intent !== 'pause') await visited.act('play');
     await visited.frames(60);
