@@ -53,7 +53,7 @@ pub(crate) fn of(
 
 /// The repair time to use if `--repair` is left out and the usual default would make no sense.
 ///
-/// On a large cluster some node is always under repair, so a job that needs all of them would never restart. Whoever simulates
+/// On a large cluster some node is always under repair, so a job that needs all of them would never restart. A user who simulates
 /// just that one job wants to know what failures cost it, which is what the published ETTR formulas answer.
 pub(crate) fn implied_repair(
     args: &ConditionArgs,
@@ -68,7 +68,7 @@ pub(crate) fn implied_repair(
         || matches!(job.spec.shape, Shape::Nodes { nodes, .. } if nodes as usize >= fleet.nodes().len());
     (needs_every_node && args.has_failures() && args.repair.is_none() && args.spares.is_none()).then(|| {
         said.say(
-            "The job needs every node, so failed nodes are assumed to be replaced at once (--repair 0). Use --repair typical to wait for repairs."
+            "The job needs every node, so failed nodes are assumed to be replaced immediately (--repair 0). Use --repair typical to wait for repairs."
                 .to_owned(),
         );
         Repair::Fixed(SimDuration::ZERO)
@@ -82,7 +82,7 @@ fn check_combination(args: &ConditionArgs) -> Result<(), Failure> {
     } else if args.checkpoint_write.is_some() && args.checkpoint.is_none() {
         "--checkpoint-write requires --checkpoint, the time between checkpoints"
     } else if args.failure_rate.is_some() && args.fault_trace.is_some() {
-        "--failure-rate and --fault-trace both say when nodes fail; use only one of them"
+        "--failure-rate and --fault-trace can't be used together"
     } else if args.lemons.is_some() && args.failure_rate.is_none() {
         "--lemons requires --failure-rate"
     } else if args.repair.is_some() && !args.has_failures() {
@@ -103,7 +103,7 @@ pub(crate) fn profiles(text: &str) -> Result<Profiles, Failure> {
     text.parse().map_err(|error| Failure::Question(format!("--profiles: {error}")))
 }
 
-/// These settings, with those replaced that the options give.
+/// Overrides these settings with the options that were given.
 pub(crate) fn reliability(
     mut reliability: Reliability,
     args: &ConditionArgs,

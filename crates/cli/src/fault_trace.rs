@@ -42,8 +42,9 @@ pub(crate) fn read(text: &str, fleet: &Fleet) -> Result<Vec<RecordedFault>, Stri
                 .ok_or_else(|| wrong(name, "a number of days since the first submission"))
         };
         let node = cell("node").parse().ok().map(NodeId).or_else(|| by_name.get(cell("node")).copied());
-        let node =
-            node.ok_or_else(|| wrong("node", "a number from 0 or the name of a node in the cluster"))?;
+        let node = node.ok_or_else(|| {
+            wrong("node", "a node number (starting at 0) or the name of a node in the cluster")
+        })?;
         let (start, end) = (day("start_day")?, day("end_day")?);
         if end < start {
             return Err(wrong("end_day", "at least start_day"));

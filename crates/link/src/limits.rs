@@ -35,6 +35,8 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
     let nodes = match &link.origin.base {
         Base::Yard(nodes) => u64::from(*nodes),
         Base::Plan(planned) if planned.files.is_empty() => planned.plan.nodes.unwrap_or(DEFAULT_NODES).into(),
+        // The only built-in lab with more than 256 nodes.
+        Base::Lab(name) if &**name == "scale" => MOST_NODES,
         Base::Lab(_) | Base::Incident(_) => 256,
         Base::Plan(_) | Base::Trace(..) => MOST_NODES,
         Base::Scenario(scenario) => check_scenario(scenario, &mut commands)?,

@@ -39,7 +39,7 @@ impl Origin {
     }
 }
 
-/// The run at the moment that is shown, as text for a mail or a bug report.
+/// The run at the moment that is shown, as text for an email or a bug report.
 pub fn report(origin: Option<&Origin>, world: &World) -> String {
     let name = match origin.map(|origin| &origin.base) {
         Some(Base::Yard(_)) => "built-in cluster".to_owned(),

@@ -94,7 +94,7 @@ impl Progress {
         self
     }
 
-    /// Makes a new attempt spend `time` on restarting before it computes.
+    /// Makes a new attempt spend `time` restarting before it computes.
     #[must_use]
     pub const fn with_restart(mut self, time: SimDuration) -> Self {
         self.rhythm.restart = time;

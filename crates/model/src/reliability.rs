@@ -9,6 +9,7 @@ use crate::{FailureCause, JobSpec, NodeId, Progress, SimDuration, SimTime, Site}
 
 /// The seconds in 1,000 node-days, the unit of failure rates.
 pub(crate) const RATE_UNIT_SECS: f64 = 1_000.0 * 86_400.0;
+const MAX_FAILURES_PER_REPAIR: f64 = 10_000.0;
 /// At this rate, every node fails about four times an hour.
 const MAX_RATE: f64 = 100_000.0;
 const MAX_LEMON_FACTOR: f64 = 1_000.0;
@@ -201,6 +202,16 @@ impl Reliability {
             Repair::Typical => TYPICAL_REPAIR,
             Repair::Fixed(time) | Repair::Median(time) => time,
         };
+        // Failures during a repair are drawn and then discarded, so their number has to be bounded.
+        let lemons = if self.lemon_share > 0.0 { self.lemon_factor } else { 1.0 };
+        if self.failure_rate / 1_000.0 * lemons * self.repair.mean().as_secs_f64() / 86_400.0
+            > MAX_FAILURES_PER_REPAIR
+        {
+            return refuse(
+                "failure_rate",
+                "is so high for this repair time that nodes would almost never be up",
+            );
+        }
         let durations = [
             ("repair", repair),
             ("checkpoint_secs", self.checkpoint.unwrap_or_default()),

@@ -51,7 +51,7 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: 
             for (label, about, intent) in [
                 (
                     "New cluster",
-                    "Start over with a different cluster size or workload",
+                    "Describe your own cluster, and see what a change would do",
                     Intent::ShowNewCluster(true),
                 ),
                 ("Submit a job", "Add your own job to the queue", Intent::ShowSubmitJob(true)),

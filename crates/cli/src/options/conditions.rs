@@ -34,7 +34,7 @@ pub(crate) struct ConditionArgs {
     /// How long a failed node is down: typical, a duration such as 0 or 4h, or median:DURATION
     ///
     /// The default, typical, has a median of 20 hours and a long tail; with --fault-trace, it uses the recorded times. 0 replaces
-    /// failed nodes at once, and is the default if the workload is a single job that needs every node.
+    /// failed nodes immediately, and is the default if the workload is a single job that needs every node.
     #[arg(long, value_name = "TIME", value_parser = repair, help_heading = HEADING)]
     pub(crate) repair: Option<Repair>,
 

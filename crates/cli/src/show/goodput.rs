@@ -52,14 +52,14 @@ const fn stop_key(stopped: Stopped) -> &'static str {
     }
 }
 
-/// Why a run was given up, and which options would help. `None` if it finished, or stopped when it was asked to.
+/// Why a run was abandoned, and which options would help. `None` if it finished, or stopped when it was asked to.
 pub(crate) fn given_up(stopped: Option<Stopped>) -> Option<String> {
     let stopped = stopped.filter(|stopped| *stopped != Stopped::Until)?;
     let advice = match stopped {
         Stopped::NoProgress { .. } => {
             " Use a shorter --checkpoint interval, --checkpoint-write time or --restart time."
         }
-        Stopped::TooFewNodes { .. } => " Add nodes, or use --repair 0 to replace failed nodes at once.",
+        Stopped::TooFewNodes { .. } => " Add nodes, or use --repair 0 to replace failed nodes immediately.",
         Stopped::TooManyFailures { .. } => " Use a lower --failure-rate or a shorter workload.",
         _ => "",
     };
@@ -140,7 +140,7 @@ fn failures(reliability: &Reliability, seed: u64) -> String {
 
 fn repair(reliability: &Reliability) -> String {
     match reliability.repair {
-        Repair::Fixed(time) if time.is_zero() => "0 s (failed nodes are replaced at once)".to_owned(),
+        Repair::Fixed(time) if time.is_zero() => "0 s (failed nodes are replaced immediately)".to_owned(),
         Repair::Fixed(time) => time.to_string(),
         Repair::Median(median) => {
             format!("median {}, mean {}", length(median), length(reliability.repair.mean()))

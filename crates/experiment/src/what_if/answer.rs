@@ -280,7 +280,7 @@ pub(super) fn of_change(
     let mut notes = notes(study, &labels, runs);
     if let Change::Hardware(_) = change {
         notes.push(
-            "Assumed: computing speeds up with the GPU's peak TFLOP/s. Real jobs often gain less.".to_owned(),
+            "This assumes that compute scales with peak TFLOP/s. Real jobs often gain less.".to_owned(),
         );
     }
     let change = Some(Question::Change(change.clone()).to_string());
@@ -298,7 +298,7 @@ fn notes(study: &Study, labels: &[String; 2], runs: &[Vec<Measures>; 2]) -> Vec<
             notes.push(format!(
                 "{label}: the training run was stopped unfinished in {} of {count} runs, so its time is a lower bound.", unfinished(runs) ));
         } else if let Some(why) = runs.iter().find_map(|run| run.stopped.as_ref()) {
-            notes.push(format!("{label}: a run was given up, so its metrics are incomplete. {why}"));
+            notes.push(format!("{label}: a run was stopped early, so its metrics are incomplete. {why}"));
         }
     }
     let timed_out = runs.each_ref().map(|runs| mean(runs, |run| run.timed_out as f64));

@@ -25,7 +25,7 @@ pub struct Measures {
     pub never_started: usize,
     pub why_never: Option<String>,
     pub timed_out: u64,
-    /// Why the replay was given up, if it was.
+    /// Why the replay stopped early, if it did.
     pub stopped: Option<String>,
     pub training: Option<Training>,
 }
@@ -33,7 +33,7 @@ pub struct Measures {
 /// How the training run went.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Training {
-    /// From its submission to its end, or until it was given up.
+    /// From its submission to its end, or until the replay stopped.
     pub secs: f64,
     pub is_finished: bool,
     pub ettr: f64,
@@ -131,7 +131,7 @@ impl Metric {
 }
 
 impl Measures {
-    /// `until` is given if the workload has a training run, and says when that is given up.
+    /// `until` is given if the workload has a training run, and says when to stop waiting for it.
     pub(super) fn of(
         cluster: &Cluster,
         workload: &Workload,

@@ -29,7 +29,7 @@ pub use resize::MOST_NODES;
 
 /// Later runs of a trace shift its submit times by up to this much, so that they show how much of a difference is chance.
 const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
-/// A training run is given up after this many times its failure-free length.
+/// A training run is stopped after this many times its failure-free length.
 const PATIENCE: u64 = 4;
 
 /// Where the jobs of each run come from.

@@ -100,7 +100,7 @@ pub(super) fn fewest_nodes(
         let most = count(sizes.last().map_or(now, |size| size.0), "node");
         return Ok(Answer {
             headline: format!("Even {most} can't keep the 95th percentile wait under {wait}."),
-            detail: "Something other than the number of nodes holds these jobs back.".to_owned(),
+            detail: "The search stops at that size. Try a longer wait or another change.".to_owned(),
             curve: Some(curve),
             method: answer::method(study, &baseline),
             ..Answer::default()

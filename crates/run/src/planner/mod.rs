@@ -252,7 +252,7 @@ impl Planner {
         Some(command::line(&self.plan, &self.given(), &self.cluster().ok()?, &self.question().ok()?))
     }
 
-    /// The answer and the command as text, for a mail.
+    /// The answer and the command as text, for an email.
     pub fn report(&self) -> String {
         let answer = if let Stage::Done(answer) = &self.stage { Some(answer.to_string()) } else { None };
         answer.into_iter().chain(self.command()).collect::<Vec<_>>().join("\n")

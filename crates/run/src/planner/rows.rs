@@ -108,7 +108,7 @@ impl Form<'_> {
             if has_own_nodes { "As in your files" } else { "Generic" },
             "placement doesn't affect speed",
         );
-        let about = "The GPUs and the network. They decide how fast a job runs where it is placed.";
+        let about = "The GPUs and the network. They determine how a job's placement affects its speed.";
         rows.push(self.choice_row(
             Field::Hardware,
             "Hardware",

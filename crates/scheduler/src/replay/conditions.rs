@@ -17,7 +17,7 @@ pub struct Conditions {
     pub reliability: Reliability,
     /// Decides which nodes fail, and when.
     pub seed: u64,
-    /// Faults and repairs of single parts of `hardware`. Those at the same moment apply in this order.
+    /// Faults and repairs of individual parts of `hardware`. Those at the same moment apply in this order.
     pub part_faults: Vec<PartFault>,
     /// When to stop the replay, even if jobs are left.
     pub until: Option<SimTime>,
@@ -103,7 +103,7 @@ impl fmt::Display for Stopped {
             }
             Stopped::TooFewNodes { job, waited, down } => write!(
                 f,
-                "Job {job} would practically never finish: it waited {waited} for enough healthy nodes, and {down} are still under repair."
+                "Job {job} would practically never finish: it waited {waited} for enough healthy nodes, with {down} still under repair."
             ),
             Stopped::FailedPart { job } => {
                 write!(f, "Job {job} can't finish, because it needs a failed part that is never repaired.")

@@ -99,7 +99,7 @@ pub enum ReplayError {
     #[error(transparent)]
     Part(#[from] PartError),
     /// There are faults of parts, but no hardware that has parts.
-    #[error("faults of single parts require a hardware description")]
+    #[error("faults in individual parts require a hardware description")]
     PartFaultsWithoutHardware,
 }
 

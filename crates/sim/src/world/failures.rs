@@ -154,7 +154,7 @@ impl World {
         }
     }
 
-    /// Ends a node's failure, if it has one. Restarting the node by hand does that early.
+    /// Ends a node's failure, if it has one. Restarting the node manually ends it early.
     pub(super) fn end_failure(&mut self, node: NodeId) {
         let Some(failures) = &mut self.failures else { return };
         if failures.down.remove(&node).is_none() {

@@ -95,7 +95,7 @@ impl World {
             self.with_agent(node, |agent, context| agent.set_unavailable(gpus, context));
         }
         self.follow_fabric();
-        // A replay makes a pass now too. That matters while slowed jobs are past their expected ends.
+        // Replay runs the scheduler at this point too. Once a slowed job is overdue, an extra pass can change what backfill starts.
         for leader in self.replicas.iter_mut().filter_map(|replica| replica.controller_mut()) {
             leader.site_changed(&mut self.context);
         }

@@ -162,7 +162,7 @@ fn failed_parts_abort_the_same_jobs() {
     assert!(interruptions.sum::<u64>() > 12);
 }
 
-/// A node that is replaced at once reports its reboot, so the leader needn't wait for its lease.
+/// A node that is replaced at once reports its reboot, so the leader doesn't have to wait for its lease.
 #[test]
 fn nodes_that_reboot_at_once_lose_the_same_work() {
     for seed in 24..30 {

@@ -119,7 +119,11 @@ impl<'l> Columns<'l> {
             let is_implausible = !self.is_plausible(meaning, place);
             if is_implausible && matches!(meaning, Meaning::Profile | Meaning::Segment | Meaning::Switches) {
                 // Batsim's results, among others, have columns of these names that mean something else.
-                self.passed_over.push(format!("{}={}", meaning.name(), shown(name)));
+                if meaning == Meaning::Profile {
+                    self.has_foreign_profiles = true;
+                } else {
+                    self.passed_over.push(format!("{}={}", meaning.name(), shown(name)));
+                }
                 continue;
             }
             if !is_implausible || matches!(fit, Fit::Standard(_)) && self.named.is_empty() {

@@ -29,19 +29,19 @@ pub(crate) struct HardwareArgs {
     #[arg(long, value_name = "SIZE", value_parser = size)]
     bytes: Option<u64>,
 
-    /// Number of nodes that take part [default: 1]
+    /// Number of participating nodes [default: 1]
     #[arg(long, value_name = "N", value_parser = value_parser!(u32).range(1..=MAX_NODES))]
     nodes: Option<u32>,
 
-    /// Number of GPUs that take part on each node [default: all]
+    /// Number of participating GPUs on each node [default: all]
     #[arg(long, value_name = "N", value_parser = value_parser!(u32).range(1..))]
     gpus_per_node: Option<u32>,
 
-    /// Network bandwidth per GPU in Gb/s, in place of the hardware's
+    /// Network bandwidth per GPU in Gb/s [default: the hardware's]
     #[arg(long, value_name = "RATE", value_parser = rate)]
     nic_gbps: Option<f64>,
 
-    /// Kind of network, which sets the latency between nodes
+    /// Network type, which sets the latency between nodes
     #[arg(long, value_name = "KIND", ignore_case = true)]
     network: Option<Network>,
 
@@ -111,7 +111,7 @@ impl HardwareArgs {
         let (nodes, bytes) = (self.nodes.unwrap_or(1), self.bytes.unwrap_or(DEFAULT_BYTES));
         if nodes == 1 && per_node == 1 && self.collective.is_some() {
             return Err(Failure::Question(
-                "a collective needs at least 2 GPUs; use more --nodes or --gpus-per-node".into(),
+                "a collective needs at least 2 GPUs; increase --nodes or --gpus-per-node".into(),
             ));
         }
         let (figures, text) = match (&self.llm, self.collective) {
