@@ -1,9 +1,10 @@
 // The same run has the same digest in the browser and on the command line, at any speed.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
-import { BUILT_IN, onTheCommandLine } from './harness/first-yard.mjs';
+import { BUILT_IN, CHECKOUT, CLI, onTheCommandLine } from './harness/first-yard.mjs';
 import { visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -71,4 +72,15 @@ test('the same under Kubernetes, chosen in the cluster menu', async (t) => {
     await visited.press('Scheduler: Kubernetes');
   };
   assert.equal(await inTheBrowser(t, [3600, 3600, 3600], chooseKubernetes), native);
+});
+
+test('a run with hardware faults, node failures and checkpoints has the digest of the command line', async (t) => {
+  const file = `${CHECKOUT}traces/scenarios/hardware-failures.json`;
+  const output = execFileSync(CLI[0], [...CLI.slice(1), 'run', file, '--until', '3600', '--json'], { cwd: CHECKOUT });
+  const visited = await visitReady(t);
+  await visited.act('pause');
+  await visited.drop(file);
+  await visited.until('the scenario is open', (state) => state.now_micros < 600 * SECOND);
+  await visited.runTo(3600);
+  assert.equal((await visited.state()).digest, JSON.parse(output.toString()).digest);
 });

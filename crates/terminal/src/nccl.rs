@@ -66,7 +66,10 @@ pub(super) fn run(context: &Context<'_>, hosts: &[(&Node, u32)], options: &Optio
     }
     let ranks = u64::from(placement.total().gpus);
     if ranks == 1 {
-        context.warn("(A single GPU has nothing to communicate with. Use -g to add GPUs.)");
+        return refuse!(
+            "{tool}: a single GPU has nothing to communicate with. Add -g {}.",
+            fabric.hardware().node.gpus.max(2)
+        );
     }
     let number = |key, default| options.value(key).map_or(Ok(default), |text| options.number(text));
     let is_checked = number("-c", 1)? > 0;

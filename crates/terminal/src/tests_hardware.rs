@@ -127,6 +127,7 @@ fn a_benchmark_that_cannot_run_says_why() {
         ("ssh n01 all_reduce_perf -b 8G -e 1G", "invalid sizes"),
         ("ssh n01 all_reduce_perf -b 8 -e 8G", "Add -f 2"),
         ("ssh n01 all_reduce_perf -b lots", "Invalid size: lots"),
+        ("ssh n01 all_reduce_perf", "Add -g 8"),
         ("ssh ctl all_reduce_perf", "only installed on compute nodes"),
         ("srun -N 13 all_reduce_perf", "Node count specification invalid"),
         ("mpirun -np 3 -H n01,n03 all_reduce_perf", "not enough slots"),

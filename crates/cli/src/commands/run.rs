@@ -281,7 +281,10 @@ fn advance(
         .max(planned)
         .max(world.began());
     let longest = longest_run(world);
-    let latest = until.unwrap_or(last + PATIENCE + longest);
+    // With modeled hardware or failures, limits count work, and a job may take several times as long.
+    let stretch = if world.goodput().is_some() { 10 } else { 1 };
+    let latest = until
+        .unwrap_or(last + PATIENCE + SimDuration::from_micros(longest.as_micros().saturating_mul(stretch)));
     // A bar would be drawn between the lines of the events.
     let bar = events.is_none().then(|| Bar::new("jobs ended", world.jobs().len() as u64));
     let mut left = STEPS_PER_REPORT;

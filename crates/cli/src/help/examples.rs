@@ -64,6 +64,8 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
          "switchyard compare --generate k8s-lab:300:0 --repeats 5 \\\n    --policies kube-scheduler,multifactor-slurm"),
         ("Try bin packing on your own pods. Add more dumps if finished pods get deleted",
          "kubectl get nodes,pods -A -o json > cluster.json\nswitchyard compare cluster.json --repeats 10 --html report.html \\\n    --policies kube-scheduler,kube-scheduler-pack"),
+        ("Ask what eight more nodes would buy",
+         "switchyard compare --hardware dgx-h100 --nodes 32 --mix research \\\n    --policies easy-machine --what-if nodes=+8"),
         ("Run the shortest jobs first",
          "switchyard compare my.swf --procs 100 --policies easy,easy+order=shortest \\\n    --slices 20 --json"),
     ]),
