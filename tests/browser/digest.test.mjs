@@ -1,7 +1,7 @@
 // The same run has the same digest in the browser and on the command line, at any speed.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
 import { BUILT_IN, CHECKOUT, CLI, onTheCommandLine } from './harness/first-yard.mjs';
@@ -76,11 +76,12 @@ test('the same under Kubernetes, chosen in the cluster menu', async (t) => {
 
 test('a run with hardware faults, node failures and checkpoints has the digest of the command line', async (t) => {
   const file = `${CHECKOUT}traces/scenarios/hardware-failures.json`;
-  const output = execFileSync(CLI[0], [...CLI.slice(1), 'run', file, '--until', '3600', '--json'], { cwd: CHECKOUT });
+  // The last job ends later, so the command exits with an unmet expectation.
+  const { stdout } = spawnSync(CLI[0], [...CLI.slice(1), 'run', file, '--until', '3600', '--json'], { cwd: CHECKOUT });
   const visited = await visitReady(t);
   await visited.act('pause');
   await visited.drop(file);
   await visited.until('the scenario is open', (state) => state.now_micros < 600 * SECOND);
   await visited.runTo(3600);
-  assert.equal((await visited.state()).digest, JSON.parse(output.toString()).digest);
+  assert.equal((await visited.state()).digest, JSON.parse(stdout.toString()).digest);
 });
