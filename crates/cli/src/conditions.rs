@@ -34,6 +34,9 @@ pub(crate) fn of(
     workload: &Workload,
     said: &mut Once,
 ) -> Result<Option<Conditions>, Failure> {
+    if hardware.is_none() && workload.jobs.iter().any(|job| Profiles::default().of(job).is_some()) {
+        said.say("The jobs have profiles, which only affect their speed with --hardware.".to_owned());
+    }
     if !args.is_given() {
         return Ok(None);
     }

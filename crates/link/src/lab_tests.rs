@@ -52,7 +52,7 @@ fn every_lab_can_be_handed_on_by_link_after_every_move() {
             let controls = view.answers.iter().chain(&view.buttons);
             let control = controls.filter(|one| one.leads_on && one.text != "Skip ahead").cycle().nth(turn);
             match control {
-                _ if turn == 3 => page.act(r#"{"crash_node":"n1"}"#),
+                _ if turn == 3 => page.act(r#"{"crash_node":"n0"}"#),
                 _ if turn == 9 => page.send(&LabIntent::Back),
                 _ if page.playing.is_some() && turn % 2 == 0 => page.frame(0.37),
                 Some(control) => page.press(&control.text),

@@ -34,7 +34,7 @@ fn released_plans_keep_their_digests() {
         assert_eq!(link_to(&opened.source, Files::default()), link);
         opened.time.world().digest().to_string()
     });
-    assert_eq!(digests, ["db2ad3d090a7ef7f", "c09f8d8bef4fb561", "706f30ced716163b", "22e01062154501b8"]);
+    assert_eq!(digests, ["db2ad3d090a7ef7f", "ddc27cf0fa8c0edf", "5b9bbdeef976051d", "22e01062154501b8"]);
 }
 
 #[test]

@@ -13,11 +13,23 @@
 use crate::{Profile, SimDuration};
 
 /// What will really happen when the job runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Truth {
     runtime: SimDuration,
     fails: bool,
     profile: Option<Profile>,
+}
+
+/// Stored tables are identified by a digest of this text, so a job without a profile doesn't mention the field.
+impl std::fmt::Debug for Truth {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let mut text = f.debug_struct("Truth");
+        text.field("runtime", &self.runtime).field("fails", &self.fails);
+        if let Some(profile) = &self.profile {
+            text.field("profile", profile);
+        }
+        text.finish()
+    }
 }
 
 impl Truth {

@@ -119,6 +119,8 @@ pub(crate) struct Report {
     pub incarnation: u32,
     /// By the node's clock, at sending: a lease counts from here, so that a slow answer never stretches it.
     pub sent_at: SimTime,
+    /// Orders reports that were sent in the same microsecond. It is 0 without modeled hardware, which keeps released digests.
+    pub number: u64,
     /// With the time limits that the node knows.
     pub running: Arc<[(Part, SimDuration)]>,
     /// Ended parts whose end the leader has not confirmed yet.

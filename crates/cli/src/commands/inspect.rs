@@ -58,11 +58,8 @@ pub(crate) fn run(args: &InspectArgs) -> Result<Exit, Failure> {
         show::result(&args.hardware.page(&preset, args.json)?)?;
         return Ok(Exit::Ok);
     }
-    if args.hardware.is_given()
-        && args.file.as_os_str() != "-"
-        && args.file.extension().is_none()
-        && !args.file.exists()
-    {
+    let is_bare_word = args.file.as_os_str() != "-" && args.file.extension().is_none() && !args.file.exists();
+    if is_bare_word && (args.hardware.is_given() || hardware::resembles_preset(&name)) {
         return Err(Failure::Question(HardwareError::UnknownPreset(name).to_string()));
     }
     let mut input = open::reader_of(&args.file)?;

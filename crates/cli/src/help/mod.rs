@@ -8,7 +8,11 @@ use crate::commands::Args;
 use crate::exit;
 
 /// The options that `-h` shows, for the commands that have too many for one screen.
-const COMMON_OPTIONS: [(&str, &[&str]); 9] = [
+const COMMON_OPTIONS: [(&str, &[&str]); 10] = [
+    (
+        "run",
+        &["example", "seed", "until", "baseline", "events", "json", "hardware", "failure-rate", "checkpoint"],
+    ),
     ("replay", &["json", "gantt", "generate", "load", "nodes", "cpus", "gpus", "slurm-conf", "policy"]),
     ("explain", &["at", "json", "generate", "slurm-conf", "policy"]),
     ("now", &["example", "job", "user", "all", "json", "script", "drain", "cancel", "policy"]),

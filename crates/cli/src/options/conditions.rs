@@ -2,7 +2,8 @@
 
 use std::path::PathBuf;
 
-use switchyard_model::{Reliability, Repair, SimDuration};
+use switchyard_experiment::text::seconds_with_units;
+use switchyard_model::{Reliability, Repair, SimDuration, slurm_time};
 
 const HEADING: &str = "Failures and checkpoints";
 
@@ -62,7 +63,7 @@ pub(crate) struct ConditionArgs {
     #[arg(long, value_name = "SEED", help_heading = HEADING)]
     pub(crate) failure_seed: Option<u64>,
 
-    /// Stop the run this long after the first submission, such as 54d
+    /// Stop the run at this simulated time, such as 54d
     #[arg(long, value_name = "DURATION", value_parser = duration, help_heading = HEADING)]
     pub(crate) stop_after: Option<SimDuration>,
 }
@@ -184,37 +185,16 @@ fn interval(text: &str) -> Result<Interval, String> {
     Ok(Interval(Some(duration(text)?).filter(|interval| !interval.is_zero())))
 }
 
-/// `10s`, `15min`, `1.5h`, `1h30m`, `54d`, `01:30:00`, or a number of seconds.
+/// `10s`, `15min`, `1.5h`, `1h30m`, `54d`, `01:30:00`, `1-12:00:00`, or a number of seconds.
 fn duration(text: &str) -> Result<SimDuration, String> {
-    seconds(&text.trim().to_ascii_lowercase())
+    let text = text.trim();
+    // Slurm reads `10:00` as ten minutes, but many people mean ten hours.
+    let clock = || slurm_time(text).filter(|_| text.matches(':').count() == 2);
+    let seconds = text.parse().ok().or_else(|| seconds_with_units(text));
+    seconds
         .and_then(SimDuration::from_secs_f64)
-        .ok_or_else(|| "expected a duration such as 10s, 5m, 1.5h or 2d".to_owned())
-}
-
-fn seconds(text: &str) -> Option<f64> {
-    if let Ok(seconds) = text.parse() {
-        return Some(seconds);
-    }
-    if let [hours, minutes, seconds] = text.split(':').collect::<Vec<_>>()[..] {
-        let part = |text: &str| text.parse::<u32>().ok().map(f64::from);
-        return Some(part(hours)? * 3_600.0 + part(minutes)? * 60.0 + part(seconds)?);
-    }
-    let is_numeric = |c: char| c.is_ascii_digit() || c == '.';
-    let (mut rest, mut total) = (text, None);
-    while !rest.is_empty() {
-        let (number, tail) = rest.split_at(rest.find(|c| !is_numeric(c))?);
-        let (unit, tail) = tail.split_at(tail.find(is_numeric).unwrap_or(tail.len()));
-        let unit = match unit.trim() {
-            "ms" => 0.001,
-            "s" | "sec" | "secs" | "second" | "seconds" => 1.0,
-            "m" | "min" | "mins" | "minute" | "minutes" => 60.0,
-            "h" | "hr" | "hrs" | "hour" | "hours" => 3_600.0,
-            "d" | "day" | "days" => 86_400.0,
-            _ => return None,
-        };
-        (rest, total) = (tail, Some(total.unwrap_or(0.0) + number.parse::<f64>().ok()? * unit));
-    }
-    total
+        .or_else(clock)
+        .ok_or_else(|| "expected a duration such as 10s, 5m, 1.5h, 2d or 01:30:00".to_owned())
 }
 
 #[cfg(test)]
@@ -223,7 +203,7 @@ mod tests {
 
     #[test]
     fn durations_may_be_typed_in_any_usual_way() {
-        for text in ["5400", "5400s", "90m", "90 min", "1.5H", "1h30m", "01:30:00", "0.0625d"] {
+        for text in ["5400", "5400s", "90m", "90 min", "1.5H", "1h30m", "01:30:00", "0-01:30:00", "0.0625d"] {
             assert_eq!(duration(text), Ok(SimDuration::from_secs(5_400)), "{text}");
         }
         for text in ["", "-5", "-5m", "m", "1h30", "10:00", "5 parsecs", "nan", "1e30"] {

@@ -79,10 +79,10 @@ fn a_runtime_that_contradicts_the_times_is_reported() {
              a,u1,4,32,480,Other,COMPLETED,2023-06-01 08:00:00+08:00,2023-06-01 08:00:10+08:00,2023-06-01 09:00:10+08:00,{duration},10,1.0\n"
         ))
     };
-    let [seren, kalos, neither] = [3_600, 3_610, 100].map(acme);
+    let [seren, kalos, neither] = [3_600, 3_610, 1_000].map(acme);
     assert_eq!(
         [&seren.0[0], &kalos.0[0], &neither.0[0]],
-        ["32/480 3600 10", "32/480 3600 10", "32/480 100 10"]
+        ["32/480 3600 10", "32/480 3600 10", "32/480 1000 10"]
     );
     assert!(!seren.1.contains("runtime column"), "{}", seren.1);
     assert!(

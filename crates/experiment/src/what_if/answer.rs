@@ -42,6 +42,8 @@ pub struct Bar {
     pub interval: Option<[f64; 2]>,
     /// Whether the difference stands out from the noise.
     pub is_clear: bool,
+    /// Whether there were enough runs to find that the difference doesn't stand out.
+    pub is_noise: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -75,7 +77,7 @@ impl fmt::Display for Answer {
             writeln!(f, "\n{:20}  {before:>width$}  {after:>width$}", "")?;
             for bar in &self.bars {
                 let [before, after] = bar.texts();
-                let noise = if bar.is_clear || before == after { "" } else { "  within the noise" };
+                let noise = if bar.is_noise && before != after { "  within the noise" } else { "" };
                 writeln!(f, "{:20}  {before:>width$}  {after:>width$}{noise}", bar.metric.title())?;
             }
         }
@@ -95,12 +97,14 @@ impl Bar {
     pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
         let values = |runs: &[Measures]| runs.iter().map(|run| metric.of(run)).collect::<Vec<_>>();
         let paired = Paired::of(&values(baseline), &values(changed), metric.better(), metric.title());
+        let stands_out = paired.interval.is_some_and(|interval| interval.excludes(0.0));
+        let has_enough_runs = baseline.len() >= ENOUGH;
         Bar {
             metric,
             values: [metric.mean(baseline), metric.mean(changed)],
             interval: paired.interval.map(|interval| [interval.low, interval.high]),
-            is_clear: baseline.len() >= ENOUGH
-                && paired.interval.is_some_and(|interval| interval.excludes(0.0)),
+            is_clear: has_enough_runs && stands_out,
+            is_noise: has_enough_runs && !stands_out,
         }
     }
 
@@ -119,12 +123,12 @@ impl Bar {
     }
 
     /// `the mean wait drops from 20 min to 2 min`.
-    fn movement(&self, runs: usize) -> String {
+    fn movement(&self) -> String {
         let ([from, to], noun) = (self.texts(), self.metric.noun());
         let verb = if self.values[1] < self.values[0] { "drops" } else { "rises" };
         if from == to {
             format!("{noun} stays at {from}")
-        } else if self.is_clear || runs < ENOUGH {
+        } else if !self.is_noise {
             format!("{noun} {verb} from {from} to {to}")
         } else {
             format!("the change in {noun} is within the noise")
@@ -252,13 +256,14 @@ pub(super) fn of_change(
     let bars: Vec<Bar> =
         metrics(study, change, changed).into_iter().map(|metric| Bar::of(metric, before, after)).collect();
     let opening = opening(&study.cluster, change, changed);
-    let mut headline = format!("{opening}, {}.", bars[0].movement(count));
+    let mut headline = format!("{opening}, {}.", bars[0].movement());
     let others = || bars[1..].iter().filter(|bar| bar.matters());
     let trade_off = others().find(|bar| bars[0].matters() && bar.is_better() != bars[0].is_better());
     let mut detail = match (trade_off, others().next()) {
-        (Some(bar), _) if bars[0].is_better() => format!("The trade-off: {}.", bar.movement(count)),
-        (Some(bar), _) => format!("In return, {}.", bar.movement(count)),
-        (None, Some(bar)) => format!("{}.", capital(&bar.movement(count))),
+        (Some(bar), _) if bars[0].is_better() => format!("The trade-off: {}.", bar.movement()),
+        (Some(bar), _) => format!("In return, {}.", bar.movement()),
+        (None, Some(bar)) => format!("{}.", capital(&bar.movement())),
+        (None, None) if count < ENOUGH => String::new(),
         (None, None) => "No other metric changes clearly.".to_owned(),
     };
     let never = |runs: &[Measures]| mean(runs, |run| run.never_started as f64);
@@ -310,7 +315,7 @@ fn notes(study: &Study, labels: &[String; 2], runs: &[Vec<Measures>; 2]) -> Vec<
         ));
     }
     if count < ENOUGH {
-        notes.push(format!("It takes at least {ENOUGH} runs to tell a difference from noise."));
+        notes.push(format!("These differences may be noise. It takes at least {ENOUGH} runs to tell."));
     }
     notes
 }

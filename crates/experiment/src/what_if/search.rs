@@ -131,7 +131,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         );
     }
     let (metric, baseline) = (cost_metric(study), study.measure(&study.cluster, executor)?);
-    let mut tried = Vec::new();
+    let (mut tried, mut unfinished) = (Vec::new(), Vec::new());
     for interval in INTERVALS.map(|minutes| SimDuration::from_secs(minutes * 60)) {
         let runs = study.measure(&study.cluster.changed(&Change::Checkpoint(Some(interval)))?, executor)?;
         if runs
@@ -139,6 +139,8 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             .all(|run| run.stopped.is_none() && run.training.is_none_or(|training| training.is_finished))
         {
             tried.push((interval, runs));
+        } else {
+            unfinished.push(interval.to_string());
         }
     }
     let best =
@@ -168,6 +170,12 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     };
     let value = metric.text(metric.mean(runs));
     let change = Change::Checkpoint(Some(*interval));
+    let mut answer =
+        answer::of_change(study, &change, &study.cluster.changed(&change)?, &[baseline, runs.clone()]);
+    if !unfinished.is_empty() {
+        let intervals = unfinished.join(", ");
+        answer.notes.push(format!("Intervals with which some runs didn't finish are left out: {intervals}."));
+    }
     Ok(Answer {
         headline: match metric {
             Metric::TrainingTime => format!("Checkpoint every {interval} to finish soonest, in {value}."),
@@ -181,6 +189,6 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             chosen: Some(best),
             target: None,
         }),
-        ..answer::of_change(study, &change, &study.cluster.changed(&change)?, &[baseline, runs.clone()])
+        ..answer
     })
 }

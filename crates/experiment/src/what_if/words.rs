@@ -2,45 +2,23 @@
 
 use switchyard_model::SimDuration;
 
-use crate::text::{counted, grouped};
+use crate::text::{TIME_UNITS, counted, grouped, seconds_with_units};
 
-const UNITS: [(&[&str], u64); 4] = [
-    (&["d", "day", "days"], 86_400),
-    (&["h", "hr", "hour", "hours"], 3_600),
-    (&["min", "m", "mins", "minute", "minutes"], 60),
-    (&["s", "sec", "secs", "second", "seconds"], 1),
-];
 const LONGEST_SECS: f64 = 365.0 * 86_400.0;
 
 /// Reads `90s`, `15 min`, `1.5h` or `1 h 30 min`, to the nearest second. Only zero needs no unit.
 pub fn duration(text: &str) -> Result<SimDuration, String> {
-    let expected = || "enter a time with its unit, such as 30 s, 15 min or 2 h".to_owned();
-    let text = text.replace(char::is_whitespace, "").to_ascii_lowercase();
-    if text == "0" {
-        return Ok(SimDuration::ZERO);
+    match seconds_with_units(text).or((text.trim() == "0").then_some(0.0)) {
+        Some(secs) if secs > LONGEST_SECS => Err("the longest time is 365 days".to_owned()),
+        Some(secs) => Ok(SimDuration::from_secs(secs.round() as u64)),
+        None => Err("enter a time with its unit, such as 30 s, 15 min or 2 h".to_owned()),
     }
-    let (mut rest, mut secs) = (text.as_str(), 0.0);
-    loop {
-        let (number, after) = rest.split_at(rest.find(char::is_alphabetic).ok_or_else(expected)?);
-        let (unit, after) = after.split_at(after.find(|c: char| !c.is_alphabetic()).unwrap_or(after.len()));
-        let number = number.parse().ok().filter(|number: &f64| *number >= 0.0).ok_or_else(expected)?;
-        let (_, length) = UNITS.iter().find(|(names, _)| names.contains(&unit)).ok_or_else(expected)?;
-        secs += number * *length as f64;
-        rest = after;
-        if rest.is_empty() {
-            break;
-        }
-    }
-    if secs > LONGEST_SECS {
-        return Err("the longest time is 365 days".to_owned());
-    }
-    Ok(SimDuration::from_secs(secs.round() as u64))
 }
 
 /// `90min`: exact to the second, and safe in a link or a shell.
 pub fn compact(time: SimDuration) -> String {
     let secs = time.as_micros() / 1_000_000;
-    let unit = UNITS.iter().find(|(_, length)| secs > 0 && secs.is_multiple_of(*length));
+    let unit = TIME_UNITS.iter().find(|(_, length)| secs > 0 && secs.is_multiple_of(*length));
     unit.map_or_else(|| "0s".to_owned(), |(names, length)| format!("{}{}", secs / length, names[0]))
 }
 

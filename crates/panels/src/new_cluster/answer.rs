@@ -70,7 +70,7 @@ fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
     let column_width = rect.width() / bars.len() as f32;
     for bar in bars {
         let (mut column, texts) = (take_left(&mut rect, column_width), bar.texts());
-        let is_noise = !bar.is_clear && texts[0] != texts[1];
+        let is_noise = bar.is_noise && texts[0] != texts[1];
         let response = ui
             .interact(column, ui.id().with(bar.metric.title()), Sense::hover())
             .on_hover_text(bar.metric.about());

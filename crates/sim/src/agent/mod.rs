@@ -57,6 +57,8 @@ pub struct Agent {
     leader: ReplicaId,
     /// Whether the last report went unanswered so far.
     unanswered: bool,
+    /// The number of its last report.
+    reports: u64,
     /// Copies of the world share this and the next, until something starts or ends here.
     parts: Arc<BTreeMap<Part, PartState>>,
     /// For each job, attempts up to this one never start here.
@@ -93,6 +95,7 @@ impl Agent {
             fenced: false,
             leader: ReplicaId(node.0 % replicas.max(1)),
             unanswered: false,
+            reports: 0,
             parts: Arc::default(),
             barred: Arc::default(),
             gpus: GpuFaults::default(),
@@ -189,6 +192,7 @@ impl Agent {
 
     fn report(&mut self, context: &mut SimContext) {
         self.unanswered = true;
+        self.reports += u64::from(context.hardware.is_some());
         let ended = self.parts.iter().filter_map(|(part, state)| match *state {
             PartState::Ended { outcome, at } => Some((*part, outcome, at)),
             PartState::Running { .. } => None,
@@ -197,6 +201,7 @@ impl Agent {
             node: self.node,
             incarnation: self.incarnation,
             sent_at: self.clock(context),
+            number: self.reports,
             running: self.limits().collect(),
             ended: ended.collect(),
             gpus: self.gpus(),

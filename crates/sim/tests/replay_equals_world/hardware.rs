@@ -126,11 +126,9 @@ fn assert_equal(mut conditions: Conditions, policy: &str, may_abort: bool) -> Go
     }
     assert_sound(&world);
     let (attempts, outcomes) = schedule_of(&world);
-    assert_eq!(
-        expected.0.iter().zip(&attempts).find(|(replayed, lived)| replayed != lived),
-        None,
-        "seed {seed}"
-    );
+    let differences: Vec<_> =
+        expected.0.iter().zip(&attempts).filter(|(replayed, lived)| replayed != lived).collect();
+    assert!(differences.is_empty(), "seed {seed}: {differences:?}, with {:?}", conditions.part_faults);
     assert_eq!((attempts, outcomes), expected, "seed {seed}");
     let (lived, replayed) = (world.goodput().unwrap(), replay.goodput().unwrap());
     assert_eq!(lived.tally, replayed.tally, "seed {seed}");

@@ -4,6 +4,7 @@ mod job;
 mod reservation;
 
 use switchyard_actions::intent::Intent;
+use switchyard_experiment::text::seconds_with_units;
 use switchyard_model::{SimDuration, slurm_time};
 use switchyard_sim::World;
 
@@ -49,20 +50,8 @@ const YEAR: SimDuration = SimDuration::from_secs(365 * 86_400);
 /// `45 min`, `1.5 h`, `2 d`, or one of Slurm's formats, in which a bare number means minutes.
 fn parse_duration(text: &str) -> Result<SimDuration, String> {
     let text = text.trim().to_ascii_lowercase();
-    let (number, unit) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
-    let units = [
-        ("minutes", 60.0),
-        ("mins", 60.0),
-        ("seconds", 1.0),
-        ("hours", 3_600.0),
-        ("hrs", 3_600.0),
-        ("days", 86_400.0),
-    ];
-    let with_unit = || {
-        let secs =
-            number.trim().parse::<f64>().ok()? * units.iter().find(|(name, _)| name.starts_with(unit))?.1;
-        (secs >= 0.0).then(|| SimDuration::from_secs(secs.min(1e9).round() as u64))
-    };
+    let with_unit =
+        || seconds_with_units(&text).map(|secs| SimDuration::from_secs(secs.min(1e9).round() as u64));
     match slurm_time(&text).or_else(with_unit) {
         Some(duration) if duration > YEAR => Err("The most you can enter is 365 days.".to_owned()),
         Some(duration) => Ok(duration),

@@ -78,6 +78,12 @@ pub(super) fn preset(path: &Path) -> Option<Hardware> {
     Hardware::preset(path.to_str()?).filter(|_| !path.exists() || path.is_dir())
 }
 
+/// Whether a word is part of a preset's name, as `h100` is.
+pub(super) fn resembles_preset(word: &str) -> bool {
+    let word = word.to_ascii_lowercase();
+    word.len() >= 3 && Hardware::PRESETS.iter().any(|preset| preset.contains(&word))
+}
+
 /// Whether a file starts like a hardware file. This doesn't parse it, so that a broken one gets the right error.
 pub(super) fn looks_like_hardware(name: &str, head: &[u8]) -> bool {
     let text = switchyard_workload::text_of(name, head).unwrap_or_default();
@@ -177,7 +183,13 @@ fn one_collective(
         ("bus bandwidth", format!("{:.2} GB/s", result.busbw)),
         ("limited by", limit.to_owned()),
     ]);
-    (figures, format!("{}: {collective} of {} (modeled)\n\n{table}", hardware.name, format_bytes(bytes)))
+    let mut text = format!("{}: {collective} of {} (modeled)\n\n{table}", hardware.name, format_bytes(bytes));
+    text +=
+        "\n\nPublished measurements differ from the model by about 10% on average, and by more below 64 MiB.";
+    if hardware.interconnect.nvls_gb_per_s.is_some() && collective == Collective::AllReduce {
+        text += "\nThis assumes that the NVSwitches reduce the data (NVLS). Add --no-nvls if yours don't.";
+    }
+    (figures, text)
 }
 
 fn training_step(hardware: &Hardware, run: &LlmRun, nodes: u32) -> Result<(Value, String), Failure> {

@@ -18,10 +18,10 @@ impl LeaderController {
     ) {
         let node = report.node;
         let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
-        if report.sent_at < liveness.newest {
+        if (report.sent_at, report.number) < liveness.newest {
             return;
         }
-        liveness.newest = report.sent_at;
+        liveness.newest = (report.sent_at, report.number);
         let (incarnation, faults) = (report.incarnation, report.gpus);
         if liveness.gpus.unwrap_or_else(|| cluster_state.gpu_faults(node)) == faults {
             return;

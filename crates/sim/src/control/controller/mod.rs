@@ -61,8 +61,8 @@ struct NodeLiveness {
     lost: Option<Evidence>,
     /// A change of its state is proposed and not applied yet.
     proposed: bool,
-    /// When the newest report was sent, by the node's clock: reports overtake each other.
-    newest: SimTime,
+    /// When the newest report was sent, by the node's clock, and its number: reports overtake each other.
+    newest: (SimTime, u64),
     /// What is proposed to be wrong with its GPUs, and not applied yet.
     gpus: Option<GpuFaults>,
 }
@@ -78,7 +78,7 @@ impl NodeLiveness {
             },
             lost: None,
             proposed: false,
-            newest: SimTime::ZERO,
+            newest: (SimTime::ZERO, 0),
             gpus: None,
         }
     }
