@@ -126,9 +126,8 @@ fn assert_equal(mut conditions: Conditions, policy: &str, may_abort: bool) -> Go
     }
     assert_sound(&world);
     let (attempts, outcomes) = schedule_of(&world);
-    let differences: Vec<_> =
-        expected.0.iter().zip(&attempts).filter(|(replayed, lived)| replayed != lived).collect();
-    assert!(differences.is_empty(), "seed {seed}: {differences:?}, with {:?}", conditions.part_faults);
+    let first_difference = expected.0.iter().zip(&attempts).find(|(replayed, lived)| replayed != lived);
+    assert_eq!(first_difference, None, "seed {seed} under {}", policy.name);
     assert_eq!((attempts, outcomes), expected, "seed {seed}");
     let (lived, replayed) = (world.goodput().unwrap(), replay.goodput().unwrap());
     assert_eq!(lived.tally, replayed.tally, "seed {seed}");
@@ -150,6 +149,15 @@ fn placements_neighbors_and_degraded_parts_give_the_same_speeds() {
     for seed in 0..12 {
         let goodput = assert_equal(conditions(seed), ["fcfs", "easy-machine"][seed as usize / 6], false);
         assert!(goodput.time().slowdown_factor() > Some(1.01), "seed {seed} slows nothing down");
+    }
+}
+
+#[test]
+fn every_kind_of_backfill_agrees_when_slowed_jobs_are_overdue() {
+    for policy in ["easy", "conservative", "conservative-replan", "slurm", "multifactor-slurm"] {
+        for seed in 9..13 {
+            assert_equal(conditions(seed), policy, false);
+        }
     }
 }
 

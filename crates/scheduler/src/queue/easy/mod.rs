@@ -105,7 +105,11 @@ impl EasyBackfill {
                 let first_fit = pass.policy.rule() == PlacementRule::FirstFit;
                 let on_nodes =
                     |head: &Head| head.constraint.as_ref().is_some_and(BackfillConstraint::is_on_nodes);
+                // Slowed jobs run past their limits, which moves the shadow time.
+                let is_overdue =
+                    |head: &Head| head.constraint.as_ref().is_some_and(|own| own.shadow() < pass.now);
                 behind
+                    && !self.heads.iter().any(is_overdue)
                     // Other rules may choose other nodes for it now that some have gone to others.
                     && (first_fit || !self.heads.iter().any(on_nodes))
                     && self.heads.iter().all(|head| is_still_head(head.waiter.key, pass))
