@@ -83,7 +83,7 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   await page.keyboard.press('Escape');
   assert.equal(await focused(visited), 'button Restart');
   await activate(visited, 'button', 'Menu');
-  assert.equal(await focused(visited), 'button Share');
+  assert.equal(await focused(visited), 'button Look inside a node');
   await page.keyboard.press('Escape');
   assert.equal(await focused(visited), 'button Menu');
   assert.ok((await tree(visited)).every((node) => !node.is.expanded));

@@ -114,14 +114,14 @@ test('a node dies and comes back; what makes no sense is refused in a sentence',
   assertNoErrors(visited);
 });
 
-test('clicking a rack explains it, panels keep their clicks', async (t) => {
+test('clicking a node explains it, panels keep their clicks', async (t) => {
   const visited = await busyYard(t);
   await visited.act('pause');
   await visited.settle();
-  await visited.click(583, 230);
+  await visited.click(583, 247);
   const { selected: found } = await visited.untilCaption(/\bn\d\d\b/);
   assert.notEqual(found, null, 'something in the middle of the scene can be selected');
-  assert.match(await visited.text('What is happening'), /\nZoom to\n.+\nInspect$/);
+  assert.match(await visited.text('What is happening'), /\nOpen node\n.+\nInspect$/s);
   await visited.shot('selected');
   // The caption and the metrics lie over the scene, and a click on them must not reach it.
   for (const [x, y] of [[220, 20], [1150, 560]]) await visited.click(x, y);

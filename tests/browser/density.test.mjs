@@ -87,7 +87,7 @@ async function assertSameTargets(t, visited, press) {
   await visited[press](...NODE);
   assert.deepEqual((await visited.state()).selected, (await expected(t)).selected);
   await visited[press](...PLAY_BUTTON);
-  assert.equal((await visited.state()).playing, true);
+  await visited.until('it plays', (state) => state.playing);
   assertNoErrors(visited);
 }
 

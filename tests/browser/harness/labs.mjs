@@ -31,6 +31,30 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'Two from each team'], ['act', 'Turn on fair share'], ['places', 'Next', /Your answer: Two from each team\sNo/],
     ['see', 'Next', /30 min.+150 min/], ['why', 'Next lab'],
   ],
+  'inside-a-node': [
+    ['look', 'Next'], ['guess', 'About 10% slower'], ['compare', 'Next', /27 GB\/s/], ['guess-again', 'It slows down'],
+    ['act', 'Fail NVSwitch 2'], ['see', 'Next', /Job 1 aborted/, CAPTION], ['why', 'Next lab'],
+  ],
+  placement: [
+    ['look', 'Next'], ['guess', 'Just as fast'], ['act', 'Submit both'], ['see', 'Next', /63% longer/, CAPTION],
+    ['damage', 'Slow down one NIC'], ['slowed', 'Measure pairs of nodes'], ['found', 'Next'], ['why', 'Next lab'],
+  ],
+  'start-now-or-run-fast': [
+    ['look', 'Next'], ['guess', 'Splitting finishes first'], ['act', 'Submit with --segment=8'],
+    ['started', 'Next', /49% longer/, CAPTION], ['see', 'Next', /still finished first/, CAPTION], ['why', 'Next lab'],
+  ],
+  mig: [
+    ['look', 'Next'], ['guess', 'It fits exactly'], ['see', 'Next'], ['act', 'Submit two jobs'],
+    ['result', 'Next', /job 8 is pending/, CAPTION], ['why', 'Next lab'],
+  ],
+  checkpoints: [
+    ['look', 'Next'], ['guess', 'Every 5 minutes'], ['act', 'Run 12 hours'], ['see', 'Next', /ETTR 59%/],
+    ['often', 'Next'], ['rarely', 'Next'], ['why', 'Next lab'],
+  ],
+  scale: [
+    ['look', 'Next'], ['guess', 'A few months'], ['act', 'Run 24 hours'], ['see', 'Next', /interrupted 11 times/, CAPTION],
+    ['why', 'Next lab'],
+  ],
   'leader-lost': [
     ['look', 'Next'], ['guess', 'They stop'], ['act', 'k'], ['see', 'Next', /No, they keep running/], ['guess-count', 'Skip the question'],
     ['second', 'Kill the leader'], ['third', 'k'], ['stuck', 'Restart replica C'], ['recovered', 'Next'], ['why', 'Next lab'],

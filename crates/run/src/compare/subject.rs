@@ -2,7 +2,7 @@
 
 use switchyard_model::{FleetSpec, SimTime};
 use switchyard_scheduler::{Conditions, NamedPolicy, Policy};
-use switchyard_sim::{Command, Intervention, Scenario, WorkloadSource};
+use switchyard_sim::{Command, Environment, Intervention, Scenario, WorkloadSource};
 use switchyard_workload::kubernetes::{Dump, PodTrace, is_dump};
 use switchyard_workload::{LimitModel, Recipe, Workload, fleet_for};
 
@@ -15,10 +15,19 @@ use crate::slurm_conf::SiteImport;
 #[derive(Clone, Debug)]
 pub struct Subject(RunSource);
 
+fn with_instant(scenario: Scenario, instant: bool) -> Scenario {
+    let environment = Environment { instant, ..scenario.environment() };
+    scenario.with_environment(environment)
+}
+
 impl Subject {
     pub fn of(source: &RunSource) -> Self {
         let Scenario { name, seed, fleet, workload, policy, policies, timing, .. } = source.scenario.clone();
-        let scenario = Scenario { name, fleet, workload, policy, policies, timing, ..Scenario::yard(seed) };
+        let mut scenario =
+            Scenario { name, fleet, workload, policy, policies, timing, ..Scenario::yard(seed) };
+        if source.planned.is_some() && source.from.is_some() {
+            scenario = with_instant(scenario, false);
+        }
         let named = matches!(scenario.jobs(), WorkloadSource::Trace { .. });
         Subject(if named {
             RunSource { scenario, from: None, hidden: Vec::new(), ..source.clone() }
@@ -139,6 +148,10 @@ impl Subject {
     pub fn opened_at(&self, policy: &str, limits: LimitModel, at: SimTime) -> RunSource {
         let mut source = RunSource { from: Some(at), ..self.0.clone() };
         source.scenario.policy = policy.into();
+        if source.planned.is_some() {
+            // On modeled hardware, the world simulates its past. Latencies would let it drift away from the replay.
+            source.scenario = with_instant(source.scenario, true);
+        }
         if limits != LimitModel::AsGiven {
             let command = Command::SetLimits(limits.to_string().into());
             source.scenario.interventions.push(Intervention { at: SimTime::ZERO, command });

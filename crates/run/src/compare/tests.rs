@@ -114,6 +114,22 @@ fn the_scene_opens_at_the_decision_with_the_variants_policy_and_limits() {
 }
 
 #[test]
+fn the_scene_opens_at_the_decision_on_modeled_hardware() {
+    let mut state = after(&RunSource::first(), &[Workloads(1), Run]);
+    let (micros, job) = results(&state).decisions[0].place.unwrap();
+    for (variant, expected) in [(0, JobState::Pending), (1, JobState::Running)] {
+        let Ok(Some(Effect::Open { source, .. })) =
+            state.apply(&Open { variant, micros, job: None }, "", AsGiven)
+        else {
+            panic!()
+        };
+        assert_eq!(source.world().unwrap().cluster_state().job(job).unwrap().state, expected);
+        state.follow(&source, None);
+    }
+    assert!(state.needs_worker(), "the results outlast the jump");
+}
+
+#[test]
 fn a_policy_for_single_pods_is_compared_but_not_opened() {
     let mut state = after(&source(&JOBS), &[TogglePolicy("kube-scheduler".into()), Run]);
     let results = results(&state);
