@@ -70,7 +70,9 @@ test('a job with a slow NIC shows its traffic, its bottleneck and its time per s
   const job = { at: '0 s', nodes: 4, runs: '10 h', limit: '12 h', profile: 'data-parallel' };
   const scenario = { version: 1, name: 'One job', seed: 1, hardware: 'dgx-h100', nodes: 32, workload: { jobs: [job] } };
   await visited.dropBytes('one-job.json', Buffer.from(JSON.stringify(scenario)));
-  await visited.runTo(120);
+  await visited.until('the scenario is open', (now) => now.scenario === 'One job');
+  await visited.act('pause');
+  await visited.runTo(3600);
   await visited.act('toggle_dock');
   await visited.act({ do: { inject: { fault: 'nic_slow', node: 'n2', nic: 5 } } });
   await visited.untilCaption(/NIC 5 on n03 is slow, so job 1 takes 18% longer per step/);
