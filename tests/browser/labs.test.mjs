@@ -27,7 +27,7 @@ test('all labs, one after the other', async (t) => {
 test('a visitor strays, goes back, acts early, starts again and leaves', async (t) => {
   const visited = await visitReady(t);
   await visited.key('g');
-  await visited.press(/^5\. Raft leader election/);
+  await visited.press(/^11\. Raft leader election/);
   const first = await reach(visited, 'leader-lost', 'look');
   await visited.key('p');
   await visited.press('Return to the lab');

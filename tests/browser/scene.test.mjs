@@ -8,9 +8,9 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 /** @type {[number, number]} A node in the fifth of eight racks, on a page of 1280 by 720. */
-const RACK = [583, 230];
+const RACK = [583, 247];
 /** @type {[number, number]} The last rack, above its nodes. */
-const LAST = [828, 183];
+const LAST = [803, 196];
 
 test('a right click on a rack offers to kill it, and Escape puts the menu away', async (t) => {
   const visited = await visitReady(t);
@@ -77,7 +77,7 @@ test('with Shift several are selected, and P cuts them off together', async (t) 
   await visited.click(...RACK);
   const first = (await visited.state()).selected;
   await page.keyboard.down('Shift');
-  await visited.click(RACK[0], RACK[1] + 40);
+  await visited.click(RACK[0], RACK[1] + 33);
   await page.keyboard.up('Shift');
   const second = (await visited.state()).selected;
   assert.notDeepEqual(first, second);

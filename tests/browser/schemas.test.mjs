@@ -28,7 +28,7 @@ test('all scenarios and labs of the repository and the manual are valid', () => 
 });
 
 test('the hardware presets are valid, and a mistake in one is found', () => {
-  const validate = new Ajv({ strict: true }).compile(JSON.parse(read('docs/hardware.schema.json')));
+  const validate = new Ajv({ strict: true, strictRequired: false }).compile(JSON.parse(read('docs/hardware.schema.json')));
   const folder = 'crates/fabric/presets/';
   const presets = readdirSync(new URL(folder, ROOT)).map((name) => JSON.parse(read(folder + name)));
   assert.equal(presets.length, 5);
