@@ -30,6 +30,8 @@ pub struct Design {
     pub limits: LimitModel,
     pub overrun: &'static str,
     pub slowdown: SlowdownRule,
+    /// What the input has that the replays leave out, a sentence each.
+    pub not_modeled: Vec<String>,
 }
 
 /// The policies; one that runs under several limit models has the model in its name.
@@ -221,9 +223,10 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    /// The [`caution`](Self::caution), and the [`caveat`] of the first policy that has one.
+    /// What is not modeled, the [`caution`](Self::caution), and the [`caveat`] of the first policy that has one.
     pub fn cautions(&self) -> Vec<String> {
-        self.caution().into_iter().chain(self.design.policies.iter().find_map(caveat)).collect()
+        let not_modeled = self.design.not_modeled.iter().cloned();
+        not_modeled.chain(self.caution()).chain(self.design.policies.iter().find_map(caveat)).collect()
     }
 
     /// Which workloads, in words.

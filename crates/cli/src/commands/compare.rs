@@ -9,6 +9,7 @@ use switchyard_experiment::comparison::{Comparison, Design, named_apart};
 use switchyard_experiment::report;
 use switchyard_experiment::text::counted;
 use switchyard_experiment::trial::Trial;
+use switchyard_workload::kubernetes::PodTrace;
 
 use crate::exit::Exit;
 use crate::experiment::cell::Cell;
@@ -94,7 +95,9 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
         show::say("No job could run, so there is nothing to compare.");
         return Ok(Exit::NoProgress);
     }
+    let notes = experiment.machine_options.pods.as_ref().map_or(&[][..], |pods| &pods.notes);
     let design = Design {
+        not_modeled: PodTrace::cautions_among(notes).cloned().collect(),
         policies: cells.into_iter().map(|cell| cell.policy).collect(),
         fleet: experiment.fleet,
         trace: experiment.trace,

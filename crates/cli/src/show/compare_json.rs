@@ -27,6 +27,7 @@ struct Page<'a> {
     figures: Vec<Figure<'a>>,
     runs: Vec<Run<'a>>,
     caution: Option<String>,
+    not_modeled: &'a [String],
 }
 
 #[derive(Serialize)]
@@ -100,6 +101,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         figures: figures.iter().chain(metrics).map(|compared| figure(comparison, compared)).collect(),
         runs: runs.collect(),
         caution: Some(comparison.cautions().join(" ")).filter(|words| !words.is_empty()),
+        not_modeled: &comparison.design.not_modeled,
     })
 }
 

@@ -21,8 +21,11 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         ("bounded slowdown", design.slowdown.definition()),
     ]);
     let rest = if comparison.metrics.is_empty() { String::new() } else { all_figures(comparison) };
-    let cautions: String =
-        comparison.cautions().iter().map(|words| format!("\n\n{}", wrapped(words))).collect();
+    let cautions: String = comparison
+        .cautions()
+        .iter()
+        .map(|words| format!("\n\n{}", wrapped(&super::visible(words))))
+        .collect();
     let first = comparison.names().next().unwrap_or_default();
     let (figures, reading) = (figures(comparison), wrapped(&comparison.reading(first)));
     format!("{head}\n\n{figures}\n\n{reading}{rest}{cautions}")

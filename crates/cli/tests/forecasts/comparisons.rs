@@ -34,6 +34,14 @@ fn resource_claims_are_counted_or_named_next_to_the_results() {
         "{}",
         said.out
     );
+    let path = dump(&items);
+    let compare = ["compare", &path, "--policies", "kube-scheduler,easy"];
+    let text = switchyard(&compare).out.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(text.contains("not modeled: resource claims"), "{text}");
+    let json = figures(&compare);
+    for words in [&json["caution"], &json["not_modeled"][0]] {
+        assert!(words.as_str().unwrap().contains("not modeled: resource claims"), "{json}");
+    }
 }
 
 #[test]

@@ -141,6 +141,8 @@ impl Work {
             return Err("a snapshot of a running cluster can't be split into parts; choose 1 part".into());
         }
         let form = |&(_, limits): &_| Form { limits, scale: subject.is_scaled(), ..Form::default() };
+        let notes = pods.as_ref().map_or(&[][..], |pods| &pods.notes);
+        let not_modeled = PodTrace::cautions_among(notes).cloned().collect();
         Ok(Work {
             plan: plan.clone(),
             fleet_spec,
@@ -160,6 +162,7 @@ impl Work {
                 limits: if let [only] = &plan.limits[..] { only.parse()? } else { Default::default() },
                 overrun: "kill",
                 slowdown: usual_slowdown(recipe.as_ref()),
+                not_modeled,
             },
             trials: variants.iter().map(|_| Vec::new()).collect(),
             accounts: GroupWaits::new(count, |job| Arc::clone(&job.account)),
