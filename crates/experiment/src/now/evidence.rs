@@ -234,15 +234,24 @@ fn check(live: &LiveCluster, Queued { spec, reason }: &Queued, at_once: bool) ->
         Obstacle::None | Obstacle::Priority => is_early && is_examined,
         Obstacle::Licenses => spec.terms.licences.is_empty() || is_early,
         Obstacle::Limit => simulated != Obstacle::Limit && is_early,
-        Obstacle::Nodes if reported.contains("maintenance") => {
+        Obstacle::Nodes if reported.contains("maintenance") || names_unavailable_nodes(reported) => {
             is_early || live.site.reservations.is_empty() && live.initial.unavailable.is_empty()
         }
+        Obstacle::Reservation => is_early || spec.terms.reservation.is_none(),
+        Obstacle::OwnCondition if reported.starts_with("JobArrayTask") => {
+            is_early || spec.terms.array.is_none_or(|task| task.throttle == 0)
+        }
         // Slurm takes a few seconds to notice that a begin time has passed or a dependency is satisfied.
-        Obstacle::OwnCondition => is_early && reported.starts_with("JobArrayTask"),
+        Obstacle::OwnCondition => false,
         Obstacle::Other => true,
         _ => is_early,
     };
     is_unexplained.then(|| unexplained(live, reported))
+}
+
+/// Slurm also prints `UnavailableNodes:` without any names, for a job that only waits for busy nodes.
+fn names_unavailable_nodes(reported: &str) -> bool {
+    reported.split_once("UnavailableNodes:").is_some_and(|(_, names)| !names.trim().is_empty())
 }
 
 /// Whether no change in the cluster's load could let the job start.

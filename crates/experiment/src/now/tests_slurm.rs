@@ -311,3 +311,49 @@ fn no_remedy_moves_a_job_to_a_partition_that_is_closed_to_it() {
         assert_eq!(remedies.iter().any(|line| line.detail.contains("Partition=q")), is_open, "{pairs}");
     }
 }
+
+#[test]
+fn a_job_with_several_partitions_starts_only_where_it_is_allowed() {
+    let start_with = |access: &str| {
+        let lines = [
+            node("n1", ""),
+            node("n2", "Partitions=q"),
+            partition("p", "Nodes=n1"),
+            partition("q", &format!("Nodes=n2 {access}")),
+            running(1, 15, "NumCPUs=8"),
+            running(2, 13, "NumCPUs=8 Partition=q NodeList=n2"),
+            pending(9, "Partition=q,p"),
+        ];
+        start(&lines, &[])
+    };
+    let access =
+        ["AllowAccounts=lab", "AllowAccounts=physics", "DenyAccounts=lab", "AllowQos=high", "DenyQos=normal"];
+    assert_eq!(access.map(start_with), ["13:00", "15:00", "15:00", "15:00", "15:00"]);
+}
+
+#[test]
+fn sacctmgr_tables_are_read_without_the_parsable_option() {
+    let qos = |limit: &str| {
+        format!("      Name     MaxTRESPU \n---------- ------------- \n    normal {limit:>13} \n")
+    };
+    assert_eq!(start(&two_users(""), &[&qos("gres/gpu=1")]), "15:00");
+    warns(&two_users(&qos("cpu=64,gres/+")), "Add the output of `sacctmgr -P show qos`");
+    let tree = "Account          User   Def QOS GrpJobs\n---------- ---------- --------- -------\nroot\n dept                                 2\n  lab\n   lab            ann\n";
+    assert_eq!(start(&two_users(""), &[tree]), "13:00");
+    assert_eq!(start(&two_users(""), &["Name|GrpTRESMins\nnormal|cpu=600\n"]), "12:00");
+}
+
+#[test]
+fn a_full_cluster_does_not_explain_every_reason() {
+    let lines =
+        |reason| [node("n1", ""), running(1, 15, "NumCPUs=8"), pending(9, &format!("Reason={reason}"))];
+    for reason in ["Reservation", "JobArrayTaskLimit", "ReqNodeNotAvail,_UnavailableNodes:n7"] {
+        warns(&lines(reason), "which these files don't explain");
+        warns(&lines(reason), "should not start before 15:00");
+    }
+    for reason in
+        ["Resources", "ReqNodeNotAvail,_UnavailableNodes:", "ReqNodeNotAvail,_May_be_reserved_for_other_job"]
+    {
+        assert_eq!(start(&lines(reason), &[]), "15:00");
+    }
+}

@@ -23,7 +23,7 @@ pub struct PartitionAccess {
 }
 
 impl PartitionAccess {
-    fn of(record: &Record) -> Self {
+    pub(super) fn of(record: &Record) -> Self {
         let allowed = |key| if record.says(key, "ALL") { Vec::new() } else { record.names(key) };
         PartitionAccess {
             partition: record.get("PartitionName").into(),
@@ -39,9 +39,11 @@ impl PartitionAccess {
 
     /// Whether these controls are known or likely to keep the job out of the partition with this name.
     pub fn refuses(&self, partition: &str, spec: &JobSpec, site: &Site) -> bool {
-        if *self.partition != *partition {
-            return false;
-        }
+        *self.partition == *partition && (self.is_closed || self.denies(spec, site))
+    }
+
+    /// Whether the job's account or QOS isn't allowed, which Slurm checks whenever it schedules.
+    pub(super) fn denies(&self, spec: &JobSpec, site: &Site) -> bool {
         let parent = |account: &&Arc<str>| {
             site.associations
                 .iter()
@@ -59,8 +61,7 @@ impl PartitionAccess {
         let admits = |allowed: &[Arc<str>], denied: &[Arc<str>], lists: &dyn Fn(&[Arc<str>]) -> bool| {
             if allowed.is_empty() { !lists(denied) } else { lists(allowed) }
         };
-        self.is_closed
-            || !admits(&self.allowed_accounts, &self.denied_accounts, &lists_account)
+        !admits(&self.allowed_accounts, &self.denied_accounts, &lists_account)
             || !admits(&self.allowed_qos, &self.denied_qos, &lists_qos)
     }
 }

@@ -373,6 +373,11 @@ impl Planner<'_> {
             let tier = partition.filter(|_| record.has("Partition")).map_or(0, |one| one.tier);
             choices.push(Choice { pool, spec, possible, tier, planned: planned.iter().all(is_member) });
         }
+        // Slurm accepts a job if any of its partitions allows it, and never starts it in the others.
+        let is_allowed = |one: &Choice| !self.options.is_denied(row, &one.spec);
+        if several && choices.iter().any(is_allowed) {
+            choices.retain(is_allowed);
+        }
         Ok(choices)
     }
 }

@@ -2,6 +2,7 @@
 
 use switchyard_model::{JobOption, JobSpec, SimDuration, Site};
 
+use super::access::PartitionAccess;
 use super::assumptions::Assumptions;
 use super::gaps::{Affects, GapKind};
 use super::input::{Input, Kind};
@@ -65,6 +66,19 @@ impl<'a> Options<'a> {
             (Exclusion::Nobody, Some(partition)) => Exclusion::of(&partition.record),
             (own, _) => own,
         }
+    }
+
+    /// Whether the job's partition doesn't allow its account or QOS. That takes a listing that shows both.
+    pub(super) fn is_denied(&self, row: &Row<'_>, spec: &JobSpec) -> bool {
+        let is_own =
+            |one: &&SeenPartition| Some(one.record.get("PartitionName")) == spec.terms.partition.as_deref();
+        row.record.has("Account")
+            && row.record.has("QOS")
+            && self
+                .partitions
+                .iter()
+                .find(is_own)
+                .is_some_and(|own| PartitionAccess::of(&own.record).denies(spec, self.site))
     }
 
     /// Sets the options that still matter while a job runs. Its `features` must be final.

@@ -1,6 +1,8 @@
 //! The tables of `squeue`, `sinfo` and `sacctmgr`, by their headers.
 
 use super::{Input, Kind};
+use crate::snapshot::assumptions::Assumptions;
+use crate::snapshot::gaps::{Affects, GapKind};
 use crate::snapshot::record::Record;
 use crate::snapshot::{Result, queue, values};
 
@@ -20,6 +22,12 @@ const SINFO: &str = "NODELIST=NodeName HOSTNAMES=NodeHostName NODES=NumNodes PAR
     OVERSUBSCRIBE=OverSubscribe STATE=State STATECOMPLETE=State CPUS=CPUTot CPUS(A/I/O/T)=CPUStates MEMORY=RealMemory \
     ALLOCMEM=AllocMem GRES=Gres GRES_USED=GresUsed AVAIL_FEATURES=AvailableFeatures FEATURES=AvailableFeatures \
     ACTIVE_FEATURES=ActiveFeatures REASON=Reason TIMESTAMP=ReasonTime";
+/// Headings of which one shows that a table lists associations, or QOS.
+const OF_ASSOCIATIONS: &str = "Share GrpTRES GrpJobs GrpTRESRunMins GrpWall GrpSubmit MaxJobs MaxSubmit MaxTRES MaxTRESMins \
+    MaxTRESPerNode MaxWall ParentName";
+const OF_QOS: &str = "GraceTime Preempt PreemptMode UsageFactor GrpTRES GrpTRESMins GrpTRESRunMins GrpJobs GrpSubmit GrpWall \
+    MaxWall MinTRES MaxTRES MaxTRESMins MaxTRESPerNode MaxTRESPU MaxTRESPA MaxTRESPerUser MaxTRESPerAccount MaxJobsPU MaxJobsPA \
+    MaxJobsPerUser MaxJobsPerAccount MaxSubmitPU MaxSubmitPA MaxTRESRunMinsPU MaxTRESRunMinsPA";
 /// So many separators may stand inside the texts of a row.
 const SURPLUS_MAX: usize = 40;
 const HEADER_BYTES_MAX: usize = 8192;
@@ -73,6 +81,15 @@ fn words(line: &str) -> Vec<(usize, &str)> {
     line.split_ascii_whitespace().map(|word| (word.as_ptr().addr() - line.as_ptr().addr(), word)).collect()
 }
 
+fn is_ruler(line: &str) -> bool {
+    line.starts_with('-') && line.bytes().all(|byte| matches!(byte, b'-' | b' '))
+}
+
+/// What a line has in a column of fixed width.
+fn cell(line: &str, (from, to): (usize, usize)) -> &str {
+    line.get(from..to.min(line.len())).unwrap_or_default()
+}
+
 impl Header {
     pub(super) fn of(line: &str) -> Option<Header> {
         if line.len() > HEADER_BYTES_MAX
@@ -96,19 +113,8 @@ impl Header {
             () if has("NODELIST HOSTNAMES") && has("STATE PARTITION CPUS CPUS(A/I/O/T) GRES REASON") => {
                 (Kind::Node, SINFO)
             }
-            () if has("Account")
-                && has("User")
-                && has("Share GrpTRES GrpJobs GrpTRESRunMins MaxJobs MaxTRES MaxWall") =>
-            {
-                (Kind::Association, "")
-            }
-            () if has("Name")
-                && has(
-                    "GraceTime Preempt GrpTRES MaxWall MaxTRES MaxTRESPU MaxJobsPU MaxTRESPA MaxJobsPA GrpJobs GrpTRESRunMins MaxTRESPerNode MaxTRESRunMinsPU MaxTRESRunMinsPA MaxTRESMins",
-                ) =>
-            {
-                (Kind::Qos, "")
-            }
+            () if has("Account") && has("User") && has(OF_ASSOCIATIONS) => (Kind::Association, ""),
+            () if has("Name") && has(OF_QOS) => (Kind::Qos, ""),
             () => return None,
         };
         let column = |&(from, heading): &(usize, &str)| {
@@ -122,17 +128,71 @@ impl Header {
         Some(Header { kind, separator, columns: headings.iter().map(column).collect() })
     }
 
-    pub(super) fn check(&self, place: &Record) -> Result<()> {
-        if self.separator == ' ' && matches!(self.kind, Kind::Qos | Kind::Association) {
-            return Err(
-                place.error("sacctmgr truncates values in this format; export the file with sacctmgr -P")
-            );
+    /// Without `-P`, `sacctmgr` shows its columns' widths in a line of dashes, which is `next` after the header's `line`.
+    pub(super) fn measure(&mut self, line: &str, next: &str, place: &Record) -> Result<()> {
+        if !self.is_ruled() {
+            return Ok(());
         }
+        if !is_ruler(next) {
+            return Err(place
+                .error("the line of dashes under this header is missing; export the file with sacctmgr -P"));
+        }
+        let column = |&(from, dashes): &(usize, &str)| {
+            let span = (from, from + dashes.len());
+            Column { key: cell(line, span).trim().to_owned(), span }
+        };
+        self.columns = words(next).iter().map(column).collect();
         Ok(())
     }
 
-    pub(super) fn add_row(&self, line: &str, mut record: Record, input: &mut Input) -> Result<()> {
-        let Some(fields) = self.fields(line) else {
+    fn is_ruled(&self) -> bool {
+        self.separator == ' ' && matches!(self.kind, Kind::Qos | Kind::Association)
+    }
+
+    /// A value that `sacctmgr` has truncated ends in `+`. It is left out, and the forecast says so.
+    fn ruled_fields(&self, line: &str, assumptions: &mut Assumptions) -> Vec<String> {
+        let mut field = |column: &Column| {
+            let value = cell(line, column.span);
+            let is_truncated = value.ends_with('+');
+            if is_truncated && !["Cluster", "QOS", "Def QOS", "MinTRES"].contains(&&*column.key) {
+                let command = if self.kind == Kind::Qos {
+                    "sacctmgr -P show qos"
+                } else {
+                    "sacctmgr -P show assoc tree"
+                };
+                let sentence = "sacctmgr has truncated some values, so limits may be missing";
+                assumptions.gap(GapKind::Missing, Affects::All, sentence, command);
+            }
+            match () {
+                // A shortened name matches nothing, but still keeps its row apart from the others.
+                () if is_truncated
+                    && !["Name", "Account", "User", "Partition", "Cluster"].contains(&&*column.key) =>
+                {
+                    ""
+                }
+                // Only a column that is aligned to the left shows the tree of accounts by indentation.
+                () if value.len() < column.span.1 - column.span.0 || value.ends_with(' ') || is_truncated => {
+                    value
+                }
+                () => value.trim_start(),
+            }
+        };
+        self.columns.iter().map(|column| field(column).to_owned()).collect()
+    }
+
+    pub(super) fn add_row(
+        &self,
+        line: &str,
+        mut record: Record,
+        input: &mut Input,
+        assumptions: &mut Assumptions,
+    ) -> Result<()> {
+        let fields = match self.is_ruled() {
+            true if is_ruler(line) => return Ok(()),
+            true => Some(self.ruled_fields(line, assumptions)),
+            false => self.fields(line),
+        };
+        let Some(fields) = fields else {
             let found = crate::parse::shown(line.trim());
             let problem = format!(
                 "this row doesn't line up with the header; export the file again with wider columns, \"|\" \

@@ -54,7 +54,8 @@ pub(super) fn read(
     let mut open = Open::Nothing;
     let mut unfinished = None;
     let mut cluster = None;
-    for (number, whole) in (1..).zip(text.lines()) {
+    let mut lines = (1..).zip(text.lines()).peekable();
+    while let Some((number, whole)) = lines.next() {
         let line = whole.trim();
         let mut record = Record::new(file, number);
         let next = if let Some(rest) = line.strip_prefix(BUNDLE) {
@@ -87,8 +88,8 @@ pub(super) fn read(
         } else if let Some(kind) = pairs::begins(line) {
             pairs::add(kind, line, &mut record)?;
             Open::Pairs(kind, record)
-        } else if let Some(header) = Header::of(whole) {
-            header.check(&record)?;
+        } else if let Some(mut header) = Header::of(whole) {
+            header.measure(whole, lines.peek().map_or("", |(_, next)| next), &record)?;
             input.has_queue |= header.kind == Kind::Job;
             Open::Table(header)
         } else if let Some(stamp) = date(line) {
@@ -104,7 +105,7 @@ pub(super) fn read(
             match &mut open {
                 Open::Pairs(kind, record) => pairs::add(*kind, line, record)?,
                 _ if is_prompt(line) || empty(line).is_some() => {}
-                Open::Table(header) => header.add_row(whole, record, input)?,
+                Open::Table(header) => header.add_row(whole, record, input, assumptions)?,
                 Open::Settings => add_setting(line, record, &mut input.settings),
                 _ => assumptions
                     .about("Lines that are not part of any list are ignored", &format!("{file}:{number}")),
