@@ -48,6 +48,7 @@ mod settings;
 mod shape_memo;
 mod timetable;
 mod usage;
+mod work;
 
 pub use cluster::{Cluster, ClusterError, Machines, NodeSet, NodeState, Pending, Running};
 pub use limits::{Excess, LimitScope, Limited};
@@ -75,3 +76,4 @@ pub use request::Request;
 pub use scheduler::Scheduler;
 pub use settings::{PartError, SettingError, SettingNote, SlurmSettings};
 pub use usage::Usage;
+pub use work::{Throttle, Work};

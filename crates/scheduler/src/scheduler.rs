@@ -12,7 +12,7 @@ use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::queue_tracker::QueueTracker;
 use crate::pass::standstill::Standstill;
 use crate::queue::DisciplineState;
-use crate::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, Usage};
+use crate::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, Throttle, Usage, Work};
 
 /// Carries out a [`Policy`].
 ///
@@ -38,6 +38,8 @@ pub struct Scheduler {
     /// The moment of the last pass, if it started someone for whose start others wait.
     again: Option<SimTime>,
     standstill: Standstill,
+    pub(crate) throttle: Throttle,
+    pub(crate) work: Work,
 }
 
 impl Scheduler {
@@ -56,6 +58,8 @@ impl Scheduler {
             lowers_limits: true,
             again: None,
             standstill: Standstill::No,
+            throttle: Throttle::default(),
+            work: Work::default(),
             policy,
         }
     }
@@ -166,7 +170,14 @@ impl Scheduler {
     /// To be called after everything that happens at one moment, and at [`wake_at`](Self::wake_at). The caller then
     /// carries the plan out on the cluster, as far as it can.
     pub fn plan(&mut self, cluster: &Cluster, now: SimTime) -> Plan {
-        let changes = self.queue_tracker.sync(cluster, &mut self.ranker, &mut self.room, now);
+        self.throttle = self.throttle.with_running_jobs(cluster.running().len());
+        let changes = self.queue_tracker.sync(
+            cluster,
+            &mut self.ranker,
+            &mut self.room,
+            now,
+            self.throttle.timers_resume,
+        );
         let mut pass = Pass::new(
             &self.policy,
             cluster,
@@ -177,6 +188,7 @@ impl Scheduler {
             &mut self.room,
         );
         (pass.forecasts, pass.lowers_limits) = (self.forecasts, self.lowers_limits);
+        pass.throttle = self.throttle;
         pass.look_for_standstill();
         match self.discipline_state {
             DisciplineState::Easy(_) | DisciplineState::Conservative(_) if pass.room.bookings.is_some() => {
@@ -184,6 +196,7 @@ impl Scheduler {
             }
             _ => self.discipline_state.run(&mut pass, &self.planned),
         }
+        self.work.add(pass.total_work());
         self.standstill = pass.standstill_after();
         self.revised = std::mem::take(&mut pass.revised);
         let (plan, planned) = pass.into_plan();
@@ -222,8 +235,9 @@ impl Scheduler {
     pub fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         let switch_timeout = self.room.topology.next_switch_timeout(cluster, now);
         let turns = [cluster.next_opening(now), self.again, self.booked.wake_at(now), switch_timeout];
-        let times =
-            [self.discipline_state.wake_at(cluster, now), self.standstill.tick(self.ranker.wake_at(cluster))];
+        let tick =
+            self.standstill.tick(self.ranker.wake_at(cluster)).map(|at| at.max(self.throttle.timers_resume));
+        let times = [self.discipline_state.wake_at(cluster, now), tick];
         let times = times.into_iter().chain(turns);
         times.flatten().min()
     }

@@ -7,21 +7,26 @@ const SHAPES_MAX: usize = 64;
 
 /// Answers of one pass, by shape, or by a shape and what else matters.
 #[derive(Debug)]
-pub(crate) struct ShapeMemo<T, K = Shape>(Vec<(K, T)>);
+pub(crate) struct ShapeMemo<T, K = Shape> {
+    known: Vec<(K, T)>,
+    /// How many answers had to be computed.
+    pub(crate) misses: u64,
+}
 
 impl<T: Copy, K: Copy + PartialEq> ShapeMemo<T, K> {
     pub(crate) const fn new() -> Self {
-        ShapeMemo(Vec::new())
+        ShapeMemo { known: Vec::new(), misses: 0 }
     }
 
     /// What was answered for `shape`, or else what `answer` says now.
     pub(crate) fn get(&mut self, shape: &K, answer: impl FnOnce() -> T) -> T {
-        if let Some(&(_, known)) = self.0.iter().find(|(known, _)| known == shape) {
+        if let Some(&(_, known)) = self.known.iter().find(|(known, _)| known == shape) {
             return known;
         }
         let new = answer();
-        if self.0.len() < SHAPES_MAX {
-            self.0.push((*shape, new));
+        self.misses += 1;
+        if self.known.len() < SHAPES_MAX {
+            self.known.push((*shape, new));
         }
         new
     }

@@ -30,6 +30,7 @@ use crate::plan::{Plan, Preemption, Reservation, Start, Waiting};
 use crate::policy::Policy;
 use crate::reason::{PassingBy, Reason};
 use crate::shape_memo::ShapeMemo;
+use crate::work::{Throttle, Work};
 
 /// So many refusals are remembered; looking through more would cost what it saves.
 const REFUSED_MAX: usize = 64;
@@ -70,6 +71,9 @@ pub(crate) struct Pass<'a> {
     pub(crate) taken: Holdings,
     /// Whether timers can change anything before something happens.
     pub(crate) standstill: Standstill,
+    pub(crate) throttle: Throttle,
+    /// What this pass has cost.
+    pub(crate) work: Work,
 }
 
 impl<'a> Pass<'a> {
@@ -105,6 +109,8 @@ impl<'a> Pass<'a> {
             unreserved: ShapeMemo::new(),
             taken: Holdings::default(),
             standstill: Standstill::No,
+            throttle: Throttle::default(),
+            work: Work::default(),
         }
     }
 
@@ -164,6 +170,19 @@ impl<'a> Pass<'a> {
             ))
         };
         Some(self.room.whole(job, densest_placement(job, self.room.nodes().len(), &usable)?))
+    }
+
+    /// All that this pass has cost.
+    pub(crate) fn total_work(&self) -> Work {
+        let fixed =
+            if self.room.bookings.is_some() { Work::NODE_IN_DETAILED_PASS } else { Work::NODE_IN_PASS };
+        let per_node = fixed + self.unreserved.misses * Work::NODE_IN_COUNT;
+        let ranked = if self.changes.reordered { self.ranking.len() as u64 } else { 0 };
+        Work {
+            timers: self.work.timers + ranked * Work::RANKED_JOB,
+            passes: self.work.passes + Work::PASS + per_node * self.room.nodes().len() as u64,
+            ..self.work
+        }
     }
 
     /// The licences that are free now.

@@ -71,6 +71,8 @@ pub(crate) struct QueueTracker {
     /// The moment of the last pass.
     looked: SimTime,
     calm_passes: u64,
+    /// Ranks were due to be taken anew while timers were paused.
+    has_stale_ranks: bool,
 }
 
 impl QueueTracker {
@@ -96,13 +98,14 @@ impl QueueTracker {
         *self = QueueTracker::default();
     }
 
-    /// Reads what happened, tells `ranker`, and brings queue and `room` up to date.
+    /// Reads what happened, tells `ranker`, and brings queue and `room` up to date. The queue keeps its order until `timers_resume`.
     pub(crate) fn sync(
         &mut self,
         cluster: &Cluster,
         ranker: &mut Ranker,
         room: &mut FreeCapacity,
         now: SimTime,
+        timers_resume: SimTime,
     ) -> Changes {
         let mut changes = Changes::default();
         let mut touched: Vec<JobId> = Vec::new();
@@ -140,7 +143,8 @@ impl QueueTracker {
         self.jobs_changed(touched, cluster, ranker, now, &mut changes);
         changes.released =
             came || changes.switch_timeout || changes.started.iter().any(|&job| cluster.is_awaited(job));
-        changes.reordered = ranker.begin_pass(cluster, now);
+        self.has_stale_ranks |= ranker.begin_pass(cluster, now);
+        changes.reordered = now >= timers_resume && std::mem::take(&mut self.has_stale_ranks);
         if changes.reordered {
             changes.overtaken = self.rank_all(cluster, ranker, now);
         }

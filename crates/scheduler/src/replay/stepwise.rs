@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{Fleet, InitialState, Job, JobId, Rate, SimTime};
 
 use super::{Conditions, Driver, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, Stopped};
-use crate::{Cluster, Plan, Policy};
+use crate::{Cluster, Plan, Policy, Throttle, Work};
 
 /// After so many starts the progress is told.
 const STARTS_PER_REPORT: usize = 256;
@@ -107,6 +107,16 @@ impl<'a> StepwiseReplay<'a> {
     pub fn set_rate(&mut self, job: JobId, rate: Rate, at: SimTime) -> Result<bool, ReplayError> {
         while self.advance(at)? {}
         Ok(self.driver.set_rate(job, rate, at.max(self.now())).is_some())
+    }
+
+    /// Trades accuracy for speed from now on. Each call replaces the last one.
+    pub fn set_throttle(&mut self, throttle: Throttle) {
+        self.driver.scheduler.throttle = throttle.with_running_jobs(self.driver.cluster.running().len());
+    }
+
+    /// What scheduling has cost so far.
+    pub const fn work(&self) -> Work {
+        self.driver.scheduler.work
     }
 
     /// The nodes and the jobs at this moment.

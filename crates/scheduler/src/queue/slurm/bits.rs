@@ -44,12 +44,24 @@ pub(super) fn remove_all(set: &mut [u64], others: &[u64]) -> u32 {
     left
 }
 
+/// Whether at least so many are in it.
+pub(super) fn has_at_least(set: &[u64], least: u32) -> bool {
+    let mut count = 0;
+    least == 0
+        || set.iter().filter(|word| **word != 0).any(|word| {
+            count += word.count_ones();
+            count >= least
+        })
+}
+
 /// Fills `set` with what is in both others; how many there are.
 pub(super) fn intersection(set: &mut [u64], some: &[u64], others: &[u64]) -> u32 {
+    let mut any = 0;
     for ((word, some), others) in set.iter_mut().zip(some).zip(others) {
         *word = some & others;
+        any |= *word;
     }
-    len(set)
+    if any == 0 { 0 } else { len(set) }
 }
 
 /// Fills `set` with what is in `all` and not in `others`; how many there are.

@@ -16,13 +16,13 @@ use super::memo::{Found, Memo};
 use super::partitions::Partitions;
 use super::timeline::{Slot, Timeline, stay};
 use super::together::{Components, Ready, siblings};
-use crate::PlacementRule;
 use crate::cluster::Pending;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::Entry;
 use crate::queue::easy::earliest_start::{EarliestStart, ReservedNodes};
 use crate::releases::Releases;
+use crate::{PlacementRule, Work};
 
 /// With so many jobs that can't start another one is compared; more would cost what it saves.
 const COMPARED_MAX: usize = 32;
@@ -71,6 +71,10 @@ pub(super) fn cycle<'a>(
             last = last_hope(pass, queue.entries, place..last, timeline, &mut too_large);
         }
         if place >= last || tested >= params.bf_max_job_test {
+            break;
+        }
+        if pass.throttle.cycle_limit.is_some_and(|limit| memo.work() + timeline.work() > limit) {
+            pass.work.has_cut_a_cycle = true;
             break;
         }
         if begun.next_if_eq(&entry.key.job).is_some() || arrays.is_closed(entry) {
@@ -123,6 +127,7 @@ pub(super) fn cycle<'a>(
         }
     }
     pass.room.cancel_reservations(None);
+    pass.work.timers += queue.entries.len() as u64 * Work::CYCLE_ENTRY + memo.work() + timeline.work();
     outcome
 }
 
@@ -190,7 +195,9 @@ fn test(
     let search = || {
         let mut stands = SimTime::MAX;
         let slot = earliest(pass, job, params, timeline, outcome, &mut stands);
-        Found { slot, stands }
+        let is_detailed = pass.room.bookings.is_some() || asks_for_more(pass, job);
+        let per_node = if is_detailed { Work::NODE_IN_DETAILED_SEARCH } else { Work::NODE_IN_SEARCH };
+        Found { slot, stands, work: Work::SEARCH + per_node * pass.room.nodes().len() as u64 }
     };
     let Some(slot) = memo.slot((job.spec.id, reserves), pass.now, search) else { return Verdict::PassedOver };
     memo.limit(slot.at);

@@ -5,6 +5,7 @@ use switchyard_model::Resources;
 use super::SlurmParams;
 use super::arrays::Arrays;
 use super::partitions::Partitions;
+use crate::Work;
 use crate::cluster::Pending;
 use crate::consumables::{Consumables, LicenceNeed};
 use crate::pass::Pass;
@@ -50,6 +51,7 @@ pub(super) fn main_pass<'a>(
     let mut arrays = Arrays::default();
     let has_variants = cluster.options_seen().variants;
     for entry in queue {
+        pass.work.passes += Work::SKIPPED_ENTRY;
         if full && !has_variants && progress.is_blocked(entry.partition()) || arrays.is_closed(&entry) {
             continue;
         }
@@ -58,6 +60,7 @@ pub(super) fn main_pass<'a>(
             continue;
         }
         for job in queued.alternatives() {
+            pass.work.passes += Work::EXAMINED_JOB;
             let is_queued = std::ptr::eq(job, queued);
             let partition = if is_queued { entry.partition() } else { progress.partitions.of(&job.spec) };
             let is_blocked = progress.is_blocked(partition);
@@ -82,6 +85,9 @@ pub(super) fn main_pass<'a>(
                 progress.short.extend(job.licences());
                 arrays.close(&entry);
                 break;
+            }
+            if pass.room.bookings.is_some() {
+                pass.work.passes += Work::NODE_IN_DETAILED_ATTEMPT * pass.room.nodes().len() as u64;
             }
             match pass.attempt(job, progress.cap.as_deref()) {
                 Ok(placement) => {

@@ -11,6 +11,8 @@ pub(super) struct Found {
     pub(super) slot: Option<Slot>,
     /// From then on a search may find something else.
     pub(super) stands: SimTime,
+    /// What the search cost.
+    pub(super) work: u64,
 }
 
 /// A job, and whether it gets a reservation.
@@ -23,6 +25,8 @@ pub(super) struct Memo {
     next: usize,
     /// From then on none of it holds.
     until: SimTime,
+    /// What the searches of this cycle have cost.
+    work: u64,
 }
 
 impl Memo {
@@ -36,7 +40,7 @@ impl Memo {
         if self.until <= now {
             self.found.clear();
         }
-        (self.next, self.until) = (0, until);
+        (self.next, self.until, self.work) = (0, until, 0);
     }
 
     /// The results of this cycle hold no longer than that.
@@ -58,6 +62,7 @@ impl Memo {
             return known.slot.clone();
         }
         let found = search();
+        self.work += found.work;
         match known {
             Some(known) if known.slot == found.slot => known.stands = found.stands,
             _ => {
@@ -68,6 +73,10 @@ impl Memo {
             }
         }
         found.slot
+    }
+
+    pub(super) const fn work(&self) -> u64 {
+        self.work
     }
 
     /// The cycle is over. Until when another one comes to the same, if nothing happens.

@@ -43,6 +43,7 @@ mod plain_cons_tres;
 mod preemptor;
 mod segments;
 mod settings;
+mod sliding_union;
 #[cfg(test)]
 mod tests;
 mod timeline;
@@ -147,7 +148,10 @@ impl Slurm {
         let line = line::line_up(pass);
         let is_due = |timer: &Option<Timer>| timer.is_some_and(|timer| timer.is_due(now));
         let full = is_due(&timers.full_pass) || self.params.sched_interval == 0;
-        if self.params.has_main_passes() && (full || eventful && !ticks) && self.main_settled <= now {
+        if self.params.has_main_passes()
+            && (full || eventful && !ticks)
+            && self.main_settled.max(pass.throttle.passes_resume) <= now
+        {
             self.main_pass(pass, line.as_deref(), full);
             if full && self.may_settle(pass) && !self.preemptor.waits_for_time(pass) {
                 self.main_settled = pass.next_turn();
@@ -156,7 +160,9 @@ impl Slurm {
         // Nodes that are given up at once are free in the pass that follows.
         let frees_nodes = pass.preemptions.iter().any(|preemption| preemption.grace.is_zero());
         if is_due(&timers.cycle) && !frees_nodes {
-            self.cycle(pass, line.as_deref());
+            if now >= pass.throttle.timers_resume {
+                self.cycle(pass, line.as_deref());
+            }
             timers.cycle.iter_mut().for_each(|timer| timer.rewind(now));
         }
         timers.full_pass.iter_mut().for_each(|timer| timer.rewind(now));
@@ -166,8 +172,10 @@ impl Slurm {
         } else if pass.standstill == Standstill::NobodyFits && !self.is_plain_cycle() {
             self.sleeps_until = SimTime::MAX;
         } else if !pass.ranks_move_between_ticks() && !pass.may_be_among_the_last() {
-            let main = if self.params.has_main_passes() { self.main_settled } else { SimTime::MAX };
-            self.sleeps_until = if self.params.has_backfill() { main.min(self.cycle_settled) } else { main };
+            let main = self.main_settled.max(pass.throttle.passes_resume);
+            let main = if self.params.has_main_passes() { main } else { SimTime::MAX };
+            let cycle = self.cycle_settled.max(pass.throttle.timers_resume);
+            self.sleeps_until = if self.params.has_backfill() { main.min(cycle) } else { main };
         }
         if pass.explains {
             outcomes::explain(pass, line.as_deref(), &self.planned);

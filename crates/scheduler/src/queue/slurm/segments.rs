@@ -69,10 +69,14 @@ impl Segments {
         self.chosen.resize(self.words, 0);
         nodes.into_iter().for_each(|node| bits::insert(&mut self.chosen, node.index()));
         let (first, last) = (self.split(from), self.split(to));
+        // Most jobs have their few nodes in a few words.
+        let low = self.chosen.iter().position(|word| *word != 0).unwrap_or(0);
+        let high = self.chosen.iter().rposition(|word| *word != 0).map_or(0, |last| last + 1);
+        let chosen = self.chosen.get(low..high).unwrap_or_default();
         for segment in first..last {
-            let range = segment * self.words..(segment + 1) * self.words;
+            let range = segment * self.words + low..segment * self.words + high;
             if let (Some(kept), Some(left)) = (self.kept.get_mut(range), self.left.get_mut(segment)) {
-                *left = left.saturating_sub(bits::add_all(kept, &self.chosen));
+                *left = left.saturating_sub(bits::add_all(kept, chosen));
             }
         }
     }

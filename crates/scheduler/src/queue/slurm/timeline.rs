@@ -47,6 +47,11 @@ pub(super) trait Timeline {
     fn stands_until(&self) -> SimTime {
         SimTime::ZERO
     }
+
+    /// The [work](crate::Work) of this cycle, beyond what every search costs.
+    fn work(&self) -> u64 {
+        0
+    }
 }
 
 impl PlanOn {

@@ -26,11 +26,15 @@ use super::cons_tres::{Answer, ConsTresSelector};
 #[cfg(test)]
 use super::plain_cons_tres::PlainSelector;
 use super::segments::Segments;
+use super::sliding_union::SlidingUnion;
 use super::timeline::{Slot, Timeline, are_enough, stay};
 use crate::cluster::{Pending, ReservedWindow};
 use crate::pass::Pass;
 use crate::pass::queue_tracker::Changes;
 use crate::request::parts_on;
+
+/// An attempt costs about as much as reading this many rows of the table.
+const ATTEMPT_ROWS: u64 = 4;
 
 /// Slurm's plan.
 #[derive(Clone, Debug, Default)]
@@ -51,6 +55,11 @@ pub(super) struct WillRun {
     stands: SimTime,
     /// The nodes of an attempt.
     left: Vec<u64>,
+    /// What is reserved during an attempt, and the last row that it reaches.
+    reserved: SlidingUnion,
+    last_row: usize,
+    /// What the attempts of this cycle have cost.
+    work: u64,
     /// Answers in place of the fast selection.
     #[cfg(test)]
     pub(super) plain: Option<PlainSelector>,
@@ -62,7 +71,7 @@ struct Window {
     enough: bool,
     /// When it is worth while to try again: where a usable node first comes back, up to the end of the row behind the job.
     later: Option<SimTime>,
-    /// When the row behind the job begins, if the search got there.
+    /// When the row behind the job begins.
     behind: Option<SimTime>,
 }
 
@@ -87,25 +96,19 @@ impl WillRun {
     }
 
     /// Puts those of the `usable` nodes into `left` that the table leaves from a `row` on until `to`.
-    fn window(&mut self, usable: &[u64], least: u32, mut row: usize, to: SimTime) -> Window {
+    fn window(&mut self, usable: &[u64], least: u32, row: usize, to: SimTime) -> Window {
         let table = &self.table;
-        let enough = bits::difference(&mut self.left, usable, table.kept(row)) >= least;
-        let mut window = Window { enough, later: None, behind: None };
-        while let Some(begin) = table.begin(row + 1) {
-            row += 1;
-            if window.later.is_none() && comes_back(usable, table.kept(row - 1), table.kept(row)) {
-                window.later = Some(begin);
-            }
-            if window.behind.is_some() || !window.enough && window.later.is_some() {
-                break;
-            }
-            if begin > to {
-                window.behind = Some(begin);
-            } else if window.enough {
-                window.enough = bits::remove_all(&mut self.left, table.kept(row)) >= least;
-            }
+        let last = table.at_or_after(self.last_row.max(row), to);
+        self.last_row = last;
+        let read = self.reserved.subtract(&mut self.left, usable, table, row..last + 1);
+        self.work += (ATTEMPT_ROWS + read as u64) * (2 + self.left.len() as u64 / 2);
+        let mut rows = (row + 1..=last + 2).map_while(|row| Some((row, table.begin(row)?)));
+        let later = rows.find(|(row, _)| comes_back(usable, table.kept(row - 1), table.kept(*row)));
+        Window {
+            enough: bits::has_at_least(&self.left, least),
+            later: later.map(|(_, begin)| begin),
+            behind: table.begin(last + 1),
         }
-        window
     }
 
     /// The nodes that the job may use at all.
@@ -179,7 +182,7 @@ impl WillRun {
 impl Timeline for WillRun {
     fn begin(&mut self, pass: &Pass<'_>) {
         self.cons_tres.begin(pass);
-        self.now = pass.now;
+        (self.now, self.work) = (pass.now, 0);
         self.kept = Arc::clone(pass.cluster.kept());
         let nodes = self.cons_tres.nodes();
         #[cfg(test)]
@@ -200,6 +203,8 @@ impl Timeline for WillRun {
         let least = job.request.parts().div_ceil(most.unwrap_or(1).max(1)).max(1);
         let usable = self.usable(job);
         self.cons_tres.turn_to(job);
+        self.reserved.reset();
+        self.last_row = 0;
         let (mut from, mut row) = (from, self.table.at(from));
         // Each attempt is later than the one before.
         loop {
@@ -282,6 +287,10 @@ impl Timeline for WillRun {
 
     fn stands_until(&self) -> SimTime {
         self.stands
+    }
+
+    fn work(&self) -> u64 {
+        self.work
     }
 }
 
