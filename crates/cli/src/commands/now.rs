@@ -58,7 +58,7 @@ pub(crate) struct NowArgs {
     #[arg(long, value_name = "+HHMM", value_parser = offset, allow_hyphen_values = true, help_heading = "Cluster")]
     pub(crate) utc_offset: Option<i32>,
 
-    /// Number of simulations with sampled runtimes [default: 15, or 7 or 3 for large snapshots]
+    /// Number of simulations with sampled runtimes [default: 15, or fewer for large snapshots]
     ///
     /// One more simulation always runs every job to its time limit.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(..1000), help_heading = "Forecast")]
@@ -68,7 +68,7 @@ pub(crate) struct NowArgs {
     #[arg(long, value_name = "N", default_value_t = 0, help_heading = "Forecast")]
     pub(crate) seed: u64,
 
-    /// Multiply the work budget of each simulation by N, to look further ahead on a large cluster
+    /// Multiply the work budget of each simulation by N, for a more exact forecast on a large cluster
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000), help_heading = "Forecast")]
     pub(crate) effort: u32,
 

@@ -28,6 +28,7 @@ pub(crate) fn page(live: &LiveCluster, question: &Question, answer: &Answer) -> 
         "seed": question.seed,
         "draws": answer.draws,
         "stopped_at": answer.reached.map(|at| live.clock.iso(at)),
+        "approximate_after": answer.approximate_after.map(|at| live.clock.iso(at)),
         "sentence": answer.headline,
         "unknowns": answer.unknowns,
         "spread": answer.spread,

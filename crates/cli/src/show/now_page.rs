@@ -5,7 +5,12 @@ use switchyard_experiment::now::{Answer, Line, LiveCluster, Row};
 use super::{WIDTH, lines, wrapped};
 
 pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
-    let further = answer.reached.map_or("", |_| "Use a higher --effort to look further ahead.");
+    let further = match answer.reached {
+        Some(_) => "Use a higher --effort to look further ahead.",
+        None if answer.approximate_after.is_some() => "Use a higher --effort to skip fewer.",
+        None if answer.has_untried_remedies => "Use a higher --effort to try more remedies.",
+        None => "",
+    };
     let told = |lines: &[Line]| {
         lines.iter().map(|line| format!("{} {}", line.words, line.detail)).collect::<Vec<_>>()
     };

@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, SimTime};
 
+use super::budget::HORIZON;
 use super::forecaster::Queued;
-use super::play::{HORIZON, Played, starts};
+use super::play::{Played, starts};
 use super::range::{mean, shifts};
 use super::runtimes::UNLIMITED;
 use super::words::{size, span, why};
@@ -35,6 +36,17 @@ pub struct Answer {
     pub draws: usize,
     /// Up to where all runs got, if one used up its work.
     pub reached: Option<SimTime>,
+    /// From when a run skipped backfill cycles to save work, if that affects the job, or else any job.
+    pub approximate_after: Option<SimTime>,
+    /// Whether some remedies were skipped to save work.
+    pub has_untried_remedies: bool,
+}
+
+impl Answer {
+    /// Whether a higher effort would change the answer.
+    pub const fn is_limited(&self) -> bool {
+        self.reached.is_some() || self.approximate_after.is_some() || self.has_untried_remedies
+    }
 }
 
 /// A waiting job.
@@ -132,6 +144,21 @@ impl<'a> Findings<'a> {
         if self.is_unexplained(job) { range.or_later() } else { range }
     }
 
+    /// From when one of these runs skipped backfill cycles, if that can affect the job in focus or else a job that was found.
+    pub(super) fn approximate_after<'r>(
+        &self,
+        runs: impl IntoIterator<Item = &'r Played>,
+    ) -> Option<SimTime> {
+        let affects = |run: &Played, after: SimTime| {
+            let is_later = |one: &Queued| {
+                let start = run.start(one.spec.id);
+                start != super::Start::Never && start.bound() > after
+            };
+            self.focus.map_or_else(|| self.found.iter().any(|(_, one)| is_later(one)), is_later)
+        };
+        runs.into_iter().filter_map(|run| run.approximate_after.filter(|after| affects(run, *after))).min()
+    }
+
     pub(super) fn unknowns_of(&self, job: JobId) -> &[Unknown] {
         self.unknowns.get(&job).map_or(&[], Vec::as_slice)
     }
@@ -179,6 +206,7 @@ impl<'a> Findings<'a> {
             beside: what_ifs.iter().map(|(_, runs)| self.beside(runs, spec.id)).collect(),
         };
         let all_runs = what_ifs.iter().flat_map(|(_, runs)| *runs).chain(self.runs);
+        let approximate_after = self.approximate_after(all_runs.clone());
         let reached =
             all_runs.filter_map(|run| run.stopped).min().filter(|at| *at < self.live.initial.at + HORIZON);
         Answer {
@@ -187,7 +215,7 @@ impl<'a> Findings<'a> {
             unknowns: self.all_unknowns(),
             why: sentences::reason(self),
             spread: sentences::spread(self),
-            cautions: sentences::cautions(self, reached),
+            cautions: sentences::cautions(self, reached, approximate_after),
             rows: self.found.iter().take(self.question.rows).map(row).collect(),
             found: self.found.len(),
             what_ifs: what_ifs
@@ -198,6 +226,8 @@ impl<'a> Findings<'a> {
             remedies: Vec::new(),
             draws: self.runs.len().saturating_sub(1),
             reached,
+            approximate_after,
+            has_untried_remedies: false,
         }
     }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{Fleet, FleetSpec, InitialState, Job, JobId, JobSpec, SimDuration, SimTime, Site};
-use switchyard_scheduler::{Policy, ReplayOptions, StepwiseReplay};
+use switchyard_scheduler::{Charge, Order, Policy, ReplayOptions, StepwiseReplay};
 use thiserror::Error;
 
 use super::LocalClock;
@@ -222,6 +222,13 @@ impl LiveCluster {
     ) -> Result<StepwiseReplay<'static>, NowError> {
         let unix_start = Some(self.clock.unix_start);
         let options = ReplayOptions { site: Arc::clone(&self.site), unix_start, ..ReplayOptions::default() };
-        StepwiseReplay::resume(Arc::clone(&self.fleet), jobs, policy, options, initial).map_err(NowError::of)
+        let mut policy = policy.clone();
+        if let Order::Multifactor(rules) = &mut policy.order
+            && rules.weights.fairshare == 0
+        {
+            // Usage decides nothing then, so it needn't be charged at every tick.
+            rules.charge = Charge::AtEnd;
+        }
+        StepwiseReplay::resume(Arc::clone(&self.fleet), jobs, &policy, options, initial).map_err(NowError::of)
     }
 }

@@ -8,9 +8,10 @@ use switchyard_model::{JobId, JobSpec};
 use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
+use super::budget::Budget;
 use super::change::Case;
 use super::play::{Played, never_starting, play};
-use super::{Answer, Change, LiveCluster, NowError, kubernetes, remedies};
+use super::{Answer, Change, ChangeKind, LiveCluster, NowError, kubernetes, remedies};
 
 /// So many cases are kept beside those that the question needs.
 const KEPT: usize = 12;
@@ -66,13 +67,15 @@ pub struct Forecaster {
     /// Seed, draws and effort of all kept runs.
     setting: (u64, usize, u32),
     kept: Vec<Runs>,
+    /// The last question that got as far as its remedies, with the runs that it needs and their budget.
+    planned: Option<(Question, Vec<Key>, Budget)>,
 }
 
 impl Forecaster {
     pub fn new(live: Arc<LiveCluster>) -> Result<Self, NowError> {
         if let Some(pods) = &live.pods {
             let queue = kubernetes::queue(&live, pods);
-            return Ok(Forecaster { live, queue, setting: (0, 0, 0), kept: Vec::new() });
+            return Ok(Forecaster { live, queue, setting: (0, 0, 0), kept: Vec::new(), planned: None });
         }
         let replay = live.resume(&live.jobs, &live.policy, &live.initial)?;
         let specs: BTreeMap<JobId, &Arc<JobSpec>> = live.waiting().map(|spec| (spec.id, spec)).collect();
@@ -84,15 +87,22 @@ impl Forecaster {
             .collect();
         let held: Vec<Queued> = queue.extract_if(.., |one| one.reason == Some(Reason::Held)).collect();
         queue.extend(held);
-        Ok(Forecaster { live, queue, setting: (0, 0, 0), kept: Vec::new() })
+        Ok(Forecaster { live, queue, setting: (0, 0, 0), kept: Vec::new(), planned: None })
     }
 
     /// Plays one more run, or answers if none is missing.
     pub fn step(&mut self, question: &Question) -> Result<Step, NowError> {
+        if let Some((asked, keys, budget)) = self.planned.take().filter(|(asked, ..)| asked == question)
+            && let Some(step) = self.play_next(&keys, budget)?
+        {
+            self.planned = Some((asked, keys, budget));
+            return Ok(step);
+        }
         let usual = match self.queue.len() * self.live.fleet.nodes().len() {
             0..100_000 => 15,
             100_000..2_000_000 => 7,
-            _ => 3,
+            2_000_000..8_000_000 => 3,
+            _ => 1,
         };
         let setting = (question.seed, question.draws.unwrap_or(usual), question.effort.max(1));
         if std::mem::replace(&mut self.setting, setting) != setting {
@@ -100,14 +110,17 @@ impl Forecaster {
         }
         let mut keys: Vec<Key> = vec![(Vec::new(), question.only)];
         keys.extend(question.what_ifs.iter().map(|changes| (changes.clone(), None)));
-        if let Some(step) = self.play_next(&keys)? {
+        let budget = Budget::new(&self.live, setting.2);
+        if let Some(step) = self.play_next(&keys, budget)? {
             return Ok(step);
         }
         let findings = self.findings(question);
         let target = findings.focus.map(|one| one.spec.id);
-        let candidates = if question.remedies { remedies::candidates(&findings) } else { Vec::new() };
+        let mut candidates = if question.remedies { remedies::candidates(&findings) } else { Vec::new() };
+        let (skipped, budget) = remedies::within(budget, &findings, &mut candidates);
         keys.extend(candidates.iter().map(|one| (vec![one.change.clone()], target)));
-        if let Some(step) = self.play_next(&keys)? {
+        if let Some(step) = self.play_next(&keys, budget)? {
+            self.planned = Some((question.clone(), keys, budget));
             return Ok(step);
         }
         let findings = self.findings(question);
@@ -118,6 +131,8 @@ impl Forecaster {
             let tried =
                 candidates.iter().map(|one| (one, self.played(std::slice::from_ref(&one.change), target)));
             answer.remedies = remedies::judged(&findings, &tried.collect::<Vec<_>>());
+            answer.remedies.extend(remedies::not_tried(&skipped));
+            answer.has_untried_remedies = !skipped.is_empty();
         }
         Ok(Step::Done(Box::new(answer)))
     }
@@ -133,7 +148,16 @@ impl Forecaster {
             .map_or(&[], |runs| &runs.played)
     }
 
-    fn play_next(&mut self, keys: &[Key]) -> Result<Option<Step>, NowError> {
+    /// Whether a run is about one job that can start, and has only changes that can't alter that.
+    fn stays_startable(&self, (changes, target): &Key) -> bool {
+        let is_harmless =
+            |change: &Change| matches!(change.0, ChangeKind::Top | ChangeKind::Limit | ChangeKind::Policy);
+        let baseline = self.kept.iter().find(|runs| runs.key.0.is_empty());
+        changes.iter().all(is_harmless)
+            && target.zip(baseline).is_some_and(|(job, runs)| !runs.never.contains(&job))
+    }
+
+    fn play_next(&mut self, keys: &[Key], budget: Budget) -> Result<Option<Step>, NowError> {
         for key in keys {
             if self.kept.iter().all(|runs| runs.key != *key) {
                 let oldest = self.kept.iter().position(|runs| !keys.contains(&runs.key));
@@ -141,14 +165,18 @@ impl Forecaster {
                     self.kept.remove(oldest);
                 }
                 let case = Case::of(&self.live, &key.0)?;
-                let never = never_starting(&self.live, &case)?;
+                let never = if self.stays_startable(key) {
+                    BTreeSet::new()
+                } else {
+                    never_starting(&self.live, &case)?
+                };
                 self.kept.push(Runs { key: key.clone(), case, never, played: Vec::new() });
             }
         }
-        let (seed, draws, effort) = self.setting;
+        let (seed, draws, _) = self.setting;
         let next = self.kept.iter_mut().find(|runs| runs.played.len() <= draws && keys.contains(&runs.key));
         let Some(Runs { key, case, never, played }) = next else { return Ok(None) };
-        played.push(play(&self.live, (case, never), (seed, played.len()), effort, key.1)?);
+        played.push(play(&self.live, (case, never), (seed, played.len()), budget, key.1)?);
         let done = keys.iter().map(|key| self.played(&key.0, key.1).len()).sum();
         Ok(Some(Step::Working(done, keys.len() * (draws + 1))))
     }

@@ -5,6 +5,7 @@
 
 mod answer;
 pub mod backtest;
+mod budget;
 mod change;
 mod clock;
 mod cluster;
@@ -21,6 +22,8 @@ mod sentences;
 mod starved;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod tests_large;
 #[cfg(test)]
 mod tests_recorded;
 #[cfg(test)]

@@ -2,29 +2,34 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_model::{JobId, SimDuration, SimTime};
-use switchyard_scheduler::{Discipline, Policy, Reason, StepwiseReplay};
+use switchyard_model::{JobId, SimTime};
+use switchyard_scheduler::Reason;
 
+use super::budget::{Budget, HORIZON, Verdict};
 use super::change::Case;
 use super::{LiveCluster, NowError, Start, kubernetes};
 
-/// No run looks further ahead.
-pub(super) const HORIZON: SimDuration = SimDuration::from_secs(30 * 86_400);
-/// What one run may cost, in the units of [`cost`].
-const WORK: u64 = 400_000_000;
-/// Beyond this, later submissions decide much, so a run goes on only while it has cost little.
-const NEAR: SimDuration = SimDuration::from_secs(86_400);
-const WORK_BEYOND: u64 = WORK / 8;
-
 /// When the waiting jobs started.
+#[derive(Default)]
 pub(super) struct Played {
     starts: BTreeMap<JobId, SimTime>,
     never: BTreeSet<JobId>,
     /// Where it was stopped with jobs left that might start.
     pub(super) stopped: Option<SimTime>,
+    /// From when it skipped some scheduling to stay within its budget.
+    pub(super) approximate_after: Option<SimTime>,
+    /// The work of the whole run, and up to each job's start.
+    spent: u64,
+    spent_until: BTreeMap<JobId, u64>,
 }
 
 impl Played {
+    /// What a run costs that is only about this job.
+    pub(super) fn cost_of(&self, job: JobId) -> u64 {
+        let otherwise = if self.never.contains(&job) { 0 } else { self.spent };
+        self.spent_until.get(&job).copied().unwrap_or(otherwise)
+    }
+
     pub(super) fn start(&self, job: JobId) -> Start {
         match (self.starts.get(&job), self.stopped) {
             (Some(at), _) => Start::At(*at),
@@ -76,56 +81,45 @@ pub(super) fn play(
     live: &LiveCluster,
     (case, never): (&Case, &BTreeSet<JobId>),
     (seed, run): (u64, usize),
-    effort: u32,
+    mut budget: Budget,
     target: Option<JobId>,
 ) -> Result<Played, NowError> {
     if let Some(pods) = &live.pods
         && let Some(profile) = kubernetes::profile_for(live, pods, case)
     {
         let outcome =
-            kubernetes::play(live, pods, (case, profile), &case.jobs(live, seed, run), effort, target);
-        return Ok(Played { starts: outcome.starts, never: never.clone(), stopped: outcome.stopped });
+            kubernetes::play(live, pods, (case, profile), &case.jobs(live, seed, run), budget.effort, target);
+        let (starts, stopped) = (outcome.starts, outcome.stopped);
+        return Ok(Played { starts, never: never.clone(), stopped, ..Played::default() });
     }
     let mut replay = live.resume(&case.jobs(live, seed, run), &case.policy, &case.initial)?;
     let is_awaited = |job: &JobId| !never.contains(job) && target.is_none_or(|target| target == *job);
     let mut awaited: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_awaited).collect();
-    let mut played = Played { starts: BTreeMap::new(), never: never.clone(), stopped: None };
-    let (mut seen, mut work) = (replay.spans().len(), 0);
+    let mut played = Played { never: never.clone(), ..Played::default() };
+    let running = replay.spans().len();
+    let mut seen = running;
+    replay.set_throttle(budget.throttle());
     while !awaited.is_empty() && replay.advance(SimTime::MAX).map_err(NowError::of)? {
         if replay.now() > live.initial.at + HORIZON {
             played.stopped = Some(live.initial.at + HORIZON);
             break;
         }
+        played.spent = budget.spent(&replay);
         for span in replay.spans().iter().skip(seen).filter(|span| awaited.remove(&span.job)) {
             played.starts.insert(span.job, span.start);
+            played.spent_until.insert(span.job, played.spent);
         }
         seen = replay.spans().len();
-        work += cost(&replay, case);
-        let is_near = replay.now() <= live.initial.at + NEAR.saturating_mul(effort.into());
-        let allowed = if is_near { WORK } else { WORK_BEYOND };
-        if !awaited.is_empty() && work > allowed * u64::from(effort) {
-            played.stopped = Some(replay.now());
-            break;
+        match budget.check(&replay, &case.policy.discipline, seen - running) {
+            _ if awaited.is_empty() => {}
+            Verdict::Continue => {}
+            Verdict::Approximate => _ = played.approximate_after.get_or_insert(replay.now()),
+            Verdict::Stop => {
+                played.stopped = Some(replay.now());
+                break;
+            }
         }
+        replay.set_throttle(budget.throttle());
     }
     Ok(played)
-}
-
-/// An estimate of what a pass costs: it goes through the queue, and plans some of it on the nodes.
-fn cost(replay: &StepwiseReplay<'_>, case: &Case) -> u64 {
-    let (waiting, nodes) = (replay.cluster().waiting() as u64, replay.cluster().nodes().len() as u64);
-    let planned = match case.policy.discipline.slurm_params() {
-        Some(params) => params.bf_max_job_test.into(),
-        None if plans_all(&case.policy) => waiting,
-        None => 200,
-    };
-    1_000 + waiting + planned.min(waiting) * (100 + nodes / 8)
-}
-
-/// Whether every waiting job gets a reservation.
-const fn plans_all(policy: &Policy) -> bool {
-    matches!(
-        policy.discipline,
-        Discipline::Conservative | Discipline::ConservativeReplan | Discipline::ConservativeMachine
-    )
 }

@@ -4,6 +4,7 @@ use switchyard_model::{Destination, JobOption, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
+use super::budget::Budget;
 use super::forecaster::Queued;
 use super::play::Played;
 use super::range::mean;
@@ -85,6 +86,34 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
     }
     all.retain(|one| one.change.check(live).is_ok());
     all
+}
+
+/// Removes and returns the candidates that the budget has no room for. Also returns the budget for each run of the others.
+pub(super) fn within(
+    budget: Budget,
+    findings: &Findings<'_>,
+    all: &mut Vec<Candidate>,
+) -> (Vec<Candidate>, Budget) {
+    // Runs that skip backfill cycles can't tell what other backfill settings would do.
+    let is_approximate = findings.approximate_after(findings.runs).is_some();
+    let mut skipped: Vec<Candidate> =
+        all.extract_if(.., |one| is_approximate && one.how == BY_CONF).collect();
+    let Some(job) = findings.focus.map(|one| one.spec.id) else { return (skipped, budget) };
+    let spent: u64 = findings.runs.iter().map(|run| run.cost_of(job)).sum();
+    let spent = spent / findings.runs.len().max(1) as u64;
+    let affordable = budget.remedies(spent);
+    if affordable < all.len() {
+        // A job with top priority usually starts early, which makes its runs cheap.
+        all.sort_by_key(|one| one.change.0 != ChangeKind::Top);
+        skipped.splice(..0, all.split_off(affordable.max(budget.allows_brief(spent).into())));
+    }
+    (skipped, if affordable == 0 { budget.brief() } else { budget })
+}
+
+pub(super) fn not_tried(skipped: &[Candidate]) -> Option<Line> {
+    let changes: Vec<String> = skipped.iter().map(|one| one.change.to_string()).collect();
+    let words = "To limit computation time, these changes were not tried:".to_owned();
+    (!skipped.is_empty()).then(|| Line { words, detail: changes.join("; ") + ".", ..Line::default() })
 }
 
 fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Candidate> {

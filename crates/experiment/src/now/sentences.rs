@@ -7,9 +7,10 @@ use switchyard_scheduler::Reason;
 use switchyard_workload::snapshot::is_caution;
 
 use super::answer::Findings;
+use super::budget::HORIZON;
 use super::change::Case;
 use super::forecaster::Queued;
-use super::play::{HORIZON, Played};
+use super::play::Played;
 use super::range::{AT_ONCE, mean};
 use super::runtimes::UNLIMITED;
 use super::words::{counted, grouped, shift, span, why};
@@ -19,6 +20,13 @@ use super::{Change, ChangeKind, Line, LiveCluster, Range, Start, Unknown, eviden
 const IN_HEADLINE: usize = 3;
 
 pub(super) fn headline(findings: &Findings<'_>) -> String {
+    match findings.approximate_after(findings.runs) {
+        Some(at) => format!("{} Times after {} are approximate.", times(findings), findings.live.time(at)),
+        None => times(findings),
+    }
+}
+
+fn times(findings: &Findings<'_>) -> String {
     let Findings { live, question, queue, .. } = findings;
     let text = question.find.trim();
     if let Some(Queued { spec, .. }) = findings.focus {
@@ -54,8 +62,14 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
 /// When a job starts, or why that is unknown.
 fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
     let (live, range) = (findings.live, findings.range(spec.id));
-    let unknowns = findings.unknowns_of(spec.id).iter().take(IN_HEADLINE);
-    let unknowns = unknowns.map(Unknown::words).collect::<Vec<_>>().join(" ");
+    let all = findings.unknowns_of(spec.id);
+    let named = &all[..all.len().min(IN_HEADLINE)];
+    // A command is named once, after the last thing that it would settle.
+    let words = |(place, one): (usize, &Unknown)| {
+        let is_repeated = named[place + 1..].iter().any(|later| later.command == one.command);
+        if is_repeated { one.sentence.clone() } else { one.words() }
+    };
+    let unknowns = named.iter().enumerate().map(words).collect::<Vec<_>>().join(" ");
     if unknowns.is_empty() {
         return format!("{subject} {}.", range.sentence(live));
     }
@@ -163,7 +177,11 @@ pub(super) fn spread(findings: &Findings<'_>) -> String {
     format!("{source}. Jobs submitted later are not included and could start first.")
 }
 
-pub(super) fn cautions(findings: &Findings<'_>, reached: Option<SimTime>) -> Vec<String> {
+pub(super) fn cautions(
+    findings: &Findings<'_>,
+    reached: Option<SimTime>,
+    approximate_after: Option<SimTime>,
+) -> Vec<String> {
     let live = findings.live;
     let mut doubts: Vec<String> = Vec::new();
     if let Some(Queued { spec, .. }) = findings.focus {
@@ -185,6 +203,12 @@ pub(super) fn cautions(findings: &Findings<'_>, reached: Option<SimTime>) -> Vec
     }
     let stopped =
         reached.map(|at| format!("To limit computation time, some runs stop at {}.", live.time(at)));
+    doubts.extend(approximate_after.map(|at| {
+        format!(
+            "To limit computation time, some runs skip backfill cycles and other scheduling passes after {}.",
+            live.time(at)
+        )
+    }));
     let of_files = live.assumptions.iter().filter(|said| is_caution(said)).cloned();
     doubts.into_iter().chain(of_files).chain(stopped).collect()
 }

@@ -101,8 +101,9 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
     for caution in &answer.cautions {
         ui.label(small(ui, caution).color(colours.warn));
     }
-    if answer.reached.is_some() {
-        intent_button(ui, "Extend the forecast", Intent::Now(NowIntent::LookFurther), out)
+    if answer.is_limited() {
+        let label = if answer.reached.is_some() { "Extend the forecast" } else { "Refine the forecast" };
+        intent_button(ui, label, Intent::Now(NowIntent::LookFurther), out)
             .explained("This takes about four times as long");
     }
     if wide {

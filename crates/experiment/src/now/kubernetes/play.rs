@@ -11,8 +11,8 @@ use switchyard_workload::kubernetes::PodState;
 
 use super::Pods;
 use crate::now::LiveCluster;
+use crate::now::budget::HORIZON;
 use crate::now::change::Case;
-use crate::now::play::HORIZON;
 use crate::now::runtimes::UNLIMITED;
 
 /// How many scheduling attempts one run may make.
@@ -92,7 +92,7 @@ pub(in crate::now) fn play(
     pods: &Pods,
     (case, profile): (&Case, Profile),
     jobs: &[Job],
-    effort: u32,
+    effort: u64,
     target: Option<JobId>,
 ) -> Outcome {
     // Every change that could help a pod is an event here, so the timed retries would only repeat failures.
@@ -134,7 +134,7 @@ pub(in crate::now) fn play(
             Decision::Unschedulable => {}
         }
         attempts += 1;
-        if attempts > ATTEMPTS * u64::from(effort) {
+        if attempts > ATTEMPTS * effort {
             outcome.stopped = Some(attempt.at);
             break;
         }

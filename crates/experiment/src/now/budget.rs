@@ -1,0 +1,168 @@
+//! How much work a forecast may do. Work is counted, not timed, so every computer gives the same answer.
+//!
+//! On a large cluster, nearly all the work is in Slurm's backfill cycles and priority updates. A run simulates all of them
+//! until its first allowance is spent, and after that only as many as it can afford. Main passes have their own
+//! allowance, after which they are spaced out too.
+
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_scheduler::{Discipline, StepwiseReplay, Throttle};
+
+use super::LiveCluster;
+
+/// No run looks further ahead.
+pub(super) const HORIZON: SimDuration = SimDuration::from_secs(30 * 86_400);
+
+/// The allowances below are for this many pending jobs times nodes, or more. Smaller snapshots get up to [`MAX_SCALE`] times
+/// as much. All are in the units of [`switchyard_scheduler::Work`].
+const LARGE: u64 = 10_000_000;
+const MAX_SCALE: u64 = 128;
+/// For timers, from the start.
+const AT_FIRST: u64 = 30_000_000;
+/// For timers, earned as the pending jobs start.
+const BY_STARTS: u64 = 45_000_000;
+/// For timers, earned as time passes, so that backfill goes on while the queue is blocked.
+const BY_TIME: u64 = 12_000_000;
+/// For one backfill cycle.
+const CYCLE: u64 = 12_000_000;
+/// For main passes, before they are spaced out.
+const PASSES_AT_FIRST: u64 = 65_000_000;
+/// For main passes after that, each time that the forecast reaches about three times as far.
+const PASSES_PER_SPAN: u64 = 16_000_000;
+/// For all passes. The run stops when this is spent.
+const PASSES: u64 = 130_000_000;
+/// Main passes are spaced as if the forecast already reached this far.
+const SHORTEST_SPAN: SimDuration = SimDuration::from_secs(6 * 3_600);
+/// For one job's baseline and remedies together, per sample.
+const QUESTION: u64 = 230_000_000;
+/// For a [brief](Budget::brief) run.
+const BRIEF: u64 = 15_000_000;
+/// What it costs to load one job into a run.
+const LOADING: u64 = 4_500;
+
+/// The limit for disciplines other than Slurm's, in the units of [`estimate`].
+const ESTIMATED: u64 = 400_000_000;
+/// Beyond this, later submissions decide much, so such a run goes on only while it has cost little.
+const NEAR: SimDuration = SimDuration::from_secs(86_400);
+
+/// The allowances of one run.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Budget {
+    from: SimTime,
+    pub(super) effort: u64,
+    scale: u64,
+    loading: u64,
+    pending: u64,
+    /// Whether the run stops instead of skipping timers.
+    is_brief: bool,
+    estimated: u64,
+    /// What main passes had cost at the last check.
+    passes: u64,
+    throttle: Throttle,
+}
+
+/// What a run may do next.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Verdict {
+    Continue,
+    /// It goes on, but the scheduler skips some of its work.
+    Approximate,
+    Stop,
+}
+
+impl Budget {
+    pub(super) fn new(live: &LiveCluster, effort: u32) -> Self {
+        let pending = live.jobs.len().saturating_sub(live.initial.running.len()).max(1) as u64;
+        let size = pending * live.fleet.nodes().len().max(1) as u64;
+        let scale = (LARGE / size).clamp(1, MAX_SCALE) * u64::from(effort);
+        let mut throttle = Throttle::default();
+        throttle.cycle_limit = Some(CYCLE * scale);
+        Budget {
+            from: live.initial.at,
+            effort: effort.into(),
+            scale,
+            loading: LOADING * live.jobs.len() as u64,
+            pending,
+            is_brief: false,
+            estimated: 0,
+            passes: 0,
+            throttle,
+        }
+    }
+
+    /// For a run that is only worth having if it ends soon.
+    pub(super) const fn brief(self) -> Self {
+        Budget { is_brief: true, ..self }
+    }
+
+    /// What the scheduler has to skip in the next step.
+    pub(super) const fn throttle(&self) -> Throttle {
+        self.throttle
+    }
+
+    /// What a run has cost so far.
+    pub(super) fn spent(&self, replay: &StepwiseReplay<'_>) -> u64 {
+        self.loading + replay.work().timers + replay.work().passes
+    }
+
+    /// How many remedies can be tried for a job whose forecast costs this much in the average run.
+    pub(super) fn remedies(&self, spent: u64) -> usize {
+        let cases = QUESTION.saturating_mul(self.scale) / spent.max(self.loading).max(1);
+        usize::try_from(cases.saturating_sub(1)).unwrap_or(usize::MAX)
+    }
+
+    /// Whether there is room for one more case of [brief](Self::brief) runs.
+    pub(super) const fn allows_brief(&self, spent: u64) -> bool {
+        spent + self.loading <= (QUESTION - BRIEF).saturating_mul(self.scale)
+    }
+
+    /// To be called after each step, with the number of jobs that have started since the snapshot.
+    pub(super) fn check(
+        &mut self,
+        replay: &StepwiseReplay<'_>,
+        discipline: &Discipline,
+        started: usize,
+    ) -> Verdict {
+        if discipline.slurm_params().is_none() {
+            self.estimated += estimate(replay, discipline);
+            let is_near = replay.now() <= self.from + NEAR.saturating_mul(self.effort);
+            let allowed = if is_near { ESTIMATED } else { ESTIMATED / 8 };
+            return if self.estimated > allowed * self.effort { Verdict::Stop } else { Verdict::Continue };
+        }
+        let (timers, passes) = (replay.work().timers / self.scale, replay.work().passes / self.scale);
+        if passes > PASSES || self.is_brief && timers + passes > BRIEF {
+            return Verdict::Stop;
+        }
+        let now = replay.now();
+        self.throttle.timers_resume = self.timers_resume(timers, started as u64);
+        let last = passes - std::mem::replace(&mut self.passes, passes);
+        if passes > PASSES_AT_FIRST && now >= self.throttle.passes_resume {
+            let span = now.since(self.from).max(SHORTEST_SPAN);
+            self.throttle.passes_resume =
+                now + SimDuration::from_micros(span.as_micros() / PASSES_PER_SPAN).saturating_mul(last);
+        }
+        let is_paused = self.throttle.timers_resume.max(self.throttle.passes_resume) > now;
+        if is_paused || replay.work().has_cut_a_cycle { Verdict::Approximate } else { Verdict::Continue }
+    }
+
+    /// When a run will have earned what it has `spent` on timers, if no more jobs start.
+    ///
+    /// Both allowances grow with a square root. That favors the near future, where an error of the same size matters more.
+    fn timers_resume(&self, spent: u64, started: u64) -> SimTime {
+        let by_starts = (BY_STARTS.pow(2) / self.pending * started.min(self.pending)).isqrt();
+        let owed = u128::from(spent.saturating_sub(AT_FIRST + by_starts).min(BY_TIME));
+        let wait = u128::from(HORIZON.as_micros()) * owed.pow(2) / u128::from(BY_TIME).pow(2);
+        self.from + SimDuration::from_micros(wait as u64)
+    }
+}
+
+/// An estimate of what a pass costs: it goes through the queue, and plans some of it on the nodes.
+fn estimate(replay: &StepwiseReplay<'_>, discipline: &Discipline) -> u64 {
+    let (waiting, nodes) = (replay.cluster().waiting() as u64, replay.cluster().nodes().len() as u64);
+    let planned = match discipline {
+        Discipline::Conservative | Discipline::ConservativeReplan | Discipline::ConservativeMachine => {
+            waiting
+        }
+        _ => waiting.min(200),
+    };
+    1_000 + waiting + planned * (100 + nodes / 8)
+}
