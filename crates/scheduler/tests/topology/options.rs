@@ -96,7 +96,7 @@ fn traces_carry_segments_and_switches() {
 fn backfill_lowers_a_time_limit_as_far_as_time_min() {
     let at_least = |id, minutes: u64| {
         with(spec(id, 1, 240), |terms| {
-            terms.set_option(JobOption::TIME_MIN, SimDuration::from_secs(minutes * 60))
+            terms.set_option(JobOption::TIME_MIN, SimDuration::from_secs(minutes * 60));
         })
     };
     let jobs = [spec(1, 3, 60), at_least(2, 2), spec(3, 1, 240), at_least(4, 3), spec(5, 1, 120)];

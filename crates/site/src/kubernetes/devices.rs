@@ -66,7 +66,7 @@ impl Devices {
             Some("DeviceClass") => _ = self.classes.insert(key.1, class_traits(object)),
             Some("ResourceClaim") => _ = self.claims.insert(key, requests(&object["spec"])),
             Some("ResourceClaimTemplate") => {
-                _ = self.templates.insert(key, requests(at(object, "spec.spec")))
+                _ = self.templates.insert(key, requests(at(object, "spec.spec")));
             }
             _ => return false,
         }

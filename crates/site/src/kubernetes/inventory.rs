@@ -49,7 +49,7 @@ impl Inventory {
         let key = (namespace(object), text(object, "metadata.name"));
         match object["kind"].as_str() {
             Some("PersistentVolumeClaim") => {
-                _ = self.volume_claims.insert(key, text(object, "spec.volumeName"))
+                _ = self.volume_claims.insert(key, text(object, "spec.volumeName"));
             }
             Some("PersistentVolume") => {
                 let terms = list(object, "spec.nodeAffinity.required.nodeSelectorTerms");
@@ -133,7 +133,7 @@ impl Inventory {
             let is_shared = users.get(&(pod.namespace.clone(), claim.name.clone())) > Some(&1);
             match self.devices.count(&pod.namespace, &claim) {
                 _ if is_shared => {
-                    pod.caveats.push(Caveat::unmodeled("resource claims that several pods share"))
+                    pod.caveats.push(Caveat::unmodeled("resource claims that several pods share"));
                 }
                 Counted::Missing => pod.claims.push(claim),
                 Counted::Unmodeled => {

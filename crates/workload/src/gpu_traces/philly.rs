@@ -62,7 +62,7 @@ fn entry(job: &Value, line: u64, jobs: &mut Jobs<'_>) -> Outcome {
             continue;
         }
         first_start = first_start.or(Some(start));
-        runtime = runtime + end.since(start);
+        runtime += end.since(start);
         gpus = gpus.max(list(attempt, "detail").iter().map(|server| list(server, "gpus").len()).sum());
     }
     let Some(start) = first_start else { return Ok(Err(SkipReason::NoRuntime)) };

@@ -91,7 +91,7 @@ mod tests {
         let read = |command| {
             let mut terms = JobConstraints::default();
             set_topology_options(command, &mut terms);
-            let wait = terms.option(JobOption::SWITCH_WAIT).map(|wait| wait.as_secs_f64());
+            let wait = terms.option(JobOption::SWITCH_WAIT).map(switchyard_model::SimDuration::as_secs_f64);
             (terms.option(JobOption::SEGMENT), terms.option(JobOption::SWITCHES), wait)
         };
         assert_eq!(read("sbatch -N 16 --exclusive --segment=8 job.sh"), (Some(8), None, None));
