@@ -13,7 +13,7 @@ use crate::fault_display;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
-use crate::words::{clock, counted, endpoint_name, node_name, side_name};
+use crate::words::{clock, counted, endpoint_name, node_name, node_names, side_name};
 
 /// All that the page says of a command.
 pub struct CommandRow {
@@ -101,7 +101,7 @@ pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
         Command::SubmitJob(job) => row(Mark::Job, None, "Submit a job",
             format!("You submitted a job: {} for up to {}.", job_size(job), job.limit)),
         Command::CreateReservation(reservation) => row(Switch, None, "Create reservation",
-            format!("You reserved {} from {} to {} as \"{}\".", counted(reservation.nodes.len() as u64, "node"),
+            format!("You reserved {} from {} to {} as \"{}\".", node_names(fleet, &reservation.nodes),
                 clock(reservation.start), clock(reservation.end), reservation.name)),
         Command::DeleteReservation(name) => row(Switch, None, "Delete reservation",
             format!("You deleted reservation \"{name}\".")),

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::SimTime;
-use switchyard_scheduler::{Charge, Order, Policy, Reason};
+use switchyard_scheduler::{Charge, NamedPolicy, Order, Policy, Reason};
 use switchyard_sim::{Command, World};
 
 use crate::intent::Intent;
@@ -48,9 +48,15 @@ const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNE
     ("slurm-tree", "Slurm, tree topology", None),
 ];
 
+/// The row for a policy, by any of its names.
+fn title_row(name: &str) -> Option<&'static (&'static str, &'static str, Option<&'static str>)> {
+    let policy = NamedPolicy::find(name)?;
+    TITLES.iter().find(|row| row.0 == policy.name || policy.aliases.contains(&row.0))
+}
+
 /// What the page calls a policy. The terminal and the command line have its exact name.
 pub fn policy_title(name: &str) -> &str {
-    TITLES.iter().find(|row| row.0 == name).map_or(name, |row| row.1)
+    title_row(name).map_or(name, |row| row.1)
 }
 
 /// A way to set the time limits of all waiting and later jobs.
@@ -176,7 +182,7 @@ pub fn policy_wanted(world: &World) -> Arc<str> {
 }
 
 fn meaning(policy: &Policy) -> String {
-    let plain = TITLES.iter().find(|row| *row.0 == *policy.name).and_then(|row| row.2);
+    let plain = title_row(&policy.name).and_then(|row| row.2);
     let published = match plain.unwrap_or_else(|| Policy::meaning(&policy.name)) {
         "" => own_meaning(policy),
         published => published.to_owned(),
@@ -278,6 +284,11 @@ mod tests {
         let of = |name: &str| &view.choices.iter().find(|choice| &*choice.name == name).unwrap().meaning;
         assert!(of("seed-lab-v01").ends_with(CHARGED_AT_THE_END), "{}", of("seed-lab-v01"));
         assert!(!of("easy").contains("charged"));
+    }
+
+    #[test]
+    fn a_policy_has_one_title_under_all_its_names() {
+        assert_eq!(["multifactor-easy", "seed-lab-easy"].map(policy_title), ["Multifactor (EASY)"; 2]);
     }
 
     #[test]

@@ -77,6 +77,8 @@ pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, form: Form, out: &mut 
         let node = view.selected.and_then(Thing::node).unwrap_or(NodeId(0));
         let open = menu_item(ui, "Look inside a node", Intent::OpenNode(Some(node)), out);
         items.push(open.explained("Pull the selected node, or the first one, out of its rack"));
+        let plan = menu_item(ui, "New cluster", Intent::ShowNewCluster(true), out);
+        items.push(plan.explained("Describe your own cluster, and see what a change would do"));
         items.extend(file_items(ui, out));
         ui.separator();
         items.extend(preference_items(ui, view, out));

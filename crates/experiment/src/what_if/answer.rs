@@ -185,7 +185,9 @@ fn label(cluster: &Cluster, change: &Change) -> String {
             reliability.checkpoint.map_or("No checkpoints".to_owned(), |time| format!("Every {time}"))
         }
         Change::FailureRate(_) if !reliability.fault_trace.is_empty() => "Fault trace".to_owned(),
-        Change::FailureRate(_) if reliability.has_failures() => format!("Rate {}", reliability.failure_rate),
+        Change::FailureRate(_) if reliability.has_failures() => {
+            format!("Failure rate {}", reliability.failure_rate)
+        }
         Change::FailureRate(_) => "No failures".to_owned(),
         Change::Spares(_) => count(reliability.spares, "spare"),
     }
@@ -207,7 +209,7 @@ fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) -> String {
         Change::Backfill(on) => if *on { "With backfill" } else { "Without backfill" }.to_owned(),
         Change::Checkpoint(None) => "Without checkpoints".to_owned(),
         Change::Checkpoint(Some(interval)) => format!("With a checkpoint every {interval}"),
-        Change::FailureRate(rate) if *rate > 0.0 => format!("At a failure rate of {rate}"),
+        Change::FailureRate(rate) if *rate > 0.0 => format!("At {rate} failures per 1,000 node-days"),
         Change::FailureRate(_) => "Without failures".to_owned(),
         Change::Spares(spares) => format!("With {}", count(*spares, "hot spare")),
     }

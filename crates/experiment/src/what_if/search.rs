@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::SimDuration;
+use switchyard_model::{Reliability, SimDuration};
 
 use super::answer::{self, Answer, Bar, Curve, Point, cost_metric, mean};
 use super::measure::{Measures, Metric};
@@ -120,10 +120,21 @@ pub(super) fn fewest_nodes(
     })
 }
 
+/// Without failures, checkpoints only cost time, so the question is answered for a typical failure rate.
+fn best_checkpoint_with_usual_failures(study: &Study, executor: Executor<'_>) -> Result<Answer, String> {
+    let rate = Reliability::RSC1_RATE;
+    let study = Study { cluster: study.cluster.changed(&Change::FailureRate(rate))?, ..study.clone() };
+    let mut answer = best_checkpoint(&study, executor)?;
+    let note =
+        format!("No failure rate is set, so this assumes {rate} per 1,000 node-days, as in Meta's RSC-1.");
+    answer.notes.insert(0, note);
+    Ok(answer)
+}
+
 pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<Answer, String> {
     let reliability = &study.cluster.conditions.reliability;
     if !reliability.has_failures() {
-        return Err("without failures, checkpoints only cost time; choose a failure rate first".to_owned());
+        return best_checkpoint_with_usual_failures(study, executor);
     }
     if reliability.checkpoint_write.is_zero() {
         return Err(

@@ -128,7 +128,8 @@ fn failures_cost_the_same_whichever_side_has_them() {
     let headline = ask(&with, "failure-rate=0").headline;
     assert!(headline.starts_with("Failures add "), "{headline}");
     assert_eq!(ask(&without, "failure-rate=50").headline, headline);
-    assert!(try_to_ask(&without, "checkpoint=best").unwrap_err().contains("choose a failure rate"));
+    let assumed = ask(&without, "checkpoint=best");
+    assert!(assumed.notes[0].contains("assumes 6.5 per 1,000 node-days"), "{assumed}");
     let unprotected = ask(&with, "checkpoint=off");
     assert_eq!(unprotected.headline, "Without checkpoints, the training run may never finish.");
     assert!(unprotected.notes[0].contains("unfinished in 10 of 10 runs"), "{unprotected}");

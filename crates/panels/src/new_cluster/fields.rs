@@ -55,7 +55,7 @@ pub(super) fn form_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
         button.scroll_to_me(Some(Align::Min));
     }
     take_left(&mut rect, GAP);
-    let summary = "Write, restart and repair times, spares and priority weights";
+    let summary = "Checkpoint costs, repair time, spares and priority weights";
     let (font, color) = (FontId::proportional(13.0), UiColours::of(ui).muted);
     let summary = wrapped(ui, summary, font, color, rect.size() + vec2(0.0, 6.0), Align::Min);
     ui.painter().galley(pos2(rect.left(), rect.center().y - summary.size().y / 2.0).round(), summary, color);

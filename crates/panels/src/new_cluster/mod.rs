@@ -73,7 +73,7 @@ fn page_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
         card_ui(ui, "Settings", left, padding, &mut |ui| fields::form_ui(ui, view, out));
         card_ui(ui, "Preview and What if", cards, padding, &mut |ui| {
             // On a low page, the answer comes first and the preview is scrolled to.
-            let room = cards.height() - 2.0 * padding.y - what_if::HEIGHT;
+            let room = cards.height() - 2.0 * padding.y - what_if::height(view);
             if room >= SMALL_PREVIEW {
                 preview::preview_ui(ui, view, room);
                 ui.add_space(12.0);

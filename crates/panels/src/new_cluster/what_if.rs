@@ -15,9 +15,13 @@ use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, strong_font};
 
-/// The height that an ordinary answer needs, with the questions above it.
-pub(super) const HEIGHT: f32 = 278.0;
 const GAP: f32 = 6.0;
+
+/// The height that the answer needs, with the questions above it and its first notes below.
+pub(super) fn height(view: &PlannerView) -> f32 {
+    let notes = if let Stage::Done(answer) = &view.stage { answer.notes.len().min(3) } else { 0 };
+    282.0 + 18.0 * notes as f32
+}
 
 pub(super) fn what_if_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
     questions_ui(ui, view, out);

@@ -29,6 +29,7 @@ pub use view::{Choice, Input, PlannerView, QuestionsView, Row, Stage};
 const CLUSTER_KEY: &str = "cluster";
 /// The value that chooses the visitor's files, as the cluster or as the workload.
 const FILES: &str = "files";
+const FIRST_QUESTION: &str = "nodes=+8";
 
 #[derive(Clone, Debug)]
 pub struct Planner {
@@ -64,7 +65,7 @@ impl Planner {
             files: import.given().matching(files).unwrap_or_default(),
             uses_cluster_files: files.site.is_some() || files.snapshot.is_some(),
             uses_trace: files.trace.is_some(),
-            question: "nodes=+8".to_owned(),
+            question: FIRST_QUESTION.to_owned(),
             stage: Stage::Working(0.0),
             revision: 0,
         };
@@ -164,6 +165,14 @@ impl Planner {
     pub fn adopt(&mut self) {
         let (Some(change), Ok(cluster)) = (self.answered_change(), self.cluster()) else { return };
         let Ok(changed) = cluster.changed(&change) else { return };
+        // Asking the same again would compare the cluster with itself.
+        if matches!(self.question(), Ok(Question::Change(_))) {
+            self.question = match change {
+                Change::MoreNodes(_) => self.question.clone(),
+                Change::FailureRate(rate) if rate > 0.0 => "failure-rate=0".to_owned(),
+                _ => FIRST_QUESTION.to_owned(),
+            };
+        }
         let plan = &mut self.plan;
         match change {
             Change::Nodes(_) | Change::MoreNodes(_) => {

@@ -59,7 +59,7 @@ fn facts(cluster: &Cluster, fleet: &Fleet) -> Vec<(String, &'static str)> {
         let gpus = f64::from(all.gpus);
         facts.push((format!("{} PFLOP/s", amount(gpus * hardware.gpu.tflops / 1e3)), "peak BF16"));
         let watts = f64::from(nodes) * hardware.node_watts(hardware.node.gpus.into());
-        facts.push((format!("{} kW", amount(watts / 1e3)), "estimated peak"));
+        facts.push((format!("{} kW", amount(watts / 1e3)), "peak power, estimated"));
     }
     let reliability = &cluster.conditions.reliability;
     facts.extend(

@@ -124,6 +124,17 @@ fn a_planned_scenario_survives_its_file() {
 }
 
 #[test]
+fn adopting_a_failure_rate_asks_what_the_failures_cost() {
+    let mut planner = form(&[], &[]);
+    planner.ask("failure-rate=6.5");
+    let labels = ["No failures", "Failure rate 6.5"].map(str::to_owned);
+    planner.receive(Ok(Answer { labels, change: Some("failure-rate=6.5".to_owned()), ..Answer::default() }));
+    planner.adopt();
+    assert!(planner.plan.reliability.has_failures());
+    assert_eq!(planner.question, "failure-rate=0");
+}
+
+#[test]
 fn adopting_more_nodes_keeps_the_demand() {
     let mut planner = form(&[], &[("load", "100")]);
     let labels = ["32 nodes", "40 nodes"].map(str::to_owned);

@@ -273,7 +273,7 @@ catalog! {
             end: repair("Repair NVSwitch", REPAIRED),
             caption: Some([
                 "{target} failed.",
-                "Jobs that use NVLink there abort with Xid 45 and are requeued. No GPU job can start there until it is repaired.",
+                "Jobs that use NVLink there abort with a GPU error (Xid 45) and are requeued. No GPU job can start there until it is repaired.",
             ]),
         }
         NvLinkFailed "nvlink_failed" Gpu "failed NVLink" "A job that uses the link aborts. The GPU is out of service until the repair." {

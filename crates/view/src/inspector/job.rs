@@ -101,7 +101,8 @@ fn not_accepted_yet(
         None => {
             view.chip("not accepted yet", Tone::Plain, None);
             view.say("was submitted but has not been accepted yet");
-            view.detail = "The login host keeps retrying until a leader accepts it.".into();
+            view.detail =
+                "It joins the queue once the leader commits it. The login host retries until then.".into();
         }
     }
     about(spec, world.now(), &mut view);
