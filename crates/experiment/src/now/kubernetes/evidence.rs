@@ -7,8 +7,7 @@ use switchyard_model::{JobId, NamedResources, SimDuration};
 use switchyard_workload::kubernetes::{Caveat, PodState};
 
 use super::Pods;
-use super::play::{Outcome, play, removal};
-use crate::now::change::Case;
+use super::play::{Outcome, removal};
 use crate::now::range::AT_ONCE;
 use crate::now::words::counted;
 use crate::now::{LiveCluster, Unknown, UnknownKind};
@@ -37,18 +36,19 @@ impl Found {
     }
 }
 
-pub(super) fn unknowns(live: &LiveCluster, pods: &Pods) -> Vec<(Unknown, Vec<JobId>)> {
+/// `outcome` is the run by deadlines, if the dump has nodes.
+pub(super) fn unknowns(
+    live: &LiveCluster,
+    pods: &Pods,
+    outcome: Option<&Outcome>,
+) -> Vec<(Unknown, Vec<JobId>)> {
     let mut found = Found::default();
     about_cluster(live, pods, &mut found);
     for (pod, job) in pods.pending() {
         about_pod(pod, job, &mut found);
     }
-    if let Ok(case) = Case::of(live, &[])
-        && !pods.state.nodes.is_empty()
-    {
-        let profile = pods.state.profile.unwrap_or_default();
-        let outcome = play(live, pods, (&case, profile), &case.jobs(live, 0, 0), 1, None);
-        about_obstacles(live, pods, &outcome, &mut found);
+    if let Some(outcome) = outcome {
+        about_obstacles(live, pods, outcome, &mut found);
         about_nodes(live, pods, &mut found);
     }
     let all = found.0.into_iter().filter(|(_, jobs)| !jobs.is_empty());

@@ -6,7 +6,7 @@
 mod evidence;
 mod play;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -16,6 +16,7 @@ use switchyard_scheduler::Reason;
 use switchyard_workload::kubernetes::{ClusterState, PodState};
 
 use super::LiveCluster;
+use super::change::Case;
 use super::forecaster::Queued;
 use super::read::KUBERNETES;
 
@@ -27,6 +28,8 @@ pub(super) struct Pods {
     state: ClusterState,
     /// The job of each pod. Small services and terminating pods have none.
     jobs: Vec<Option<JobId>>,
+    /// The pending pods that make room for themselves by preemption.
+    preemptors: BTreeSet<JobId>,
 }
 
 impl Pods {
@@ -71,12 +74,14 @@ impl Pods {
 pub(super) fn attach(live: &mut LiveCluster, state: ClusterState) {
     let ids: BTreeMap<&str, JobId> = live.reported.iter().map(|one| (&*one.id, one.job)).collect();
     let jobs = state.pods.iter().map(|pod| ids.get(&*pod.label).copied()).collect();
-    let pods = Pods { state, jobs };
+    let mut pods = Pods { state, jobs, preemptors: BTreeSet::new() };
     let has_nodes = !pods.state.nodes.is_empty();
 
     // The rest of the snapshot's reader has Slurm's commands in mind, and approximates what is exact here.
     let is_for_slurm = |sentence: &String| {
-        ["scontrol", "squeue", "sinfo", "sacct", "slurm.conf"].iter().any(|word| sentence.contains(word))
+        ["scontrol", "squeue", "sinfo", "sacct", "slurm.conf", "requested feature"]
+            .iter()
+            .any(|word| sentence.contains(word))
     };
     live.assumptions.retain(|sentence| !is_for_slurm(sentence));
     live.assume("Each pod is equally likely to end at any time between now and its activeDeadlineSeconds.");
@@ -90,9 +95,14 @@ pub(super) fn attach(live: &mut LiveCluster, state: ClusterState) {
         (true, Some(_)) => "kube-scheduler has the settings of the KubeSchedulerConfiguration.",
     });
     live.evidence.clear();
-    for (unknown, jobs) in evidence::unknowns(live, &pods) {
+    let outcome = Case::of(live, &[]).ok().filter(|_| has_nodes).map(|case| {
+        let profile = pods.state.profile.unwrap_or_default();
+        play(live, &pods, (&case, profile), &case.jobs(live, 0, 0), 1, None)
+    });
+    for (unknown, jobs) in evidence::unknowns(live, &pods, outcome.as_ref()) {
         live.evidence.add(unknown, jobs);
     }
+    pods.preemptors = outcome.map(|outcome| outcome.preemptors).unwrap_or_default();
     live.pods = (has_nodes && *live.policy.name == *KUBERNETES).then(|| Arc::new(pods));
 }
 
@@ -126,6 +136,9 @@ pub(super) fn queue(live: &LiveCluster, pods: &Pods) -> Vec<Queued> {
 pub(super) fn why(live: &LiveCluster, job: JobId, reason: &Reason, with_evidence: bool) -> Option<String> {
     let pods = live.pods.as_ref()?;
     match reason {
+        Reason::PodsPending { message: Some(message), .. } if pods.preemptors.contains(&job) => {
+            Some(format!("{message} It will preempt pods of lower priority to make room."))
+        }
         Reason::PodsPending { message, .. } => message.as_deref().map(str::to_owned),
         Reason::Held if with_evidence => {
             let (pod, _) = pods.pending().find(|(_, own)| *own == job)?;
