@@ -162,10 +162,17 @@ struct Source {
     messages: bool,
 }
 
-/// A yard whose far racks are blocks is looked at with every fourth frame, and so is any yard when time runs faster than this:
-/// that costs, and nobody sees more.
+/// When time runs faster than this, nobody can follow every frame.
 const FAST: f64 = 600.0;
-const SELDOM: u32 = 4;
+
+/// How many frames the scene is kept while time runs. Rebuilding it is expensive on a large cluster.
+fn frames_per_scene(racks: usize, pace: f64) -> u32 {
+    match racks {
+        257.. => 12,
+        _ if has_far_racks(racks) || pace > FAST => 4,
+        _ => 1,
+    }
+}
 
 /// The picture follows the world. It is not made anew while nothing changes.
 fn update_scene(
@@ -197,16 +204,10 @@ fn update_scene(
         return;
     }
     *frames = frames.wrapping_add(1);
-    let seldom = has_far_racks(world.fleet().racks().len()) || playback.pace > FAST;
+    let is_due = frames.is_multiple_of(frames_per_scene(world.fleet().racks().len(), playback.pace));
     // A link's camera looks for its thing in the first picture of the run.
     let is_new = std::mem::replace(&mut *shown_run, *run) != *run;
-    if seldom
-        && !is_new
-        && !looks_elsewhere
-        && playback.playing
-        && !messages
-        && !frames.is_multiple_of(SELDOM)
-    {
+    if !is_due && !is_new && !looks_elsewhere && playback.playing && !messages {
         return;
     }
     let now = scene_builder.scene(world, messages);

@@ -19,7 +19,8 @@ impl<'a> Slots<'a> {
     pub fn of(world: &'a World, node: NodeId) -> Self {
         let capacity = world.fleet().node(node).map(|node| node.capacity).unwrap_or_default();
         let units = if capacity.gpus > 0 { capacity.gpus } else { capacity.cpus };
-        let devices = world.fabric().map_or(&[][..], |fabric| fabric.devices(node));
+        let with_mig = world.fabric().filter(|fabric| !fabric.hardware().mig.is_empty());
+        let devices = with_mig.map_or(&[][..], |fabric| fabric.devices(node));
         let has_mig = devices.iter().any(|device| device.mig.is_some());
         let physical = devices.iter().map(|device| device.gpu + 1).max().filter(|_| has_mig).unwrap_or(units);
         Slots { units, physical, devices: if has_mig { devices } else { &[] } }
@@ -37,6 +38,9 @@ impl<'a> Slots<'a> {
     /// The slot that shows a unit.
     pub fn of_unit(&self, unit: u32) -> u8 {
         let physical = self.gpu_of(unit);
+        if physical < self.physical && self.physical as usize <= SLOTS_PER_NODE {
+            return physical as u8;
+        }
         let slot = (u64::from(physical) * self.count() as u64).checked_div(self.physical.into());
         u8::try_from(slot.unwrap_or(0)).unwrap_or(u8::MAX)
     }

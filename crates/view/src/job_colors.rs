@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_actions::accounts::{Accounts, COLOURS};
 use switchyard_actions::intent::Colouring;
-use switchyard_model::SimTime;
+use switchyard_model::{Job, JobId, SimTime};
 use switchyard_sim::{Event, JobRecord, JobState, Record};
 
 use crate::legend::LegendView;
@@ -27,6 +27,8 @@ pub struct JobColours {
     /// What colours stand for.
     pub by: Colouring,
     accounts: Accounts,
+    /// The color of each job's account, sorted by job.
+    account_colors: Arc<[(JobId, u8)]>,
     /// Who was elected when, in order.
     terms: Vec<(SimTime, u64)>,
 }
@@ -35,6 +37,21 @@ impl JobColours {
     /// For a run with these accounts.
     pub fn new(accounts: Accounts) -> Self {
         JobColours { accounts, ..JobColours::default() }
+    }
+
+    /// For a run with these jobs.
+    pub fn for_jobs(jobs: &[Job]) -> Self {
+        let accounts = Accounts::of(jobs);
+        let mut colors: Vec<_> =
+            jobs.iter().map(|job| (job.spec.id, accounts.number(&job.spec.account))).collect();
+        colors.sort_unstable();
+        JobColours { account_colors: colors.into(), ..JobColours::new(accounts) }
+    }
+
+    /// A job's color, if that is known without its record. Fetching thousands of records slows down a large scene.
+    pub(crate) fn known(&self, job: JobId) -> Option<u8> {
+        let index = self.account_colors.binary_search_by_key(&job, |known| known.0).ok()?;
+        (self.by == Colouring::Account).then(|| self.account_colors[index].1)
     }
 
     /// The accounts of the run.
@@ -125,7 +142,6 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
     use switchyard_actions::testing::{job, world};
-    use switchyard_model::JobId;
 
     /// Job 1 runs at once on three of four nodes, 2 needs all and waits, 3 passes it.
     fn colours(by: Colouring) -> Vec<u8> {

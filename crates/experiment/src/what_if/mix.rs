@@ -150,12 +150,13 @@ impl Mix {
 
     /// How many jobs it has besides a training run.
     pub fn job_count(&self, pool: &Pool) -> u32 {
+        if self.demand(pool) < 0.05 { 0 } else { self.unlimited_job_count(pool).min(MOST_JOBS) }
+    }
+
+    /// As many jobs for each GPU as the `yard` generator has.
+    fn unlimited_job_count(&self, pool: &Pool) -> u32 {
         let left = pool.units.saturating_sub(self.training_nodes(pool) * pool.units_per_node());
-        if self.demand(pool) < 0.05 {
-            0
-        } else {
-            (YARD_JOBS * left.div_ceil(YARD_GPUS).max(1)).min(MOST_JOBS)
-        }
+        YARD_JOBS * left.div_ceil(YARD_GPUS).max(1)
     }
 
     /// # Errors
@@ -197,10 +198,13 @@ impl Mix {
         let runtime = |job: &Job| Oracle::new().runtime(&job.truth);
         let work = |job: &Job, time: SimDuration| f64::from(size(job)) * time.as_secs_f64();
 
-        // Around a training run, the jobs last longer instead of becoming too many to replay quickly.
+        // On a large cluster or around a training run, the jobs last longer instead of becoming too many to replay quickly.
         let drawn_work: f64 = drawn[..total].iter().map(|job| work(job, runtime(job))).sum();
-        let stretch =
-            self.training_time().map_or(1.0, |time| (demand * time.as_secs_f64() / drawn_work).max(1.0));
+        let stretch = match self.training_time() {
+            Some(time) => demand * time.as_secs_f64() / drawn_work,
+            None => f64::from(self.unlimited_job_count(pool)) / f64::from(MOST_JOBS),
+        }
+        .max(1.0);
         let mut jobs: Vec<Job> = drawn[..total].to_vec();
         let mut filled = 0.0;
         let (mut burst, mut later_work) = (0, 0.0);

@@ -1,5 +1,7 @@
 //! Where the racks stand: in rows on arcs around the center. The first row has eight, and the outer rows are longer.
 
+use std::cell::RefCell;
+
 use glam::Vec3;
 use switchyard_actions::thing::RACKS_IN_FIRST_ROW;
 
@@ -109,6 +111,17 @@ fn row_counts(count: usize) -> Vec<usize> {
 
 /// Places of `count` racks, from left to right and from the front row to the back.
 pub fn rack_places(count: usize) -> Vec<RackPlace> {
+    // Every frame asks several times for the same places, and a large cluster has hundreds.
+    thread_local!(static LAST: RefCell<Vec<RackPlace>> = const { RefCell::new(Vec::new()) });
+    LAST.with_borrow_mut(|last| {
+        if last.len() != count {
+            *last = compute_places(count);
+        }
+        last.clone()
+    })
+}
+
+fn compute_places(count: usize) -> Vec<RackPlace> {
     let mut places = Vec::with_capacity(count);
     for (row, here) in row_counts(count).into_iter().enumerate() {
         let step = RACK_SPACING / row_radius(row);

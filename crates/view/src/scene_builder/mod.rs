@@ -55,7 +55,7 @@ pub struct SceneBuilder {
 impl SceneBuilder {
     /// For a new run.
     pub fn new(jobs: &[Job]) -> Self {
-        SceneBuilder { job_colours: JobColours::new(Accounts::of(jobs)), ..SceneBuilder::default() }
+        SceneBuilder { job_colours: JobColours::for_jobs(jobs), ..SceneBuilder::default() }
     }
 
     /// The accounts of the run.
@@ -168,10 +168,9 @@ impl SceneBuilder {
         for part in agent.running() {
             let known = last.filter(|run| run.job == part.job);
             let look = || {
-                Some(Run {
-                    job: part.job,
-                    colour: self.job_colours.of(world.cluster_state().job(part.job)?, world.now()),
-                })
+                let by_record =
+                    || Some(self.job_colours.of(world.cluster_state().job(part.job)?, world.now()));
+                Some(Run { job: part.job, colour: self.job_colours.known(part.job).or_else(by_record)? })
             };
             let Some(run) = known.or_else(look) else { continue };
             *last = Some(run);
