@@ -10,6 +10,8 @@ use crate::past::FIRST_BOUND;
 
 /// A run that goes fast has this long between two copies, in seconds of the visitor's time.
 const COPY_SECS: f64 = 0.25;
+/// On a cluster with more nodes than this, copies are proportionally further apart.
+const USUAL_NODES: f64 = 256.0;
 /// Copies are never closer than this.
 const CLOSEST: SimDuration = SimDuration::from_secs(60);
 /// A search for the next moment of a kind looks this far ahead at most: one frame must do.
@@ -157,7 +159,9 @@ impl Timeline {
             }
             self.past = None;
         }
-        let apart = SimDuration::from_micros((speed * COPY_SECS * 1e6) as u64);
+        // A copy of a large cluster takes most of a frame.
+        let size = (self.history.world().agents().len() as f64 / USUAL_NODES).max(1.0);
+        let apart = SimDuration::from_micros((speed * COPY_SECS * size * 1e6) as u64);
         self.history.space_copies(apart.max(CLOSEST));
         self.history.run_until(until, budget)
     }

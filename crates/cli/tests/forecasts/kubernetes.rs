@@ -86,6 +86,13 @@ fn time_sliced_gpus_are_not_limited_to_64_per_node() {
 }
 
 #[test]
+fn a_pod_that_is_being_shrunk_still_holds_its_old_size() {
+    let status = json!({"status": {"containerStatuses": [{"allocatedResources": {"cpu": "32"}}]}});
+    let shrinking = with(running("a", "n1", 15, json!({"cpu": 1})), status);
+    assert_eq!(start(&[node("n1", json!({})), shrinking, pending("next", json!({"cpu": 1}))]), "15:00");
+}
+
+#[test]
 fn a_host_port_is_taken_until_its_pod_ends() {
     let listening = |pod| spec(pod, json!({"containers": [{"ports": [{"hostPort": 8080}]}]}));
     let message = "0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports.";

@@ -19,6 +19,7 @@ const WORTHWHILE: i64 = 120;
 /// So many other partitions are tried.
 const PARTITIONS: usize = 2;
 const BY_OPERATOR: &str = "This requires an operator.";
+const BY_PRIORITY_CLASS: &str = "Create the pod again with a higher PriorityClass.";
 const BY_CONF: &str = "Set this in SchedulerParameters.";
 
 pub(super) struct Candidate {
@@ -162,7 +163,8 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
         );
         all.push(candidate(ChangeKind::Move, format!("{id}={}", other.name), &how));
     }
-    all.push(candidate(ChangeKind::Top, id, BY_OPERATOR));
+    let how = if findings.live.evidence.is_kubernetes { BY_PRIORITY_CLASS } else { BY_OPERATOR };
+    all.push(candidate(ChangeKind::Top, id, how));
     all
 }
 

@@ -143,7 +143,7 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     let ahead = findings.queue.iter().take_while(|one| one.spec.id != spec.id);
     let ahead = ahead.filter(|one| one.spec.terms.partition == spec.terms.partition).count();
     let is_at_odds = findings.is_unexplained(spec.id) && *reason != Some(Reason::Held);
-    let prefix = if is_at_odds { "The simulation sees it differently. " } else { "" };
+    let prefix = if is_at_odds { "The simulation doesn't find the reported obstacle. " } else { "" };
     let mut text = format!(
         "{prefix}{} It has been pending for {} and is number {} in {}.",
         why(live, spec.id, reason.as_ref(), true),

@@ -70,6 +70,37 @@ fn two_users(more: &str) -> Vec<String> {
 }
 
 #[test]
+fn requests_that_may_rule_out_a_node_are_named() {
+    let cluster = |job| {
+        [node("n1", "TmpDisk=1024 Sockets=2 CoresPerSocket=4"), running(1, 13, "NumCPUs=8"), pending(9, job)]
+    };
+    assert_eq!(start(&cluster("MinTmpDiskNode=1G ReqB:S:C:T=0:2:4:*"), &[]), "13:00");
+    warns(&cluster("MinTmpDiskNode=2G"), "--tmp");
+    warns(&cluster("ReqB:S:C:T=0:4:*:*"), "--sockets-per-node");
+    warns(&cluster("ReqB:S:C:T=0:0:8:*"), "--cores-per-socket");
+    warns(&cluster("GresEnforceBind=Yes"), "enforce-binding");
+}
+
+#[test]
+fn an_uneven_split_is_named_only_where_slurm_could_make_one() {
+    let cluster = |job| [node("n[1-2]", ""), running(1, 13, "NumCPUs=6"), pending(9, job)];
+    // Slurm would start these ten tasks now, as 2 + 8.
+    warns(&cluster("NumNodes=2-2 NumTasks=10 NumCPUs=10"), "uneven split");
+    assert_eq!(start(&cluster("NumNodes=2-2 NumTasks=10 NumCPUs=10 NtasksPerN:B:S:C=5:0:*:*"), &[]), "13:00");
+    assert_eq!(start(&cluster("NumNodes=2-2 NumTasks=16 NumCPUs=16"), &[]), "13:00");
+}
+
+#[test]
+fn preemption_without_its_rules_is_named() {
+    let low = partition("low", "PriorityTier=1 PreemptMode=REQUEUE");
+    let jobs = [running(1, 13, "NumCPUs=8 Partition=low"), pending(9, "")];
+    warns(
+        &[&[node("n1", ""), low, partition("p", "PriorityTier=2")], &jobs[..]].concat(),
+        "scontrol show config",
+    );
+}
+
+#[test]
 fn each_limit_of_a_qos_counts_the_right_jobs() {
     for (column, limit, expected) in [
         ("MaxTRESPU", "gres/gpu=2", "12:00"),

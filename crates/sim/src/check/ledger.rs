@@ -6,7 +6,7 @@ use imbl::OrdMap;
 use switchyard_model::{
     Fleet, GpuSet, JobId, NamedResources, Node, NodeId, NodeShare, Placement, Resources, Shape, SimTime,
 };
-use switchyard_scheduler::{Cluster, Plan, Start};
+use switchyard_scheduler::{Cluster, Plan, Running, Start};
 
 use super::Findings;
 use super::invariant::Invariant;
@@ -327,9 +327,22 @@ pub(super) fn reservation_is_kept(
             .and_then(|record| cluster_state.preemption(job, record.attempt))
             .is_some_and(|terms| terms.until <= kept.at)
     };
-    let running =
-        cluster.running().filter(|running| lasts(running.spec.id, running.start) && !leaves(running.spec.id));
-    running.for_each(|running| free.take(&running.placement));
+    let stays = |running: &&Running| lasts(running.spec.id, running.start) && !leaves(running.spec.id);
+
+    // Usually the later jobs only use nodes that the head couldn't use anyway. That takes few job records to see.
+    let mut is_used = vec![false; free.0.len()];
+    for node in later.iter().flat_map(|start| start.placement.nodes()) {
+        is_used.get_mut(node.index()).into_iter().for_each(|is_used| *is_used = true);
+    }
+    let is_near =
+        |running: &&Running| running.placement.nodes().any(|node| is_used.get(node.index()) == Some(&true));
+    let (near, far): (Vec<_>, Vec<_>) = cluster.running().partition(is_near);
+    near.into_iter().filter(stays).for_each(|running| free.take(&running.placement));
+    if !free.0.iter().zip(&is_used).any(|(free, is_used)| *is_used && covers(free, &per_node)) {
+        return;
+    }
+
+    far.into_iter().filter(stays).for_each(|running| free.take(&running.placement));
     in_order.iter().for_each(|start| free.take(&start.placement));
     let before = free.has_room(nodes, &per_node);
     later.iter().for_each(|start| free.take(&start.placement));

@@ -27,6 +27,8 @@ pub struct Inventory {
     devices: Devices,
     /// The volume that each claim is bound to; empty if there is none.
     volume_claims: BTreeMap<Key, String>,
+    /// The claims that only one pod may use at a time.
+    exclusive_claims: BTreeSet<Key>,
     /// The node affinity of each volume.
     volumes: BTreeMap<String, Vec<Selector>>,
     /// The `activeDeadlineSeconds` of each Job that has one, and when the Job started.
@@ -49,7 +51,10 @@ impl Inventory {
         let key = (namespace(object), text(object, "metadata.name"));
         match object["kind"].as_str() {
             Some("PersistentVolumeClaim") => {
-                _ = self.volume_claims.insert(key, text(object, "spec.volumeName"));
+                if list(object, "spec.accessModes").iter().any(|mode| mode == "ReadWriteOncePod") {
+                    self.exclusive_claims.insert(key.clone());
+                }
+                self.volume_claims.insert(key, text(object, "spec.volumeName"));
             }
             Some("PersistentVolume") => {
                 let terms = list(object, "spec.nodeAffinity.required.nodeSelectorTerms");
@@ -153,7 +158,11 @@ impl Inventory {
     /// A bound volume limits the pod to the nodes that can reach it.
     fn resolve_volumes(&self, pod: &mut ListedPod) {
         for claim in std::mem::take(&mut pod.volumes) {
-            let volume = self.volume_claims.get(&(pod.namespace.clone(), claim.clone()));
+            let key = (pod.namespace.clone(), claim.clone());
+            if self.exclusive_claims.contains(&key) {
+                pod.caveats.push(Caveat::unmodeled("a ReadWriteOncePod volume"));
+            }
+            let volume = self.volume_claims.get(&key);
             let own = &mut pod.spec.required_nodes;
             match volume.and_then(|volume| self.volumes.get(volume)) {
                 _ if volume.is_some_and(String::is_empty) => {

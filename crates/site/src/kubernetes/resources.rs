@@ -60,6 +60,15 @@ pub(super) fn requests(
     Ok(lasting.max(&peak).plus(&quantities(&spec["overhead"], &Value::Null)?))
 }
 
+/// What a running pod's containers hold. While it is being resized, that can be more than its spec requests.
+pub(super) fn allocated(pod: &Value) -> Result<Amounts, KubernetesError> {
+    list(pod, "status.containerStatuses").iter().try_fold(Amounts::default(), |sum, status| {
+        let granted = quantities(&status["allocatedResources"], &Value::Null)?.amounts;
+        let in_force = quantities(at(status, "resources.requests"), &Value::Null)?.amounts;
+        Ok(sum.plus(granted.max(in_force)))
+    })
+}
+
 /// The resources of `first`, and those that only `second` has.
 fn quantities(first: &Value, second: &Value) -> Result<Quantities, KubernetesError> {
     let mut all = Quantities::default();

@@ -9,7 +9,7 @@ use switchyard_kube::{
 };
 
 use super::KubernetesError;
-use super::resources::{allocatable, quantity, requests};
+use super::resources::{allocatable, allocated, quantity, requests};
 use crate::parse::json::{at, list, plain, text};
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
@@ -76,7 +76,7 @@ pub fn pod_spec(pod: &Value) -> Result<PodSpec, KubernetesError> {
     let mut own = labels(at(pod, "metadata.labels"));
     own.0.push((NAMESPACE.into(), namespace.as_str().into()));
     Ok(PodSpec {
-        requests: requests(spec, |given| given)?.amounts,
+        requests: requests(spec, |given| given)?.amounts.max(allocated(pod)?),
         scored_requests: requests(spec, PodSpec::assumed)?.amounts,
         priority: spec["priority"]
             .as_i64()

@@ -7,6 +7,7 @@ use switchyard_model::{JobSpec, Site};
 
 use super::ClusterSnapshot;
 use super::record::Record;
+use super::values::UNLIMITED;
 
 /// The access controls of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,6 +21,8 @@ pub struct PartitionAccess {
     denied_qos: Vec<Arc<str>>,
     /// It takes no new jobs, or only those of some Unix groups or reservations. No file says who is in a group.
     is_closed: bool,
+    min_nodes: u64,
+    max_memory_mib: Option<u64>,
 }
 
 impl PartitionAccess {
@@ -34,12 +37,21 @@ impl PartitionAccess {
             is_closed: !allowed("AllowGroups").is_empty()
                 || ["RootOnly", "ReqResv"].iter().any(|key| record.says(key, "YES"))
                 || ["DRAIN", "INACTIVE"].iter().any(|state| record.says("State", state)),
+            min_nodes: record.count("MinNodes").ok().flatten().unwrap_or(0),
+            max_memory_mib: record
+                .count("MaxMemPerNode")
+                .ok()
+                .flatten()
+                .filter(|mib| (1..UNLIMITED).contains(mib)),
         }
     }
 
     /// Whether these controls are known or likely to keep the job out of the partition with this name.
     pub fn refuses(&self, partition: &str, spec: &JobSpec, site: &Site) -> bool {
-        *self.partition == *partition && (self.is_closed || self.denies(spec, site))
+        let (parts, each) = spec.shape.parts();
+        let is_wrong_size = u64::from(parts) < self.min_nodes
+            || self.max_memory_mib.is_some_and(|most| each.memory_mib > most);
+        *self.partition == *partition && (self.is_closed || is_wrong_size || self.denies(spec, site))
     }
 
     /// Whether the job's account or QOS isn't allowed, which Slurm checks whenever it schedules.

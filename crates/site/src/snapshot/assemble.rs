@@ -108,12 +108,15 @@ pub(super) fn snapshot(
         }
     };
     options::name_unmodeled(&input, &partitions, has_topology, assumptions);
+    if conf.is_none() {
+        options::name_unknown_preemption(&input, &partitions, assumptions);
+    }
 
     let site = &site::laid_over(&seen, &partitions, configured_site);
     let (pools, offers) = (Pools::of(&site.partitions, &nodes.all), Offers::of(&nodes.all));
     let placements: Vec<Placement> = allocations.iter().map(Allocation::placement).collect();
     let gres = Ledger::of(&queue, placements.iter(), &mut nodes.all, assumptions);
-    let options = Options::of(&input, &partitions, site, has_topology);
+    let options = Options::of(&input, &partitions, site, clock.simulated(clock.now), has_topology);
     let mut planner =
         Planner { input: &input, clock, site, nodes: &mut nodes, pools, offers, options, gres, assumptions };
     let mut initial = InitialState::default();

@@ -42,6 +42,8 @@ pub(super) struct Ledger {
     held: Vec<NamedResources>,
     /// The whole GPUs that no running job holds on each node.
     free_gpus: Vec<u64>,
+    /// The fewest shards of a running job that could be on any of several GPUs.
+    fewest_shards: Option<u64>,
 }
 
 impl Ledger {
@@ -106,6 +108,12 @@ impl Ledger {
             let sentence = "The generic resources of running jobs don't fit their nodes";
             assumptions.gap(GapKind::Allocation, Affects::Node(&nodes[place].name), sentence, "");
         } else if spec.add_resources(&wanted).is_ok() {
+            let shards = wanted.get(NamedResources::SHARD);
+            let has_choice =
+                |place: usize| self.free_gpus[place] > 1 && self.held[place].get(NamedResources::SHARD) > 0;
+            if shards > 0 && placement.nodes().any(|node| has_choice(node.index())) {
+                self.fewest_shards = Some(self.fewest_shards.map_or(shards, |fewest| fewest.min(shards)));
+            }
             placement.nodes().for_each(|node| self.held[node.index()].add_all(&wanted));
         }
     }
@@ -137,6 +145,9 @@ impl Ledger {
             } else if &**name == "mps" {
                 assumptions.unmodeled(job, "how MPS jobs share a GPU");
             }
+        }
+        if self.fewest_shards.is_some_and(|fewest| fewest < row.request.others.get(NamedResources::SHARD)) {
+            assumptions.unmodeled(job, "which GPU each running job's shards are on");
         }
         if row.request.models.len() > 1 {
             assumptions.unmodeled(job, "a request for several GPU models at once, and accepts any of them");

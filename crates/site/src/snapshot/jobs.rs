@@ -364,6 +364,10 @@ impl Planner<'_> {
             let mut spec = JobSpec { limit: SimDuration::from_secs(limit), ..spec.clone() };
             let possible = self.pools.fit(pool, row, &mut spec, self.options.one_task_per_core)
                 && (!several || self.offers.within(&spec, partition));
+            if self.pools.could_split_unevenly(pool, row, &spec) {
+                let what = "an uneven split of the job across nodes, which could start it sooner";
+                self.assumptions.unmodeled(Affects::Job(&row.label), what);
+            }
             self.gres.request(row, &mut spec, self.assumptions);
             self.options.set_pending(row, &mut spec, self.assumptions);
             let members = partition.and_then(|one| one.nodes.as_ref());

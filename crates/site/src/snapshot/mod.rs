@@ -16,6 +16,7 @@ mod input;
 mod jobs;
 mod limits;
 pub(crate) mod listing;
+mod node_needs;
 mod nodes;
 mod options;
 mod queue;

@@ -1,11 +1,12 @@
 //! A job's options beyond its size, and the requests and settings that the simulation doesn't follow.
 
-use switchyard_model::{JobOption, JobSpec, SimDuration, Site};
+use switchyard_model::{JobOption, JobSpec, SimDuration, SimTime, Site};
 
 use super::access::PartitionAccess;
 use super::assumptions::Assumptions;
 use super::gaps::{Affects, GapKind};
 use super::input::{Input, Kind};
+use super::node_needs::SmallestNode;
 use super::queue::Row;
 use super::record::Record;
 use super::request::Exclusion;
@@ -19,6 +20,9 @@ pub(super) struct Options<'a> {
     /// The places at the site of the reservations with `Flags=MAGNETIC`.
     magnetic: Vec<usize>,
     site: &'a Site,
+    smallest_node: SmallestNode,
+    /// The time of the snapshot.
+    now: SimTime,
     limits_billing: bool,
     /// Whether the files have both a topology and a plugin that uses it.
     has_topology: bool,
@@ -35,6 +39,7 @@ impl<'a> Options<'a> {
         input: &'a Input,
         partitions: &'a [SeenPartition],
         site: &'a Site,
+        now: SimTime,
         has_topology: bool,
     ) -> Self {
         let is_magnetic = |name: &str| {
@@ -48,6 +53,8 @@ impl<'a> Options<'a> {
                 .filter(|&place| is_magnetic(&site.reservations[place].name))
                 .collect(),
             site,
+            smallest_node: SmallestNode::of(input),
+            now,
             limits_billing: quotas.limits.iter().any(|quota| &*quota.resource == "billing"),
             has_topology,
             one_task_per_core: input
@@ -107,6 +114,13 @@ impl<'a> Options<'a> {
         if let Some(reservation) = magnetic.find(|one| spec.terms.reservation.is_none() && one.admits(spec)) {
             spec.terms.set_option(JobOption::MAGNETIC_RESERVATION, reservation.name.to_string());
         }
+        for option in self.smallest_node.unmet(record) {
+            assumptions.unmodeled(job, &format!("{option}, which may rule out some nodes"));
+        }
+        let own =
+            self.site.reservations.iter().find(|one| spec.terms.reservation.as_ref() == Some(&one.name));
+        let outlasts =
+            own.is_some_and(|one| self.now < one.end && one.end < one.start.max(self.now) + spec.limit);
         let is_set = |key| !matches!(record.get(key), "" | "0" | "UNLIMITED" | "65534" | "32766");
         for (applies, what) in [
             (
@@ -117,6 +131,8 @@ impl<'a> Options<'a> {
             (is_set("Deadline"), "--deadline, after which Slurm cancels the job"),
             (is_set("CoreSpec") || is_set("ThreadSpec"), "--core-spec or --thread-spec"),
             (is_set("BurstBuffer"), "burst buffers"),
+            (record.says("GresEnforceBind", "YES"), "--gres-flags=enforce-binding"),
+            (outlasts, "a job that outlasts its reservation, which Slurm may start and then cancel"),
             (record.get("QOS").contains(','), "a choice among several QOS, and uses the first"),
         ] {
             if applies {
@@ -148,6 +164,25 @@ impl<'a> Options<'a> {
         let wait = values::seconds(wait).filter(|secs| switches.is_some() && (1..UNLIMITED).contains(secs));
         spec.terms.set_option(JobOption::SWITCH_WAIT, wait.map(SimDuration::from_secs));
         spec.terms.set_option(JobOption::EXCLUSIVE_TOPOLOGY, is_exclusive);
+    }
+}
+
+/// Partitions show that jobs can be preempted, but only the configuration says by whom.
+pub(super) fn name_unknown_preemption(
+    input: &Input,
+    partitions: &[SeenPartition],
+    assumptions: &mut Assumptions,
+) {
+    let tier = |one: &SeenPartition| one.record.count("PriorityTier").ok().flatten();
+    let is_preemptible =
+        |one: &&SeenPartition| ["REQUEUE", "CANCEL"].iter().any(|mode| one.record.says("PreemptMode", mode));
+    let lowest = partitions.iter().filter(is_preemptible).map(tier).min();
+    let Some(lowest) = lowest.filter(|_| input.settings.len() == 0) else { return };
+    let has_higher_tier = partitions.iter().any(|one| tier(one) > lowest);
+    for one in partitions.iter().filter(|one| !has_higher_tier || tier(one) > lowest) {
+        let sentence = "The job may be able to preempt others, but these files don't have the rules";
+        let affects = Affects::Partition(one.record.get("PartitionName"));
+        assumptions.gap(GapKind::Missing, affects, sentence, "scontrol show config");
     }
 }
 

@@ -49,6 +49,7 @@ pub(super) struct Request {
     threads_per_core: Option<(u64, u64)>,
     /// The number of its tasks.
     tasks: Option<u64>,
+    has_tasks_per_node: bool,
     pub(super) tasks_per_core: Option<u64>,
 }
 
@@ -191,6 +192,7 @@ impl Request {
             memory_per_cpu,
             threads_per_core: last_part(record, "ReqB:S:C:T").zip(threads),
             tasks,
+            has_tasks_per_node: tasks_per_node.is_some(),
             tasks_per_core: last_part(record, per_core.unwrap_or("NtasksPerCore")),
         })
     }
@@ -206,6 +208,20 @@ impl Request {
             self.memory_per_cpu = self.memory_per_cpu.filter(|_| by_threads.is_none());
             self.total[CPUS] = cpus;
         }
+    }
+
+    /// Whether Slurm may give it more `CPUS` or `GPUS` on one node than on another.
+    pub(super) fn may_be_uneven(&self, kind: usize) -> bool {
+        let pieces = if kind == CPUS { self.tasks } else { self.total[kind] };
+        !self.exclusive
+            && !self.has_tasks_per_node
+            && self.per_node[kind].is_none()
+            && pieces > Some(self.nodes)
+    }
+
+    /// Whether it may get more nodes than it needs at least.
+    pub(super) const fn may_grow(&self) -> bool {
+        self.may_grow
     }
 
     /// Its shape on nodes of these sizes, which give out CPUs in cores of so many threads.

@@ -141,9 +141,10 @@ BEGIN {
     "Partition ReqNodeList ExcNodeList NodeList SchedNodeList NumNodes NumCPUs NumTasks CPUs/Task TRES ReqTRES " \
     "AllocTRES Socks/Node NtasksPerN:B:S:C Nodes CPU_IDs Mem GRES GRES_IDX MinCPUsNode MinMemoryNode MinMemoryCPU " \
     "Features Reservation OverSubscribe Exclusive Licenses CpusPerTres MemPerTres TresPerJob TresPerNode " \
-    "TresPerSocket TresPerTask TimeMin ReqB:S:C:T SegmentSize Switches Contiguous Deadline CoreSpec ThreadSpec")
+    "TresPerSocket TresPerTask TimeMin ReqB:S:C:T SegmentSize Switches Contiguous Deadline CoreSpec ThreadSpec " \
+    "MinTmpDiskNode GresEnforceBind")
   allow("nodes", "NodeName CoresPerSocket CPUAlloc CPUEfctv CPUTot AvailableFeatures Gres GresUsed RealMemory " \
-    "AllocMem MemSpecLimit Sockets State ThreadsPerCore Partitions CfgTRES AllocTRES Weight")
+    "AllocMem MemSpecLimit Sockets State ThreadsPerCore Partitions CfgTRES AllocTRES Weight TmpDisk")
   allow("partitions", "PartitionName Default QoS DefaultTime GraceTime MaxNodes MaxTime Nodes PriorityJobFactor " \
     "PriorityTier OverSubscribe PreemptMode State TRESBillingWeights Exclusive ExclusiveUser ExclusiveTopo LLN " \
     "MaxCPUsPerNode MaxCPUsPerSocket MaxMemPerCPU MaxMemPerNode MinNodes OverTimeLimit ReqResv SelectTypeParameters " \

@@ -29,6 +29,8 @@ pub(super) struct Pool {
     is_oversubscribed: bool,
     /// What its running jobs hold of a node.
     shares: Vec<Amounts>,
+    /// The fewest CPUs and GPUs that are free on a node, or that a running job will free there.
+    least_room: [Option<u64>; 2],
     /// How long its jobs would keep all of it busy, in seconds.
     backlog: f64,
 }
@@ -39,6 +41,10 @@ impl Pool {
         for node in nodes {
             let [cpus, gpus, memory] = node.physical_capacity();
             pool.is_oversubscribed |= node.jobs_per_cpu.is_some();
+            pool.add_room([cpus, gpus, memory]);
+            pool.add_room(std::array::from_fn(|kind| {
+                node.capacity()[kind].saturating_sub(node.used[kind].unwrap_or(0))
+            }));
             // Equal nodes report slightly different memory.
             let place = *sizes.entry((cpus, gpus, memory >> 12)).or_insert(pool.sizes.len());
             if place == pool.sizes.len() {
@@ -50,6 +56,12 @@ impl Pool {
             threads = Some(node.threads.unwrap_or(1).min(threads.unwrap_or(u64::MAX)));
         }
         Pool { threads: threads.unwrap_or(1), ..pool }
+    }
+
+    fn add_room(&mut self, room: Amounts) {
+        for (least, amount) in self.least_room.iter_mut().zip(room).filter(|(_, amount)| *amount > 0) {
+            *least = Some(least.map_or(amount, |least| least.min(amount)));
+        }
     }
 
     fn total(&self, each: impl Fn(Amounts) -> u64) -> u64 {
@@ -93,6 +105,7 @@ impl<'a> Pools<'a> {
 
     pub(super) fn add_running(&mut self, place: usize, spec: &JobSpec, left: SimDuration) {
         self.pools[place].add_work(spec, left);
+        self.pools[place].add_room(amounts(spec.shape.parts().1));
         self.pools[place].shares.push(amounts(spec.shape.parts().1));
     }
 
@@ -138,6 +151,18 @@ impl<'a> Pools<'a> {
                     && partition.max_time.is_none_or(|most| spec.limit <= most)
                     && partition.max_nodes.is_none_or(|most| request.nodes <= most.into())
             })
+    }
+
+    /// Whether Slurm could use a node that has less room than the equal shares of the job's shape need.
+    pub(super) fn could_split_unevenly(&self, place: usize, row: &Row<'_>, spec: &JobSpec) -> bool {
+        let (pool, request) = (&self.pools[place], &row.request);
+        let switchyard_model::Shape::Nodes { nodes, per_node } = &spec.shape else { return false };
+        [CPUS, GPUS].into_iter().filter(|&kind| request.may_be_uneven(kind)).any(|kind| {
+            let each = amounts(per_node)[kind];
+            let can_make_up =
+                request.may_grow() || *nodes > 1 && pool.sizes.iter().any(|size| size[kind] > each);
+            can_make_up && pool.least_room[kind].is_some_and(|room| room < each)
+        })
     }
 
     /// Of the job in each of its pools, the one of the highest tier where it adds to the least work.

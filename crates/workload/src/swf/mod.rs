@@ -211,9 +211,10 @@ impl Values {
         for (index, token) in fields.take(FIELDS.len()).enumerate() {
             found += 1;
             let Some(value) = values.get_mut(index) else { continue };
-            *value = token
-                .parse()
-                .ok()
+            // Most fields are small integers, which parse much faster than floats.
+            let integer = token.parse::<i32>().ok().map(f64::from);
+            *value = integer
+                .or_else(|| token.parse().ok())
                 .filter(|number: &f64| number.is_finite())
                 .ok_or_else(|| bad(file, line, index, expected(index), token))?;
         }

@@ -20,11 +20,12 @@ const JOB: &str = "JobId=job_id ArrayJobId=array_job_id ArrayTaskId=array_task_s
     Reservation=resv_name TresPerJob=tres_per_job TresPerNode=tres_per_node TresPerSocket=tres_per_socket \
     TresPerTask=tres_per_task CpusPerTres=cpus_per_tres MemPerTres=memory_per_tres Cluster=cluster \
     TimeMin=time_minimum ReqB:S:C:T=threads_per_core NtasksPerCore=tasks_per_core SegmentSize=segment_size \
-    Contiguous=contiguous Deadline=deadline BurstBuffer=burst_buffer";
+    Contiguous=contiguous Deadline=deadline BurstBuffer=burst_buffer MinTmpDiskNode=minimum_tmp_disk_per_node \
+    ReqCores=cores_per_socket";
 const NODE: &str = "NodeName=name CPUTot=cpus CPUEfctv=effective_cpus CPUAlloc=alloc_cpus RealMemory=real_memory \
     MemSpecLimit=specialized_memory AllocMem=alloc_memory Sockets=sockets CoresPerSocket=cores ThreadsPerCore=threads \
     Gres=gres GresUsed=gres_used CfgTRES=tres AllocTRES=tres_used AvailableFeatures=features Partitions=partitions \
-    Weight=weight Reason=reason LastBusyTime=last_busy SlurmdStartTime=slurmd_start_time";
+    Weight=weight Reason=reason LastBusyTime=last_busy SlurmdStartTime=slurmd_start_time TmpDisk=temporary_disk";
 /// `sinfo` since 23.02: nodes that are alike, in one partition.
 const NODE_GROUP: &str = "NodeName=nodes.nodes State=node.state CPUTot=cpus.minimum CPUTotSum=cpus.total \
     CPUAllocSum=cpus.allocated RealMemory=memory.minimum RealMemory=memory.maximum Gres=gres.total GresUsed=gres.used \
