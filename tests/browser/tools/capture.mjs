@@ -82,8 +82,8 @@ async function film(browser, address, name, { from, seconds, acts }) {
 const PICTURES = {
   'yard.png': async (visited) => {
     await visited.act('kill_node');
-    await visited.runTo(960);
-    await visited.until('the baseline', (state) => state.baseline?.at_micros === 960e6);
+    await visited.runTo(1080);
+    await visited.until('the baseline', (state) => state.baseline?.at_micros === 1080e6);
     await visited.untilCaption(/back in the queue/);
   },
   'node.png': async (visited) => {
@@ -91,7 +91,7 @@ const PICTURES = {
     await visited.untilNote(/NVSwitches/);
   },
   'traffic.png': async (visited) => {
-    await visited.act({ do: { inject: { fault: 'nic_slow', node: 'n12', nic: 5 } } });
+    await visited.act({ do: { inject: { fault: 'nic_slow', node: 'n5', nic: 5 } } });
     await visited.press('Show traffic');
     await visited.untilNote(/Bottleneck/);
   },
@@ -109,7 +109,8 @@ async function picture(browser, address, name) {
   await page.goto(address);
   const visited = new Visit(page, []);
   await visited.ready();
-  await visited.pauseAt(600);
+  await visited.act('pause');
+  await visited.runTo(720);
   await PICTURES[name](visited);
   await visited.settle();
   await writeFile(new URL(name, DOCS), await visited.shot(name.replace('.png', '')));
