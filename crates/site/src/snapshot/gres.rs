@@ -109,8 +109,13 @@ impl Ledger {
             assumptions.gap(GapKind::Allocation, Affects::Node(&nodes[place].name), sentence, "");
         } else if spec.add_resources(&wanted).is_ok() {
             let shards = wanted.get(NamedResources::SHARD);
-            let has_choice =
-                |place: usize| self.free_gpus[place] > 1 && self.held[place].get(NamedResources::SHARD) > 0;
+            let has_choice = |place: usize| {
+                let per_gpu =
+                    nodes[place].gres.get(NamedResources::SHARD) / nodes[place].capacity()[GPUS].max(1);
+                self.free_gpus[place] > 1
+                    && self.held[place].get(NamedResources::SHARD) > 0
+                    && shards <= per_gpu / 2
+            };
             if shards > 0 && placement.nodes().any(|node| has_choice(node.index())) {
                 self.fewest_shards = Some(self.fewest_shards.map_or(shards, |fewest| fewest.min(shards)));
             }

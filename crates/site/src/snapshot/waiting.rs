@@ -104,9 +104,12 @@ impl<'a> Pools<'a> {
     }
 
     pub(super) fn add_running(&mut self, place: usize, spec: &JobSpec, left: SimDuration) {
-        self.pools[place].add_work(spec, left);
-        self.pools[place].add_room(amounts(spec.shape.parts().1));
-        self.pools[place].shares.push(amounts(spec.shape.parts().1));
+        let (pool, share) = (&mut self.pools[place], amounts(spec.shape.parts().1));
+        let size = pool.sizes.iter().min().copied().unwrap_or_default();
+        pool.add_work(spec, left);
+        pool.add_room(share);
+        pool.add_room(std::array::from_fn(|kind| size[kind].saturating_sub(share[kind])));
+        pool.shares.push(share);
     }
 
     /// Keeps only the median of what running jobs hold.
