@@ -8,7 +8,7 @@ use crate::render::Painting;
 /// What a frame may cost: enough is left of a sixtieth of a second for the browser, the graphics driver and slower machines.
 const FRAME_SECS: f64 = 0.0035;
 /// The same on a yard whose far racks are blocks.
-const LARGE_FRAME_SECS: f64 = 0.007;
+const LARGE_FRAME_SECS: f64 = 0.0075;
 /// The simulation gets this much in any case.
 const LEAST_SECS: f64 = 0.000_6;
 /// While the visitor waits for a moment to be reached, smoothness counts less.
@@ -29,6 +29,8 @@ pub(crate) struct FrameCost {
     due: f64,
     /// What it took beyond that so far: a scheduling pass of a large yard can't be split. It is made up for later.
     owed: f64,
+    /// How much unused time it may save up for such a pass, which makes `owed` negative.
+    most_saved: f64,
     /// All the rest, on average.
     page: f64,
 }
@@ -39,13 +41,14 @@ impl FrameCost {
         let frame = if is_large { LARGE_FRAME_SECS } else { FRAME_SECS };
         let meanwhile = ((interval - self.before - SLOW_SECS) / 2.0).min(SLOW_MOST_SECS);
         self.due = (frame - self.page).max(meanwhile).max(LEAST_SECS);
+        self.most_saved = if is_large { LARGE_FRAME_SECS } else { 0.0 };
         (self.due - self.owed).max(if in_haste { HASTE_SECS } else { LEAST_SECS })
     }
 
     /// The simulation took so much of this frame.
     pub(super) fn simulated(&mut self, secs: f64) {
         self.simulated = secs;
-        self.owed = (self.owed + secs - self.due).clamp(0.0, LARGE_FRAME_SECS);
+        self.owed = (self.owed + secs - self.due).clamp(-self.most_saved, LARGE_FRAME_SECS);
     }
 }
 
@@ -57,6 +60,7 @@ pub(super) fn plugin(app: &mut App) {
         before: 0.0,
         due: 0.0,
         owed: 0.0,
+        most_saved: 0.0,
         page,
     });
     app.add_systems(First, |mut cost: ResMut<FrameCost>| {

@@ -121,17 +121,23 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
 test('an action, what came of it and a new leader are each announced once', async (t) => {
   const visited = await visitReady(t);
   /** @type {string[]} */
-  const heard = [];
-  await visited.page.exposeFunction('hear', (/** @type {string} */ text) => heard.push(text));
-  await visited.page.locator('#live').evaluate((live) => {
-    new MutationObserver(() => Reflect.get(window, 'hear')(live.textContent)).observe(live, { childList: true });
+  let heard = [];
+  const announcements = await visited.page.locator('#live').evaluateHandle((live) => {
+    /** @type {string[]} */
+    const all = [];
+    new MutationObserver(() => all.push(live.textContent ?? '')).observe(live, { childList: true });
+    return all;
   });
+  const listen = async () => {
+    await visited.settle();
+    heard = await announcements.jsonValue();
+  };
   /** @param {RegExp} pattern */
   const count = (pattern) => heard.filter((text) => pattern.test(text)).length;
   /** @param {RegExp} pattern */
   const listenFor = async (pattern) => {
-    for (let round = 0; round < 40 && count(pattern) === 0; round += 1) await visited.settle();
-    await visited.settle();
+    for (let round = 0; round < 40 && count(pattern) === 0; round += 1) await listen();
+    await listen();
   };
   const [answer, baseline, leader] = [/^Backfill is (now )?off/, /instead of/, /elected|new leader/];
   await activate(visited, 'switch', /Backfill/);

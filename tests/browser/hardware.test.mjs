@@ -42,7 +42,7 @@ test('a visitor opens a node, reads what an NVSwitch does, breaks one, and is to
   await visited.click(...middle(labels.get('NVSwitch 2')));
   await visited.untilCaption(/NVSwitch 2 on n\d+ connects 8 GPUs to each other/);
   await visited.press('Fail NVSwitch');
-  await visited.runTo(640);
+  await visited.runTo(Math.ceil((await visited.state()).now_micros / 1e6) + 30);
   await visited.untilCaption(/NVSwitch 2 on n\d+ failed, so .* aborted\..* lost [\d.]+ GPU-hours/);
   await visited.shot('nvswitch-failed');
 

@@ -40,7 +40,7 @@ const RUNS = [
   ['a dropped trace of 10,000 jobs', dropped],
 ];
 /** @type {[string, import('../harness/types.js').Intent][]} */
-const PACES = [['paused', 'pause'], ['a minute a second', { set_speed: 60 }], ['an hour a second', { set_speed: 3600 }]];
+const PACES = [['paused', 'pause'], ['60×', { set_speed: 60 }], ['600×', { set_speed: 600 }], ['3,600×', { set_speed: 3600 }]];
 
 const site = await serveSite({ brotli: true });
 const browser = await launch();

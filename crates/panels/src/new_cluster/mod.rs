@@ -64,7 +64,7 @@ fn page_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
         });
     } else {
         let mut cards = rest.shrink2(vec2(margin, 0.0));
-        take_bottom(&mut cards, if is_roomy { 16.0 } else { 8.0 });
+        take_bottom(&mut cards, 8.0);
         cards.set_height(cards.height().min(LARGEST.y));
         let left_width = (cards.width() * 0.44).max(360.0).round();
         let left = take_left(&mut cards, left_width);
