@@ -165,11 +165,16 @@ struct Source {
 /// When time runs faster than this, nobody can follow every frame.
 const FAST: f64 = 600.0;
 
+/// Whether so many jobs start and end per second that nobody can follow a single one.
+pub(crate) fn is_hectic(racks: usize, pace: f64) -> bool {
+    racks > 16 && pace >= FAST / 2.0
+}
+
 /// How many frames the scene is kept while time runs. Rebuilding it is expensive on a large cluster.
 fn frames_per_scene(racks: usize, pace: f64) -> u32 {
     match racks {
         257.. => 12,
-        _ if has_far_racks(racks) || pace > FAST => 4,
+        _ if has_far_racks(racks) || is_hectic(racks, pace) || pace > FAST => 4,
         _ => 1,
     }
 }

@@ -23,6 +23,7 @@ use super::flights::{Flights, fly};
 use super::{CurrentScene, Hovered, ReducedMotion, approach};
 use crate::app::AppSystems;
 use crate::camera::Sight;
+use crate::driver::{Simulation, is_hectic};
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
@@ -134,12 +135,15 @@ struct SlotView {
 fn draw(
     (scene, sight, sliding): (Res<CurrentScene>, Res<Sight>, Res<Sliding>),
     (hovered, flights, reduced): (Res<Hovered>, Res<Flights>, Res<ReducedMotion>),
-    time: Res<Time<Real>>,
+    (time, simulation): (Res<Time<Real>>, Res<Simulation>),
     mut picture: ResMut<Picture>,
     mut views: Local<BTreeMap<RackId, RackView>>,
     mut before: Local<Option<Surroundings>>,
 ) {
-    let seconds = if reduced.0 { f32::INFINITY } else { time.delta_secs().min(0.1) };
+    // A rack is redrawn in every frame of an animation.
+    let playback = &simulation.playback;
+    let is_instant = reduced.0 || playback.playing && is_hectic(scene.0.racks.len(), playback.pace);
+    let seconds = if is_instant { f32::INFINITY } else { time.delta_secs().min(0.1) };
     let around = Surroundings {
         open: sliding.node(),
         lifted: hovered_job(&scene.0, hovered.0),
