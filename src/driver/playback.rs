@@ -212,8 +212,9 @@ pub(crate) fn advance(
     let began = Instant::now();
     // Slow motion keeps to the wall clock: its few events need no budget.
     let slice = if playback.slow.is_some() { u64::MAX } else { SLICE };
+    // The last instant is always finished. Otherwise the state at a stop would depend on the computer's speed.
     while line.run_until(until, slice, speed) == Progress::OutOfBudget
-        && began.elapsed().as_secs_f64() < budget
+        && (began.elapsed().as_secs_f64() < budget || line.world().now() >= until)
     {}
     cost.simulated(began.elapsed().as_secs_f64());
     let world = line.world();
