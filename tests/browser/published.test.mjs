@@ -9,6 +9,7 @@ import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { PNG } from 'pngjs';
 import { CHECKOUT, readFolder, sha256 } from '../../xtask/publish/files.mjs';
 import { textsOf } from '../../xtask/publish/licenses.mjs';
+import { withoutNames } from '../../xtask/publish/names.mjs';
 import { openGraph } from '../../xtask/publish/page.mjs';
 import { newTab, siteAddress, useBrowser } from './harness/browser.mjs';
 import { visitHost } from './harness/host.mjs';
@@ -144,4 +145,12 @@ test('each part that is shipped has a license text', PUBLISHED, async (t) => {
 
   const manifest_path = join(await temporaryFolder(t), 'Cargo.toml');
   assert.throws(() => textsOf({ name: 'bare', license: 'Zlib', authors: [], manifest_path }), /bare \(Zlib\) has no license file/);
+});
+
+test('the names are removed from a module, and its other sections stay', () => {
+  const section = (name, bytes) => Buffer.from([0, 0x80 | ((name.length + 1 + bytes) & 0x7f), (name.length + 1 + bytes) >> 7, name.length, ...Buffer.from(name), ...Buffer.alloc(bytes)]);
+  const [header, others] = [Buffer.from('\0asm\x01\0\0\0'), [section('named', 300), section('other', 2)]];
+  const stripped = withoutNames(Buffer.concat([header, others[0], section('name', 200), others[1]]));
+  assert.deepEqual(stripped, Buffer.concat([header, ...others]));
+  assert.ok(WebAssembly.validate(stripped));
 });

@@ -4,6 +4,7 @@ import { posix } from 'node:path';
 import { transform } from 'esbuild';
 import { bundle } from './bundle.mjs';
 import { readFolder, sha256 } from './files.mjs';
+import { withoutNames } from './names.mjs';
 
 /** @import { Compressor } from './compress.mjs' */
 /** @import { Files } from './files.mjs' */
@@ -21,7 +22,7 @@ export async function publishedPage(site, compressor, address) {
   const files = readFolder(site);
   const html = String(take(files, 'index.html'));
   const bindings = find(html, /rel="modulepreload" href="\.\/(.*?)"/);
-  const wasm = take(files, find(html, /data-module="\.\/(.*?)"/));
+  const wasm = withoutNames(take(files, find(html, /data-module="\.\/(.*?)"/)));
   const module = addAsset(files, 'switchyard-app.wasm', wasm);
   const icon = addAsset(files, 'icon.svg', take(files, find(html, /rel="icon" href="\.\/(.*?)"/)));
   const script = addAsset(files, 'page.js', await bundle(site, ['shell/main.mjs', 'shell/start.mjs'], bindings));
