@@ -1,6 +1,7 @@
 //! `cargo xtask build`: the site, by cargo and wasm-bindgen.
 
 use std::path::PathBuf;
+use std::process::Command;
 
 use crate::page::{self, App};
 use crate::problem::Outcome;
@@ -10,13 +11,12 @@ use crate::{paths, tools};
 
 /// Builds the site and answers where it lies.
 pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
-    let profile = if release { "wasm-published" } else { "wasm-release" };
+    let profile = profile(release);
     tools::ensure_wasm_target()?;
     // The short step first, so that the count of the long one is all that is left.
     compile_bindgen()?;
     step("Compiling the app", "several minutes the first time, then about one", || {
-        let package = ["build", "--locked", "--package", "switchyard-app"];
-        compile(cargo(&package).args(["--target", tools::WASM, "--profile", profile]))
+        compile(&mut app_build(release))
     })?;
     let module = paths::target().join(tools::WASM).join(profile).join("switchyard-app.wasm");
     let app = App { folder: paths::target().join("bindgen").join(profile) };
@@ -26,6 +26,24 @@ pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
     })?;
     println!("Built the site in {}.", paths::site().display());
     Ok(paths::site())
+}
+
+const fn profile(release: bool) -> &'static str {
+    if release { "wasm-published" } else { "wasm-release" }
+}
+
+/// The cargo command that compiles the app.
+pub(crate) fn app_build(release: bool) -> Command {
+    cargo(&[
+        "build",
+        "--locked",
+        "--package",
+        "switchyard-app",
+        "--target",
+        tools::WASM,
+        "--profile",
+        profile(release),
+    ])
 }
 
 /// Compiles `xtask/bindgen`.

@@ -73,6 +73,23 @@ pub(crate) fn spawn(command: &mut Command) -> Outcome<Child> {
     command.spawn().map_err(|error| not_run(command, &error))
 }
 
+/// A process that runs alongside other steps, and is stopped when this is dropped.
+pub(crate) struct Background(Child);
+
+impl Background {
+    pub(crate) fn start(command: &mut Command) -> Outcome<Background> {
+        spawn(command).map(Background)
+    }
+}
+
+impl Drop for Background {
+    fn drop(&mut self) {
+        // It has usually ended by now, so errors say nothing.
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
 /// Waits for the process of this command, which must succeed.
 pub(crate) fn wait(command: &Command, mut child: Child) -> Outcome {
     let status = child.wait().map_err(|error| not_run(command, &error))?;

@@ -1,10 +1,11 @@
 //! `cargo xtask test`: runs all checks, the quick ones first.
 
 use std::path::Path;
+use std::process::Stdio;
 use std::time::Instant;
 
 use crate::problem::{Outcome, Problem};
-use crate::run::{answer, cargo, command, run, run_reading, step, step_table};
+use crate::run::{Background, answer, cargo, command, run, run_reading, step, step_table};
 use crate::skipped::{self, Skipped};
 use crate::{apt, browsers, build, dist, node, package, paths, real_hosts, size, tidy, tools, trunk};
 
@@ -33,12 +34,14 @@ fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     })?;
     tools::ensure_wasm_target()?;
     step("Linting the app", "about two minutes the first time", lint_page)?;
-    let native =
-        step("Rust tests", "about ten minutes the first time, then about two", || test_crates(skipped))?;
-    real_hosts::check(skipped)?;
+    // Much of the app's build uses only one core, so it runs alongside. Its errors are shown when `build` repeats it.
+    let app = Background::start(build::app_build(true).stderr(Stdio::null()))?;
+    let native = step("Rust tests", "about fifteen minutes the first time", || test_crates(skipped))?;
     let switchyard = package::check()?;
     // What is tested is what is published.
     build::build(true)?;
+    drop(app);
+    real_hosts::check(skipped)?;
     trunk::check(true)?;
     dist::package(None)?;
     size::size()?;
