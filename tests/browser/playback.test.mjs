@@ -105,3 +105,34 @@ test('a pause does not count as a slow computer', async (t) => {
   });
   assert.equal(first.reached, first.speed);
 });
+
+test('a computer that runs out of time in every frame still finishes the instant at which it stops', async (t) => {
+  const visited = await visitReady(t);
+  // More happens at 10 s than fits in one frame.
+  const interventions = Array.from({ length: 200 }, (_, index) => ({ at: '10 s', do: { [index % 2 ? 'restart_node' : 'crash_node']: 'n0' } }));
+  const fleet = { name: 'small', classes: [{ name: 'n', count: 2, node: { cpus: 8, gpus: 8, memory_mib: 0 }, nodes_per_rack: 2 }] };
+  const scenario = { version: 1, name: 'Busy instant', fleet, workload: { jobs: [{ at: '1 s', nodes: 1, runs: '1 h', limit: '1 h' }] }, interventions };
+  await visited.page.evaluate((text) => {
+    window.wasmBindings.switchyard_open_file('busy.json', new TextEncoder().encode(text));
+    for (const intent of [{ set_speed: 0.01 }, 'pause']) window.wasmBindings.switchyard_act(JSON.stringify(intent));
+  }, JSON.stringify(scenario));
+  await visited.until('the scenario', (state) => state.scenario === scenario.name && !state.playing && state.now_micros < 10e6);
+  await visited.page.evaluate(() => {
+    const now = performance.now.bind(performance);
+    let lost = 0;
+    performance.now = () => {
+      lost += 50;
+      return now() + lost;
+    };
+  });
+  const digestAt = async (secs) => {
+    await visited.page.evaluate((micros) => {
+      window.wasmBindings.switchyard_stop_at(micros);
+      window.wasmBindings.switchyard_seek(micros);
+      window.wasmBindings.switchyard_act('"play"');
+    }, secs * 1e6);
+    await visited.frames(2);
+    return (await visited.until(`a stop at ${secs} s`, (state) => !state.playing && state.now_micros === secs * 1e6)).digest;
+  };
+  assert.equal(await digestAt(10), await digestAt(10));
+});
