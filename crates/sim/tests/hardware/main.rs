@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod failures;
-#[path = "../harness/mod.rs"]
+#[path = "../all/harness/mod.rs"]
 mod harness;
 mod heartbeats;
 mod parts;

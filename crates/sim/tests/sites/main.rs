@@ -3,7 +3,7 @@
 
 mod case;
 mod equality;
-#[path = "../harness/mod.rs"]
+#[path = "../all/harness/mod.rs"]
 mod harness;
 mod initial;
 mod ledger;

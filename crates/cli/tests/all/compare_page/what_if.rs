@@ -1,0 +1,94 @@
+//! The New cluster form and the command line that it offers give the same answer, to the last digit.
+
+use switchyard_run::import::Import;
+use switchyard_run::planner::{Answer, Planner, answer};
+
+use super::*;
+
+const CONF: &str = "ClusterName=c\nSchedulerType=sched/builtin\nNodeName=gpu[1-4] CPUs=32 Gres=gpu:4\nPartitionName=batch Nodes=gpu[1-4]\n";
+const TRACE: &str = "submit,runtime,limit,nodes,gpus\n0,90000,99000,2,4\n10,50000,60000,3,4\n20,7000,9000,1,2\n30,80000,90000,4,4\n";
+
+fn assert_agree(test: &str, files: &[(&str, &str)], fields: &[(&str, &str)], question: &str) {
+    let mut import = Import::default();
+    import.add(files.iter().map(|(name, text)| InputFile::new(name, text.as_bytes())).collect());
+    import.read_at_once();
+    let mut planner = Planner::new(&RunSource::first(), 32, &import);
+    fields.iter().for_each(|(key, text)| planner.set(key, text).unwrap());
+    planner.ask(question);
+    let (source, question) = planner.work().unwrap();
+    let on_page = answer(&source, &question, &mut |_| {}).unwrap();
+    assert!(on_page.bars[0].values[0] > 0.0, "{on_page}");
+
+    let folder = crate::common::scratch(test);
+    fs::create_dir_all(&folder).unwrap();
+    let saved = planner.command_files();
+    for (name, text) in files.iter().copied().chain(saved.iter().map(|(name, text)| (*name, text.as_str()))) {
+        fs::write(folder.join(name), text).unwrap();
+    }
+    let printed = shell(&folder, &format!("{} --json", planner.command().unwrap()));
+    // Both go through JSON, whose reader may round a last digit.
+    let on_page: Answer = serde_json::from_str(&serde_json::to_string(&on_page).unwrap()).unwrap();
+    assert_eq!(serde_json::from_str::<Answer>(&printed).unwrap(), on_page);
+}
+
+#[test]
+fn a_training_run_with_failures() {
+    let fields = [
+        ("nodes", "8"),
+        ("workload", "training"),
+        ("run_nodes", "5"),
+        ("run_days", "2"),
+        ("load", "80"),
+        ("failure_rate", "200"),
+        ("checkpoint", "90 min"),
+        ("repair", "2 h"),
+        ("spares", "1"),
+        ("policy", "seed-lab-easy"),
+        ("weight_age", "5000"),
+    ];
+    assert_agree("what-if-training", &[], &fields, "failure-rate=0");
+    assert_agree("what-if-hardware", &[], &fields[..7], "hardware=gb200-nvl72");
+    assert_agree("what-if-generic", &[], &[&fields[..7], &[("hardware", "none")]].concat(), "nodes=+2");
+}
+
+#[test]
+fn generated_jobs_on_a_resized_slurm_conf() {
+    let fields = [("nodes", "6"), ("workload", "training"), ("run_days", "1")];
+    assert_agree("what-if-conf", &[("slurm.conf", CONF)], &fields, "nodes=+2");
+}
+
+#[test]
+fn the_compare_tab_keeps_a_planned_clusters_hardware_and_failures() {
+    let mut planner = Planner::new(&RunSource::first(), 32, &Import::default());
+    for (test, nodes) in [("planned-first", "32"), ("planned-small", "4")] {
+        for (key, text) in [("nodes", nodes), ("failure_rate", "100"), ("checkpoint", "15min")] {
+            planner.set(key, text).unwrap();
+        }
+        let saved =
+            Saved::of(test, &planner.source().unwrap(), &[CompareIntent::Workloads(1), CompareIntent::Run]);
+        assert!(saved.finished.command.contains("--hardware dgx-h100"), "{}", saved.finished.command);
+        saved.assert_same_figures();
+    }
+    let intents = [
+        CompareIntent::TogglePolicy("first-fit-fifo".into()),
+        CompareIntent::Workloads(1),
+        CompareIntent::Run,
+    ];
+    let per_pod = Saved::of("planned-pods", &RunSource::first(), &intents);
+    assert!(!per_pod.finished.command.contains("--hardware"), "{}", per_pod.finished.command);
+    per_pod.assert_same_figures();
+}
+
+#[test]
+fn searches_on_a_trace() {
+    let files = [("jobs.csv", TRACE), ("slurm.conf", CONF)];
+    assert_agree("what-if-nodes", &files, &[], "p95-wait=1h");
+    assert_agree(
+        "what-if-derived",
+        &files[..1],
+        &[("nodes", "4"), ("failure_rate", "300")],
+        "checkpoint=best",
+    );
+    let own = [files[0], ("ours.json", r#"{"base": "pcie", "title": "Ours"}"#)];
+    assert_agree("what-if-own", &own, &[("nodes", "4")], "policy=kubernetes");
+}

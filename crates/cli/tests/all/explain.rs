@@ -1,0 +1,163 @@
+//! `switchyard explain`: the same schedule as `replay`, stopped at one moment.
+
+use crate::common::{figures, file, switchyard};
+use serde_json::json;
+
+/// Four processors. At 130: job 1 runs on all until 160 at the latest, job 2 wants them all for 60, jobs 3 and 4 would fit behind.
+const QUEUE: &str = "; MaxProcs: 4\n\
+    1 100 -1 50 3 -1 -1 3 60 -1 1 7 3 -1 -1 -1 -1 -1\n\
+    2 110 -1 60 4 -1 -1 4 60 -1 1 7 3 -1 -1 -1 -1 -1\n\
+    3 120 -1 10 1 -1 -1 1 100 -1 1 7 3 -1 -1 -1 -1 -1\n\
+    4 125 -1 10 1 -1 -1 1 20 -1 1 7 3 -1 -1 -1 -1 -1\n";
+
+fn told(job: &str, at: &str) -> serde_json::Value {
+    let trace = file(&format!("explain-{job}-{at}.swf"), QUEUE);
+    figures(&["explain", job, "--at", at, &trace, "--procs", "4", "--policy", "easy"])
+}
+
+#[test]
+fn a_waiting_job_is_told_why_and_until_when() {
+    let head = told("2", "130");
+    // As of the pass at 125, which let job 4 pass until 145.
+    assert_eq!(head["state"], "waiting");
+    assert_eq!(head["reason"], "Needs 4 CPUs; none is free.");
+    assert_eq!(head["slurm_code"], "Resources");
+    assert_eq!(
+        head["reservation"],
+        json!({"at_s": 160.0, "nodes": ["n1", "n2", "n3", "n4"], "waits_for": [4, 1]})
+    );
+    assert_eq!((&head["predicted_start_s"], &head["ahead"]), (&160.0.into(), &json!([])));
+    let third = told("3", "124");
+    assert_eq!(third["slurm_code"], "Priority");
+    assert_eq!(third["ahead"], json!([2]));
+    let remedy = third["would_start_it"].as_str().unwrap();
+    assert!(remedy.starts_with("Job 2 has to start first. With a time limit of "), "{remedy}");
+    assert!(third["reason"].as_str().unwrap().starts_with("Fits, but could delay job 2"), "{third}");
+    assert_eq!(third["last_pass_s"], 120.0);
+}
+
+#[test]
+fn a_job_that_runs_has_ended_or_is_yet_to_come() {
+    let running = told("4", "130");
+    assert_eq!(
+        (&running["state"], &running["start_s"], &running["end_s"]),
+        (&"running".into(), &125.0.into(), &145.0.into())
+    );
+    assert_eq!(running["nodes"], json!(["n4"]));
+    let ended = told("1", "150");
+    assert_eq!(
+        (&ended["state"], &ended["outcome"], &ended["end_s"]),
+        (&"ended".into(), &"completed".into(), &150.0.into())
+    );
+    assert_eq!(told("4", "124")["state"], "not submitted");
+    // By the clock of the run: 30 s after the first submission.
+    assert_eq!(told("4", "+30")["at_s"], 130.0);
+}
+
+#[test]
+fn people_get_sentences() {
+    let trace = file("explain-table.swf", QUEUE);
+    let said = switchyard(&["explain", "2", "--at", "130", &trace, "--procs", "4", "--policy", "easy"]);
+    assert_eq!(said.code, 0, "{}", said.err);
+    for line in [
+        "asks for         4 tasks of 1 CPU, for 60 s (1 min)",
+        "state            waiting",
+        "reason           Needs 4 CPUs; none are free.",
+        "would start it   Running jobs have to finish and free up resources.",
+        "Slurm's code     Resources",
+        "predicted start  160 s (00:01:00 after the first submission)",
+        "  as long as     every job runs to its time limit and no later job overtakes",
+        "  on             n1, n2, n3, n4",
+        "  after          jobs 4, 1",
+        "ahead of it      none",
+    ] {
+        assert!(said.out.contains(line), "{line}:\n{}", said.out);
+    }
+}
+
+#[test]
+fn priorities_are_taken_apart() {
+    let lab = ["--generate", "seed-lab:300:5", "--policy", "seed-lab-easy"];
+    let told = figures(&[&["explain", "100", "--at", "9000"], &lab[..]].concat());
+    assert_eq!(told["state"], "waiting");
+    let of = |name: &str| told["priority"][name].as_f64().unwrap();
+    let sum =
+        of("age") + of("fairshare") + of("job_size") + of("partition") + of("qos") + of("tres") - of("nice");
+    assert!((of("priority") - sum.floor()).abs() < 1.0, "{told}");
+    assert!(of("fairshare") > 0.0 && of("job_size") > 0.0);
+}
+
+/// Whatever is told about a job that waits, it has started after that in the replay, and where it runs it runs there.
+#[test]
+fn it_is_the_schedule_of_the_replay() {
+    let lab = ["--generate", "seed-lab-v01:60:5", "--policy", "seed-lab-v01"];
+    let out = crate::common::scratch("explain-starts.csv");
+    let said = switchyard(&[&["replay"], &lab[..], &["--starts", out.to_str().unwrap()]].concat());
+    assert_eq!(said.code, 0);
+    for row in std::fs::read_to_string(out).unwrap().lines().skip(1).step_by(7) {
+        let cells: Vec<&str> = row.split(',').collect();
+        let start: f64 = cells[2].parse().unwrap();
+        let at = (start + 1.0).to_string();
+        let told = figures(&[&["explain", cells[0], "--at", &at], &lab[..]].concat());
+        assert_eq!((&told["start_s"], told["state"] != "waiting"), (&start.into(), true), "{row}");
+        let before = (start - 1.0).max(0.0).to_string();
+        let told = figures(&[&["explain", cells[0], "--at", &before], &lab[..]].concat());
+        assert!(told["state"] == "waiting" || told["state"] == "not submitted", "{row}: {told}");
+    }
+}
+
+/// Strictly in order: one CPU is free, which is enough for job 3 and not for job 4.
+#[test]
+fn backfill_is_advised_only_where_it_would_help() {
+    let trace = file("explain-order.swf", &QUEUE.replace("10 1 -1 -1 1 20", "10 2 -1 -1 2 20"));
+    let remedy = |job| {
+        let args = ["explain", job, "--at", "130", &trace, "--procs", "4", "--policy", "fcfs"];
+        figures(&args)["would_start_it"].as_str().unwrap().to_owned()
+    };
+    assert_eq!(remedy("3"), "Job 2 has to start first. With backfill, this job could go ahead of it.");
+    assert_eq!(remedy("4"), "Job 2 has to start first.");
+}
+
+#[test]
+fn tasks_of_arrays_are_named_as_squeue_shows_them() {
+    let times = "2020-01-01T00:00:00|2020-01-01T00:00:00|01:00:00|01:00:00|COMPLETED|1|8";
+    let dump = format!(
+        "JobID|JobIDRaw|Submit|Start|Elapsed|Timelimit|State|NNodes|NCPUS\n100_1|101|{times}\n100_2|100|{times}\n"
+    );
+    let trace = file("explain-array.txt", &dump);
+    let at = |job| switchyard(&["explain", job, "--at", "+10", &trace, "--policy", "easy", "--json"]);
+    assert!(at("100_1").out.contains("\"job\": 101,") && at("100_2").out.contains("\"job\": 100,"));
+    let unknown = at("100_3");
+    assert!(unknown.code == 2 && unknown.err.contains("job 100_3 not found in explain-array.txt"));
+}
+
+/// A trace with dates is asked and answers in dates.
+#[test]
+fn moments_can_be_dates() {
+    let jobs =
+        "submit,runtime,limit,nodes,cpus\n2026-03-01 10:00:00,600,600,1,8\n2026-03-01 10:01:00,600,600,1,8\n";
+    let trace = file("explain-dates.csv", jobs);
+    let args = ["explain", "2", &trace, "--nodes", "1", "--cpus", "8", "--policy", "easy"];
+    let said = switchyard(&[&args[..], &["--at", "2026-03-01T10:05"]].concat()).out;
+    assert!(said.contains("predicted start  2026-03-01 10:10:00 (00:10:00 after"), "{said}");
+    let early = switchyard(&[&args[..], &["--at", "2026-02-28"]].concat());
+    assert_eq!(early.code, 2);
+    assert!(early.err.contains("is before the first submission"), "{}", early.err);
+}
+
+#[test]
+fn mistakes_are_answered() {
+    let trace = file("explain-mistakes.swf", QUEUE);
+    let said = |args: &[&str]| {
+        let said = switchyard(&[&["explain"], args, &[&trace, "--policy", "easy"]].concat());
+        assert_eq!((said.code, said.out.as_str()), (2, ""), "{}", said.err);
+        said.err
+    };
+    assert!(
+        said(&["7", "--at", "130"])
+            .contains("job 7 not found in explain-mistakes.swf, whose job IDs range from 1 to 4")
+    );
+    assert!(said(&["1", "--at", "99"]).contains("99 s is before the first submission at 100 s"));
+    assert!(said(&["1", "--at", "noon"]).contains("expected seconds on the trace's clock"));
+    assert!(said(&["1"]).contains("--at <TIME>"));
+}

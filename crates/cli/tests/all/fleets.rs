@@ -1,0 +1,92 @@
+//! `switchyard sweep --vary` with machines and sites: how many nodes does it take?
+
+use crate::common::{figures, file, switchyard};
+
+/// Columns by name, each as the values of all rows.
+fn table(args: &[&str]) -> impl Fn(&str) -> Vec<String> + use<> {
+    let said = switchyard(args);
+    assert_eq!(said.code, 0, "{}", said.err);
+    let mut reader = csv::Reader::from_reader(said.out.as_bytes());
+    let heads = reader.headers().unwrap().clone();
+    let rows: Vec<csv::StringRecord> = reader.records().map(Result::unwrap).collect();
+    move |name| {
+        let place = heads.iter().position(|head| head == name).unwrap_or_else(|| panic!("{name}: {heads:?}"));
+        rows.iter().map(|row| row[place].to_owned()).collect()
+    }
+}
+
+/// The JSON of the tests is read with an error in the last digit.
+fn near(cell: &str, alone: &serde_json::Value) {
+    let (cell, alone) = (cell.parse::<f64>().unwrap(), alone.as_f64().unwrap());
+    assert!((cell - alone).abs() <= 1e-9 * alone.abs(), "{cell} {alone}");
+}
+
+/// Each row is what `replay` says with the same options.
+#[test]
+fn machines_vary_alone_and_together_with_policies() {
+    let lab = ["--generate", "seed-lab:60:3", "--gpus", "2"];
+    let vary = ["--vary", "nodes=8,16", "--vary", "policy=easy,seed-lab", "--vary", "cpus=8,16"];
+    let of = table(&[&["sweep"], &lab[..], &vary, &["--metrics"]].concat());
+    assert_eq!(of("nodes").join(" "), "8 8 8 8 16 16 16 16");
+    assert_eq!(of("cpus").join(" "), "8 16 8 16 8 16 8 16");
+    assert_eq!(of("policy")[1..3], ["easy", "seed-lab"]);
+    assert_eq!(of("fleet")[5], "16 nodes, 256 CPUs, 32 GPUs");
+    let digests = of("fleet_digest");
+    assert!(digests[0] == digests[2] && digests[0] != digests[1] && digests[0] != digests[4], "{digests:?}");
+    for row in 0..8 {
+        let (nodes, cpus, policy) = (&of("nodes")[row], &of("cpus")[row], &of("policy")[row]);
+        let alone = ["--nodes", nodes, "--cpus", cpus, "--policy", policy, "--metrics"];
+        let alone = figures(&[&["replay"], &lab[..], &alone].concat());
+        for figure in ["mean_wait_s", "utilisation", "gpu_utilisation"] {
+            near(&of(figure)[row], &alone[figure]);
+        }
+        near(&of("metric_idle_cpus")[row], &alone["metrics"]["idle_cpus"]["value"]);
+    }
+}
+
+#[test]
+fn fleets_go_by_name_or_file_and_sites_by_file() {
+    let fleet = file(
+        "fleets.json",
+        r#"{"name":"two","classes":[{"name":"n","count":2,"node":{"cpus":8,"gpus":0,"memory_mib":1000},"nodes_per_rack":4}]}"#,
+    );
+    let jobs = "submit,runtime,limit,nodes,cpus,partition\n0,60,60,1,8,a\n0,60,60,1,8,a\n";
+    let jobs = file("fleets_jobs.csv", jobs);
+    let wide = file("fleets_wide.json", r#"{"partitions":[{"name":"a"}]}"#);
+    let narrow = file("fleets_narrow.json", r#"{"partitions":[{"name":"a","nodes":[0]}]}"#);
+    let (fleets, sites) = (format!("fleet={fleet},yard"), format!("site={wide},{narrow}"));
+    let of = table(&["sweep", &jobs, "--policy", "easy", "--vary", &fleets, "--vary", &sites]);
+    assert_eq!(of("fleet_name"), [&*fleet, &*fleet, "yard", "yard"]);
+    assert_eq!(of("site"), [&*wide, &*narrow, &*wide, &*narrow]);
+    // Two nodes for both jobs, or one after the other on a single one; a node of the yard has room for both.
+    assert_eq!(of("mean_wait_s"), ["0", "30", "0", "0"]);
+    let digests = of("site_digest");
+    assert!(digests[0] != digests[1], "{digests:?}");
+}
+
+/// poisson asks for a part of the machine, whatever that is.
+#[test]
+fn jobs_that_follow_the_machine_are_told() {
+    let said =
+        switchyard(&["sweep", "--generate", "poisson:50:1", "--policy", "easy", "--vary", "procs=64,128"]);
+    assert_eq!(said.code, 0);
+    assert!(said.err.contains("poisson sizes its jobs for each cluster"), "{}", said.err);
+    let lab = ["sweep", "--generate", "seed-lab:50:1", "--policy", "easy", "--vary", "procs=64,128"];
+    assert!(!switchyard(&lab).err.contains("sizes its jobs"));
+}
+
+#[test]
+fn machines_that_make_no_sense_are_refused() {
+    let refused = |more: &[&str], expected: &str| {
+        let said = switchyard(&[&["sweep", "--generate", "yard:9:1", "--policy", "easy"], more].concat());
+        assert_eq!((said.code, &*said.out), (2, ""), "{more:?}: {}", said.err);
+        assert!(said.err.contains(expected), "{more:?}: {}", said.err);
+    };
+    refused(&["--vary", "nodes=2,4"], "--nodes requires --cpus");
+    refused(&["--vary", "cpus=2,4"], "are per node, so they require --nodes");
+    refused(&["--vary", "procs=2,4", "--nodes", "3", "--cpus", "1"], "each describe the whole cluster");
+    refused(&["--vary", "procs=0,4"], "procs must be an integer from 1 to 4294967295, found \"0\"");
+    refused(&["--vary", "procs=4,8", "--procs", "2"], "procs is set by both --vary and --procs");
+    refused(&["--vary", "procs=100000..1000000:1000"], "use fewer or smaller clusters");
+    refused(&["--vary", "fleet=yard,yrd"], "unknown cluster \"yrd\"");
+}

@@ -1,0 +1,92 @@
+//! What goes wrong outside of the program: signals, full disks, folders that are not there, names that are no text.
+#![cfg(unix)]
+
+use std::ffi::OsStr;
+use std::io::{BufRead, BufReader, Read};
+use std::os::unix::ffi::OsStrExt;
+use std::process::{Command, Stdio};
+
+use crate::common::{scratch, switchyard};
+
+const LONG: [&str; 9] =
+    ["sweep", "--generate", "yard:400:0", "--seeds", "0..99999", "--policy", "easy", "--jobs", "1"];
+
+/// A row tells that it runs; then it is interrupted, and the same command finds the row again.
+#[test]
+fn an_interrupted_sweep_says_how_to_go_on() {
+    let path = scratch("interrupted.csv");
+    let _ = std::fs::remove_file(&path);
+    let mut child = Command::new(env!("CARGO_BIN_EXE_switchyard"))
+        .args(LONG)
+        .arg("-o")
+        .arg(&path)
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
+    let rows = || std::fs::read_to_string(&path).unwrap_or_default().lines().count();
+    while rows() < 3 {
+        assert!(child.try_wait().unwrap().is_none(), "it ended by itself");
+        std::thread::yield_now();
+    }
+    assert!(Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap().success());
+    assert_eq!(child.wait().unwrap().code(), Some(130));
+    let mut said = String::new();
+    child.stderr.take().unwrap().read_to_string(&mut said).unwrap();
+    assert!(said.contains("interrupted.csv; run the same command again to resume."), "{said}");
+    assert!(rows() >= 3);
+}
+
+/// It must not read a device as if it were a table, nor wait for its end.
+#[test]
+fn a_full_disk_is_told() {
+    let sweep = ["sweep", "--generate", "yard:20:0", "--policy", "easy", "-o", "/dev/full"];
+    let compare = ["compare", "--generate", "yard:20:0", "--policies", "easy,fcfs", "--html", "/dev/full"];
+    for args in [&sweep[..], &compare] {
+        let said = switchyard(args);
+        assert_eq!((said.code, &*said.out), (4, ""), "{}", said.err);
+        assert!(said.err.contains("can't write /dev/full: No space left on device"), "{}", said.err);
+    }
+}
+
+#[test]
+fn a_folder_that_is_not_there_is_told_before_anything_runs() {
+    let place = scratch("nowhere").join("results.csv");
+    let said = switchyard(&[&LONG[..], &["-o", place.to_str().unwrap()]].concat());
+    assert_eq!(said.code, 4);
+    assert!(said.err.contains("nowhere does not exist"), "{}", said.err);
+    let said = switchyard(&[&LONG[..], &["-o", scratch("").to_str().unwrap()]].concat());
+    assert_eq!(said.code, 4);
+    assert!(said.err.contains("it is a directory, and --output needs a file name"), "{}", said.err);
+}
+
+/// File systems take any bytes for a name.
+#[test]
+fn names_that_are_no_text_work_or_are_refused() {
+    let trace = scratch("").join(OsStr::from_bytes(b"jobs \xff.csv"));
+    std::fs::write(&trace, "submit,runtime,cpus,nodes\n0,9,1,1\n").unwrap();
+    let run = |args: &[&str]| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
+        let output = command.arg(args[0]).arg(&trace).args(&args[1..]).output().unwrap();
+        (output.status.code(), String::from_utf8_lossy(&output.stderr).into_owned())
+    };
+    let report = scratch("no_text.html");
+    let compare = ["compare", "--policies", "easy,fcfs", "--html", report.to_str().unwrap()];
+    assert_eq!(run(&compare).0, Some(0));
+    let (code, said) = run(&["sweep", "--policy", "easy", "--submit", "slurm"]);
+    assert_eq!(code, Some(2));
+    assert!(said.contains("not valid UTF-8, so it can't be written to a script"), "{said}");
+}
+
+#[test]
+fn a_reader_that_has_seen_enough_is_no_error() {
+    let mut child = Command::new(env!("CARGO_BIN_EXE_switchyard"))
+        .args(["generate", "poisson:100000:1", "--to", "csv"])
+        .stdout(Stdio::piped())
+        .stderr(Stdio::null())
+        .spawn()
+        .unwrap();
+    let mut line = String::new();
+    BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
+    assert!(line.starts_with("job_id,"), "{line}");
+    assert_eq!(child.wait().unwrap().code(), Some(0));
+}

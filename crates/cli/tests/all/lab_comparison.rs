@@ -1,0 +1,182 @@
+//! Schedulers on a cluster's own dump: in `compare`, `replay` and `sweep`, and in the older form of `lab`.
+
+use crate::common::{figures, file, scratch, switchyard};
+use serde_json::{Value, json};
+use switchyard_test_data::trace_path;
+
+fn node(name: &str) -> Value {
+    let has = json!({"cpu": "64", "memory": "512Gi", "nvidia.com/gpu": "8", "pods": "110"});
+    json!({"kind": "Node", "metadata": {"name": name}, "status": {"allocatable": has}})
+}
+
+/// Created and started at this minute, and finished an hour later.
+fn pod(name: &str, minute: u32, gpus: u32) -> Value {
+    let at = |hour: u32| format!("2026-01-05T{hour:02}:{minute:02}:00Z");
+    let container =
+        json!({"resources": {"requests": {"cpu": "8"}, "limits": {"nvidia.com/gpu": gpus.to_string()}}});
+    json!({
+        "kind": "Pod",
+        "metadata": {"name": name, "namespace": "team", "creationTimestamp": at(8), "ownerReferences": [{"kind": "Job", "name": name}]},
+        "spec": {"containers": [container], "restartPolicy": "Never"},
+        "status": {"phase": "Succeeded", "startTime": at(8), "containerStatuses": [{"state": {"terminated": {"finishedAt": at(9)}}}]},
+    })
+}
+
+fn list(name: &str, items: &[Value]) -> String {
+    file(name, &json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string())
+}
+
+fn pods() -> [Value; 3] {
+    [pod("a", 0, 1), pod("b", 0, 1), pod("c", 10, 8)]
+}
+
+fn mean_waits(args: &[&str]) -> Vec<f64> {
+    let all = figures(&[&["lab"], args].concat());
+    let wait = |one: &Value| one["figures"]["mean_wait_s"]["mean"].as_f64().unwrap().round();
+    all["configurations"].as_array().unwrap().iter().map(wait).collect()
+}
+
+/// The default spreads the small pods over both nodes, so the large one waits 50 minutes; a third of that is the mean.
+#[test]
+fn bin_packing_helps_this_cluster_whichever_way_its_dump_is_cut() {
+    let nodes = [node("x"), node("y")];
+    let whole = list("lab-whole.json", &[&nodes[..], &pods()].concat());
+    assert_eq!(mean_waits(&[&whole, "--configs", "K0,K0-pack"]), [1000.0, 0.0]);
+    let (nodes, pods) = (list("lab-nodes.json", &nodes), list("lab-pods.json", &pods()));
+    assert_eq!(mean_waits(&[&pods, &nodes, &pods, "--configs", "k0, k0-pack"]), [1000.0, 0.0]);
+    let said = switchyard(&["lab", &whole, "--configs", "K0,K0-pack"]);
+    assert!(said.out.contains("Better: utilisation"), "{}", said.out);
+    assert!(said.out.lines().all(|line| line.chars().count() <= 80));
+}
+
+#[test]
+fn compare_replay_and_sweep_read_a_dump() {
+    let (nodes, pods) = (list("dump-nodes.json", &[node("x"), node("y")]), list("dump-pods.json", &pods()));
+    let policies = "kube-scheduler,K0-pack,kubernetes,easy";
+    let all = figures(&["compare", &pods, &nodes, "--repeats", "5", "--metrics", "--policies", policies]);
+    let waits = all["figures"][0]["policies"].as_array().unwrap().iter();
+    let waits: Vec<_> =
+        waits.map(|one| (one["policy"].as_str().unwrap(), one["mean"].as_f64().unwrap().round())).collect();
+    assert_eq!(waits, [("kube-scheduler", 1000.0), ("K0-pack", 0.0), ("kubernetes", 1000.0), ("easy", 0.0)]);
+    assert_eq!(all["figures"][5]["key"], "stranded_gang_gpu_h");
+    let one = figures(&["replay", &pods, &nodes, "--policy", "kube-scheduler"]);
+    assert_eq!(one["mean_wait_s"], all["runs"][0]["mean_wait_s"]);
+    let said =
+        switchyard(&["sweep", &pods, "--policy", "K0", "--cpus", "64", "--gpus", "8", "--vary", "nodes=2,3"]);
+    let waits =
+        said.out.lines().skip(1).map(|row| row.rsplit(',').nth(7).unwrap().parse::<f64>().unwrap().round());
+    assert_eq!(waits.collect::<Vec<_>>(), [1000.0, 0.0], "{}", said.err);
+    for (more, words) in [
+        (&["--policy", "K0", "--scale"][..], "--scale"),
+        (&["--policy", "kube-scheduler-own"], "--scheduler-config"),
+        (&["--policy", "K0", "--scheduler-config", "own.yaml"], "kube-scheduler-own"),
+        (&["--policy", "K0", "--order", "shortest"], "its own ordering"),
+    ] {
+        let said = switchyard(&[&["replay", &pods, &nodes], more].concat());
+        assert!(said.code == 2 && said.err.contains(words), "{more:?}: {}", said.err);
+    }
+    let said = switchyard(&["explain", "1", &pods, &nodes, "--at", "+1", "--policy", "K0"]);
+    assert!(said.code == 2 && said.err.contains("use kubernetes"), "{}", said.err);
+    assert!(!switchyard(&["lab", "--help"]).out.contains("--configs"));
+}
+
+#[test]
+fn an_old_pod_and_one_that_fits_nowhere_are_left_out_with_a_word() {
+    let old: Value = serde_json::from_str(&pod("old", 0, 1).to_string().replace("2026", "2025")).unwrap();
+    let dump = list("lab-odd.json", &[&[node("x"), node("y"), old, pod("huge", 0, 9)][..], &pods()].concat());
+    let args = ["lab", &dump, "--last-days", "7", "--configs", "K0"];
+    assert_eq!(mean_waits(&args[1..]), [1000.0]);
+    let notes = figures(&args)["notes"].to_string();
+    assert!(notes.contains("(1 of 4). First example, in namespace team: 0/2 nodes are available"), "{notes}");
+    assert!(notes.contains("those that started waited 0.0 min"), "{notes}");
+}
+
+#[test]
+fn a_scheduler_configuration_runs_as_k0_own() {
+    let dump = list("lab-own.json", &[&[node("x"), node("y")][..], &pods()].concat());
+    let yaml = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofiles:\n- pluginConfig:\n  \
+                - name: NodeResourcesFit\n    args: {scoringStrategy: {type: MostAllocated}}\n  plugins:\n    score:\n      \
+                disabled: [{name: NodeResourcesBalancedAllocation}]\n";
+    let own = file("lab-own.yaml", yaml);
+    assert_eq!(mean_waits(&[&dump, "--scheduler-config", &own, "--configs", "K0,K0-own"]), [1000.0, 0.0]);
+    let all = figures(&[
+        "compare",
+        &dump,
+        "--scheduler-config",
+        &own,
+        "--policies",
+        "K0,kube-scheduler-own+speed=2",
+    ]);
+    assert!(all["runs"][1]["mean_wait_s"].as_f64().unwrap().abs() < 0.5);
+    let said = switchyard(&[
+        "lab",
+        &dump,
+        "--scheduler-config",
+        &file("lab-odd.yaml", &yaml.replace("MostA", "Fulla")),
+    ]);
+    assert!(said.code == 3 && said.err.contains("MostAllocated"), "{}", said.err);
+    assert!(switchyard(&["lab", &dump, &own]).err.contains("--scheduler-config"));
+}
+
+#[test]
+fn shards_and_a_continued_table_give_the_report_of_one_run() {
+    let args = ["lab", "--generate", "k8s-lab:150:3", "--configs", "K0,S0,D-random", "--repeats", "5"];
+    let path = |name: &str| {
+        drop(std::fs::remove_file(scratch(name)));
+        scratch(name).to_str().unwrap().to_owned()
+    };
+    let (one, two, merged, whole) =
+        (path("lab-1.csv"), path("lab-2.csv"), path("lab-merged.csv"), path("lab-whole.csv"));
+    for (shard, output) in [("1/2", &one), ("2/2", &two)] {
+        assert_eq!(switchyard(&[&args[..], &["--shard", shard, "-o", output]].concat()).code, 0);
+    }
+    assert!(switchyard(&["lab", &one]).err.contains("switchyard merge"));
+    assert_eq!(switchyard(&["merge", &two, &one, "-o", &merged]).code, 0);
+    let expected = switchyard(&args).out;
+    assert_eq!(switchyard(&["lab", &merged]).out, expected);
+    let table = std::fs::read_to_string(&merged).unwrap();
+    std::fs::write(&whole, &table[..table.len() / 2]).unwrap();
+    assert_eq!(switchyard(&[&args[..], &["-o", &whole]].concat()).out, expected);
+    assert_eq!(std::fs::read_to_string(&whole).unwrap(), table);
+    assert_ne!(switchyard(&[&args[..], &["-o", &whole, "--seed", "1"]].concat()).code, 0);
+}
+
+#[test]
+fn a_file_name_stays_text_in_the_report() {
+    let dump = list("lab-<b>.json", &[&[node("x")][..], &pods()].concat());
+    let html = scratch("lab.html");
+    assert_eq!(switchyard(&["lab", &dump, "--html", html.to_str().unwrap()]).code, 0);
+    let page = std::fs::read_to_string(html).unwrap();
+    assert!(page.contains("lab-&lt;b&gt;.json") && !page.contains("lab-<b>"));
+}
+
+#[test]
+fn wrong_input_names_its_remedy() {
+    let (empty, yaml) =
+        (list("lab-empty.json", &[]), file("lab-dump.yaml", "apiVersion: v1\nitems: []\nkind: List\n"));
+    let only_pods = list("lab-only-pods.json", &pods());
+    for (args, code, words) in [
+        (&["--configs", "K1"][..], 2, "Kueue"),
+        (&["--configs", "S0+speed=2"], 2, "limits="),
+        (&["--configs", "K0,k0"], 2, "twice"),
+        (&["--configs", "K0-own"], 2, "--scheduler-config"),
+        (&["--demand", "1.3"], 2, "openb"),
+        (&["-o", "json"], 2, "--json"),
+        (&[&empty], 3, "no nodes or pods"),
+        (&[&yaml], 3, "no nodes or pods"),
+        (&[&only_pods], 2, "--fleet"),
+    ] {
+        let said = switchyard(&[&["lab"], args].concat());
+        assert!(said.code == code && said.err.contains(words), "{args:?}: {}", said.err);
+    }
+}
+
+#[test]
+#[ignore = "needs openb_node_list_gpu_node.csv, openb_pod_list_default.csv"]
+fn openb_at_130_per_cent_makes_pods_wait() {
+    let (pods, nodes) =
+        (trace_path("openb_pod_list_default.csv"), trace_path("openb_node_list_gpu_node.csv"));
+    let waits =
+        |demand| mean_waits(&[&pods, &nodes, "--demand", demand, "--configs", "K0", "--repeats", "1"])[0];
+    assert!(waits("1.3") > waits("0.5"));
+}

@@ -1,0 +1,31 @@
+//! Tests of the command. They share one executable, because compiling and linking one for each file takes minutes.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+mod check;
+mod common;
+mod compare;
+mod compare_page;
+mod convert;
+mod documented;
+mod explain;
+mod fleets;
+mod incidents;
+mod inspect;
+mod interruptions;
+mod lab_comparison;
+mod labs;
+mod manual;
+mod merge;
+mod now;
+mod outputs;
+mod parts;
+mod pictures;
+mod pods;
+mod readme;
+mod refusals;
+mod replay;
+mod run;
+mod sites;
+mod slurm;
+mod sweep;
+mod usage;

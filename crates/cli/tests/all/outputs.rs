@@ -1,0 +1,96 @@
+//! What is written leaves other files whole, and users' text stays text.
+#![cfg(unix)]
+
+use std::path::Path;
+use std::process::Command;
+
+const FILES: &str = r"printf 'submit,runtime,procs\n0,60,1\n' > jobs.csv; echo old > out.csv
+sweep='switchyard sweep --procs 1 --vary policy=easy'";
+
+/// What a script prints in a folder of its own.
+fn shell(name: &str, script: &str) -> String {
+    let folder = crate::common::scratch(&format!("outputs-{name}"));
+    let _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).unwrap();
+    let program = Path::new(env!("CARGO_BIN_EXE_switchyard")).parent().unwrap();
+    let path = format!("{}:.:{}", program.display(), std::env::var("PATH").unwrap());
+    let mut bash = Command::new("bash");
+    bash.arg("-c").arg(format!("{FILES}\n{script}")).current_dir(folder).env("PATH", path).env("LC_ALL", "C");
+    String::from_utf8(bash.output().unwrap().stdout).unwrap()
+}
+
+#[test]
+fn no_input_is_written_over_under_any_name() {
+    let script = "ln jobs.csv same.csv; echo 'Include nodes.conf' > slurm.conf
+        echo 'NodeName=n1 Gres=gpu:1' > nodes.conf; echo 'Name=gpu Count=1' > gres.conf
+        for out in same.csv nodes.conf gres.conf; do
+          switchyard replay jobs.csv --slurm-conf slurm.conf --starts $out; echo $? $(head -c 4 $out)
+        done";
+    assert_eq!(shell("inputs", script), "2 subm\n2 Node\n2 Name\n");
+}
+
+#[test]
+fn a_failed_write_or_an_empty_run_leaves_the_old_file_and_nothing_else() {
+    let script = "(trap '' XFSZ; ulimit -f 1; switchyard generate yard:200:1 -o out.csv); echo $?
+        switchyard replay --generate yard:1:1 --procs 1 --policy easy --starts out.csv > /dev/null; echo $?; cat out.csv; ls -A";
+    assert_eq!(shell("failed", script), "4\n5\nold\njobs.csv\nout.csv\n");
+}
+
+#[test]
+fn a_new_file_keeps_the_permissions_and_the_neighbours_of_the_old() {
+    let script = "echo notes > new.csv.part; $sweep jobs.csv -o new.csv; cat new.csv.part
+        chmod 600 out.csv; switchyard convert jobs.csv -o out.csv; ls -l out.csv | head -c 10";
+    assert_eq!(shell("neighbours", script), "notes\n-rw-------");
+}
+
+#[test]
+fn an_ending_counts_in_capitals_and_an_unknown_one_is_told() {
+    let said = shell(
+        "endings",
+        "switchyard convert jobs.csv -o a.CSV; cat a.CSV; switchyard convert jobs.csv -o a.xlsx 2>&1",
+    );
+    assert!(said.starts_with("job_id,") && said.contains(".xlsx is not a supported format"), "{said}");
+}
+
+#[test]
+fn a_sweep_under_nohup_outlives_the_login() {
+    let script = "nohup switchyard sweep --generate yard:20:0 --seeds 0..99999 --policy easy -j 1 -o new.csv > /dev/null &
+        rows() { while kill -0 $! && ! [ \"$(wc -l < new.csv)\" -gt $1 ]; do sleep 0.01; done; }
+        rows 2; kill -HUP $!; rows $(($(wc -l < new.csv) + 100)); kill -TERM $!; echo $?; wait $!; echo $?";
+    assert_eq!(shell("nohup", script), "0\n130\n");
+}
+
+#[test]
+fn a_name_is_no_formula_and_reads_back() {
+    let script = r"printf 'submit,runtime,procs,user,account\n0,60,1,=1+2,-1\n' > =a.csv
+        switchyard convert =a.csv -o out.csv; cut -d, -f10,11 out.csv; $sweep =a.csv | cut -d, -f5
+        switchyard convert out.csv --to csv | cmp - out.csv";
+    assert_eq!(shell("formula", script), "user,account\n'=1+2,-1\nworkload\n'=a.csv\n");
+}
+
+#[test]
+fn a_name_does_not_steer_the_terminal() {
+    let script = r"printf 'submit,runtime,procs,user\n0,60,1,\033[31mred\n' > a.csv; switchyard inspect a.csv; switchyard inspect $'\a' 2>&1";
+    let said = shell("escapes", script);
+    assert!(said.contains(r"\u001b[31mred") && !said.contains(['\x1b', '\x07']), "{said}");
+}
+
+#[test]
+fn advice_can_be_pasted() {
+    let script = r#"printf 'submit,runtime,procs,partition\n0,60,1,old lab\n' > a.csv; echo '{"partitions":[{"name":"new"}]}' > site.json
+        exec 2>&1; switchyard replay a.csv --policy easy --site site.json; switchyard convert a.csv -o -x.csv"#;
+    let said = shell("advice", script);
+    assert!(said.contains("--partitions 'old lab=NAME' ") && said.contains("use -o=-x.csv"), "{said}");
+}
+
+#[test]
+fn a_script_for_slurm_takes_odd_names_and_gives_the_merge_the_account() {
+    let script = r#"printf '#!/bin/bash\nprintf "%%s\\n" "$@" > call; echo 7' > sbatch; chmod +x sbatch
+        cp jobs.csv ./-jobs.csv; ln -s "$(command -v switchyard)" "it's"; export SWITCHYARD="./it's"; out=$'-ä\t\'$x.csv'
+        $sweep --submit slurm -o="$out" -- -jobs.csv | sed 's/--nodes=1/--account="a b" # ours/' > sweep.sh
+        SLURM_ARRAY_TASK_ID=1 bash sweep.sh; bash sweep.sh > /dev/null; grep -e account -e array -e ours call
+        sh -c "$(tail -n 1 call)"; grep -c '' "./$out"
+        $sweep jobs.csv --submit slurm -o $'a\nb.csv'; echo $?
+        $sweep jobs.csv --submit slurm --shards 1001 2>&1 | grep -c MaxArraySize"#;
+    assert_eq!(shell("slurm", script), "--account=a b\n2\n2\n1\n");
+}

@@ -1,0 +1,93 @@
+//! The README's `switchyard` commands work outside the clone, and show the differences that they promise.
+#![cfg(unix)]
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fs};
+
+fn repository(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
+}
+
+/// The `switchyard` commands in the README's shell blocks, either those that need a Slurm cluster or all others.
+fn commands(need_cluster: bool) -> Vec<String> {
+    let readme = fs::read_to_string(repository("README.md")).unwrap().replace("\\\n", "");
+    let pieces: Vec<&str> = readme.split("```").collect();
+    let blocks = pieces
+        .chunks_exact(2)
+        .filter(|pair| pair[0].ends_with("<!-- needs: a Slurm cluster -->\n") == need_cluster);
+    let lines = blocks.flat_map(|pair| pair[1].lines());
+    lines.filter(|line| line.starts_with("switchyard ")).map(str::to_owned).collect()
+}
+
+fn empty_directory(name: &str) -> PathBuf {
+    let directory = crate::common::scratch(name);
+    if directory.exists() {
+        fs::remove_dir_all(&directory).unwrap();
+    }
+    fs::create_dir(&directory).unwrap();
+    directory
+}
+
+/// The standard output of a command that must succeed.
+fn run(command: &str, directory: &Path) -> String {
+    let programs = Path::new(env!("CARGO_BIN_EXE_switchyard")).parent().unwrap();
+    let path = format!("{}:{}", programs.display(), env::var("PATH").unwrap());
+    let ran =
+        Command::new("sh").args(["-ec", command]).env("PATH", path).current_dir(directory).output().unwrap();
+    assert!(ran.status.success(), "{command}\n{}", String::from_utf8_lossy(&ran.stderr));
+    String::from_utf8(ran.stdout).unwrap()
+}
+
+/// Checks that the 95% interval of each policy's change in mean wait excludes zero.
+fn assert_waits_differ(compare: &str, directory: &Path) {
+    let page: serde_json::Value =
+        serde_json::from_str(&run(&format!("{compare} --json"), directory)).unwrap();
+    let waits = &page["figures"][0];
+    assert_eq!(waits["key"], "mean_wait_s");
+    for policy in &waits["policies"].as_array().unwrap()[1..] {
+        let [low, high] = [0, 1].map(|end| policy["difference"]["interval_95"][end].as_f64().unwrap());
+        assert!(low * high > 0.0, "{compare}: {policy}");
+    }
+}
+
+#[test]
+fn the_examples_work_in_an_empty_directory() {
+    let (directory, commands) = (empty_directory("readme"), commands(false));
+    assert!(commands.len() >= 5, "{commands:?}");
+    for command in &commands {
+        let printed = run(command, &directory);
+        assert!(!printed.is_empty(), "{command}");
+        match command.split(' ').nth(1) {
+            Some("compare") => assert_waits_differ(command, &directory),
+            Some("now") => assert!(printed.split("What if").nth(1).unwrap().contains("later"), "{printed}"),
+            _ => {}
+        }
+    }
+}
+
+#[test]
+fn the_examples_for_a_cluster_work_on_the_sample_files() {
+    let (directory, commands) = (empty_directory("readme-cluster"), commands(true));
+    for name in ["jobs.txt", "slurm.conf"] {
+        fs::copy(repository("traces/sample").join(name), directory.join(name)).unwrap();
+    }
+    assert!(commands.len() >= 2, "{commands:?}");
+    for command in commands.iter().map(|command| command.replace("/etc/slurm/", "")) {
+        assert!(!run(&command, &directory).is_empty(), "{command}");
+        if command.starts_with("switchyard compare") {
+            assert_waits_differ(&command, &directory);
+        }
+    }
+}
+
+#[test]
+fn the_built_in_examples_are_copies_of_the_files_in_traces() {
+    for (original, copy) in [
+        ("traces/snapshots/example.txt", "crates/cli/builtin/example.txt"),
+        ("traces/scenarios/leader-lost.json", "crates/cli/builtin/leader-lost.json"),
+    ] {
+        let [old, new] = [original, copy].map(|path| fs::read(repository(path)).unwrap());
+        assert!(old == new, "run: cp {original} {copy}");
+    }
+}

@@ -1,0 +1,215 @@
+//! What a real slurmctld (22.05.8) did with small traces, beside what `slurm` does with its parameters and the durations that
+//! were observed.
+//!
+//! Files with `clock` are those of `tests/parity`: `sbatch` at `submit`, sleeping jobs, times in seconds from the beginning of
+//! the replay, which was `clock` seconds after a multiple of 30 s of Slurm's clock. The others know no clock.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde_json::Value;
+use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Site, Truth};
+use switchyard_scheduler::{
+    Discipline, Overrun, PlanOn, Policy, Preempt, PreemptBy, ReplayOptions, SlurmParams, replay,
+};
+use switchyard_test_data::recording;
+
+/// Starting or ending a job takes Slurm up to 3 s, and its log counts whole seconds.
+const TOLERANCE_SECS: f64 = 5.0;
+
+/// The line of the `slurm.conf` of all traces.
+const PARAMETERS: &str =
+    "bf_interval=1,bf_resolution=1,sched_interval=1,bf_window=1440,batch_sched_delay=0,sched_min_interval=1";
+
+/// A job as it was submitted and as it ran.
+struct Row {
+    id: u64,
+    submit: f64,
+    limit_min: u64,
+    nodes: u32,
+    cpus: u32,
+    start: f64,
+    duration: f64,
+}
+
+fn number(value: &Value) -> f64 {
+    value.as_f64().unwrap()
+}
+
+fn integer(value: &Value) -> u64 {
+    value.as_u64().unwrap()
+}
+
+/// A recording of `tests/data/slurm` in the root of the repository.
+fn recorded_rows(name: &str) -> Vec<Row> {
+    let file: Value = serde_json::from_str(&recording(&format!("slurm/{name}.json"))).unwrap();
+    let (trace, result) = (&file["trace"], &file["result"]);
+    let row = |job: &Value| {
+        let id = integer(&job["id"]);
+        let ran = &result[id.to_string()];
+        Row {
+            id,
+            submit: number(&job["submit"]),
+            limit_min: integer(&job["limit_min"]),
+            nodes: integer(&job["nodes"]) as u32,
+            cpus: job.get("cpus_per_node").map_or(2, integer) as u32,
+            start: number(&ran["start"]),
+            duration: number(&ran["end"]) - number(&ran["start"]),
+        }
+    };
+    trace["jobs"].as_array().unwrap().iter().map(row).collect()
+}
+
+/// A trace of this folder, and its clock.
+fn own_rows(name: &str) -> (Vec<Row>, u64) {
+    let path = format!("{}/tests/parity/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+    let row = |row: &Value| Row {
+        id: integer(&row[0]),
+        submit: number(&row[1]),
+        limit_min: integer(&row[2]),
+        nodes: integer(&row[3]) as u32,
+        cpus: integer(&row[4]) as u32,
+        start: number(&row[5]),
+        duration: number(&row[6]),
+    };
+    (file["jobs"].as_array().unwrap().iter().map(row).collect(), integer(&file["clock"]))
+}
+
+fn jobs(rows: &[Row]) -> Vec<Job> {
+    let job = |row: &Row| {
+        let secs = |value: f64| SimDuration::from_secs_f64(value).unwrap();
+        let shape = Shape::Nodes { nodes: row.nodes, per_node: Resources::cpus(row.cpus) };
+        let limit = SimDuration::from_secs(row.limit_min * 60);
+        let submit = SimTime::ZERO + secs(row.submit);
+        let spec = JobSpec::new(JobId(row.id), submit, limit, shape);
+        Job { spec: Arc::new(spec), truth: Truth::new(secs(row.duration.round())) }
+    };
+    rows.iter().map(job).collect()
+}
+
+/// Who starts too early or too late (job, here, there).
+type Off = Vec<(u64, f64, f64)>;
+
+/// What the `slurm.conf` of all traces gives.
+fn policy() -> Policy {
+    let (params, _) = SlurmParams::parse(PARAMETERS);
+    let params = SlurmParams { plan_on: PlanOn::WillRun, ..params };
+    Policy { discipline: Discipline::Slurm(params), ..Policy::named("slurm").unwrap() }
+}
+
+/// Who starts too early or too late, and who in another order.
+fn deviations(rows: &[Row], clock: Option<u64>) -> (Off, Vec<(u64, u64)>) {
+    deviations_under(&policy(), TOLERANCE_SECS, rows, clock)
+}
+
+fn deviations_under(
+    policy: &Policy,
+    tolerance: f64,
+    rows: &[Row],
+    clock: Option<u64>,
+) -> (Off, Vec<(u64, u64)>) {
+    let fleet = FleetSpec::uniform("parity", 4, Resources::cpus(2)).build().unwrap();
+    let options = ReplayOptions { overrun: Overrun::Kill, unix_start: clock, ..ReplayOptions::default() };
+    let run = replay(Arc::new(fleet), &jobs(rows), policy, options).unwrap();
+    let theirs: BTreeMap<u64, f64> = rows.iter().map(|row| (row.id, row.start)).collect();
+    let mut ours: Vec<(u64, f64)> =
+        run.spans.iter().map(|span| (span.job.0, span.start.as_secs_f64())).collect();
+    assert_eq!(ours.len(), theirs.len());
+    let off = ours.iter().map(|(id, at)| (*id, *at, theirs[id]));
+    let off = off.filter(|(_, ours, theirs)| (ours - theirs).abs() > tolerance).collect();
+    ours.sort_by(|a, b| a.1.total_cmp(&b.1));
+    // Within one second of the log anything goes.
+    let swapped = ours.array_windows().filter(|[(a, _), (b, _)]| theirs[a] > theirs[b] + 1.5);
+    (off, swapped.map(|[(a, _), (b, _)]| (*a, *b)).collect())
+}
+
+/// As the command line replays them: nobody knows what Slurm's clock said.
+#[test]
+fn shared_nodes() {
+    let rows = recorded_rows("shared_nodes_backfill");
+    assert_eq!(deviations(&rows, None), (vec![], vec![]));
+}
+
+#[test]
+fn whole_nodes() {
+    let rows = recorded_rows("whole_nodes_backfill");
+    assert_eq!(deviations(&rows, None), (vec![], vec![]));
+}
+
+#[test]
+fn whole_nodes_without_backfill() {
+    let rows = recorded_rows("whole_nodes_builtin");
+    assert_eq!(deviations_under(&policy().backfill_off(), 1.0, &rows, None), (vec![], vec![]));
+}
+
+#[test]
+fn out_of_sample() {
+    for name in [
+        "shared-14",
+        "shared-17",
+        "shared-21",
+        "shared-118",
+        "whole-13",
+        "whole-24",
+        "whole-110",
+        "whole-116",
+    ] {
+        let (rows, clock) = own_rows(name);
+        assert_eq!(deviations(&rows, Some(clock)), (vec![], vec![]), "{name}");
+    }
+    for name in ["shared-118", "whole-110", "whole-116"] {
+        assert_eq!(deviations(&own_rows(name).0, None), (vec![], vec![]), "{name} without its clock");
+    }
+}
+
+/// Ends that are less than a second apart in reality, with or without a pass in between: docs/validation.md says how often that happens.
+#[test]
+fn what_a_log_of_whole_seconds_cannot_tell() {
+    for name in ["shared-11", "shared-12"] {
+        let (rows, clock) = own_rows(name);
+        assert!(!deviations(&rows, Some(clock)).0.is_empty(), "{name} is as it was: move it to the others");
+    }
+}
+
+/// Six nodes of 2 CPUs full of jobs of two lower tiers, and then one of the highest: `preempt/partition_prio` with `REQUEUE`.
+#[test]
+fn who_has_to_go() {
+    let path = format!("{}/tests/parity/preemption.json", env!("CARGO_MANIFEST_DIR"));
+    let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+    let site =
+        r#"{"partitions": [{"name": "low"}, {"name": "mid", "tier": 5}, {"name": "high", "tier": 10}]}"#;
+    let site: Arc<Site> = Arc::new(serde_json::from_str(site).unwrap());
+    let fleet = Arc::new(FleetSpec::uniform("preemption", 6, Resources::cpus(2)).build().unwrap());
+    for group in file.as_array().unwrap() {
+        let mut rules = Preempt { by: PreemptBy::PartitionPriority, ..Preempt::default() };
+        for parameter in group["parameters"].as_str().unwrap().split_terminator(',') {
+            let (key, value) = parameter.split_once('=').unwrap_or((parameter, ""));
+            rules.set(key, value).unwrap();
+        }
+        let policy = Policy { preempt: Some(rules), ..policy() };
+        for case in group["cases"].as_array().unwrap() {
+            let low = case["low"].as_array().unwrap().iter();
+            let asked = low.map(|row| (row[0].as_str().unwrap(), &row[1], &row[2]));
+            let asked = asked.chain([("high", &case["high"][0], &case["high"][1])]);
+            let job = |(id, (partition, nodes, cpus)): (u64, (&str, &Value, &Value))| {
+                let per_node = Resources::cpus(integer(cpus) as u32);
+                let shape = Shape::Nodes { nodes: integer(nodes) as u32, per_node };
+                let (submit, limit) = (SimTime::from_secs(2 * id), SimDuration::from_secs(3600));
+                let mut spec = JobSpec::new(JobId(id), submit, limit, shape);
+                spec.terms.partition = Some(partition.into());
+                Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_secs(600)) }
+            };
+            let jobs: Vec<Job> = (1..).zip(asked).map(job).collect();
+            let last = jobs.last().unwrap().spec.submit;
+            let options = ReplayOptions { site: Arc::clone(&site), ..ReplayOptions::default() };
+            let run = replay(Arc::clone(&fleet), &jobs, &policy, options).unwrap();
+            let soon = last..last + SimDuration::from_secs(10);
+            let went = run.spans.iter().filter(|span| span.preempted_at.is_some_and(|at| soon.contains(&at)));
+            let mut went: Vec<u64> = went.map(|span| span.job.0).collect();
+            went.sort_unstable();
+            let theirs: Vec<u64> = case["victims"].as_array().unwrap().iter().map(integer).collect();
+            assert_eq!(went, theirs, "{case}");
+        }
+    }
+}

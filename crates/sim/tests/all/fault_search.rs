@@ -1,0 +1,84 @@
+//! Two thousand random runs: whatever breaks, the invariants hold, and a healed majority brings every job to its end.
+//! And with a rule broken, one doesn't.
+
+use switchyard_sim::search::{explore, explore_under, play, shrink};
+use switchyard_sim::{Invariant, Sabotage, Scenario};
+
+const STEPS: u64 = 1_000_000;
+
+fn search(seeds: std::ops::Range<u64>) {
+    for seed in seeds {
+        let failure = explore(seed, None, STEPS).failure.map(|(failure, _)| failure.line());
+        assert_eq!(failure, None, "switchyard check --from {seed} --seeds 1");
+    }
+}
+
+#[test]
+fn seeds_0_to_999() {
+    search(0..1_000);
+}
+
+#[test]
+fn seeds_1000_to_1999() {
+    search(1_000..2_000);
+}
+
+#[test]
+fn under_kubernetes() {
+    for seed in 0..400 {
+        let policy = if seed % 2 == 0 { "kubernetes" } else { "kubernetes-pack" };
+        let failure =
+            explore_under(Some(policy), seed, None, STEPS).failure.map(|(failure, _)| failure.line());
+        assert_eq!(failure, None, "seed {seed}");
+    }
+}
+
+fn first_to_notice(rule: Sabotage) -> Scenario {
+    let found = (0..1_000).find_map(|seed| explore(seed, Some(rule), STEPS).failure);
+    found.unwrap_or_else(|| panic!("{} went unnoticed", rule.word())).1
+}
+
+/// `switchyard check --sabotage all` breaks them all; these take a course of several interventions.
+#[test]
+fn a_broken_rule_is_missed() {
+    let sample = [
+        Sabotage::OneVotePerTerm,
+        Sabotage::ReadsAwaitTerm,
+        Sabotage::TimelyTransfers,
+        Sabotage::WatchDisk,
+        Sabotage::LeasesCountFromSending,
+    ];
+    for rule in sample {
+        assert_eq!(first_to_notice(rule).broken, [rule]);
+    }
+}
+
+#[test]
+fn a_rule_that_another_one_backs_is_missed_once_both_are_broken() {
+    for rule in [Sabotage::JointChanges, Sabotage::IgnoreOldRejections] {
+        let backup = rule.backed_by().unwrap();
+        let both = first_to_notice(rule);
+        assert_eq!(both.broken, [rule, backup]);
+        assert!(play(&both, STEPS).is_some());
+        for alone in [rule, backup] {
+            let one = Scenario { broken: vec![alone], ..both.clone() };
+            assert_eq!(play(&one, STEPS), None, "without {} alone", alone.word());
+        }
+    }
+}
+
+#[test]
+fn a_failing_run_becomes_a_small_file_that_fails_alike() {
+    let rule = Sabotage::RequeueWaitsForTheLease;
+    let found = (0..1_000).find_map(|seed| explore(seed, Some(rule), STEPS).failure);
+    let (failure, scenario) = found.unwrap();
+    let small = shrink(&scenario, &failure, 400, STEPS);
+    let interventions = |scenario: &Scenario| scenario.interventions.len();
+    assert!(
+        interventions(&small.scenario) <= interventions(&scenario) && interventions(&small.scenario) <= 12
+    );
+    let read = Scenario::from_json(&serde_json::to_string(&small.scenario).unwrap()).unwrap();
+    assert_eq!(read, small.scenario);
+    assert_eq!(play(&read, STEPS), Some(small.failure));
+    assert_eq!(rule.caught_by(), Invariant::RunsOnce);
+}
