@@ -125,7 +125,7 @@ test('a computer that runs out of time in every frame still finishes the instant
       return now() + lost;
     };
   });
-  const digestAt = async (secs) => {
+  const digestAt = async (/** @type {number} */ secs) => {
     await visited.page.evaluate((micros) => {
       window.wasmBindings.switchyard_stop_at(micros);
       window.wasmBindings.switchyard_seek(micros);

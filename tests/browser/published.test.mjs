@@ -148,7 +148,8 @@ test('each part that is shipped has a license text', PUBLISHED, async (t) => {
 });
 
 test('the names are removed from a module, and its other sections stay', () => {
-  const section = (name, bytes) => Buffer.from([0, 0x80 | ((name.length + 1 + bytes) & 0x7f), (name.length + 1 + bytes) >> 7, name.length, ...Buffer.from(name), ...Buffer.alloc(bytes)]);
+  const section = (/** @type {string} */ name, /** @type {number} */ bytes) =>
+    Buffer.from([0, 0x80 | ((name.length + 1 + bytes) & 0x7f), (name.length + 1 + bytes) >> 7, name.length, ...Buffer.from(name), ...Buffer.alloc(bytes)]);
   const [header, others] = [Buffer.from('\0asm\x01\0\0\0'), [section('named', 300), section('other', 2)]];
   const stripped = withoutNames(Buffer.concat([header, others[0], section('name', 200), others[1]]));
   assert.deepEqual(stripped, Buffer.concat([header, ...others]));
