@@ -1,7 +1,7 @@
 //! What a real slurmctld (22.05.8) did with small traces, beside what `slurm` does with its parameters and the durations that
 //! were observed.
 //!
-//! Files with `clock` are those of `tests/parity`: `sbatch` at `submit`, sleeping jobs, times in seconds from the beginning of
+//! Files with `clock` are those of `tests/all/parity`: `sbatch` at `submit`, sleeping jobs, times in seconds from the beginning of
 //! the replay, which was `clock` seconds after a multiple of 30 s of Slurm's clock. The others know no clock.
 
 use std::collections::BTreeMap;
@@ -62,7 +62,7 @@ fn recorded_rows(name: &str) -> Vec<Row> {
 
 /// A trace of this folder, and its clock.
 fn own_rows(name: &str) -> (Vec<Row>, u64) {
-    let path = format!("{}/tests/parity/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/all/parity/{name}.json", env!("CARGO_MANIFEST_DIR"));
     let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     let row = |row: &Value| Row {
         id: integer(&row[0]),
@@ -175,7 +175,7 @@ fn what_a_log_of_whole_seconds_cannot_tell() {
 /// Six nodes of 2 CPUs full of jobs of two lower tiers, and then one of the highest: `preempt/partition_prio` with `REQUEUE`.
 #[test]
 fn who_has_to_go() {
-    let path = format!("{}/tests/parity/preemption.json", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/all/parity/preemption.json", env!("CARGO_MANIFEST_DIR"));
     let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     let site =
         r#"{"partitions": [{"name": "low"}, {"name": "mid", "tier": 5}, {"name": "high", "tier": 10}]}"#;
