@@ -1,4 +1,4 @@
-// Removes function names from a WebAssembly module. They are 5% of the download, and a crash report has the file and line anyway.
+// Removes function names from a WebAssembly module. This makes the download smaller, and a panic reports its file and line anyway.
 
 const HEADER_BYTES = 8;
 const CUSTOM_SECTION = 0;
