@@ -16,7 +16,7 @@ pub(crate) fn check() -> Outcome<PathBuf> {
     step("Installing the command-line tool", "several minutes the first time", || {
         let root = paths::target().join("installed");
         let mut install = cargo(&["install", "--path", "crates/cli", "--locked", "--debug", "--force"]);
-        // Debug information would be a third of the build time.
+        // Nothing here needs debug information, and it slows down the build.
         run(install.env("CARGO_PROFILE_DEV_DEBUG", "false").arg("--root").arg(&root))?;
         let program = paths::program(&root.join("bin"), "switchyard");
         let replay = ["replay", "--generate", "yard:20:1", "--policy", "easy"];
