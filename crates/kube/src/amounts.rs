@@ -79,3 +79,18 @@ impl From<Resources> for Amounts {
         }
     }
 }
+
+/// Parses a Kubernetes quantity, such as `500m` or `64Gi`. Returns `None` if it is malformed or negative.
+pub fn quantity(text: &str) -> Option<f64> {
+    let digits = text.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
+    let factor = match &text.as_bytes()[digits.len()..] {
+        b"" => 1.0,
+        b"m" => 1e-3,
+        b"u" => 1e-6,
+        b"n" => 1e-9,
+        [unit] => 1000u64.pow(1 + "kMGTPE".find(char::from(*unit))? as u32) as f64,
+        [unit, b'i'] => 1024u64.pow(1 + "KMGTPE".find(char::from(*unit))? as u32) as f64,
+        _ => return None,
+    };
+    digits.parse::<f64>().ok().filter(|number| *number >= 0.0).map(|number| number * factor)
+}

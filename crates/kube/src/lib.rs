@@ -34,7 +34,7 @@ mod scheduler;
 mod score;
 mod spread;
 
-pub use amounts::{Amounts, Resource};
+pub use amounts::{Amounts, Resource, quantity};
 pub use cluster::PodId;
 pub use gangs::{GangEvent, Gangs, pod_sizes};
 pub use labels::{Labels, Operator, Requirement, Selector};

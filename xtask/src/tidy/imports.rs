@@ -4,10 +4,11 @@ use super::Finding;
 use super::files::File;
 
 /// The crates from the bottom up. Each may depend on those before it, except as [`ONLY`] and [`NEVER`] say. Tests may reach wider.
-const LAYERS: [&str; 18] = [
+const LAYERS: [&str; 19] = [
     "model",
     "fabric",
     "kube",
+    "queues",
     "site",
     "workload",
     "scheduler",
@@ -27,9 +28,9 @@ const LAYERS: [&str; 18] = [
 
 /// Crates that may depend on no others of ours than these.
 const ONLY: [(&str, &[&str]); 4] = [
-    ("scheduler", &["model", "fabric", "kube"]),
+    ("scheduler", &["model", "fabric", "kube", "queues"]),
     ("raft", &[]),
-    ("sim", &["model", "fabric", "workload", "scheduler", "raft"]),
+    ("sim", &["model", "fabric", "queues", "workload", "scheduler", "raft"]),
     ("incident", &["model", "workload", "sim"]),
 ];
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde_json::Value;
-use switchyard_kube::{Amounts, CLAIM_PREFIX, Node};
+use switchyard_kube::{Amounts, CLAIM_PREFIX, Node, quantity};
 use switchyard_model::{JobSpec, NamedResources, NodeClass};
 
 use super::KubernetesError;
@@ -136,20 +136,6 @@ fn is_gpu_model(name: &str) -> bool {
 pub(super) fn is_gpu_share(name: &str) -> bool {
     let parts = ["gpumem", "gpucores", "gpu-mem", "gpu-core", "vgpu-mem", "vgpu-core", "vcuda-", "qgpu-"];
     name.starts_with("koordinator.sh/gpu") || parts.iter().any(|part| kind(name).starts_with(part))
-}
-
-pub(super) fn quantity(text: &str) -> Option<f64> {
-    let digits = text.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
-    let factor = match &text.as_bytes()[digits.len()..] {
-        b"" => 1.0,
-        b"m" => 1e-3,
-        b"u" => 1e-6,
-        b"n" => 1e-9,
-        [unit] => 1000u64.pow(1 + "kMGTPE".find(char::from(*unit))? as u32) as f64,
-        [unit, b'i'] => 1024u64.pow(1 + "KMGTPE".find(char::from(*unit))? as u32) as f64,
-        _ => return None,
-    };
-    digits.parse::<f64>().ok().filter(|number| *number >= 0.0).map(|number| number * factor)
 }
 
 /// The named resources that can keep a pod off a node. Leaving out the others changes no schedule, and is faster.

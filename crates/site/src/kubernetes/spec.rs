@@ -5,11 +5,11 @@ use std::sync::Arc;
 use serde_json::Value;
 use switchyard_kube::{
     AffinityTerm, Effect, GPU_PRODUCT, Labels, NAMESPACE, Node, Operator, PodSpec, Requirement, Selector,
-    SpreadConstraint, SpreadPolicies, Taint, Toleration,
+    SpreadConstraint, SpreadPolicies, Taint, Toleration, quantity,
 };
 
 use super::KubernetesError;
-use super::resources::{allocatable, allocated, quantity, requests};
+use super::resources::{allocatable, allocated, requests};
 use crate::parse::json::{at, list, plain, text};
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";

@@ -1,0 +1,142 @@
+//! What a scheduler decides, and the steps that led there.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::JobId;
+
+use crate::{Admission, Binding, PodKey};
+
+/// Longer explanations keep their first steps and their last one.
+const MAX_STEPS: usize = 40;
+
+/// One thing that a cycle did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Decision {
+    /// The job that it was done for. For an eviction, this is the job that needs the room, or the victim if there is none.
+    pub job: JobId,
+    /// What was done.
+    pub action: Action,
+    /// The reasoning since this job's previous decision in the cycle. Empty unless the scheduler is explaining.
+    pub steps: Vec<Step>,
+}
+
+/// What a [`Decision`] did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Action {
+    /// Kueue granted quota to the job.
+    Admit(Admission),
+    /// Volcano moved the job from Pending to Inqueue.
+    Enqueue,
+    /// These pods of the job were bound, in this order.
+    Bind(Vec<(PodKey, Binding)>),
+    /// These pods are now terminating. The caller removes them when they are gone. Under Kueue, a victim is evicted whole,
+    /// so this also lists its pods that had no node.
+    Evict(Vec<PodKey>, Cause),
+}
+
+/// Why pods were evicted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Cause {
+    /// For a job in the same queue.
+    Preempt,
+    /// For a job in another queue.
+    Reclaim,
+    /// For a job in another queue that is itself borrowing (Kueue).
+    ReclaimWhileBorrowing,
+    /// To even out borrowing (Kueue).
+    FairSharing,
+    /// To restart on other nodes (KAI).
+    Consolidation,
+    /// The job stayed below its minimum for too long: Kueue's `waitForPodsReady`, or a stale gang in KAI.
+    Timeout,
+}
+
+/// One step of a scheduler's reasoning, such as "Spare job 3." and "Genomics is back within its quota."
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Step {
+    /// What kind of step it is.
+    pub kind: StepKind,
+    /// The job to highlight.
+    pub job: JobId,
+    /// A sentence of about 40 characters.
+    pub text: String,
+    /// A sentence with the reason or the numbers.
+    pub detail: String,
+}
+
+impl Step {
+    pub(crate) const fn new(kind: StepKind, job: JobId, text: String, detail: String) -> Step {
+        Step { kind, job, text, detail }
+    }
+}
+
+/// The kinds of [`Step`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum StepKind {
+    /// Something that the scheduler checked.
+    Check,
+    /// It chose a victim.
+    Evict,
+    /// It passed over a possible victim.
+    Spare,
+    /// It admitted or started the job.
+    Start,
+    /// The job stays pending because of its queue's quota, share or limit.
+    NoQuota,
+    /// The job stays pending because no nodes have room.
+    NoRoom,
+    /// The job stays pending for another reason, such as a job ahead of it or terminating pods.
+    Wait,
+}
+
+/// Collects a cycle's decisions. The code that decides also writes the steps, so the two can't disagree.
+#[derive(Debug, Default)]
+pub(crate) struct Log {
+    pub(crate) explains: bool,
+    pub(crate) decisions: Vec<Decision>,
+    /// The steps that haven't led to a decision, by the job being scheduled.
+    pub(crate) steps: BTreeMap<JobId, Vec<Step>>,
+}
+
+impl Log {
+    /// Adds a step to a job's reasoning. `step` is only called when explaining.
+    pub(crate) fn note(&mut self, job: JobId, step: impl FnOnce() -> Step) {
+        if self.explains {
+            let steps = self.steps.entry(job).or_default();
+            steps.truncate(MAX_STEPS - 1);
+            steps.push(step());
+        }
+    }
+
+    pub(crate) fn step_count(&self, job: JobId) -> usize {
+        self.steps.get(&job).map_or(0, Vec::len)
+    }
+
+    /// Drops the steps of an attempt that was abandoned.
+    pub(crate) fn truncate(&mut self, job: JobId, count: usize) {
+        self.steps.entry(job).and_modify(|steps| steps.truncate(count));
+    }
+
+    pub(crate) fn decide(&mut self, job: JobId, action: Action) {
+        let steps = self.steps.remove(&job).unwrap_or_default();
+        self.decisions.push(Decision { job, action, steps });
+    }
+}
+
+/// Capitalizes a sentence that starts with "job 5". Names from manifests are left as they are.
+pub(crate) fn sentence(text: String) -> String {
+    text.strip_prefix("job ").map(|rest| format!("Job {rest}")).unwrap_or(text)
+}
+
+/// "1 GPU", "8 GPUs" or "0.5 GPUs".
+pub(crate) fn gpus(count: f64) -> String {
+    let rounded = (count * 100.0).round() / 100.0;
+    let unit = if (rounded - 1.0).abs() < f64::EPSILON { "GPU" } else { "GPUs" };
+    format!("{rounded} {unit}")
+}

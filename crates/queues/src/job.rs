@@ -1,0 +1,164 @@
+//! Jobs and their pods. A job is a Workload in Kueue, and a PodGroup in Volcano and KAI.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_kube::PodSpec;
+use switchyard_model::{JobId, SimTime};
+
+use crate::{Usage, kai, kueue, volcano};
+
+/// A group of pods in a queue.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Job {
+    /// Breaks ties between jobs that were created at the same time: the lower ID is older.
+    pub id: JobId,
+    /// What explanations call it, such as `job 5` or `ml/train`.
+    pub name: Arc<str>,
+    /// The name of its queue. For Kueue, this is the ClusterQueue.
+    pub queue: Arc<str>,
+    /// An evicted job keeps its creation time.
+    pub created: SimTime,
+    /// The value of its priority class.
+    pub priority: i32,
+    /// How many pods must start together. A job with more pods than this is elastic.
+    pub min_pods: u32,
+    /// Its pods, which keep their index for as long as the job exists.
+    pub pods: Vec<Pod>,
+    /// The quota that it holds. Only Kueue grants quota before pods have nodes.
+    pub admission: Option<Admission>,
+    /// Settings that only Kueue reads.
+    pub kueue: kueue::JobOptions,
+    /// Settings that only Volcano reads.
+    pub volcano: volcano::JobOptions,
+    /// Settings that only KAI reads.
+    pub kai: kai::JobOptions,
+}
+
+impl Job {
+    /// A pending gang with priority 0.
+    pub fn new(id: JobId, name: &str, queue: &str, created: SimTime, pods: Vec<Pod>) -> Job {
+        Job {
+            id,
+            name: name.into(),
+            queue: queue.into(),
+            created,
+            priority: 0,
+            min_pods: pods.len() as u32,
+            pods,
+            admission: None,
+            kueue: kueue::JobOptions::default(),
+            volcano: volcano::JobOptions::default(),
+            kai: kai::JobOptions::default(),
+        }
+    }
+
+    /// Sorts older jobs first.
+    pub(crate) const fn age(&self) -> (SimTime, JobId) {
+        (self.created, self.id)
+    }
+
+    /// Its pods with their keys.
+    pub fn keyed_pods(&self) -> impl DoubleEndedIterator<Item = (PodKey, &Pod)> + Clone {
+        self.pods.iter().enumerate().map(|(index, pod)| (PodKey { job: self.id, index: index as u32 }, pod))
+    }
+}
+
+/// The quota that Kueue has granted to a job.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Admission {
+    /// The name of the ResourceFlavor.
+    pub flavor: Arc<str>,
+    /// How many of the job's pods may run.
+    pub pods: u32,
+    /// The node of each pod, if the flavor has a topology.
+    pub nodes: Vec<u32>,
+    /// When it was granted.
+    pub since: SimTime,
+}
+
+impl Admission {
+    /// An admission without a topology.
+    pub fn new(flavor: &str, pods: u32, since: SimTime) -> Admission {
+        Admission { flavor: flavor.into(), pods, nodes: Vec::new(), since }
+    }
+}
+
+/// Identifies a pod.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct PodKey {
+    /// Its job.
+    pub job: JobId,
+    /// Its index in [`Job::pods`].
+    pub index: u32,
+}
+
+/// A pod.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Pod {
+    /// Its requests and constraints.
+    pub spec: Arc<PodSpec>,
+    /// Where it runs or is terminating.
+    pub bound: Option<Binding>,
+    /// It still occupies its node, but no longer counts toward its queue.
+    pub is_terminating: bool,
+    /// It has succeeded or was deleted, and won't be replaced.
+    pub has_ended: bool,
+    /// The resources of terminating pods that it holds for the current cycle.
+    #[serde(skip)]
+    pub(crate) pipelined: Option<Binding>,
+}
+
+impl Pod {
+    /// A pending pod.
+    pub const fn new(spec: Arc<PodSpec>) -> Pod {
+        Pod { spec, bound: None, is_terminating: false, has_ended: false, pipelined: None }
+    }
+
+    /// Whether it is waiting for a node.
+    pub const fn is_pending(&self) -> bool {
+        self.bound.is_none() && self.pipelined.is_none() && !self.has_ended
+    }
+
+    /// Whether it is bound and not terminating.
+    pub const fn is_running(&self) -> bool {
+        self.bound.is_some() && !self.is_terminating
+    }
+
+    /// The binding that counts toward its queue.
+    pub(crate) fn held(&self) -> Option<&Binding> {
+        self.pipelined.as_ref().or(self.bound.as_ref().filter(|_| !self.is_terminating))
+    }
+
+    /// What it counts toward its queue with this binding.
+    pub(crate) fn cost(&self, binding: &Binding) -> Usage {
+        let whole = Usage::of_pod(self.spec.requests);
+        Usage { gpu_milli: whole.gpu_milli + i64::from(binding.shared_gpu_milli), ..whole }
+    }
+}
+
+/// A pod's place on a node.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Binding {
+    /// The index of the node.
+    pub node: u32,
+    /// When the pod was bound.
+    pub since: SimTime,
+    /// The GPUs that it shares with other pods. The numbers only have to be distinct within a node.
+    pub shared_gpus: Vec<u32>,
+    /// The memory that it takes on each shared GPU.
+    pub shared_gpu_mib: u32,
+    /// What the shared GPUs count toward its queue in total, in thousandths of a GPU.
+    pub shared_gpu_milli: u32,
+}
+
+impl Binding {
+    /// A binding without shared GPUs.
+    pub fn new(node: u32, since: SimTime) -> Binding {
+        Binding { node, since, ..Binding::default() }
+    }
+}

@@ -1,0 +1,31 @@
+//! Models of [Kueue](https://kueue.sigs.k8s.io), [Volcano](https://volcano.sh) and
+//! [KAI Scheduler](https://github.com/kai-scheduler/KAI-Scheduler), which share a Kubernetes cluster among teams.
+//!
+//! A [`QueueScheduler`] is told about nodes and jobs, and returns its [`Decision`]s one cycle at a time. It knows no
+//! runtimes. `docs/queues.md` describes what is modeled and how it compares with the real schedulers.
+
+mod cluster;
+mod decision;
+mod draws;
+mod engine;
+mod job;
+pub mod kai;
+pub mod kueue;
+mod manifest;
+mod queues;
+mod scheduler;
+mod status;
+mod transaction;
+mod tree;
+mod usage;
+pub mod volcano;
+
+pub use decision::{Action, Cause, Decision, Step, StepKind};
+pub use draws::{Draws, Subject};
+pub use engine::Kind;
+pub use job::{Admission, Binding, Job, Pod, PodKey};
+pub use manifest::QueueError;
+pub use queues::{Queues, Team};
+pub use scheduler::QueueScheduler;
+pub use status::{JobState, JobStatus, QueueStatus};
+pub use usage::Usage;

@@ -1,0 +1,53 @@
+//! A cluster's queues as the user gave them: as a list of teams, or as Kubernetes objects.
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::Kind;
+use crate::manifest::api_group;
+
+/// The queues of a cluster, in a form that works with any of the three schedulers.
+///
+/// Without teams or objects, there is one queue that holds the whole cluster and takes every job.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Queues {
+    /// One queue per team. If there are any, they replace the queues in `objects`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub teams: Vec<Team>,
+    /// Turns reclaim on or off in every queue. `None` keeps what the objects say, or the scheduler's default.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reclaim: Option<bool>,
+    /// Queues, flavors, topologies and the scheduler's configuration. Another scheduler reads them as teams.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub objects: Vec<Value>,
+}
+
+impl Queues {
+    /// The scheduler that the objects were written for.
+    pub fn scheduler(&self) -> Option<Kind> {
+        self.objects.iter().find_map(|object| Kind::of_api_group(api_group(object)))
+    }
+}
+
+/// A team with its own queue.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Team {
+    /// The name of the queue, and of the account whose jobs go there.
+    pub name: String,
+    /// The GPUs that it owns.
+    pub quota: u32,
+    /// How many more it may borrow while they are idle. `None` is unlimited.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub borrow: Option<u32>,
+}
+
+impl Team {
+    /// A team that may borrow without limit.
+    pub fn new(name: &str, quota: u32) -> Team {
+        Team { name: name.to_owned(), quota, borrow: None }
+    }
+}

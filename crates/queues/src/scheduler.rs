@@ -1,0 +1,236 @@
+//! The public face of the three schedulers.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_kube::Node;
+use switchyard_model::{JobId, SimTime};
+
+use crate::cluster::{Cluster, JobEntry};
+use crate::decision::Log;
+use crate::engine::{Built, Engine, Event, Setup};
+use crate::tree::QueueId;
+use crate::{
+    Action, Decision, Draws, Job, JobState, JobStatus, Kind, Pod, PodKey, QueueError, QueueStatus, Queues,
+    Step, Team, Usage,
+};
+
+/// Kueue, Volcano or KAI at work on a cluster.
+///
+/// Tell it what has changed, and then call [`cycle`](Self::cycle), and again at [`wake_at`](Self::wake_at). Evicted pods
+/// keep their resources until the caller [replaces](Self::replace_pod) or [ends](Self::end_pod) them.
+#[derive(Clone, Debug)]
+pub struct QueueScheduler {
+    kind: Kind,
+    pub(crate) cluster: Cluster,
+    pub(crate) engine: Box<dyn Engine>,
+    default_queue: Option<QueueId>,
+    unmodeled: Arc<[String]>,
+    explains: bool,
+}
+
+impl QueueScheduler {
+    /// A scheduler without jobs. Objects that were written for another scheduler are read as teams.
+    ///
+    /// # Errors
+    /// If an object is invalid, or refers to one that doesn't exist.
+    pub fn new(kind: Kind, queues: &Queues, nodes: Vec<Node>, now: SimTime) -> Result<Self, QueueError> {
+        let capacity = nodes.iter().fold(Usage::default(), |sum, node| sum + node.allocatable.into());
+        let mut setup =
+            Setup { objects: &queues.objects, teams: &queues.teams, reclaim: queues.reclaim, capacity };
+        let translated;
+        if let Some(original) = queues.scheduler().filter(|original| original.project() != kind.project()) {
+            translated = QueueScheduler::new(original, queues, nodes.clone(), now)?.as_teams();
+            setup = Setup { objects: &[], teams: &translated.teams, reclaim: translated.reclaim, capacity };
+        }
+        let Built { engine, tree, default_queue, unmodeled } = kind.build(&setup)?;
+        let cluster = Cluster::new(Arc::new(tree));
+        let unmodeled = unmodeled.into();
+        let mut scheduler =
+            QueueScheduler { kind, cluster, engine, default_queue, unmodeled, explains: false };
+        for (index, node) in (0..).zip(nodes) {
+            scheduler.set_node(index, node, now);
+        }
+        Ok(scheduler)
+    }
+
+    /// Whether decisions come with their steps, which takes longer.
+    pub const fn set_explains(&mut self, explains: bool) {
+        self.explains = explains;
+    }
+
+    /// Which scheduler it is.
+    pub const fn kind(&self) -> Kind {
+        self.kind
+    }
+
+    /// Settings that could change decisions but aren't modeled.
+    pub fn unmodeled(&self) -> &[String] {
+        &self.unmodeled
+    }
+
+    /// Replaces a node, or adds it if the index is the next free one.
+    pub fn set_node(&mut self, index: u32, node: Node, now: SimTime) {
+        self.cluster.set_node(index, Arc::new(node));
+        self.engine.observe(Event::NodeChanged(index), &mut self.cluster, now);
+    }
+
+    /// The node with this index.
+    pub fn node(&self, index: u32) -> Option<&Node> {
+        self.cluster.nodes.get(index as usize).map(|state| &*state.node)
+    }
+
+    /// Whether a job with this queue name can be added.
+    pub fn has_queue(&self, name: &str) -> bool {
+        self.default_queue.is_some() || self.cluster.tree.find(name).is_some()
+    }
+
+    /// Adds a job, or replaces the one with the same ID. It may already have an admission and bound pods.
+    ///
+    /// # Errors
+    /// If its queue doesn't exist, or a pod is bound to a node that doesn't.
+    pub fn add_job(&mut self, job: Job, now: SimTime) -> Result<(), QueueError> {
+        let error = |problem: String| QueueError::new(format!("Can't add {}: {problem}.", job.name));
+        let queue = self.default_queue.or_else(|| self.cluster.tree.find(&job.queue));
+        let queue = queue.ok_or_else(|| error(format!("there is no queue named \"{}\"", job.queue)))?;
+        let bound = job.pods.iter().filter_map(|pod| Some(pod.bound.as_ref()?.node));
+        let mut nodes =
+            bound.chain(job.admission.iter().flat_map(|admission| admission.nodes.iter().copied()));
+        if let Some(node) = nodes.find(|&node| self.node(node).is_none()) {
+            return Err(error(format!("there is no node {node}")));
+        }
+        let id = job.id;
+        self.remove_job(id, now);
+        self.cluster.add_job(job, queue);
+        self.engine.observe(Event::JobAdded(id), &mut self.cluster, now);
+        Ok(())
+    }
+
+    /// Removes a job that has finished or was deleted, with all its pods.
+    pub fn remove_job(&mut self, id: JobId, now: SimTime) {
+        if let Some(entry) = self.cluster.remove_job(id) {
+            self.engine.observe(Event::JobRemoved(&entry), &mut self.cluster, now);
+        }
+    }
+
+    /// The job with this ID, as it is now.
+    pub fn job(&self, id: JobId) -> Option<&Job> {
+        self.cluster.jobs.get(&id).map(|entry| &entry.job)
+    }
+
+    /// All jobs, by ID.
+    pub fn jobs(&self) -> impl Iterator<Item = &Job> {
+        self.cluster.jobs.values().map(|entry| &entry.job)
+    }
+
+    /// A bound pod starts terminating.
+    pub fn terminate_pod(&mut self, pod: PodKey, now: SimTime) {
+        self.change_pod(pod, now, |pod| pod.is_terminating = pod.bound.is_some());
+    }
+
+    /// A pod is gone, and its controller has created a pending one in its place.
+    pub fn replace_pod(&mut self, pod: PodKey, now: SimTime) {
+        self.change_pod(pod, now, |pod| *pod = Pod::new(Arc::clone(&pod.spec)));
+    }
+
+    /// A pod has succeeded or was deleted, and isn't replaced.
+    pub fn end_pod(&mut self, pod: PodKey, now: SimTime) {
+        self.change_pod(pod, now, |pod| *pod = Pod { has_ended: true, ..Pod::new(Arc::clone(&pod.spec)) });
+    }
+
+    fn change_pod(&mut self, pod: PodKey, now: SimTime, change: impl FnOnce(&mut Pod)) {
+        if self.cluster.update_pod(pod, change).is_some() {
+            self.engine.observe(Event::PodChanged(pod), &mut self.cluster, now);
+        }
+    }
+
+    /// Runs one scheduling cycle. Its decisions have already taken effect in this scheduler.
+    pub fn cycle(&mut self, now: SimTime, draws: &mut dyn Draws) -> Vec<Decision> {
+        let mut log = Log { explains: self.explains, ..Log::default() };
+        self.engine.cycle(&mut self.cluster, now, draws, &mut log);
+        log.decisions
+    }
+
+    /// When another cycle could decide something even if nothing else happens. This is `now` if there is more to do at once.
+    pub fn wake_at(&self, now: SimTime) -> Option<SimTime> {
+        self.engine.wake_at(&self.cluster, now)
+    }
+
+    /// Why each job with pending pods is waiting, from a cycle on a copy of this scheduler.
+    pub fn explain_pending(&self, now: SimTime, draws: &mut dyn Draws) -> BTreeMap<JobId, Vec<Step>> {
+        let mut log = Log { explains: true, ..Log::default() };
+        self.engine.clone().explain_pending(&mut self.cluster.clone(), now, draws, &mut log);
+        let mut steps: BTreeMap<JobId, Vec<Step>> = BTreeMap::new();
+        let decided = log.decisions.into_iter().filter(|decision| decision.action != Action::Enqueue);
+        for (job, more) in decided.map(|decision| (decision.job, decision.steps)).chain(log.steps) {
+            steps.entry(job).or_default().extend(more);
+        }
+        steps
+    }
+
+    /// Every queue with its jobs. Parents are referred to by their index in this list.
+    pub fn status(&self) -> Vec<QueueStatus> {
+        let tree = &self.cluster.tree;
+        let quotas = self.engine.quotas(&self.cluster).into_iter().enumerate();
+        let mut queues: Vec<QueueStatus> = quotas
+            .map(|(id, quota)| QueueStatus {
+                name: Arc::clone(&tree[id].name),
+                parent: tree[id].parent,
+                is_leaf: tree[id].children.is_empty(),
+                quota: quota.quota,
+                limit: quota.limit,
+                used: quota.used,
+                reclaims: quota.reclaims,
+                jobs: Vec::new(),
+            })
+            .collect();
+        let mut entries: Vec<&JobEntry> = self.cluster.jobs.values().collect();
+        entries.sort_by_cached_key(|JobEntry { job, .. }| {
+            let bound = || job.pods.iter().filter_map(|pod| Some(pod.bound.as_ref()?.since)).min();
+            match job.admission.as_ref().map(|admission| admission.since).or_else(bound) {
+                Some(since) => (since, 0, job.age()),
+                None => (SimTime::MAX, -i64::from(job.priority), job.age()),
+            }
+        });
+        for entry in entries {
+            queues[entry.queue].jobs.push(job_status(&entry.job));
+        }
+        queues
+    }
+
+    /// The queues that take jobs, as teams with the same GPU quotas and limits.
+    pub fn as_teams(&self) -> Queues {
+        let status = self.status();
+        let total: f64 = self.cluster.nodes.iter().map(|node| node.capacity.gpus()).sum();
+        let leaves = status.iter().filter(|queue| queue.is_leaf && self.default_queue.is_none());
+        let team = |queue: &QueueStatus| {
+            let quota = queue.quota.unwrap_or(total).round();
+            let borrow =
+                queue.limit.filter(|&limit| limit < total).map(|limit| (limit - quota).round() as u32);
+            Team { borrow, ..Team::new(&queue.name, quota as u32) }
+        };
+        let reclaim = Some(status.iter().any(|queue| queue.reclaims));
+        Queues { teams: leaves.map(team).collect(), reclaim, objects: Vec::new() }
+    }
+}
+
+fn job_status(job: &Job) -> JobStatus {
+    let needed = job.admission.as_ref().map_or(job.min_pods, |admission| admission.pods) as usize;
+    let started = job.pods.iter().filter(|pod| pod.is_running() || pod.has_ended).count();
+    let state = if started >= needed {
+        JobState::Running
+    } else if job.pods.iter().any(|pod| pod.is_terminating) {
+        JobState::Terminating
+    } else if job.admission.is_some() || started > 0 {
+        JobState::Admitted
+    } else {
+        JobState::Pending
+    };
+    let counts = |pod: &&Pod| if state == JobState::Running { pod.bound.is_some() } else { !pod.has_ended };
+    let gpus = |pod: &Pod| match &pod.bound {
+        Some(binding) => pod.cost(binding).gpus(),
+        None => pod.spec.requests.gpus as f64 + job.kai.requested_fraction(),
+    };
+    let gpus = job.pods.iter().filter(counts).map(gpus).sum();
+    JobStatus { id: job.id, name: Arc::clone(&job.name), priority: job.priority, gpus, state }
+}

@@ -1,0 +1,93 @@
+//! Tentative changes to pods, which Volcano and KAI either keep or roll back. Both call this a statement.
+
+use crate::cluster::Cluster;
+use crate::{Binding, Pod, PodKey};
+
+/// One tentative change.
+#[derive(Clone, Debug)]
+pub(crate) struct Change {
+    pub(crate) pod: PodKey,
+    pub(crate) operation: Operation,
+    before: Pod,
+}
+
+/// What a [`Change`] did.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Operation {
+    Place,
+    Pipeline,
+    Evict,
+    Spare,
+}
+
+/// A point to roll back to.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Checkpoint(usize);
+
+/// The changes of one cycle. They take effect on the cluster at once, so later steps see them.
+pub(crate) struct Transaction<'a> {
+    cluster: &'a mut Cluster,
+    changes: Vec<Change>,
+}
+
+impl<'a> Transaction<'a> {
+    pub(crate) const fn new(cluster: &'a mut Cluster) -> Self {
+        Transaction { cluster, changes: Vec::new() }
+    }
+
+    /// Binds a pod to idle resources.
+    pub(crate) fn place(&mut self, pod: PodKey, binding: Binding) {
+        self.apply(pod, Operation::Place, |pod| pod.bound = Some(binding));
+    }
+
+    /// Holds resources for a pod until the cycle ends, without starting it.
+    pub(crate) fn pipeline(&mut self, pod: PodKey, binding: Binding) {
+        self.apply(pod, Operation::Pipeline, |pod| pod.pipelined = Some(binding));
+    }
+
+    /// Marks a running pod as terminating, or takes away a pipelined pod's place.
+    pub(crate) fn evict(&mut self, pod: PodKey) {
+        self.apply(pod, Operation::Evict, |pod| {
+            (pod.is_terminating, pod.pipelined) = (pod.bound.is_some(), None)
+        });
+    }
+
+    /// Lets a pod that was marked as terminating keep running.
+    pub(crate) fn spare(&mut self, pod: PodKey) {
+        self.apply(pod, Operation::Spare, |pod| pod.is_terminating = false);
+    }
+
+    pub(crate) const fn checkpoint(&self) -> Checkpoint {
+        Checkpoint(self.changes.len())
+    }
+
+    pub(crate) fn changes_since(&self, checkpoint: Checkpoint) -> &[Change] {
+        &self.changes[checkpoint.0..]
+    }
+
+    pub(crate) fn roll_back(&mut self, checkpoint: Checkpoint) {
+        for change in self.changes.drain(checkpoint.0..).rev() {
+            self.cluster.update_pod(change.pod, |pod| *pod = change.before);
+        }
+    }
+
+    /// Keeps the placements and evictions. Pipelined pods lose their places, as they do at the end of every cycle.
+    pub(crate) fn commit(self) {
+        for change in self.changes.iter().filter(|change| change.operation == Operation::Pipeline) {
+            self.cluster.update_pod(change.pod, |pod| pod.pipelined = None);
+        }
+    }
+
+    fn apply(&mut self, pod: PodKey, operation: Operation, change: impl FnOnce(&mut Pod)) {
+        let before = self.cluster.update_pod(pod, change);
+        debug_assert!(before.is_some(), "a transaction changes only pods that exist");
+        self.changes.extend(before.map(|before| Change { pod, operation, before }));
+    }
+}
+
+impl std::ops::Deref for Transaction<'_> {
+    type Target = Cluster;
+    fn deref(&self) -> &Cluster {
+        self.cluster
+    }
+}

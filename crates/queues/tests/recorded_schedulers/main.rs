@@ -1,0 +1,10 @@
+//! Drives Kueue, Volcano and KAI through recordings of the real schedulers, step by step.
+//!
+//! `SWITCHYARD_RECORDINGS` names another folder to use instead of `tests/data/schedulers`, whose README gives the layout.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
+
+mod case;
+mod kai;
+mod kueue;
+mod recordings;
+mod volcano;
