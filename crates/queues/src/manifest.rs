@@ -29,12 +29,16 @@ pub(crate) struct Field<'a> {
 }
 
 impl<'a> Field<'a> {
+    /// A whole object.
+    pub(crate) const fn of(object: &'a Value) -> Field<'a> {
+        Field { object, value: object, path: String::new() }
+    }
+
     /// The objects of one kind whose API group ends like this, oldest first.
     pub(crate) fn objects(objects: &'a [Value], group: &str, kind: &str) -> Vec<Field<'a>> {
         let matching =
             objects.iter().filter(|object| object["kind"] == kind && api_group(object).ends_with(group));
-        let mut fields: Vec<Field<'a>> =
-            matching.map(|object| Field { object, value: object, path: String::new() }).collect();
+        let mut fields: Vec<Field<'a>> = matching.map(Field::of).collect();
         // An object that hasn't been applied has no creation time, and comes last.
         fields.sort_by_key(|field| field.object["metadata"]["creationTimestamp"].as_str().unwrap_or("~"));
         fields
