@@ -1,24 +1,14 @@
-//! The rules of kai.
+//! KAI Scheduler 0.17.0. `docs/kai.md` has its rules.
 
-use serde::{Deserialize, Serialize};
+mod options;
+
+pub use options::{DRA_LABEL, JobOptions, Portion, SharedGpus, TopologyConstraint};
 
 use crate::QueueError;
 use crate::engine::{Built, Setup};
 
 pub(crate) const API_GROUP: &str = "run.ai";
 
-/// A job's settings.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct JobOptions {}
-
 pub(crate) fn build(_: &Setup<'_>) -> Result<Built, QueueError> {
     Err(QueueError::new("unfinished".to_owned()))
-}
-
-impl JobOptions {
-    /// The shared GPUs that each pod requests, or 0 if that depends on the node.
-    pub(crate) const fn requested_fraction(&self) -> f64 {
-        0.0
-    }
 }
