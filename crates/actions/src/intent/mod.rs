@@ -18,6 +18,7 @@ use crate::timeline::StopCondition;
 pub use display::{Colouring, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
     CompareIntent, Download, ExportIntent, File, ImportIntent, LabIntent, NowIntent, PlannerIntent,
+    PresentIntent, TeachIntent,
 };
 
 /// An intent, in the visitor's terms. As JSON: `"kill_leader"`, `{"set_speed": 60.0}`, `{"kill": {"node": 5}}`.
@@ -170,8 +171,12 @@ pub enum Intent {
     ToggleCaptions,
     /// The scene explains its next kind of object.
     ExplainNext,
-    /// Large text for a lecture room goes on or off.
+    /// Present goes on or off.
     ToggleProjector,
+    /// Concerns Present.
+    Present(PresentIntent),
+    /// Opens one of the tools for teachers.
+    Teach(TeachIntent),
     /// Concerns the labs.
     Lab(LabIntent),
     /// Concerns the Compare tab.

@@ -6,6 +6,25 @@ use switchyard_model::JobId;
 
 use crate::intent::FleetChoice;
 
+/// What a presenter may ask for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PresentIntent {
+    Next,
+    Back,
+    /// Starts the demonstration with this index.
+    Start(usize),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum TeachIntent {
+    /// Choose labs for an assignment.
+    Assign,
+    /// Record a lab.
+    Record,
+}
+
 /// What a visitor may ask of labs. Answers, buttons, settings and options are counted from 0.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
