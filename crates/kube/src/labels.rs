@@ -59,7 +59,7 @@ impl Requirement {
     }
 
     /// Whether it holds of a label with this value, or of a missing one.
-    pub(crate) fn holds(&self, value: Option<&str>) -> bool {
+    pub fn holds(&self, value: Option<&str>) -> bool {
         let is_listed = || self.values.iter().any(|one| Some(&**one) == value);
         let compared = || Some(value?.parse::<i64>().ok()?.cmp(&self.values.first()?.parse().ok()?));
         match self.operator {

@@ -164,7 +164,8 @@ impl PodSpec {
         })
     }
 
-    pub(crate) fn tolerates(&self, taint: &Taint) -> bool {
+    /// Whether one of its tolerations matches the taint.
+    pub fn tolerates(&self, taint: &Taint) -> bool {
         self.tolerations.iter().any(|toleration| {
             toleration.key.as_ref().is_none_or(|key| *key == taint.key)
                 && toleration.value.as_ref().is_none_or(|value| *value == taint.value)

@@ -110,6 +110,11 @@ impl Queue {
         None
     }
 
+    /// The earliest moment of the next attempt.
+    pub(crate) const fn free_at(&self) -> SimTime {
+        self.free_at
+    }
+
     pub(crate) fn succeed(&mut self, at: SimTime) {
         self.free_at = at + self.profile.attempt_time(true);
     }

@@ -5,13 +5,16 @@ use std::sync::Arc;
 
 use rand::RngExt as _;
 use slab::Slab;
-use switchyard_model::{NamedResources, SimTime, Stream, stream};
+use switchyard_model::{NamedResources, SimDuration, SimTime, Stream, stream};
 
 use crate::cluster::{Cluster, NodeInfo, Resident};
 use crate::filter::{Filter, Rejections, looks_at_other_pods};
 use crate::preempt::Preemptor;
 use crate::queue::Queue;
 use crate::{Amounts, DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, message};
+
+/// Picks one of a pod's best nodes, by its index among them.
+type Choose<'a> = &'a mut dyn FnMut(PodId, &[u32]) -> usize;
 
 /// What came of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -192,12 +195,22 @@ impl KubeScheduler {
 
     /// Makes the next attempt, if that begins before `limit`.
     pub fn attempt_before(&mut self, limit: SimTime) -> Option<Attempt> {
+        self.attempt(limit, None)
+    }
+
+    /// Makes the next attempt if a pod is ready for one, for callers that treat attempts as instantaneous. `choose` returns an
+    /// index into the pod's best nodes.
+    pub fn attempt_now(&mut self, choose: &mut dyn FnMut(PodId, &[u32]) -> usize) -> Option<Attempt> {
+        self.attempt(self.queue.free_at() + SimDuration::from_micros(1), Some(choose))
+    }
+
+    fn attempt(&mut self, limit: SimTime, choose: Option<Choose<'_>>) -> Option<Attempt> {
         let (at, queued) = self.queue.pop_before(limit)?;
         let id = queued.pod;
         let decision = match self.search(id) {
             Ok((feasible, looked_at)) => {
                 self.next_node = (self.next_node + looked_at) % self.cluster.nodes.len();
-                let node = self.select(id, feasible);
+                let node = self.select(id, feasible, choose);
                 self.queue.succeed(at);
                 self.bind(id, node, at, at);
                 Decision::Bound { node }
@@ -322,13 +335,16 @@ impl KubeScheduler {
     }
 
     /// One of the best nodes, each as likely as the others.
-    fn select(&mut self, id: PodId, feasible: Vec<u32>) -> u32 {
+    fn select(&mut self, id: PodId, feasible: Vec<u32>, choose: Option<Choose<'_>>) -> u32 {
         let best = match self.pods.get(id.index()).filter(|_| feasible.len() > 1) {
             Some(pod) => Scores::of(&self.profile, &self.cluster, &pod.spec, feasible).best(),
             None => feasible,
         };
-        let drawn = self.ties.random_range(0..best.len().max(1) as u32);
-        best.get(drawn as usize).copied().unwrap_or(0)
+        let drawn = match choose {
+            Some(choose) => choose(id, &best),
+            None => self.ties.random_range(0..best.len().max(1) as u32) as usize,
+        };
+        best.get(drawn).copied().unwrap_or(0)
     }
 
     fn bind(&mut self, id: PodId, node: u32, since: SimTime, now: SimTime) {
