@@ -48,6 +48,7 @@ mod past;
 mod pen;
 mod policy;
 mod queue;
+mod queues;
 mod raft;
 mod rows;
 mod scene_tools;

@@ -30,6 +30,7 @@ pub mod metrics;
 pub mod now;
 pub mod page;
 pub mod page_scale;
+pub mod queues;
 pub mod raft;
 pub mod scene_builder;
 pub mod scene_hardware;

@@ -1,0 +1,106 @@
+//! The Queues view: a chart of quotas and jobs, beside the scheduler's reasoning.
+
+mod block;
+mod nodes;
+mod reasoning;
+mod rows;
+
+use egui::{Align, Layout, Rect, Ui, UiBuilder};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
+use switchyard_model::JobId;
+use switchyard_view::queues::QueuesView;
+
+use crate::control::take_right;
+use crate::outbox::Outbox;
+use crate::page::scrolling;
+use crate::widgets::{intent_button, muted};
+
+/// From this width on, the reasoning is beside the chart instead of below it.
+const WIDE: f32 = 760.0;
+const COLUMN_WIDTH: f32 = 304.0;
+
+/// What the visitor has chosen in the view.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct Choice {
+    /// The job whose explanations are shown.
+    job: Option<JobId>,
+    /// The selected step, counted through all the explanations shown, and the job that it is about.
+    step: Option<(usize, JobId)>,
+}
+
+impl Choice {
+    fn highlighted(self) -> Option<JobId> {
+        self.step.map(|(_, job)| job).or(self.job)
+    }
+}
+
+/// Fills `ui` with the view. With `scene`, the view is beside the live cluster: a chosen job is selected there, and earlier
+/// decisions are listed.
+pub(crate) fn show(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>) {
+    let id = ui.id().with("queue choice");
+    let mut before: Choice = ui.data(|data| data.get_temp(id)).unwrap_or_default();
+    if view.explanations(before.job).is_empty() {
+        before = Choice::default();
+    }
+    let (mut choice, mut intents) = (before, Outbox::new());
+    let mut history = scene.is_some().then_some(&mut intents);
+    let mut room = ui.available_rect_before_wrap();
+    if room.width() >= WIDE {
+        let width = COLUMN_WIDTH.max(0.22 * room.width()).min(0.34 * room.width());
+        let column = take_right(&mut room, width);
+        room.max.x -= 0.03 * room.width();
+        part(ui, "chart", room, &mut |ui| chart_ui(ui, view, room.height(), &mut choice));
+        let has_meters = !view.meters.is_empty() && choice.job.is_none() && history.is_none();
+        if has_meters {
+            nodes::meters_ui(ui, column, &view.meters);
+        } else {
+            let inside = reasoning::paint_card(ui, column);
+            part(ui, "reasoning", inside, &mut |ui| {
+                reasoning::ui(ui, view, &mut choice, history.as_deref_mut())
+            });
+        }
+    } else {
+        scrolling(ui, &mut |ui| {
+            chart_ui(ui, view, 0.6 * room.height(), &mut choice);
+            ui.add_space(8.0);
+            reasoning::ui(ui, view, &mut choice, history.as_deref_mut());
+        });
+    }
+    ui.data_mut(|data| data.insert_temp(id, choice));
+    if let Some(out) = scene {
+        out.extend(intents);
+        if choice.highlighted() != before.highlighted() {
+            out.push(Intent::Select(choice.highlighted().map(Thing::Job)));
+        }
+    }
+}
+
+/// The view in Details, or an invitation if the scheduler has no queues.
+pub(crate) fn tab_ui(ui: &mut Ui, view: Option<&QueuesView>, out: &mut Outbox) {
+    if let Some(view) = view {
+        return show(ui, view, Some(out));
+    }
+    ui.label(muted(ui, "Kueue, Volcano and KAI share a Kubernetes cluster among teams, each with a queue and a quota. While one of them is scheduling, this view shows the queues and explains each decision."));
+    ui.horizontal_wrapped(|ui| {
+        for (label, policy) in [("Use Kueue", "kueue"), ("Use Volcano", "volcano"), ("Use KAI", "kai")] {
+            intent_button(ui, label, Intent::SetPolicy(policy.into()), out);
+        }
+        intent_button(ui, "Set teams and quotas", Intent::ShowNewCluster(true), out);
+    });
+}
+
+/// `height` is what the chart should fill. It takes more if its rows need that.
+fn chart_ui(ui: &mut Ui, view: &QueuesView, height: f32, choice: &mut Choice) {
+    match &view.rows[..] {
+        [row] if !view.nodes.is_empty() => nodes::ui(ui, view, row, height, choice),
+        rows => rows::ui(ui, rows, view.scheduler, height, choice),
+    }
+}
+
+fn part(ui: &mut Ui, name: &str, rect: Rect, add: &mut dyn FnMut(&mut Ui)) {
+    scrolling(
+        &mut ui.new_child(UiBuilder::new().id_salt(name).max_rect(rect).layout(Layout::top_down(Align::Min))),
+        add,
+    );
+}

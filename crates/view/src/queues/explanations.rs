@@ -1,0 +1,83 @@
+//! The scheduler's own steps, grouped and given a title.
+
+use std::collections::BTreeMap;
+
+use switchyard_actions::words::{listed, moment};
+use switchyard_model::{JobId, SimTime};
+use switchyard_queues::{Action, Cause, Decision, Step};
+
+use super::QueueRow;
+
+/// The reasoning behind a decision, or behind leaving a job pending.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Explanation {
+    /// The job that was being scheduled.
+    pub job: JobId,
+    /// The jobs that were evicted for it.
+    pub victims: Vec<JobId>,
+    /// When it was decided, also as text. `None` for a pending job.
+    pub at: Option<(SimTime, String)>,
+    pub title: String,
+    pub steps: Vec<Step>,
+}
+
+pub(super) fn of_pending(
+    rows: &[QueueRow],
+    mut steps: BTreeMap<JobId, Vec<Step>>,
+) -> BTreeMap<JobId, Explanation> {
+    let blocks = rows.iter().filter(|row| row.is_leaf).flat_map(|row| row.holding.iter().chain(&row.pending));
+    let explain = |job: JobId, label: &str, steps| {
+        let title = format!("Why {} is pending", label.replacen("Job ", "job ", 1));
+        (job, Explanation { job, victims: Vec::new(), at: None, title, steps })
+    };
+    blocks.filter_map(|block| Some(explain(block.job?, &block.label, steps.remove(&block.job?)?))).collect()
+}
+
+/// Joins what was decided for one job at one moment, and returns the newest first.
+pub(super) fn of_decisions<'a>(
+    decisions: impl Iterator<Item = &'a (SimTime, Decision)>,
+    now: SimTime,
+) -> Vec<Explanation> {
+    let decisions: Vec<&(SimTime, Decision)> = decisions.collect();
+    let groups = decisions.chunk_by(|(at, one), (next_at, next)| (at, one.job) == (next_at, next.job));
+    let explain = |group: &[&(SimTime, Decision)]| {
+        let (at, last) = *group.last()?;
+        let (mut victims, mut title) = (Vec::new(), None);
+        for (_, decision) in group {
+            if let Action::Evict(pods, cause) = &decision.action {
+                victims.extend(pods.iter().map(|pod| pod.job));
+                victims.dedup();
+                title = Some(eviction_title(last.job, &victims, *cause));
+            }
+        }
+        let title = title.unwrap_or_else(|| match last.action {
+            Action::Admit(_) => format!("Admitted job {}", last.job.0),
+            Action::Enqueue => format!("Enqueued job {}", last.job.0),
+            _ => format!("Placed job {}", last.job.0),
+        });
+        let steps: Vec<Step> =
+            group.iter().flat_map(|(_, decision)| decision.steps.iter().cloned()).collect();
+        (!steps.is_empty()).then(|| Explanation {
+            job: last.job,
+            victims,
+            at: Some((*at, moment(*at, now))),
+            title,
+            steps,
+        })
+    };
+    groups.rev().filter_map(explain).collect()
+}
+
+fn eviction_title(job: JobId, victims: &[JobId], cause: Cause) -> String {
+    let numbers: Vec<String> = victims.iter().map(|victim| victim.0.to_string()).collect();
+    let victims = match numbers.len() {
+        1 => format!("job {}", numbers[0]),
+        2 | 3 => format!("jobs {}", listed(&numbers)),
+        count => format!("{count} jobs"),
+    };
+    match cause {
+        Cause::Timeout => format!("Evicted {victims} after a timeout"),
+        Cause::Consolidation => format!("Moved {victims} for job {}", job.0),
+        _ => format!("Preempted {victims} for job {}", job.0),
+    }
+}

@@ -1,0 +1,104 @@
+//! The Queues view: who holds which quota, who is waiting for it, and how the scheduler decided.
+
+mod explanations;
+mod nodes;
+mod rows;
+
+use std::collections::BTreeMap;
+
+use switchyard_actions::accounts::Accounts;
+use switchyard_model::{JobId, SimTime, stream};
+use switchyard_queues::{Decision, Kind, QueueScheduler, QueueStatus, Step};
+
+pub use explanations::Explanation;
+pub use nodes::{Meter, NodeRow};
+pub use rows::{Block, QueueRow, gpu_count, merged};
+
+/// Everything that the Queues view shows.
+#[derive(Clone, Debug, PartialEq)]
+pub struct QueuesView {
+    pub scheduler: Kind,
+    /// Each queue is followed by the queues below it.
+    pub rows: Vec<QueueRow>,
+    /// The nodes of a small cluster with a single queue, where placement matters more than sharing. Otherwise empty.
+    pub nodes: Vec<NodeRow>,
+    /// Shown with the nodes.
+    pub meters: Vec<Meter>,
+    /// Recent decisions, newest first.
+    pub decisions: Vec<Explanation>,
+    /// Why each pending job is pending.
+    pub pending: BTreeMap<JobId, Explanation>,
+}
+
+impl QueuesView {
+    /// The queues of a cluster with `total_gpus` GPUs. `pending` has the steps for each pending job.
+    pub fn new(
+        scheduler: Kind,
+        queues: &[QueueStatus],
+        total_gpus: f64,
+        accounts: &Accounts,
+        pending: BTreeMap<JobId, Vec<Step>>,
+    ) -> Self {
+        let rows = rows::of(queues, total_gpus, accounts);
+        let pending = explanations::of_pending(&rows, pending);
+        QueuesView { scheduler, rows, nodes: Vec::new(), meters: Vec::new(), decisions: Vec::new(), pending }
+    }
+
+    /// The queues of a running scheduler. `decisions` are oldest first.
+    pub fn of<'a>(
+        scheduler: &QueueScheduler,
+        decisions: impl Iterator<Item = &'a (SimTime, Decision)>,
+        accounts: &Accounts,
+        now: SimTime,
+    ) -> Self {
+        let nodes = (0..).map_while(|index| scheduler.node(index));
+        let total_gpus = nodes.map(|node| node.allocatable.gpus as f64).sum();
+        let pending = scheduler.explain_pending(now, &mut stream(0, "explain pending jobs"));
+        let mut view = QueuesView::new(scheduler.kind(), &scheduler.status(), total_gpus, accounts, pending);
+        view.decisions = explanations::of_decisions(decisions, now);
+        view.mark_preemptors();
+        if let [row] = &mut view.rows[..] {
+            view.nodes = nodes::of(scheduler, row);
+            view.meters = if view.nodes.is_empty() {
+                Vec::new()
+            } else {
+                nodes::meters(scheduler, row, &view.nodes, now)
+            };
+        }
+        view
+    }
+
+    /// Marks the pending jobs whose victims are still terminating.
+    fn mark_preemptors(&mut self) {
+        let terminating: Vec<JobId> = self
+            .rows
+            .iter()
+            .flat_map(|row| &row.holding)
+            .filter(|block| block.is_terminating())
+            .filter_map(|block| block.job)
+            .collect();
+        let awaits_victims =
+            |decision: &&Explanation| decision.victims.iter().any(|victim| terminating.contains(victim));
+        let preemptors: Vec<JobId> =
+            self.decisions.iter().filter(awaits_victims).map(|decision| decision.job).collect();
+        for block in self.rows.iter_mut().flat_map(|row| &mut row.pending) {
+            block.is_next = block.job.is_some_and(|job| preemptors.contains(&job));
+        }
+    }
+
+    /// What there is to say about a job: why it is pending, then the decisions that involved it.
+    ///
+    /// Without a job, this is what most needs explaining: an eviction in progress, the first pending job, or the last decision.
+    pub fn explanations(&self, job: Option<JobId>) -> Vec<&Explanation> {
+        let Some(job) = job else {
+            let mut waiting = self.rows.iter().flat_map(|row| row.holding.iter().chain(&row.pending));
+            let preemptor = waiting.clone().find(|block| block.is_next).and_then(|block| block.job);
+            let eviction = self.decisions.iter().find(|decision| Some(decision.job) == preemptor);
+            let pending = || waiting.find_map(|block| self.pending.get(&block.job?));
+            return eviction.or_else(pending).or(self.decisions.first()).into_iter().collect();
+        };
+        let involved =
+            self.decisions.iter().filter(|decision| decision.job == job || decision.victims.contains(&job));
+        self.pending.get(&job).into_iter().chain(involved).take(3).collect()
+    }
+}
