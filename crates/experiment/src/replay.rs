@@ -101,7 +101,7 @@ pub fn replay_under(
 }
 
 const fn is_by_pod(source: Option<&PodTrace>, policy: &Policy) -> bool {
-    source.is_some() && policy.discipline.binds_pods() || policy.discipline.is_per_pod()
+    source.is_some() && policy.discipline.is_kubernetes() || policy.discipline.is_per_pod()
 }
 
 /// The schedule as if each job had done all its waiting first, and then all its running.

@@ -66,14 +66,17 @@ pub use pods::{
 pub use policy::{Policy, UnknownPolicy};
 pub use policy_catalog::NamedPolicy;
 pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSettingError};
-pub use queue::{BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmOptions, SlurmParams};
+pub use queue::{
+    BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmOptions, SlurmParams, check_queues,
+};
 pub use reason::{LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage, TopologyProblem};
 pub use replay::{
-    Conditions, Forecast, Overrun, PartFault, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span,
-    StepwiseReplay, Stopped, abort_cause, replay, replay_until, replay_with_ledger,
+    Conditions, EvictionLoop, Forecast, Overrun, PartFault, Progress, ReplayError, ReplayOptions, Run,
+    Snapshot, Span, StepwiseReplay, Stopped, abort_cause, replay, replay_until, replay_with_ledger,
 };
 pub use request::Request;
 pub use scheduler::Scheduler;
 pub use settings::{PartError, SettingError, SettingNote, SlurmSettings};
+pub use switchyard_queues as queues;
 pub use usage::Usage;
 pub use work::{Throttle, Work};

@@ -59,6 +59,9 @@ impl Policy {
     /// Slurm with each of its topology plugins.
     pub const TOPOLOGY_NAMES: [&str; 2] = ["slurm-block", "slurm-tree"];
 
+    /// The Kubernetes schedulers that share a cluster among queues.
+    pub const QUEUE_NAMES: [&str; 4] = ["kueue", "volcano", "volcano-binpack", "kai"];
+
     /// The policies that a [`Scheduler`](crate::Scheduler) can run: [`Policy::NAMES`], [`Policy::KUBERNETES_NAMES`] and
     /// [`Policy::TOPOLOGY_NAMES`].
     pub fn all_names() -> impl Iterator<Item = &'static str> + Clone {
@@ -165,6 +168,8 @@ impl Policy {
             Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => params.longest_timer(),
             // It asks for no pass that changes nothing.
             Discipline::Kubernetes(_) => SimDuration::MAX,
+            // Kueue retries a job that can't be placed forever, with a backoff of an hour by default.
+            Discipline::Queues(_) => SimDuration::from_secs(86_400),
             _ => SimDuration::ZERO,
         };
         of_order.max(of_discipline).max(self.max_switch_wait())

@@ -1,6 +1,7 @@
 //! Every policy that has a name. To add one, add an entry here.
 
 use switchyard_kube::Profile;
+use switchyard_queues::Kind;
 
 use crate::{Discipline, Multifactor, Order, PlacementRule, PlanOn, PodOrder, Policy, SlurmParams};
 
@@ -88,6 +89,18 @@ static CATALOG: &[NamedPolicy] = &[
     slurm_with(&["slurm-tree"], PlacementRule::Tree,
         "Slurm with topology/tree: a job spans few leaf switches, and may wait for that with --switches.",
         "Slurm places each job under few leaf switches, but starts it even if it is scattered. With --switches, it waits a while for a compact placement."),
+    named(&["kueue", "K1"], || fifo(Discipline::Queues(Kind::Kueue)),
+        "Kueue 0.19 in front of kube-scheduler: jobs are admitted by quota, and then their pods are bound one by one.",
+        "Kueue admits a job when its queue has enough quota. kube-scheduler then has to find a node for each pod."),
+    named(&["volcano", "K2"], || fifo(Discipline::Queues(Kind::Volcano)),
+        "Volcano 1.15 with its stock configuration: gang scheduling that spreads pods.",
+        "Volcano binds all pods of a job together or not at all, and spreads them over the nodes."),
+    named(&["volcano-binpack", "K3"], || fifo(Discipline::Queues(Kind::VolcanoBinpack)),
+        "Volcano 1.15 with a binpack plugin that counts GPUs.",
+        "Like Volcano, but each pod goes to the node with the most GPUs in use."),
+    named(&["kai", "K4"], || fifo(Discipline::Queues(Kind::Kai)),
+        "KAI Scheduler 0.17 with default settings: gang scheduling with bin packing, consolidation and preemption.",
+        "KAI binds all pods of a job together and packs them. It moves or preempts jobs of low priority to make room."),
 ];
 
 const fn named(

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{JobId, JobSpec, SimTime};
+use switchyard_queues::{Admission, Decision, QueueScheduler};
 
 use crate::order::Ranker;
 use crate::pass::Pass;
@@ -11,7 +12,7 @@ use crate::pass::booked_backfill::BookedBackfill;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::queue_tracker::QueueTracker;
 use crate::pass::standstill::Standstill;
-use crate::queue::DisciplineState;
+use crate::queue::{DisciplineState, Quotas};
 use crate::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, Throttle, Usage, Work};
 
 /// Carries out a [`Policy`].
@@ -91,7 +92,9 @@ impl Scheduler {
         let (mut copy, cluster) = self.copy_with(cluster);
         (copy.explains, copy.forecasts) = (true, false);
         // A discipline that gave no reasons has kept none from its earlier passes.
-        copy.set_policy(self.policy.clone());
+        if self.discipline_state.quotas().is_none() {
+            copy.set_policy(self.policy.clone());
+        }
         copy.plan(&cluster, now)
     }
 
@@ -126,21 +129,52 @@ impl Scheduler {
         self.ranker.set_order(&policy.order);
         let before = std::mem::replace(&mut self.discipline_state, DisciplineState::new(&policy.discipline));
         before.bound_pods().for_each(|(job, pods)| self.restore_pods(job, pods));
+        let admissions = before.quotas().into_iter().flat_map(Quotas::admissions);
+        admissions.for_each(|(job, admission)| self.restore_admission(job, admission.clone()));
         self.room = FreeCapacity::for_policy(&policy);
         self.booked = BookedBackfill::default();
         self.queue_tracker.forget();
         self.policy = policy;
     }
 
-    /// The waiting jobs that hold something after the last pass, by number: under [Kubernetes](crate::Discipline::Kubernetes), those of
+    /// The waiting jobs that hold something after the last pass, by number: under [Kubernetes](crate::Discipline::Kubernetes) and Kueue, those of
     /// which some pods are bound. The [`Cluster`] counts their shares as free.
     pub fn bound_pods(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
         self.discipline_state.bound_pods()
     }
 
-    /// Takes over pods that another scheduler has bound. Only Kubernetes keeps them.
+    /// Takes over pods that another scheduler has bound. Only Kubernetes keeps them, and Kueue for jobs that it has admitted.
     pub fn restore_pods(&mut self, job: JobId, pods: &[BoundPod]) {
         self.discipline_state.restore_pods(job, pods);
+    }
+
+    /// The pending and running jobs that hold quota in Kueue after the last pass, by number.
+    pub fn admissions(&self) -> impl Iterator<Item = (JobId, &Admission)> {
+        self.discipline_state.quotas().into_iter().flat_map(Quotas::admissions)
+    }
+
+    /// Takes over quota that another scheduler has granted. Only Kueue keeps it.
+    pub fn restore_admission(&mut self, job: JobId, admission: Admission) {
+        if let DisciplineState::Quotas(quotas) = &mut self.discipline_state {
+            quotas.restore_admission(job, admission);
+        }
+    }
+
+    /// Kueue, Volcano or KAI after the last pass. `None` under other policies, before the first pass, or if the queues are invalid.
+    pub fn queue_scheduler(&self) -> Option<&QueueScheduler> {
+        self.discipline_state.quotas()?.scheduler()
+    }
+
+    /// What Kueue, Volcano or KAI decided in the last pass. The decisions have steps if this scheduler gives reasons.
+    pub fn decisions(&self) -> &[Decision] {
+        self.discipline_state.quotas().map_or(&[], Quotas::decisions)
+    }
+
+    /// The jobs that have been evicting each other in a loop since a job last arrived or finished.
+    ///
+    /// A real scheduler would go on like that. This one leaves the jobs as they are until something else happens.
+    pub fn eviction_loop(&self) -> Option<&[JobId]> {
+        self.discipline_state.quotas()?.eviction_loop()
     }
 
     /// What everyone has used, as far as the policy looks at that.

@@ -1,6 +1,7 @@
 //! The reasons for waiting in a few kinds, so that thousands of jobs can be told apart at a glance.
 
 use serde::{Deserialize, Serialize};
+use switchyard_scheduler::queues::StepKind;
 use switchyard_scheduler::{Reason, TopologyProblem};
 
 use super::Why;
@@ -43,6 +44,10 @@ impl Cause {
             | Reason::NotIdle { .. }
             | Reason::NamedResource { .. }
             | Reason::Licences { .. } => Cause::Busy,
+            Reason::Queued { kind: StepKind::NoQuota, .. } => Cause::Limit,
+            Reason::Queued { kind: StepKind::NoRoom, .. } => Cause::Busy,
+            Reason::Queued { .. } | Reason::EvictionLoop { .. } => Cause::Priority,
+            Reason::NoQueue { .. } => Cause::Never,
             Reason::Topology(problem) if problem.is_permanent() => Cause::Never,
             Reason::Topology(TopologyProblem::Fragmented { is_outage: true, .. }) => Cause::NodesAway,
             Reason::Topology(_)

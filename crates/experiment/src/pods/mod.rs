@@ -21,7 +21,7 @@ pub(crate) use schedule::{as_jobs, next_tick};
 /// The default of `terminationGracePeriodSeconds`.
 const GRACE: SimDuration = SimDuration::from_secs(30);
 
-/// The schedule of `trace`, or `None` if the discipline doesn't [bind pods](Discipline::binds_pods).
+/// The schedule of `trace`, or `None` if the discipline is neither kube-scheduler nor a first-fit baseline.
 pub fn replay(trace: &PodTrace, discipline: &Discipline) -> Option<PodSchedule> {
     Some(match *discipline {
         Discipline::KubeScheduler(profile) => drive(trace, kube::Independent::new(trace, profile)),

@@ -83,7 +83,10 @@ fn every_policy_does_all_the_work_and_overbooks_nothing() {
             replay(&fleet, &workload, pods, policy, ReplayOptions::default()).unwrap()
         };
         let work = run(&Policy::named("fcfs").unwrap(), None).ledger.completed;
-        for policy in NamedPolicy::all().map(NamedPolicy::policy).filter(|one| one.discipline.binds_pods()) {
+        for policy in NamedPolicy::all()
+            .map(NamedPolicy::policy)
+            .filter(|one| one.discipline.is_per_pod() || one.discipline.is_kubernetes())
+        {
             let (of_pods, of_jobs) = (run(&policy, Some(&trace)), run(&policy, None));
             let [one, other] = [&of_pods, &of_jobs].map(|run| run.trial(SlowdownRule::CLASSICAL).summary);
             assert_eq!(

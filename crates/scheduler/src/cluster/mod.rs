@@ -27,6 +27,7 @@ use switchyard_model::{
     Destination, Fleet, GpuSet, JobConstraints, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement,
     Resources, SimTime, Site,
 };
+use switchyard_queues::Queues;
 
 use crate::Request;
 use crate::limits::CapTable;
@@ -72,6 +73,9 @@ enum Place {
 pub struct Cluster {
     fleet: Arc<Fleet>,
     site: Arc<Site>,
+    queues: Arc<Queues>,
+    /// For the random choices of Kueue, Volcano and KAI.
+    seed: u64,
     /// The Unix time at which its clock stood at zero, if anybody knows.
     pub(crate) unix_start: Option<u64>,
     nodes: Vec<NodeState>,
@@ -129,6 +133,8 @@ impl Cluster {
             caps: CapTable::of(&site),
             fleet,
             site,
+            queues: Arc::default(),
+            seed: 0,
             unix_start: None,
             unavailable: 0,
             broken: Arc::default(),
@@ -140,6 +146,25 @@ impl Cluster {
             later: BTreeSet::new(),
             held: Holdings::default(),
         }
+    }
+
+    /// Replaces the queues of Kueue, Volcano and KAI. The next pass uses them, and jobs keep what they hold.
+    pub fn set_queues(&mut self, queues: Arc<Queues>) {
+        self.queues = queues;
+    }
+
+    /// The queues of Kueue, Volcano and KAI. Other policies ignore them.
+    pub const fn queues(&self) -> &Arc<Queues> {
+        &self.queues
+    }
+
+    /// Sets the seed from which Kueue, Volcano and KAI choose among equal nodes and victims. Call it before the first pass.
+    pub const fn set_seed(&mut self, seed: u64) {
+        self.seed = seed;
+    }
+
+    pub(crate) const fn seed(&self) -> u64 {
+        self.seed
     }
 
     /// Puts a job into the queue. One that can never run on this fleet is kept, and blocks no one. One without a time limit

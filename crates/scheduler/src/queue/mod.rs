@@ -1,4 +1,4 @@
-//! Queue disciplines: FCFS, EASY, conservative, Slurm, Kubernetes.
+//! Queue disciplines: FCFS, EASY, conservative, Slurm, Kubernetes, and the Kubernetes schedulers with quotas.
 //!
 //! The first job in the queue that doesn't fit is the *head*. Strictly, nobody passes it. Under EASY (Lifka 1995) others
 //! may, as long as the head still starts by its *shadow time*: when there is room for it if all jobs before it run to their
@@ -11,12 +11,14 @@ mod easy;
 mod kubernetes;
 mod names;
 mod per_pod;
+mod quotas;
 mod reserve;
 mod slurm;
 
 use serde::{Deserialize, Serialize};
 use switchyard_kube::Profile;
 use switchyard_model::{JobId, SimTime};
+use switchyard_queues::Kind;
 
 use crate::Cluster;
 use crate::pass::Pass;
@@ -24,10 +26,12 @@ use crate::pass::Pass;
 use conservative::Conservative;
 use easy::EasyBackfill;
 use kubernetes::Kubernetes;
+pub(crate) use quotas::Quotas;
 use slurm::Slurm;
 
 pub use kubernetes::BoundPod;
 pub use per_pod::{FirstFit, PodOrder};
+pub use quotas::check_queues;
 pub(crate) use reserve::reservation;
 pub use slurm::{ParamProblem, PlanOn, SlurmOptions, SlurmParams};
 pub(crate) use slurm::{Partitions, lenient, whole};
@@ -77,6 +81,9 @@ pub enum Discipline {
     /// A simple baseline for pods, each of which works [on its own](Discipline::is_per_pod).
     #[serde(skip_deserializing)]
     FirstFit(FirstFit),
+    /// Kueue, Volcano or KAI, on the [cluster's queues](Cluster::queues). A job starts once all its pods are bound. An evicted job
+    /// is requeued whole, at once and with its original submit time. Nobody has a reservation.
+    Queues(Kind),
 }
 
 impl Discipline {
@@ -99,6 +106,14 @@ impl Discipline {
     /// Whether it is [`Discipline::Kubernetes`].
     pub const fn is_kubernetes(&self) -> bool {
         matches!(self, Discipline::Kubernetes(_))
+    }
+
+    /// Which scheduler it is, if it is [`Discipline::Queues`].
+    pub const fn queue_kind(&self) -> Option<Kind> {
+        match self {
+            Discipline::Queues(kind) => Some(*kind),
+            _ => None,
+        }
     }
 
     /// Whether every eligible job has a reservation.
@@ -125,6 +140,7 @@ pub(crate) enum DisciplineState {
     Conservative(Box<Conservative>),
     Slurm(Box<Slurm>),
     Kubernetes(Box<Kubernetes>),
+    Quotas(Box<Quotas>),
 }
 
 impl DisciplineState {
@@ -145,6 +161,7 @@ impl DisciplineState {
             Discipline::Kubernetes(profile) | Discipline::KubeScheduler(profile) => {
                 DisciplineState::Kubernetes(Box::new(Kubernetes::new(*profile)))
             }
+            Discipline::Queues(kind) => DisciplineState::Quotas(Box::new(Quotas::new(*kind))),
         }
     }
 
@@ -170,6 +187,7 @@ impl DisciplineState {
             DisciplineState::Conservative(conservative) => conservative.run(pass, planned),
             DisciplineState::Slurm(slurm) => slurm.run(pass, planned),
             DisciplineState::Kubernetes(kubernetes) => kubernetes.run(pass),
+            DisciplineState::Quotas(quotas) => quotas.run(pass),
         }
     }
 
@@ -180,6 +198,7 @@ impl DisciplineState {
             DisciplineState::Conservative(conservative) => conservative.wake_at(cluster, now),
             DisciplineState::Slurm(slurm) => slurm.wake_at(cluster, now),
             DisciplineState::Kubernetes(kubernetes) => kubernetes.wake_at(),
+            DisciplineState::Quotas(quotas) => quotas.wake_at(),
         }
     }
 
@@ -187,12 +206,19 @@ impl DisciplineState {
     pub(crate) fn bound_pods(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
         let kubernetes =
             if let DisciplineState::Kubernetes(kubernetes) = self { Some(kubernetes) } else { None };
-        kubernetes.into_iter().flat_map(|kubernetes| kubernetes.bound_pods())
+        let of_kubernetes = kubernetes.into_iter().flat_map(|kubernetes| kubernetes.bound_pods());
+        of_kubernetes.chain(self.quotas().into_iter().flat_map(Quotas::bound_pods))
     }
 
     pub(crate) fn restore_pods(&mut self, job: JobId, pods: &[BoundPod]) {
-        if let DisciplineState::Kubernetes(kubernetes) = self {
-            kubernetes.restore(job, pods);
+        match self {
+            DisciplineState::Kubernetes(kubernetes) => kubernetes.restore(job, pods),
+            DisciplineState::Quotas(quotas) => quotas.restore_pods(job, pods),
+            _ => {}
         }
+    }
+
+    pub(crate) fn quotas(&self) -> Option<&Quotas> {
+        if let DisciplineState::Quotas(quotas) = self { Some(quotas) } else { None }
     }
 }

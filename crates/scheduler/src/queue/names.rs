@@ -1,5 +1,7 @@
 //! What people call the disciplines, and what each does in a sentence.
 
+use switchyard_queues::Kind;
+
 use super::{Discipline, SlurmParams};
 
 impl Discipline {
@@ -44,6 +46,7 @@ impl Discipline {
             Discipline::Kubernetes(_) => "kubernetes",
             Discipline::KubeScheduler(_) => "kube-scheduler",
             Discipline::FirstFit(_) => "pod-baseline",
+            Discipline::Queues(kind) => kind.policy_name(),
         }
     }
 
@@ -69,6 +72,12 @@ impl Discipline {
             }
             Discipline::Slurm(_) | Discipline::SlurmWith { .. } => {
                 "Slurm: a strict main scheduling pass at every event, plus periodic backfill cycles."
+            }
+            Discipline::Queues(Kind::Kueue) => {
+                "Kueue admits jobs by quota, and kube-scheduler binds their pods."
+            }
+            Discipline::Queues(_) => {
+                "Queues share the cluster by quota, and all pods of a job are bound together."
             }
             Discipline::FirstFit(_) => "Every five seconds, each pod is bound to the first node that fits.",
             Discipline::Kubernetes(_) | Discipline::KubeScheduler(_) => {

@@ -50,7 +50,7 @@ impl Discipline {
 
     /// Whether it schedules pods, and so has its own queue order and placement.
     pub const fn binds_pods(&self) -> bool {
-        self.is_per_pod() || self.is_kubernetes()
+        self.is_per_pod() || self.is_kubernetes() || self.queue_kind().is_some()
     }
 
     /// kube-scheduler's settings, if it has any.

@@ -25,6 +25,11 @@ impl Reason {
                 shortage.of_those()
             ),
             Reason::Topology(problem) => problem.evidence(),
+            Reason::Queued { detail, .. } => detail.to_string(),
+            Reason::NoQueue { .. } => "Each job goes to the queue with the name of its account.".to_owned(),
+            Reason::EvictionLoop { .. } => {
+                "A real scheduler would keep evicting. The simulation pauses the loop until a job arrives or finishes.".to_owned()
+            }
             Reason::Component { .. } => "Both are components of one heterogeneous job.".to_owned(),
             Reason::ScatteredDomains { most, .. } => {
                 format!("No domain has more than {} free.", Kind::Gpus.count((*most).into()))

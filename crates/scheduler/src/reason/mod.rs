@@ -10,6 +10,7 @@ mod topology;
 use std::sync::Arc;
 
 use switchyard_model::{DependencyKind, JobId, Outcome, Resources, SimDuration, SimTime};
+use switchyard_queues::StepKind;
 
 use crate::Request;
 use crate::limits::{Excess, LimitScope};
@@ -234,6 +235,28 @@ pub enum Reason {
     Component {
         /// A component that can't start now.
         other: JobId,
+    },
+    /// Kueue, Volcano or KAI has decided that it stays pending. This is the last step of that decision.
+    #[non_exhaustive]
+    Queued {
+        /// [`StepKind::NoQuota`], [`StepKind::NoRoom`] or [`StepKind::Wait`].
+        kind: StepKind,
+        /// A short sentence.
+        text: Arc<str>,
+        /// A sentence with the reason or the numbers.
+        detail: Arc<str>,
+    },
+    /// Its account has no queue, or the queues are invalid.
+    #[non_exhaustive]
+    NoQueue {
+        /// What is wrong, in a sentence.
+        problem: Arc<str>,
+    },
+    /// It is one of several jobs that keep evicting each other.
+    #[non_exhaustive]
+    EvictionLoop {
+        /// All jobs in the loop.
+        jobs: Arc<[JobId]>,
     },
 }
 

@@ -2,6 +2,8 @@
 
 use switchyard_model::DependencyKind;
 
+use switchyard_queues::StepKind;
+
 use super::sentence::amount;
 use super::{PassingBy, Reason, ReservationProblem};
 use crate::amount::counted;
@@ -62,6 +64,17 @@ impl Reason {
                 )
             }
             Reason::Topology(problem) => problem.remedy(),
+            Reason::Queued { kind: StepKind::NoQuota, .. } => {
+                "Jobs that hold quota have to finish, or its queue needs a larger share.".to_owned()
+            }
+            Reason::Queued { kind: StepKind::NoRoom, .. } => {
+                "Running jobs have to finish so that all its pods fit. Nothing is reserved for it.".to_owned()
+            }
+            Reason::Queued { .. } => "The scheduler will try it again.".to_owned(),
+            Reason::NoQueue { .. } => "Correct the queues, or submit it to an account that has one.".to_owned(),
+            Reason::EvictionLoop { .. } => {
+                "One of the jobs has to finish, or the quotas or preemption settings have to change.".to_owned()
+            }
             Reason::Component { other } => format!("Job {other} has to be able to start too."),
             Reason::Held => "An operator has to release it.".to_owned(),
             Reason::BeginTime { at, .. } => format!("It becomes eligible at {at}."),

@@ -79,6 +79,8 @@ impl fmt::Display for Reason {
                 write!(f, "Partially scheduled: {bound} of {pods} pods {} {held}.", verb(*bound, "hold"))
             }
             Reason::Topology(problem) => problem.fmt(f),
+            Reason::Queued { text, .. } | Reason::NoQueue { problem: text } => f.write_str(text),
+            Reason::EvictionLoop { jobs } => f.write_str(&crate::EvictionLoop::sentence(jobs)),
             Reason::Component { other } => write!(f, "Fits, but has to start together with job {other}."),
             Reason::Held => f.write_str("Held by an operator."),
             Reason::BeginTime { at, requeued: false } => write!(f, "Not eligible to start until {at}."),

@@ -1,5 +1,7 @@
 //! What Slurm's `squeue` shows for each reason.
 
+use switchyard_queues::StepKind;
+
 use super::{LimitOf, Reason, ReservationProblem};
 use crate::limits::{LimitScope, Limited};
 
@@ -15,6 +17,10 @@ impl Reason {
             | Reason::PodsPending { .. }
             | Reason::Component { .. }
             | Reason::TooSpread { .. } => "Resources",
+            Reason::Queued { kind: StepKind::NoQuota, .. } => "AssocGrpGRES",
+            Reason::Queued { kind: StepKind::NoRoom, .. } => "Resources",
+            Reason::Queued { .. } | Reason::EvictionLoop { .. } => "Priority",
+            Reason::NoQueue { .. } => "InvalidAccount",
             Reason::Topology(problem) => problem.slurm_code(),
             Reason::Licences { .. } => "Licenses",
             Reason::WouldDelayReservation { .. } | Reason::BehindHead { .. } => "Priority",

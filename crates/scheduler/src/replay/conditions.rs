@@ -1,9 +1,11 @@
 //! The hardware and failures that a replay runs under, and why such a replay may stop early.
 
 use std::fmt;
+use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Health, Part, Profiles};
 use switchyard_model::{JobId, Reliability, SimDuration, SimTime};
+use switchyard_queues::Queues;
 
 /// What decides how fast jobs run and when they are interrupted. By default, jobs keep their runtimes and nothing fails.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -15,16 +17,18 @@ pub struct Conditions {
     pub profiles: Profiles,
     /// Node failures, spares and checkpoints.
     pub reliability: Reliability,
-    /// Decides which nodes fail, and when.
+    /// Decides which nodes fail and when, and the random choices of Kueue, Volcano and KAI.
     pub seed: u64,
     /// Faults and repairs of individual parts of `hardware`. Those at the same moment apply in this order.
     pub part_faults: Vec<PartFault>,
     /// When to stop the replay, even if jobs are left.
     pub until: Option<SimTime>,
+    /// The queues of Kueue, Volcano and KAI.
+    pub queues: Arc<Queues>,
 }
 
 impl Conditions {
-    /// Whether a replay under these conditions has the same schedule as one without.
+    /// Whether a replay under these conditions has the same schedule as one without, given the same queues.
     pub fn is_off(&self) -> bool {
         self.hardware.is_none()
             && self.reliability.is_off()

@@ -12,7 +12,7 @@ use switchyard_model::{
 use super::environment::Environment;
 use super::ledger::Unused;
 use super::overrun::Planned;
-use super::{ReplayError, ReplayOptions, Run, Span};
+use super::{EvictionLoop, ReplayError, ReplayOptions, Run, Span};
 use crate::cluster::HELD;
 use crate::{Charge, Cluster, ClusterError, Plan, Policy, Preemption, Scheduler, Start};
 
@@ -61,6 +61,7 @@ pub(super) struct Driver {
     pub(super) unused: Unused,
     /// Only in a replay under conditions.
     pub(super) environment: Option<Box<Environment>>,
+    pub(super) eviction_loops: Vec<EvictionLoop>,
 }
 
 impl Driver {
@@ -112,6 +113,7 @@ impl Driver {
             first_pass: None,
             unused: Unused::default(),
             environment: None,
+            eviction_loops: Vec::new(),
         }
     }
 
@@ -214,6 +216,7 @@ impl Driver {
     /// One scheduling pass. Whether it freed nodes at once, so that another is due.
     fn pass(&mut self) -> Result<bool, ReplayError> {
         let plan = self.scheduler.plan(&self.cluster, self.now);
+        self.note_eviction_loop();
         if self.scheduler.explains() {
             self.last = Some((self.now, plan.clone()));
         }
@@ -382,6 +385,9 @@ impl Driver {
             planned.checkpoint = saved;
             planned.time_used += rules.checkpoint.of(preempted_at.unwrap_or(now).since(start));
         }
+        if self.policy().discipline.queue_kind().is_some() {
+            return self.requeue_evicted(job);
+        }
         // A requeued job counts as submitted now; in the second in which it came, a second later.
         let submitted = match self.cluster.running_job(job) {
             Some(running) if running.submitted == now => now + SECOND,
@@ -398,8 +404,11 @@ impl Driver {
     pub(super) fn finish(mut self) -> Run {
         self.wind_up();
         let last = self.spans.iter().map(|span| span.end).max().unwrap_or_default();
-        let mut waiting =
-            Scheduler::new(self.policy().clone()).plan(&self.cluster, last.max(self.now)).waiting;
+        let mut waiting = match self.policy().discipline.queue_kind() {
+            // A new scheduler wouldn't know which jobs hold quota.
+            Some(_) => self.scheduler.explain(&self.cluster, self.now).waiting,
+            None => Scheduler::new(self.policy().clone()).plan(&self.cluster, last.max(self.now)).waiting,
+        };
         if self.stopped().is_some() {
             waiting
                 .retain(|waiting| self.cluster.pending_job(waiting.job).is_some_and(|job| job.attempt == 1));

@@ -75,7 +75,8 @@ impl Driver {
         jobs: &[Job],
         conditions: &Conditions,
     ) -> Result<(), ReplayError> {
-        let Conditions { hardware, profiles, reliability, seed, part_faults, until } = conditions;
+        let Conditions { hardware, profiles, reliability, seed, part_faults, until, queues } = conditions;
+        self.set_queues(Arc::clone(queues), *seed)?;
         let fleet = Arc::clone(self.cluster.fleet());
         let nodes = fleet.nodes().len() as u32;
         reliability.validate(nodes)?;

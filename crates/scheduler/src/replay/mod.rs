@@ -11,6 +11,7 @@ mod forecast;
 mod hand_over;
 mod ledger;
 mod overrun;
+mod queues;
 mod resume;
 mod run;
 mod snapshot;
@@ -22,6 +23,7 @@ use std::sync::Arc;
 
 use switchyard_fabric::{HardwareError, PartError};
 use switchyard_model::{Fleet, Job, JobId, ReliabilityError, SimTime, Site};
+use switchyard_queues::QueueError;
 use thiserror::Error;
 
 use crate::metrics::UsageLedger;
@@ -32,6 +34,7 @@ use driver::Driver;
 pub use environment::abort_cause;
 pub use forecast::Forecast;
 pub use overrun::Overrun;
+pub use queues::EvictionLoop;
 pub use run::{Run, Span};
 pub use snapshot::Snapshot;
 pub use stepwise::StepwiseReplay;
@@ -101,6 +104,9 @@ pub enum ReplayError {
     /// There are faults of parts, but no hardware that has parts.
     #[error("faults in individual parts require a hardware description")]
     PartFaultsWithoutHardware,
+    /// The queues are invalid, or a job's account has none.
+    #[error(transparent)]
+    Queues(#[from] QueueError),
 }
 
 /// Runs `jobs` on `fleet` under `policy` until all that can run have ended.

@@ -4,8 +4,11 @@ use std::fmt;
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, InitialState, Job, JobId, Rate, SimTime};
+use switchyard_queues::{QueueScheduler, Queues};
 
-use super::{Conditions, Driver, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, Stopped};
+use super::{
+    Conditions, Driver, EvictionLoop, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, Stopped,
+};
 use crate::{Cluster, Plan, Policy, Throttle, Work};
 
 /// After so many starts the progress is told.
@@ -50,6 +53,24 @@ impl<'a> StepwiseReplay<'a> {
         let mut replay = Self::new(fleet, jobs, policy, options)?;
         replay.driver.set_conditions(jobs, conditions)?;
         Ok(replay)
+    }
+
+    /// Sets the queues of Kueue, Volcano and KAI, and the seed of their random choices. Other policies ignore both.
+    ///
+    /// # Errors
+    /// When the queues are invalid, or a job's account has no queue.
+    pub fn set_queues(&mut self, queues: Arc<Queues>, seed: u64) -> Result<(), ReplayError> {
+        self.driver.set_queues(queues, seed)
+    }
+
+    /// Kueue, Volcano or KAI at this moment, if that is the policy.
+    pub fn queue_scheduler(&self) -> Option<&QueueScheduler> {
+        self.driver.scheduler.queue_scheduler()
+    }
+
+    /// Each set of jobs that has evicted each other in a loop so far.
+    pub fn eviction_loops(&self) -> &[EvictionLoop] {
+        &self.driver.eviction_loops
     }
 
     /// Why a replay [`under`](Self::under) conditions has ended before its jobs did, if it has.

@@ -4,7 +4,7 @@
 //! before the scheduler. No pass is asked for the attempts that fail: the next pass makes up for them, on the cluster as it was.
 
 mod named;
-mod pods;
+pub(super) mod pods;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -219,7 +219,7 @@ impl Kubernetes {
     fn explain(&self, gangs: &Gangs, pass: &mut Pass<'_>) {
         let cluster = pass.cluster;
         let jobs: Vec<&Pending> = cluster.pending().collect();
-        let priorities: Vec<i32> = jobs.iter().map(|job| pods::priority(job, cluster)).collect();
+        let priorities: Vec<i32> = jobs.iter().map(|job| pods::priority(&job.spec, cluster)).collect();
         let mut messages: Vec<(Resources, u32, Option<Arc<str>>)> = Vec::new();
         let mut order: Vec<usize> = (0..jobs.len()).collect();
         order.sort_by_key(|place| std::cmp::Reverse(priorities[*place]));
@@ -251,15 +251,8 @@ impl Kubernetes {
 impl Admitted {
     /// Pods that were bound stay so, unless their node is out of service or their GPUs are gone.
     fn create_pods(&mut self, job: &Pending, gangs: &mut Gangs, cluster: &Cluster, now: SimTime) {
-        let is_usable = |BoundPod { share, .. }: &BoundPod| {
-            cluster.node(share.node).is_some_and(|node| {
-                node.available
-                    && node.free.covers(&share.resources())
-                    && share.gpus.minus(node.free_gpus).is_empty()
-            })
-        };
         let mut before = std::mem::take(&mut self.bound);
-        before.retain(is_usable);
+        before.retain(|pod| pod.is_usable(cluster));
         (self.attempt, self.sizes) = (job.attempt, pods::sizes(job));
         let mut pods = Vec::new();
         for equal in self.sizes.chunk_by(|one, next| one == next) {
@@ -275,7 +268,7 @@ impl Admitted {
 }
 
 /// What holds a job back beside room.
-fn gate(job: &Pending, pass: &mut Pass<'_>) -> Option<PassOutcome> {
+pub(super) fn gate(job: &Pending, pass: &mut Pass<'_>) -> Option<PassOutcome> {
     let lacks_licences = !job.licences().is_empty() && !pass.licences().covers(job.licences());
     pass.out_of_the_plan(job).or(lacks_licences.then_some(PassOutcome::NoRoom))
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_kube::{Node, PodSpec, pod_sizes};
-use switchyard_model::{NodeShare, Placement, Resources, SimTime};
+use switchyard_model::{JobSpec, NodeShare, Placement, Resources, SimTime};
 
 use super::named;
 use crate::cluster::without;
@@ -19,20 +19,31 @@ pub struct BoundPod {
     pub since: SimTime,
 }
 
+impl BoundPod {
+    /// Whether its node is still in service and has its share free.
+    pub(crate) fn is_usable(&self, cluster: &Cluster) -> bool {
+        cluster.node(self.share.node).is_some_and(|node| {
+            node.available
+                && node.free.covers(&self.share.resources())
+                && self.share.gpus.minus(node.free_gpus).is_empty()
+        })
+    }
+}
+
 /// What each pod of a job requests.
-pub(super) fn sizes(job: &Pending) -> Vec<Resources> {
+pub(crate) fn sizes(job: &Pending) -> Vec<Resources> {
     pod_sizes(job.spec.shape, &job.machines.kinds).collect()
 }
 
 /// The job's quality of service is its priority class.
-pub(super) fn priority(job: &Pending, cluster: &Cluster) -> i32 {
-    let own = cluster.site().qos.iter().find(|qos| Some(&qos.name) == job.spec.terms.qos.as_ref());
-    own.map_or(job.spec.qos.0.into(), |qos| qos.priority.try_into().unwrap_or(i32::MAX))
+pub(crate) fn priority(job: &JobSpec, cluster: &Cluster) -> i32 {
+    let own = cluster.site().qos.iter().find(|qos| Some(&qos.name) == job.terms.qos.as_ref());
+    own.map_or(job.qos.0.into(), |qos| qos.priority.try_into().unwrap_or(i32::MAX))
 }
 
 pub(super) fn spec(job: &Pending, size: Resources, cluster: &Cluster) -> Arc<PodSpec> {
     let only_nodes = job.machines.only.as_ref().map(|only| only.iter().map(|node| node.0).collect());
-    Arc::new(PodSpec { priority: priority(job, cluster), only_nodes, ..named::pod(size, job.named()) })
+    Arc::new(PodSpec { priority: priority(&job.spec, cluster), only_nodes, ..named::pod(size, job.named()) })
 }
 
 /// A node that is out of service counts as cordoned, and broken GPUs are not allocatable.
@@ -42,7 +53,7 @@ pub(super) fn node(cluster: &Cluster, node: &switchyard_model::Node) -> Node {
 }
 
 /// Pods on one node make one share.
-pub(super) fn placement(pods: &[BoundPod]) -> Placement {
+pub(crate) fn placement(pods: &[BoundPod]) -> Placement {
     let mut shares: Vec<NodeShare> = Vec::new();
     for BoundPod { share, .. } in pods {
         match shares.binary_search_by_key(&share.node, |other| other.node) {

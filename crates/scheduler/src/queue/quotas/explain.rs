@@ -1,0 +1,78 @@
+//! Turns the scheduler's own steps into the reasons why jobs are pending.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{JobId, SimTime};
+use switchyard_queues::{QueueError, Step, StepKind};
+
+use super::State;
+use crate::pass::Pass;
+use crate::queue::kubernetes::{gate, pods};
+use crate::{Pending, Reason};
+
+impl State {
+    /// Gives every pending job a reason, by priority and then by arrival.
+    pub(super) fn explain(&mut self, pass: &mut Pass<'_>) {
+        let cluster = pass.cluster;
+        let mut jobs: Vec<&Pending> =
+            cluster.pending().filter(|job| !self.starting.contains(&job.spec.id)).collect();
+        if jobs.is_empty() {
+            return;
+        }
+        jobs.sort_by_key(|job| Reverse(pods::priority(&job.spec, cluster)));
+        let reasons = self.reasons.take().unwrap_or_else(|| Arc::new(self.find_reasons(pass.now)));
+        for job in jobs {
+            let id = job.spec.id;
+            if let Some(outcome) = gate(job, pass) {
+                pass.note(job, outcome);
+            } else if !self.scheduler.has_queue(&job.spec.account) {
+                let text = format!("There is no queue named \"{}\".", job.spec.account);
+                pass.note_reason(job, Reason::NoQueue { problem: text.into() });
+            } else if let Some(jobs) = self.loops.found().filter(|jobs| jobs.contains(&id)) {
+                pass.note_reason(job, Reason::EvictionLoop { jobs: jobs.into() });
+            } else {
+                pass.note_reason(job, reasons.get(&id).cloned().unwrap_or_else(next_cycle));
+            }
+        }
+        self.reasons = Some(reasons);
+    }
+
+    fn find_reasons(&self, now: SimTime) -> BTreeMap<JobId, Reason> {
+        // Explaining must not change the choices that follow, so it draws from a copy.
+        let steps = self.scheduler.explain_pending(now, &mut self.draws.clone());
+        steps.into_iter().filter_map(|(job, mut steps)| Some((job, self.reason(job, steps.pop()?)))).collect()
+    }
+
+    fn reason(&self, id: JobId, last: Step) -> Reason {
+        match (self.bound.get(&id), self.scheduler.job(id), last.kind) {
+            (Some(bound), Some(job), _) => Reason::PodsPending {
+                pods: job.pods.len() as u32,
+                bound: bound.len() as u32,
+                held: pods::placement(bound).total(),
+                message: Some(last.detail.into()),
+            },
+            (.., StepKind::NoQuota | StepKind::NoRoom | StepKind::Wait) => {
+                Reason::Queued { kind: last.kind, text: last.text.into(), detail: last.detail.into() }
+            }
+            _ => next_cycle(),
+        }
+    }
+}
+
+fn next_cycle() -> Reason {
+    Reason::Queued {
+        kind: StepKind::Wait,
+        text: "It is waiting for the next scheduling cycle.".into(),
+        detail: "The cluster has changed since the scheduler last tried it.".into(),
+    }
+}
+
+/// Nothing can be scheduled while the queues are invalid.
+pub(super) fn invalid_queues(error: &QueueError, pass: &mut Pass<'_>) {
+    let problem: Arc<str> = error.to_string().into();
+    for job in pass.cluster.pending() {
+        pass.note_reason(job, Reason::NoQueue { problem: Arc::clone(&problem) });
+    }
+}

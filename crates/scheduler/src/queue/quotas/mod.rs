@@ -1,0 +1,367 @@
+//! Kueue, Volcano and KAI as a discipline. The decisions are those of [`QueueScheduler`].
+//!
+//! It sees a job only while nothing but quota and room holds the job back. A job starts once all its pods are bound, and losing
+//! one pod requeues the whole job. Cycles take no simulated time, so a pass repeats them until nothing more is decided.
+
+mod cycle;
+mod explain;
+mod jobs;
+mod loops;
+mod nodes;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, GpuSet, JobId, NodeId, SimDuration, SimTime, Stream, stream};
+use switchyard_queues::{Admission, Decision, Kind, PodKey, QueueError, QueueScheduler, Queues};
+
+use super::BoundPod;
+use super::kubernetes::{gate, pods};
+use crate::pass::Pass;
+use crate::{Pending, Reason};
+use loops::LoopDetector;
+
+/// When a pass has to leave work for the next one, that one comes this much later. It is Volcano's and KAI's default period.
+const CYCLE_PERIOD: SimDuration = SimDuration::from_secs(1);
+
+/// A scheduler without jobs on the nodes of `fleet`, as the policy for `kind` would set it up.
+///
+/// # Errors
+/// If the queues are invalid.
+pub fn check_queues(kind: Kind, queues: &Queues, fleet: &Fleet) -> Result<QueueScheduler, QueueError> {
+    QueueScheduler::new(kind, queues, nodes::labeled(fleet, queues), SimTime::ZERO)
+}
+
+/// Kueue, Volcano or KAI, and what it takes to rebuild it.
+#[derive(Clone, Debug)]
+pub(crate) struct Quotas {
+    kind: Kind,
+    /// `None` until the first pass.
+    state: Option<Result<State, QueueError>>,
+    /// The queues and broken GPUs that `state` was built for.
+    queues: Arc<Queues>,
+    broken: Arc<BTreeMap<NodeId, GpuSet>>,
+    /// What the next pass takes over from another scheduler.
+    restored: Holdings,
+}
+
+/// The quota and nodes that jobs hold, as far as the [`Cluster`](crate::Cluster) doesn't know them.
+#[derive(Clone, Debug, Default)]
+struct Holdings {
+    admissions: BTreeMap<JobId, Admission>,
+    pods: BTreeMap<JobId, Vec<BoundPod>>,
+}
+
+#[derive(Clone, Debug)]
+struct State {
+    scheduler: QueueScheduler,
+    draws: Stream,
+    /// The bound pods of jobs that haven't started, in the order in which they were bound.
+    bound: BTreeMap<JobId, Vec<BoundPod>>,
+    /// The jobs that the last pass decided to start.
+    starting: BTreeSet<JobId>,
+    /// Running jobs that were evicted, and whose pods are terminating.
+    evicted: BTreeSet<JobId>,
+    /// Pending jobs that every pass has to check, because they are held back or could be.
+    watched: BTreeSet<JobId>,
+    /// Whether the scheduler has been told something since its last cycle.
+    has_news: bool,
+    next_cycle: Option<SimTime>,
+    loops: LoopDetector,
+    decisions: Vec<Decision>,
+    /// Why jobs are pending, if that is known since the last cycle.
+    reasons: Option<Arc<BTreeMap<JobId, Reason>>>,
+}
+
+impl Quotas {
+    pub(crate) fn new(kind: Kind) -> Self {
+        let (queues, broken, restored) = Default::default();
+        Quotas { kind, state: None, queues, broken, restored }
+    }
+
+    fn state(&self) -> Option<&State> {
+        self.state.as_ref()?.as_ref().ok()
+    }
+
+    pub(crate) fn scheduler(&self) -> Option<&QueueScheduler> {
+        self.state().map(|state| &state.scheduler)
+    }
+
+    pub(crate) fn decisions(&self) -> &[Decision] {
+        self.state().map_or(&[], |state| &state.decisions)
+    }
+
+    pub(crate) fn eviction_loop(&self) -> Option<&[JobId]> {
+        self.state()?.loops.found()
+    }
+
+    pub(crate) fn wake_at(&self) -> Option<SimTime> {
+        self.state()?.next_cycle
+    }
+
+    pub(crate) fn bound_pods(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
+        let own = self.state().into_iter();
+        let own = own.flat_map(|state| state.bound.iter().filter(|(job, _)| !state.starting.contains(job)));
+        own.chain(&self.restored.pods).map(|(job, pods)| (*job, &pods[..]))
+    }
+
+    pub(crate) fn admissions(&self) -> impl Iterator<Item = (JobId, &Admission)> {
+        let jobs = self.scheduler().into_iter().flat_map(QueueScheduler::jobs);
+        let own = jobs.filter_map(|job| Some((job.id, job.admission.as_ref()?)));
+        own.chain(self.restored.admissions.iter().map(|(job, admission)| (*job, admission)))
+    }
+
+    pub(crate) fn restore_pods(&mut self, job: JobId, pods: &[BoundPod]) {
+        self.dismantle();
+        self.restored.pods.insert(job, pods.to_vec());
+    }
+
+    pub(crate) fn restore_admission(&mut self, job: JobId, admission: Admission) {
+        if self.kind == Kind::Kueue {
+            self.dismantle();
+            self.restored.admissions.insert(job, admission);
+        }
+    }
+
+    /// Keeps only what jobs hold, so that the next pass builds a new scheduler.
+    fn dismantle(&mut self) {
+        if let Some(Ok(state)) = self.state.take() {
+            let admitted = state.scheduler.jobs().filter_map(|job| Some((job.id, job.admission.clone()?)));
+            self.restored = Holdings { admissions: admitted.collect(), pods: state.bound };
+        }
+    }
+
+    pub(crate) fn run(&mut self, pass: &mut Pass<'_>) {
+        let cluster = pass.cluster;
+        let is_same = !pass.changes.anew
+            && (Arc::ptr_eq(&self.queues, cluster.queues()) || self.queues == *cluster.queues())
+            && self.broken == *cluster.all_broken();
+        let is_current = match &mut self.state {
+            Some(Ok(state)) => is_same && state.follow(pass),
+            Some(Err(_)) => is_same,
+            None => false,
+        };
+        if !is_current {
+            self.dismantle();
+            self.state = Some(State::build(self.kind, std::mem::take(&mut self.restored), pass));
+        }
+        (self.queues, self.broken) = (Arc::clone(cluster.queues()), Arc::clone(cluster.all_broken()));
+        match &mut self.state {
+            Some(Ok(state)) => state.run(pass),
+            Some(Err(error)) if pass.explains => explain::invalid_queues(error, pass),
+            _ => {}
+        }
+    }
+}
+
+impl State {
+    /// A scheduler that has just been started. It knows what jobs hold, but not what it has tried before.
+    fn build(kind: Kind, mut held: Holdings, pass: &mut Pass<'_>) -> Result<State, QueueError> {
+        let (cluster, now) = (pass.cluster, pass.now);
+        let mut nodes = nodes::labeled(cluster.fleet(), cluster.queues());
+        (0..).map(NodeId).zip(&mut nodes).for_each(|(id, node)| nodes::update(node, id, cluster));
+        let mut state = State {
+            scheduler: QueueScheduler::new(kind, cluster.queues(), nodes, now)?,
+            draws: stream(cluster.seed(), "queue scheduler"),
+            bound: BTreeMap::new(),
+            starting: BTreeSet::new(),
+            evicted: BTreeSet::new(),
+            watched: cluster.pending().map(|job| job.spec.id).collect(),
+            has_news: true,
+            next_cycle: None,
+            loops: LoopDetector::default(),
+            decisions: Vec::new(),
+            reasons: None,
+        };
+        for running in cluster.running() {
+            let id = running.spec.id;
+            let mut job = jobs::running(running, kind, cluster);
+            job.admission = held.admissions.remove(&id).map(|admission| jobs::fitted(admission, &job));
+            if jobs::is_leaving(running) {
+                job.pods.iter_mut().for_each(|pod| pod.is_terminating = true);
+                state.evicted.insert(id);
+            }
+            if !state.scheduler.has_queue(&job.queue) {
+                state.adopt(&mut job);
+            }
+            state.scheduler.add_job(job, now)?;
+        }
+        for pending in cluster.pending() {
+            let id = pending.spec.id;
+            let (admission, pods) = (held.admissions.remove(&id), held.pods.remove(&id));
+            if (admission.is_some() || pods.is_some()) && gate(pending, pass).is_none() {
+                state.add(pending, admission, pods.unwrap_or_default(), pass);
+            }
+        }
+        Ok(state)
+    }
+
+    /// A running job whose queue is gone still occupies its nodes, so it is counted toward the last queue.
+    fn adopt(&self, job: &mut switchyard_queues::Job) {
+        let mut queues = self.scheduler.status().into_iter();
+        if let Some(queue) = queues.rfind(|queue| queue.is_leaf && self.scheduler.has_queue(&queue.name)) {
+            (job.queue, job.admission) = (queue.name, None);
+        }
+    }
+
+    /// Tells the scheduler what has happened since the last pass. Returns `false` if it has to be rebuilt instead.
+    fn follow(&mut self, pass: &Pass<'_>) -> bool {
+        let (cluster, changes, now) = (pass.cluster, pass.changes, pass.now);
+        let mut is_expected = true;
+        for job in &changes.started {
+            is_expected &= self.starting.remove(job);
+            self.bound.remove(job);
+            self.watched.remove(job);
+        }
+        for &id in changes.ended.iter().chain(&changes.withdrawn) {
+            let has_run = self.starting.remove(&id) || self.scheduler.job(id).is_some_and(jobs::is_bound);
+            let pending = cluster.pending_job(id);
+            if let (true, Some(job)) = (self.evicted.remove(&id), pending) {
+                // The pods of a job that was running when the scheduler was built are only inferred from its placement.
+                if self
+                    .scheduler
+                    .job(id)
+                    .is_some_and(|known| jobs::has_same_pods(known, job, self.scheduler.kind(), pass))
+                {
+                    self.recreate_pods(id, now);
+                } else {
+                    self.remove(id, now);
+                }
+            } else if has_run || pending.is_none() {
+                self.remove(id, now);
+                self.watched.remove(&id);
+                self.loops.reset();
+            }
+        }
+        for key in &changes.arrived {
+            self.watched.insert(key.job);
+        }
+        if changes.nodes {
+            self.follow_nodes(pass);
+        }
+        is_expected && self.evicted.iter().all(|&id| cluster.running_job(id).is_some_and(jobs::is_leaving))
+    }
+
+    fn follow_nodes(&mut self, pass: &Pass<'_>) {
+        let (cluster, now) = (pass.cluster, pass.now);
+        for id in cluster.fleet().nodes().iter().map(|node| node.id) {
+            let known = self.scheduler.node(id.0);
+            if let Some(mut node) =
+                known.filter(|node| node.unschedulable == cluster.is_available(id)).cloned()
+            {
+                nodes::update(&mut node, id, cluster);
+                self.scheduler.set_node(id.0, node, now);
+            }
+        }
+        let is_lost = |node: u32| !cluster.is_available(NodeId(node));
+        for pending in cluster.pending() {
+            let id = pending.spec.id;
+            self.watched.insert(id);
+            let Some(job) = self.scheduler.job(id) else { continue };
+            let bound = job.pods.iter().filter_map(|pod| Some(pod.bound.as_ref()?.node));
+            let assigned = job.admission.iter().flat_map(|admission| admission.nodes.iter().copied());
+            if bound.chain(assigned).any(is_lost) {
+                let (admission, pods) = (job.admission.clone(), self.bound.remove(&id));
+                self.add(pending, admission, pods.unwrap_or_default(), pass);
+            }
+        }
+        self.has_news = true;
+        self.loops.reset();
+    }
+
+    fn run(&mut self, pass: &mut Pass<'_>) {
+        self.scheduler.set_explains(pass.explains);
+        self.decisions.clear();
+        self.starting.clear();
+        self.check_watched(pass);
+        if self.has_news || self.next_cycle.is_some_and(|at| at <= pass.now) {
+            self.run_cycles(pass);
+        }
+        self.start_complete(pass);
+        if pass.explains {
+            self.explain(pass);
+        }
+    }
+
+    /// Adds the jobs that may be scheduled, and removes those that no longer may.
+    fn check_watched(&mut self, pass: &mut Pass<'_>) {
+        let cluster = pass.cluster;
+        let mut jobs: Vec<&Pending> = self.watched.iter().filter_map(|&id| cluster.pending_job(id)).collect();
+        jobs.sort_by_key(|job| (job.submitted, job.spec.id));
+        self.watched.clear();
+        for job in jobs {
+            let id = job.spec.id;
+            let is_held = gate(job, pass).is_some() || !self.scheduler.has_queue(&job.spec.account);
+            match self.scheduler.job(id) {
+                Some(_) if is_held => self.remove(id, pass.now),
+                None if !is_held => {
+                    self.add(job, None, Vec::new(), pass);
+                    self.loops.reset();
+                }
+                Some(known) if !self.bound.contains_key(&id) && jobs::has_other_nodes(known, job, pass) => {
+                    self.add(job, known.admission.clone(), Vec::new(), pass);
+                }
+                _ => {}
+            }
+            if is_held || job.rules.is_some() {
+                self.watched.insert(id);
+            }
+        }
+    }
+
+    /// Adds or replaces a pending job. It keeps what it holds, as far as its nodes are still usable.
+    fn add(&mut self, pending: &Pending, admission: Option<Admission>, held: Vec<BoundPod>, pass: &Pass<'_>) {
+        let (cluster, id) = (pass.cluster, pending.spec.id);
+        let mut job = jobs::pending(pending, self.scheduler.kind(), pass);
+        let is_usable = |admission: &Admission| {
+            admission.pods as usize == job.pods.len()
+                && admission.nodes.iter().all(|&node| cluster.is_available(NodeId(node)))
+        };
+        job.admission = admission.filter(is_usable);
+        // Volcano and KAI bind a gang all at once, and Kueue lets only an admitted job have pods.
+        let kept =
+            if job.admission.is_some() { jobs::rebind(&mut job, pending, held, cluster) } else { Vec::new() };
+        if self.scheduler.add_job(job, pass.now).is_ok() && !kept.is_empty() {
+            self.bound.insert(id, kept);
+        }
+        self.has_news = true;
+    }
+
+    fn remove(&mut self, job: JobId, now: SimTime) {
+        self.has_news |= self.scheduler.job(job).is_some();
+        self.scheduler.remove_job(job, now);
+        self.bound.remove(&job);
+    }
+
+    /// The pods of an evicted job are gone, and its controller creates new ones.
+    fn recreate_pods(&mut self, job: JobId, now: SimTime) {
+        let count = self.scheduler.job(job).map_or(0, |job| job.pods.len() as u32);
+        (0..count).for_each(|index| self.scheduler.replace_pod(PodKey { job, index }, now));
+        self.bound.remove(&job);
+        self.has_news = true;
+    }
+
+    /// Starts the jobs whose pods are all bound, in the order in which they got their last one.
+    fn start_complete(&mut self, pass: &mut Pass<'_>) {
+        let is_complete = |id: &JobId| self.scheduler.job(*id).is_some_and(jobs::is_bound);
+        let mut complete: Vec<JobId> = self.bound.keys().copied().filter(is_complete).collect();
+        complete.sort_by_cached_key(|id| self.decisions.iter().rposition(|decision| decision.job == *id));
+        for id in complete {
+            let (Some(job), Some(bound)) = (pass.cluster.pending_job(id), self.bound.get(&id)) else {
+                continue;
+            };
+            let placement = pods::placement(bound);
+            if gate(job, pass).is_none() && jobs::has_named_room(job, &placement, pass) {
+                self.starting.insert(id);
+                pass.start(job, placement, false);
+            } else {
+                // A job that starts before it has taken a license, a limit or a named resource that it needs.
+                self.remove(id, pass.now);
+                self.watched.insert(id);
+                if !pass.starts.is_empty() {
+                    self.next_cycle = self.next_cycle.into_iter().chain([pass.now + CYCLE_PERIOD]).min();
+                }
+            }
+        }
+    }
+}

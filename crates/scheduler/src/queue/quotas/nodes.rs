@@ -1,0 +1,92 @@
+//! The fleet as Kubernetes nodes, with the labels that topologies and flavors select by.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use switchyard_kube::{GPU_PRODUCT, HOSTNAME, Node};
+use switchyard_model::{Fleet, NodeId};
+use switchyard_queues::Queues;
+
+use crate::Cluster;
+
+/// The labels for a node's leaf switch and rack, as in the examples of Kueue's documentation.
+const BLOCK: &str = "cloud.provider.com/topology-block";
+const RACK: &str = "cloud.provider.com/topology-rack";
+
+/// All nodes, in service and with all their GPUs.
+pub(super) fn labeled(fleet: &Fleet, queues: &Queues) -> Vec<Node> {
+    let mut nodes: Vec<Node> = fleet.nodes().iter().map(own_labels).collect();
+    for levels in topologies(queues).into_iter().chain([vec![BLOCK, RACK]]) {
+        for (node, machine) in nodes.iter_mut().zip(fleet.nodes()) {
+            let switch = fleet.racks().get(machine.rack.0 as usize).map_or(0, |rack| rack.switch);
+            // Whatever a topology calls its levels, the lowest is the rack and the next is the block.
+            let values = [format!("rack-{}", machine.rack.0), format!("block-{switch}")];
+            for (height, key) in levels.iter().rev().enumerate() {
+                add_label(node, key, values.get(height).map_or("cluster", String::as_str));
+            }
+        }
+    }
+    for (key, values) in flavor_labels(queues) {
+        for (node, machine) in nodes.iter_mut().zip(fleet.nodes()) {
+            if let Some(value) = values.iter().find(|value| describes(value, machine)) {
+                add_label(node, key, value);
+            }
+        }
+        // A label that all flavors agree on, and that says nothing about our nodes, only marks the GPU pool.
+        if let Some(value) = values.first().filter(|_| values.len() == 1)
+            && nodes.iter().all(|node| node.labels.get(key).is_none())
+        {
+            nodes.iter_mut().for_each(|node| add_label(node, key, value));
+        }
+    }
+    nodes
+}
+
+/// A node that is out of service counts as cordoned, and broken GPUs are not allocatable.
+pub(super) fn update(node: &mut Node, id: NodeId, cluster: &Cluster) {
+    node.unschedulable = !cluster.is_available(id);
+    node.allocatable = cluster.capacity_of(id).into();
+}
+
+/// A node with its GPU model, and with those of its features that have the form `KEY=VALUE`.
+fn own_labels(machine: &switchyard_model::Node) -> Node {
+    let mut node = Node::new(&machine.name, machine.capacity.into());
+    for (key, value) in machine.features.iter().filter_map(|feature| feature.split_once('=')) {
+        add_label(&mut node, key, value);
+    }
+    machine.gpu_model.iter().for_each(|model| add_label(&mut node, GPU_PRODUCT, model));
+    node
+}
+
+fn add_label(node: &mut Node, key: &str, value: &str) {
+    if node.labels.get(key).is_none() {
+        node.labels.0.push((key.into(), value.into()));
+    }
+}
+
+/// Whether a label value such as `nvidia-h100-80gb` names the node's GPU model or one of its features.
+fn describes(value: &str, machine: &switchyard_model::Node) -> bool {
+    let is_model = |model: &Arc<str>| {
+        value.eq_ignore_ascii_case(model)
+            || value.split(['-', '_', '.']).any(|word| word.eq_ignore_ascii_case(model))
+    };
+    machine.gpu_model.iter().any(is_model) || machine.features.iter().any(|feature| **feature == *value)
+}
+
+/// The label keys of each Topology object from the top down, without the host name.
+fn topologies(queues: &Queues) -> Vec<Vec<&str>> {
+    let objects = queues.objects.iter().filter(|object| object["kind"] == "Topology");
+    let levels = objects.filter_map(|object| object["spec"]["levels"].as_array());
+    let keys = levels.map(|levels| levels.iter().filter_map(|level| level["nodeLabel"].as_str()));
+    keys.map(|keys| keys.filter(|key| *key != HOSTNAME).collect()).collect()
+}
+
+/// The values that Kueue's flavors expect of each node label.
+fn flavor_labels(queues: &Queues) -> BTreeMap<&str, BTreeSet<&str>> {
+    let flavors = queues.objects.iter().filter(|object| object["kind"] == "ResourceFlavor");
+    let mut labels: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for (key, value) in flavors.filter_map(|flavor| flavor["spec"]["nodeLabels"].as_object()).flatten() {
+        labels.entry(key).or_default().extend(value.as_str());
+    }
+    labels
+}

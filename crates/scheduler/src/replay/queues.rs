@@ -1,0 +1,92 @@
+//! What a replay does differently under Kueue, Volcano and KAI.
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::sync::Arc;
+
+use switchyard_model::{JobId, SimTime};
+use switchyard_queues::{QueueError, Queues};
+
+use super::ReplayError;
+use super::driver::Driver;
+use crate::check_queues;
+
+/// A sentence names at most this many jobs or accounts.
+const MAX_NAMED: usize = 8;
+
+/// Jobs that kept evicting each other although nothing else happened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct EvictionLoop {
+    /// When it was first noticed.
+    pub at: SimTime,
+    /// The victims and the jobs that they were evicted for, in ascending order.
+    pub jobs: Vec<JobId>,
+}
+
+impl EvictionLoop {
+    /// "Jobs 3 and 5 evict each other in a loop."
+    pub fn sentence(jobs: &[JobId]) -> String {
+        let names = list(jobs.iter().map(JobId::to_string).collect());
+        match jobs {
+            [_] => format!("Job {names} is evicted over and over in a loop."),
+            _ => format!("Jobs {names} evict each other in a loop."),
+        }
+    }
+}
+
+impl fmt::Display for EvictionLoop {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&EvictionLoop::sentence(&self.jobs))
+    }
+}
+
+/// "a, b and c"
+fn list(mut names: Vec<String>) -> String {
+    if names.len() > MAX_NAMED {
+        let more = names.drain(MAX_NAMED - 1..).count();
+        names.push(format!("{more} more"));
+    }
+    let last = names.pop().unwrap_or_default();
+    if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
+}
+
+impl Driver {
+    pub(super) fn set_queues(&mut self, queues: Arc<Queues>, seed: u64) -> Result<(), ReplayError> {
+        if let Some(kind) = self.scheduler.policy().discipline.queue_kind() {
+            let scheduler = check_queues(kind, &queues, self.cluster.fleet())?;
+            let accounts = self.jobs.iter().map(|job| &*job.spec.account);
+            let missing: BTreeSet<&str> = accounts.filter(|account| !scheduler.has_queue(account)).collect();
+            if !missing.is_empty() {
+                let quoted = |name: &str| format!("\"{name}\"");
+                let known = scheduler.status().into_iter().filter(|queue| queue.is_leaf);
+                return Err(QueueError::new(format!(
+                    "there is no queue for the {} {}; each job goes to the queue named after its account, and the queues are {}",
+                    if missing.len() == 1 { "account" } else { "accounts" },
+                    list(missing.into_iter().map(quoted).collect()),
+                    list(known.map(|queue| quoted(&queue.name)).collect()),
+                ))
+                .into());
+            }
+        }
+        self.cluster.set_queues(queues);
+        self.cluster.set_seed(seed);
+        Ok(())
+    }
+
+    /// Kubernetes recreates an evicted job's pods at once, and the job keeps its place in the queue.
+    pub(super) fn requeue_evicted(&mut self, job: JobId) -> Result<(), ReplayError> {
+        if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get_mut(place)) {
+            planned.interrupted_at = self.now;
+        }
+        self.cluster.requeue(job).map_err(|source| self.impossible(source))
+    }
+
+    pub(super) fn note_eviction_loop(&mut self) {
+        if let Some(jobs) = self.scheduler.eviction_loop()
+            && self.eviction_loops.iter().rev().all(|known| known.jobs != jobs)
+        {
+            self.eviction_loops.push(EvictionLoop { at: self.now, jobs: jobs.to_vec() });
+        }
+    }
+}
