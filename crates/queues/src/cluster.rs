@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_kube::Node;
-use switchyard_model::JobId;
+use switchyard_kube::{Effect, Node, PodSpec, Toleration};
+use switchyard_model::{JobId, NamedResources};
 
 use crate::tree::{QueueId, QueueTree};
 use crate::{Binding, Job, Pod, PodKey, Usage};
@@ -14,6 +14,8 @@ use crate::{Binding, Job, Pod, PodKey, Usage};
 pub(crate) struct NodeState {
     pub(crate) node: Arc<Node>,
     pub(crate) capacity: Usage,
+    /// Its extended resources, which are slow to read from its labels.
+    extended: NamedResources,
     /// Running and terminating pods.
     pub(crate) occupied: Load,
     /// Running and pipelined pods: what will be there once the terminating pods are gone.
@@ -34,11 +36,44 @@ impl NodeState {
     }
 }
 
+/// Everything besides CPU, memory, GPUs and the pod count that can keep a pod off a node.
+pub(crate) struct NodeFilter<'a> {
+    spec: &'a PodSpec,
+    extended: NamedResources,
+}
+
+impl<'a> NodeFilter<'a> {
+    pub(crate) fn new(spec: &'a PodSpec) -> Self {
+        NodeFilter { spec, extended: spec.extended() }
+    }
+
+    /// Checks cordons, labels, taints and extended resources. `beside` is the load that the pod has to fit next to:
+    /// the node's `occupied` or `held`, or `None` for an empty node.
+    pub(crate) fn passes(&self, index: u32, node: &NodeState, beside: Option<&Load>) -> bool {
+        let used = |name: &str| beside.map_or(0, |load| load.extended.get(name));
+        (!node.node.unschedulable || self.spec.tolerations.iter().any(tolerates_cordon))
+            && self.spec.accepts(index, &node.node)
+            && self
+                .extended
+                .iter()
+                .all(|(name, count)| count <= node.extended.get(name).saturating_sub(used(name)))
+    }
+}
+
+fn tolerates_cordon(toleration: &Toleration) -> bool {
+    toleration.key.as_deref().is_none_or(|key| key == "node.kubernetes.io/unschedulable")
+        && toleration.value.as_deref().is_none_or(str::is_empty)
+        && toleration.effect.is_none_or(|effect| effect == Effect::NoSchedule)
+}
+
 /// What some pods take of one node.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Load {
     /// Their requests, without shared GPUs.
     pub(crate) requests: Usage,
+    /// Their requests as kube-scheduler's least-allocated score counts them.
+    pub(crate) scored_requests: Usage,
+    extended: NamedResources,
     /// The MiB in use on each shared GPU. A GPU is removed when its last pod leaves.
     pub(crate) shared_gpus: BTreeMap<u32, i64>,
 }
@@ -51,6 +86,12 @@ impl Load {
 
     fn add(&mut self, pod: &Pod, binding: &Binding, sign: i64) {
         self.requests += Usage::of_pod(pod.spec.requests) * sign;
+        self.scored_requests += Usage::from(pod.spec.scored_requests) * sign;
+        if sign > 0 {
+            self.extended.add_all(&pod.spec.extended());
+        } else {
+            self.extended.remove_all(&pod.spec.extended());
+        }
         for gpu in &binding.shared_gpus {
             let used = self.shared_gpus.entry(*gpu).or_default();
             *used += i64::from(binding.shared_gpu_mib) * sign;
@@ -101,12 +142,13 @@ impl Cluster {
     /// Replaces a node, or adds it if the index is the next free one.
     pub(crate) fn set_node(&mut self, index: u32, node: Arc<Node>) {
         let capacity = Usage { pods: node.max_pods.into(), ..node.allocatable.into() };
+        let extended = node.extended();
         if let Some(state) = self.nodes.get_mut(index as usize) {
-            (state.node, state.capacity) = (node, capacity);
+            (state.node, state.capacity, state.extended) = (node, capacity, extended);
         } else {
             debug_assert_eq!(index as usize, self.nodes.len());
             let (occupied, held) = Default::default();
-            self.nodes.push(NodeState { node, capacity, occupied, held, pods: Vec::new() });
+            self.nodes.push(NodeState { node, capacity, extended, occupied, held, pods: Vec::new() });
         }
     }
 

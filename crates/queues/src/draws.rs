@@ -21,6 +21,8 @@ pub enum Subject<'a> {
     SharedGpu(PodKey, u32, &'a [u32]),
     /// The next of these jobs to look at.
     Job(&'a [JobId]),
+    /// The next of these queues to look at, by their index in the scheduler's status.
+    Queue(&'a [usize]),
 }
 
 /// A source of random choices. The product uses a seeded [`Stream`]; tests supply the choices of a recording.
