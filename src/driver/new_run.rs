@@ -259,9 +259,15 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
     // Kubernetes has no backfill to switch; its counterpart is Slurm.
     let to_slurm = kubernetes::is_in_force(old) && backfill != old.setting().backfill;
     let policy =
-        if to_slurm { kubernetes::last_policy(old, false) } else { Arc::clone(&old.setting().policy) };
+        if to_slurm { kubernetes::last_policy(old, "Slurm") } else { Arc::clone(&old.setting().policy) };
     if next.world().setting().policy != policy {
         next.time.apply(Command::SetPolicy(policy), "")?;
+    }
+    if let Some(on) = old.queues().reclaim.filter(|_| next.world().queues().reclaim != old.queues().reclaim)
+        && !to_slurm
+        && old.policy().discipline.queue_kind().is_some()
+    {
+        next.time.apply(Command::SetReclaim(on), "")?;
     }
     if next.world().limits() != old.limits() {
         next.time.apply(Command::SetLimits(old.limits().to_string().into()), "")?;

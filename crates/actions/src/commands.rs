@@ -90,6 +90,10 @@ pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
             format!("You turned backfill {}.", if *on { "on" } else { "off" })),
         Command::SetPolicy(name) => row(Switch, None, name,
             format!("You changed the scheduling policy to {}.", policy_title(name))),
+        Command::SetQueues(_) => row(Switch, None, "Change queues",
+            "You changed the queues.".to_owned()),
+        Command::SetReclaim(on) => row(Switch, None, "Toggle reclaim",
+            format!("You turned reclaim {}.", if *on { "on" } else { "off" })),
         Command::SetLimits(model) => row(Switch, None, "Change time limits", match (&**model, model.strip_prefix("padded:")) {
             ("exact", _) => "You set the time limits to the actual runtimes.".to_owned(),
             ("as-given", _) => "You restored the original time limits.".to_owned(),

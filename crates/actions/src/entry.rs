@@ -27,6 +27,8 @@ pub fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
             Op::SetLimits(_) => "The time limits of pending jobs change.".to_owned(),
             Op::CreateReservation(reservation) => format!("Reservation {} is created.", reservation.name),
             Op::DeleteReservation(name) => format!("Reservation {name} is deleted."),
+            Op::SetQueues(_) => "The queues change.".to_owned(),
+            Op::SetReclaim(on) => format!("Reclaim is turned {}.", if on { "on" } else { "off" }),
             Op::Unsaved(_) => "A job is rejected because its script could not be saved.".to_owned(),
         },
         Some(Entry::Start { job, attempt, placement, .. }) => {
@@ -41,6 +43,8 @@ pub fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
         Some(Entry::Bind { job, pods, .. }) => {
             format!("Job {job} has {} bound.", counted(pods.len() as u64, "pod"))
         }
+        Some(Entry::Admit { job, .. }) => format!("Job {job} is admitted and holds quota."),
+        Some(Entry::Revoke { job, .. }) => format!("Job {job} no longer holds quota."),
         Some(Entry::Requeue { job, .. }) => format!("Job {job} is requeued."),
         Some(Entry::Node { node, state, .. }) => {
             let how = match state {
@@ -93,12 +97,16 @@ pub fn word(entry: &switchyard_raft::Entry) -> &'static str {
             Op::Order { .. } | Op::Drain { .. } => "admin",
             Op::SetLimits(_) => "limits",
             Op::CreateReservation(_) | Op::DeleteReservation(_) => "admin",
+            Op::SetQueues(_) => "queues",
+            Op::SetReclaim(_) => "reclaim",
             Op::Unsaved(_) => "reject",
         },
         Some(Entry::Start { .. }) => "start",
         Some(Entry::Finish { .. }) => "end",
         Some(Entry::Preempt { .. }) => "preempt",
         Some(Entry::Bind { .. }) => "bind",
+        Some(Entry::Admit { .. }) => "admit",
+        Some(Entry::Revoke { .. }) => "revoke",
         Some(Entry::Requeue { .. }) => "requeue",
         Some(Entry::Node { state: NodeState::Up, .. }) => "up",
         Some(Entry::Node { state: NodeState::Suspect, .. }) => "suspect",

@@ -1,12 +1,17 @@
 //! What happened, as plain sentences.
 
+pub mod evictions;
 mod gpus;
+#[cfg(test)]
+mod tests;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId};
+use switchyard_scheduler::EvictionLoop;
 use switchyard_sim::operations::Finding;
 use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Preempted, Record, World};
 
+use self::evictions::evicted;
 use self::gpus::gpus_changed;
 use crate::commands::{describe_command, describe_order};
 use crate::entry::finished;
@@ -57,6 +62,9 @@ impl EventFilter {
                     | Event::JobFinished { .. }
                     | Event::JobPreempted { .. }
                     | Event::PodsBound { .. }
+                    | Event::JobAdmitted(_)
+                    | Event::AdmissionRevoked { .. }
+                    | Event::EvictionLoop(_)
                     | Event::JobRequeued { .. }
                     | Event::SubmissionRefused(_)
             ),
@@ -76,6 +84,8 @@ impl EventFilter {
                     | Event::GpusChanged { .. }
                     | Event::BackfillSet(_)
                     | Event::PolicySet(_)
+                    | Event::QueuesSet
+                    | Event::ReclaimSet(_)
                     | Event::AccountingSilent
                     | Event::AccountingCaughtUp { .. }
                     | Event::SubmissionRefused(_)
@@ -146,14 +156,16 @@ pub fn mark(world: &World, event: &Event) -> Mark {
         Event::Intervened(command) => describe_command(world.fleet(), command).mark,
         Event::LeaderElected { .. } => Mark::Crown,
         Event::LeaderStoodDown { .. } => Mark::Election,
-        Event::JobAccepted(_) | Event::JobFinished { .. } => Mark::Job,
+        Event::JobAccepted(_) | Event::JobAdmitted(_) | Event::JobFinished { .. } => Mark::Job,
         Event::JobPlaced { backfilled: true, .. } => Mark::Backfilled,
         Event::JobPlaced { .. } => Mark::Job,
         Event::PodsBound { .. } => Mark::HalfStarted,
-        Event::JobRequeued { .. } | Event::JobPreempted { .. } => Mark::Requeued,
+        Event::JobRequeued { .. } | Event::JobPreempted { .. } | Event::AdmissionRevoked { .. } => {
+            Mark::Requeued
+        }
         Event::NodeFencedItself { .. } => Mark::Fence,
         Event::NodeUp(_) => Mark::Check,
-        Event::NodeSuspect(_) | Event::Found(_) => Mark::Suspect,
+        Event::NodeSuspect(_) | Event::Found(_) | Event::EvictionLoop(_) => Mark::Suspect,
         Event::GpusChanged { broke, .. } => {
             broke.iter().next().map_or(Mark::Mended, |(_, fault)| Mark::of_fault(fault))
         }
@@ -164,7 +176,11 @@ pub fn mark(world: &World, event: &Event) -> Mark {
         | Event::AccountingSilent
         | Event::SubmissionRefused(_) => Mark::Cross,
         Event::TornTailCut { .. } | Event::AccountingCaughtUp { .. } | Event::NodeRepaired(_) => Mark::Mended,
-        Event::BackfillSet(_) | Event::PolicySet(_) | Event::Ordered(_) => Mark::Switch,
+        Event::BackfillSet(_)
+        | Event::PolicySet(_)
+        | Event::QueuesSet
+        | Event::ReclaimSet(_)
+        | Event::Ordered(_) => Mark::Switch,
         Event::Answered { .. } => Mark::Check,
         Event::Regrouped { .. } => Mark::Election,
     }
@@ -173,8 +189,14 @@ pub fn mark(world: &World, event: &Event) -> Mark {
 /// The mark of an event on a time axis, if it gets one. A setting is marked where it takes effect.
 pub fn axis_mark(world: &World, event: &Event) -> Option<Mark> {
     match event {
-        Event::Intervened(Command::SetBackfill(_) | Command::SetPolicy(_)) => None,
-        Event::Intervened(_) | Event::BackfillSet(_) | Event::PolicySet(_) => Some(mark(world, event)),
+        Event::Intervened(
+            Command::SetBackfill(_) | Command::SetPolicy(_) | Command::SetQueues(_) | Command::SetReclaim(_),
+        ) => None,
+        Event::Intervened(_)
+        | Event::BackfillSet(_)
+        | Event::PolicySet(_)
+        | Event::QueuesSet
+        | Event::ReclaimSet(_) => Some(mark(world, event)),
         Event::LeaderElected { .. } => Some(Mark::Election),
         _ => None,
     }
@@ -185,7 +207,12 @@ fn about(world: &World, event: &Event) -> Option<Thing> {
     match event {
         Event::Intervened(command) => describe_command(world.fleet(), command).target,
         Event::Ordered(order) => Some(describe_order(world.fleet(), *order).target),
-        Event::BackfillSet(_) | Event::PolicySet(_) | Event::Regrouped { .. } => None,
+        Event::BackfillSet(_)
+        | Event::PolicySet(_)
+        | Event::QueuesSet
+        | Event::ReclaimSet(_)
+        | Event::Regrouped { .. } => None,
+        Event::EvictionLoop(jobs) => jobs.first().copied().map(Thing::Job),
         Event::LeaderElected { replica, .. }
         | Event::LeaderStoodDown { replica, .. }
         | Event::Answered { replica, .. }
@@ -197,6 +224,8 @@ fn about(world: &World, event: &Event) -> Option<Thing> {
         | Event::JobFinished { job, .. }
         | Event::JobPreempted { job, .. }
         | Event::PodsBound { job, .. }
+        | Event::JobAdmitted(job)
+        | Event::AdmissionRevoked { job, .. }
         | Event::JobRequeued { job, .. } => Some(Thing::Job(*job)),
         Event::AccountingSilent | Event::AccountingCaughtUp { .. } => Some(Thing::Accounting),
         Event::SubmissionRefused(_) => (!world.has_hidden_faults()).then_some(Thing::Storage),
@@ -277,7 +306,17 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::JobRequeued { job, cause: Cause::Preempted, .. } => {
             format!("Job {job} was preempted and requeued.")
         }
-        Event::JobPreempted { job, terms, .. } => preempted(*job, terms),
+        Event::JobPreempted { job, attempt, terms } => {
+            match terms.by.zip(world.eviction_cause(*job, *attempt)) {
+                Some((by, cause)) => evicted(world, *job, by, cause),
+                None => preempted(*job, terms),
+            }
+        }
+        Event::JobAdmitted(job) => format!("Job {job} was admitted and now holds quota."),
+        Event::AdmissionRevoked { job, eviction } => evicted(world, *job, eviction.by, eviction.cause),
+        Event::EvictionLoop(jobs) => EvictionLoop::sentence(jobs),
+        Event::QueuesSet => "The queues have changed.".to_owned(),
+        Event::ReclaimSet(on) => format!("Reclaim is now {}.", if *on { "on" } else { "off" }),
         Event::PodsBound { job, pods } => {
             format!(
                 "Job {job} is partially scheduled: {} bound and waiting for the rest.",
@@ -398,76 +437,13 @@ pub const fn is_news(event: &Event) -> bool {
             | Event::GpusChanged { .. }
             | Event::BackfillSet(_)
             | Event::PolicySet(_)
+            | Event::QueuesSet
+            | Event::ReclaimSet(_)
+            | Event::EvictionLoop(_)
             | Event::AccountingSilent
             | Event::AccountingCaughtUp { .. }
             | Event::SubmissionRefused(_)
             | Event::Found(_)
             | Event::Intervened(_)
     )
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-    use super::*;
-    use crate::testing::{job, pass, world};
-
-    fn words(world: &World, filter: EventFilter) -> Vec<String> {
-        EventsView::of(world, filter).lines.into_iter().map(|line| line.words).collect()
-    }
-
-    #[test]
-    fn the_life_of_a_job_is_told_newest_first() {
-        let world = world(2, vec![job(7, "a", 1, 60, 1)], 90);
-        let told = ["Job 7 completed.", "Job 7 started.", "Job 7 was accepted."];
-        assert_eq!(words(&world, EventFilter::Jobs), told);
-        assert_eq!(words(&world, EventFilter::Raft).len(), 1);
-    }
-
-    #[test]
-    fn a_preemption_is_told_with_its_terms() {
-        let terms = r#"{"by": 9, "at": 0, "until": 0, "requeue_delay": null, "checkpoint": 0}"#;
-        let mut terms: Preempted = serde_json::from_str(terms).unwrap();
-        assert_eq!(
-            preempted(JobId(7), &terms),
-            "Job 7 is being preempted by job 9. It must stop immediately and will not run again."
-        );
-        let minute = switchyard_model::SimDuration::from_secs(60);
-        (terms.until, terms.requeue_delay) = (terms.at + minute, Some(minute));
-        assert!(preempted(JobId(7), &terms).ends_with("by 00:01:00 and will be requeued."));
-    }
-
-    #[test]
-    fn a_dead_node_is_suspected_then_known_to_be_down_and_its_job_goes_back() {
-        let mut world = world(2, vec![job(7, "a", 1, 600, 2)], 30);
-        world.apply(Command::CrashNode(NodeId(1))).unwrap();
-        pass(&mut world, 60);
-        let told = words(&world, EventFilter::Faults);
-        let find = |start: &str| told.iter().position(|line| line.starts_with(start)).unwrap();
-        let order = [
-            "Job 7 was requeued because n2's lease expired at",
-            "Node n2 was marked down",
-            "Node n2 is not responding",
-            "You killed node n2.",
-        ];
-        let places = order.map(find);
-        assert!(places.is_sorted(), "{told:?}");
-        let line = &EventsView::of(&world, EventFilter::All).lines;
-        assert!(
-            line.iter().any(|line| line.mark == Mark::Suspect && line.thing == Some(Thing::Node(NodeId(1))))
-        );
-    }
-
-    #[test]
-    fn a_cut_names_the_smaller_group() {
-        let mut world = world(2, vec![], 30);
-        let side = crate::resolve::usual_side(&world);
-        world.apply(Command::Partition(side)).unwrap();
-        let told = words(&world, EventFilter::Faults);
-        let first = told.first().unwrap();
-        assert!(
-            first.starts_with("You partitioned the network, isolating ") && first.ends_with("rack R1."),
-            "{first}"
-        );
-    }
 }

@@ -97,7 +97,7 @@ pub struct PolicyChoice {
     pub in_force: bool,
 }
 
-/// Slurm or Kubernetes.
+/// One of the [`SCHEDULERS`](kubernetes::SCHEDULERS).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SystemChoice {
     pub title: &'static str,
@@ -120,7 +120,7 @@ pub struct PolicyView {
     /// All that can be chosen.
     pub choices: Vec<PolicyChoice>,
     /// Who can run the cluster.
-    pub systems: [SystemChoice; 2],
+    pub systems: [SystemChoice; kubernetes::SCHEDULERS.len()],
     /// The model of the workload's time limits.
     pub limits: String,
 }
@@ -136,21 +136,15 @@ impl PolicyView {
                 world.policies().get(&name).map_or_else(|no| no.to_string(), |policy| meaning(&policy));
             PolicyChoice { meaning, in_force: name == policy.name, name }
         };
-        let system = |title, meaning, is_kubernetes| SystemChoice {
+        let wanted = kubernetes::scheduler_wanted(world);
+        let system = |(title, _, meaning)| SystemChoice {
             title,
             meaning,
-            is_chosen: kubernetes::is_wanted(world) == is_kubernetes,
-            policy: kubernetes::last_policy(world, is_kubernetes),
+            is_chosen: title == wanted,
+            policy: kubernetes::last_policy(world, title),
         };
         PolicyView {
-            systems: [
-                system("Slurm", "A job starts only when all its nodes are available.", false),
-                system(
-                    "Kubernetes",
-                    "The same jobs run as pods, which kube-scheduler places one at a time.",
-                    true,
-                ),
-            ],
+            systems: kubernetes::SCHEDULERS.map(system),
             meaning: meaning(&policy),
             asked: (asked != policy.name).then(|| (asked, on_its_way(world))),
             choices: world.policies().names().map(choice).collect(),
@@ -197,6 +191,9 @@ fn meaning(policy: &Policy) -> String {
 fn own_meaning(policy: &Policy) -> String {
     let order = policy.order.name();
     match policy.has_backfill() {
+        _ if policy.discipline.queue_kind().is_some() => {
+            format!("Defined by this scenario: {}.", kubernetes::scheduler_name(policy))
+        }
         _ if policy.discipline.is_kubernetes() => {
             "Defined by this scenario: kube-scheduler with a custom profile.".to_owned()
         }

@@ -1,6 +1,7 @@
-//! The switch of backfill, or of bin packing under Kubernetes: how it stands by what is committed, and what was asked for since.
+//! The switch for the scheduler's main setting (backfill, bin packing or reclaim): what is committed, and what was asked for since.
 
-use switchyard_sim::World;
+use switchyard_queues::Kind;
+use switchyard_sim::{Command, World};
 
 use crate::intent::Intent;
 use crate::kubernetes;
@@ -24,15 +25,38 @@ pub struct SwitchView {
 impl SwitchView {
     /// The switch of a world.
     pub fn of(world: &World) -> Self {
-        let (name, on, wanted, intent, meanings) = if kubernetes::is_wanted(world) {
-            let wanted = *policy_wanted(world) == *kubernetes::PACKING;
-            let other =
-                Intent::SetPolicy(if wanted { kubernetes::DEFAULT } else { kubernetes::PACKING }.into());
+        let kind = world.policies().in_force(&world.asked_setting()).discipline.queue_kind();
+        let asked_queues = world.asked_queues();
+        let has_queues = !asked_queues.teams.is_empty() || !asked_queues.objects.is_empty();
+        let (name, on, wanted, intent, meanings) = if let Some(kind) = kind.filter(|_| has_queues) {
+            let on = reclaims(world, kind);
+            let wanted = asked_queues.reclaim.unwrap_or(on);
+            let meanings = [
+                "A team gets its quota back only as the jobs that borrowed it finish.",
+                "A team that needs its quota back evicts the jobs that borrowed it.",
+            ];
+            ("Reclaim", on, wanted, Intent::Do(Command::SetReclaim(!wanted)), meanings)
+        } else if let Some(Kind::Kueue | Kind::Kai) = kind {
+            return SwitchView {
+                name: "Teams",
+                on: false,
+                asked: None,
+                act: "Add teams".to_owned(),
+                intent: Intent::ShowNewCluster(true),
+                words: "All jobs share one queue. Give teams their own quotas in New cluster.".to_owned(),
+            };
+        } else if kubernetes::is_wanted(world) {
+            let [spreading, packing] = match kind {
+                Some(_) => [Kind::Volcano, Kind::VolcanoBinpack].map(Kind::policy_name),
+                None => [kubernetes::DEFAULT, kubernetes::PACKING],
+            };
+            let wanted = *policy_wanted(world) == *packing;
+            let other = Intent::SetPolicy(if wanted { spreading } else { packing }.into());
             let meanings = [
                 "Pods are spread across nodes by CPU and memory. Scoring ignores GPUs.",
                 "Pods are packed onto the fullest nodes, which keeps other nodes completely free.",
             ];
-            ("Bin packing", *world.setting().policy == *kubernetes::PACKING, wanted, other, meanings)
+            ("Bin packing", *world.setting().policy == *packing, wanted, other, meanings)
         } else {
             let meanings = ["Jobs start strictly in order, even if that leaves nodes idle.", EASY];
             ("Backfill", world.setting().backfill, backfill_wanted(world), Intent::ToggleBackfill, meanings)
@@ -63,6 +87,16 @@ impl SwitchView {
     }
 }
 
+/// Whether any queue reclaims its quota, according to the committed queues.
+fn reclaims(world: &World, kind: Kind) -> bool {
+    let queues = world.queues();
+    let of_objects = || {
+        let scheduler = world.queue_scheduler().filter(|_| !queues.objects.is_empty())?;
+        Some(scheduler.status().iter().any(|queue| queue.reclaims))
+    };
+    queues.reclaim.or_else(of_objects).unwrap_or(kind == Kind::Kai)
+}
+
 const fn word(on: bool) -> &'static str {
     if on { "on" } else { "off" }
 }
@@ -85,7 +119,6 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
     use crate::testing::{pass, world};
-    use switchyard_sim::Command;
 
     #[test]
     fn the_switch_shows_what_is_committed_and_says_what_is_on_its_way() {

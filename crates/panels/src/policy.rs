@@ -20,7 +20,7 @@ use crate::widgets::{medium_font, muted, rule, strong_font};
 /// Width of the list, and its greatest height, where the page has room for them.
 const LIST: Vec2 = vec2(344.0, 420.0);
 /// The height of everything in the menu but the list, with a margin.
-const OTHER_ROWS: f32 = 230.0;
+const OTHER_ROWS: f32 = 256.0;
 
 /// The menu, next to the `button` that opens it.
 pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: bool, out: &mut Outbox) {
@@ -116,11 +116,12 @@ fn limits_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) {
     });
 }
 
-/// Slurm or Kubernetes. Whether one was clicked.
+/// The schedulers. Returns whether one was clicked.
 fn systems_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) -> bool {
     let mut is_clicked = false;
-    ui.horizontal(|ui| {
-        ui.label(RichText::new("Scheduler").font(medium_font(13.0)));
+    ui.label(RichText::new("Scheduler").font(medium_font(13.0)));
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing.x = 4.0;
         for system in &view.systems {
             if option_ui(ui, system.title, system.is_chosen)
                 .named(|| format!("Scheduler: {}", system.title))

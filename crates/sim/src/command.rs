@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{AdvanceReservation, GpuFault, NodeId, RackId, ReplicaId, SimDuration, SimTime};
+use switchyard_queues::Queues;
 use thiserror::Error;
 
 use crate::client::ReadConsistency;
-use crate::cluster_state::{Order, OrderError};
+use crate::cluster_state::{Order, OrderError, queues_as_text};
 use crate::disk::DiskFault;
 use crate::endpoint::Endpoint;
 use crate::faults::{Fault, FaultKind};
@@ -187,6 +188,10 @@ pub enum Command {
     CreateReservation(#[serde(with = "reservation")] Box<AdvanceReservation>),
     /// The operator deletes the reservation with this name.
     DeleteReservation(Arc<str>),
+    /// The operator replaces the queues of Kueue, Volcano and KAI. Running jobs keep running.
+    SetQueues(#[serde(with = "queues_as_text")] Arc<Queues>),
+    /// The operator turns reclaim on or off in all queues.
+    SetReclaim(bool),
 }
 
 impl Command {

@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Site, Truth};
+use switchyard_queues::Queues;
 use switchyard_scheduler::metrics::GoodputTally;
 
 use crate::accounting::Accounting;
 use crate::agent::AttemptProgress;
 use crate::check::InvariantChecker;
-use crate::cluster_state::{Applied, ClusterState, Entry, Roster};
+use crate::cluster_state::{Applied, ClusterState, Entry, Op, Request, Roster};
 use crate::endpoint::Endpoint;
 use crate::environment::Environment;
 use crate::event::Event;
@@ -74,6 +75,7 @@ const LOSSES_KEPT: usize = 64;
 #[derive(Clone, Debug)]
 pub(crate) struct SimContext {
     pub(crate) now: SimTime,
+    pub(crate) seed: u64,
     /// Up to this moment the schedule is that of a replay; the control plane boots before it, and starts no job.
     pub(crate) began: SimTime,
     /// The cluster state before the first entry of the log.
@@ -130,15 +132,18 @@ impl SimContext {
         timing: Timing,
         fleet: Arc<Fleet>,
         policies: Policies,
+        queues: Arc<Queues>,
         truths: BTreeMap<JobId, Truth>,
     ) -> Self {
         let replicas = roster.assignments().count() as u32;
-        let recorder = Recorder::new(ClusterState::new(&fleet, policies.first().clone(), roster.clone()));
+        let state = ClusterState::new(&fleet, policies.first().clone(), roster.clone());
+        let recorder = Recorder::new(state.with_queues(queues));
         let net = Network::new(seed, replicas, Arc::clone(&fleet), &timing);
         let traffic = vec![0; fleet.nodes().len()];
         let checker = InvariantChecker::new(roster.founders(), replicas, &timing);
         SimContext {
             now: SimTime::ZERO,
+            seed,
             began: SimTime::ZERO,
             initial_state: Arc::new(recorder.cluster_state().clone()),
             environment: Environment::default(),
@@ -223,7 +228,22 @@ impl SimContext {
         let (ended, tally) = (self.recorder.usage_totals().ended(), &mut self.operations.tally);
         (tally.failed_jobs, tally.lost) = (ended.jobs.failed, (ended.lost().as_micros() / 1_000_000) as u64);
         self.checker.committed(entry, applied, self.recorder.cluster_state(), &self.fleet);
+        if applied == Applied::Done
+            && let Entry::Request(Request { op, .. }) = entry
+            && matches!(op, Op::SetPolicy(_) | Op::SetBackfill(_) | Op::SetQueues(_) | Op::SetReclaim(_))
+        {
+            self.tell_checker_limits(Some(at));
+        }
         applied
+    }
+
+    /// Gives the checker the limits of the committed queues. They apply to what is decided after `since`.
+    pub(crate) fn tell_checker_limits(&mut self, since: Option<SimTime>) {
+        let state = self.recorder.cluster_state();
+        let kind = self.policies.in_force(state.setting()).discipline.queue_kind();
+        let scheduler =
+            kind.and_then(|kind| switchyard_scheduler::check_queues(kind, state.queues(), &self.fleet).ok());
+        self.checker.set_limits(scheduler.as_ref(), state, since);
     }
 
     /// Puts a message on the network. It may be lost at once, or later if a cut comes before it arrives.

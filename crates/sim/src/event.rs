@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{FailureCause, GpuFaults, GpuSet, JobId, NodeId, Outcome, ReplicaId, SimTime};
 use switchyard_raft::Term;
 
-use crate::cluster_state::{Cause, Order, Preempted};
+use crate::cluster_state::{Cause, Eviction, Order, Preempted};
 use crate::command::Command;
 use crate::disk::{Damage, WriteError};
 use crate::operations::Finding;
@@ -123,6 +123,16 @@ pub enum Event {
     NodeFailed { node: NodeId, cause: FailureCause },
     /// A node that had failed is repaired.
     NodeRepaired(NodeId),
+    /// Kueue has granted quota to a pending job.
+    JobAdmitted(JobId),
+    /// Kueue has evicted a job that held quota but had not started.
+    AdmissionRevoked { job: JobId, eviction: Eviction },
+    /// These jobs keep evicting each other.
+    EvictionLoop(Vec<JobId>),
+    /// The queues were replaced.
+    QueuesSet,
+    /// Reclaim is on or off from now on.
+    ReclaimSet(bool),
 }
 
 impl Event {
@@ -135,6 +145,8 @@ impl Event {
                 | Event::LeaderStoodDown { .. }
                 | Event::BackfillSet(_)
                 | Event::PolicySet(_)
+                | Event::QueuesSet
+                | Event::ReclaimSet(_)
         )
     }
 }

@@ -31,6 +31,7 @@ mod idle_nodes;
 mod net;
 pub mod operations;
 mod policies;
+mod queue_log;
 mod record;
 mod sabotage;
 mod scenario;
@@ -49,9 +50,9 @@ pub use attempts::{Attempt, Attempts, PendingQueue};
 pub use check::{Invariant, Violation};
 pub use client::{Login, ReadConsistency};
 pub use cluster_state::{
-    AccountingRecord, Applied, Cause, Change, ClusterState, Entry, Evidence, HostAssignment, JobRecord,
-    JobState, Jobs, NodeReason, NodeRecord, NodeState, Op, Order, OrderError, Preempted, Reply, Request,
-    Roster, Stop, peer_id, replica_of,
+    AccountingRecord, Applied, Cause, Change, ClusterState, Entry, Eviction, Evidence, HostAssignment,
+    JobRecord, JobState, Jobs, NodeReason, NodeRecord, NodeState, Op, Order, OrderError, Preempted, Reply,
+    Request, Roster, Stop, peer_id, replica_of,
 };
 pub use command::{Command, CommandError, Intervention};
 pub use context::Loss;

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_scheduler::Policy;
+use switchyard_model::SimDuration;
+use switchyard_scheduler::{Policy, Preempt};
 use thiserror::Error;
 
 use crate::cluster_state::Op;
@@ -120,12 +121,23 @@ impl Policies {
             | Op::Unsaved(_)
             | Op::SetLimits(_)
             | Op::CreateReservation(_)
-            | Op::DeleteReservation(_) => setting.clone(),
+            | Op::DeleteReservation(_)
+            | Op::SetQueues(_)
+            | Op::SetReclaim(_) => setting.clone(),
             Op::SetBackfill(on) => Setting { policy: Arc::clone(&setting.policy), backfill: *on },
             Op::SetPolicy(name) => {
                 Setting { policy: Arc::clone(name), backfill: self.get(name)?.has_backfill() }
             }
         })
+    }
+}
+
+/// What becomes of a policy's victims. Kubernetes recreates an evicted job's pods without a delay.
+pub(crate) fn preemption_rules(policy: &Policy) -> Preempt {
+    let rules = policy.preempt.clone().unwrap_or_default();
+    match policy.discipline.queue_kind() {
+        Some(_) => Preempt { requeue_delay: SimDuration::ZERO, ..rules },
+        None => rules,
     }
 }
 
@@ -158,7 +170,7 @@ fn usable(own: &[Policy], name: &Arc<str>) -> Result<Policy, PolicyProblem> {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use switchyard_scheduler::{Order, Preempt};
+    use switchyard_scheduler::Order;
 
     fn own(name: &str) -> Policy {
         Policy { name: name.into(), order: Order::Wfp3, ..Policy::named("easy").unwrap() }
@@ -202,7 +214,7 @@ mod tests {
         assert!(Policies::new(&[own("multifactor-easy"), own("K0")], &"K0".into()).is_ok());
         let mut dear = Policy { name: "dear".into(), ..Policy::named("seed-lab-off").unwrap() };
         if let Order::Multifactor(rules) = &mut dear.order {
-            rules.half_life = switchyard_model::SimDuration::ZERO;
+            rules.half_life = SimDuration::ZERO;
         }
         assert!(said(&[dear], "easy").starts_with("policy \"dear\": usage never decays"));
         let pushy = Policy { preempt: Some(Preempt::default()), ..own("pushy") };

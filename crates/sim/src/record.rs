@@ -14,6 +14,7 @@ use crate::cluster_state::{
 };
 use crate::event::{Event, Record};
 use crate::policies::Policies;
+use crate::queue_log::QueueLog;
 use crate::sabotage::Broken;
 use crate::stranding::Stranded;
 use crate::usage_totals::UsageTotals;
@@ -101,6 +102,7 @@ pub(crate) struct Recorder {
     /// Of pods that wait no longer.
     stranded: ResourceTime,
     usage_totals: UsageTotals,
+    queue_log: QueueLog,
 }
 
 impl Recorder {
@@ -121,6 +123,7 @@ impl Recorder {
             waits: 0,
             stranded: ResourceTime::default(),
             usage_totals: UsageTotals::default(),
+            queue_log: QueueLog::default(),
         }
     }
 
@@ -208,6 +211,8 @@ impl Recorder {
                 }
                 Op::SetBackfill(on) => Some(Event::BackfillSet(*on)),
                 Op::SetPolicy(name) => Some(Event::PolicySet(Arc::clone(name))),
+                Op::SetQueues(_) => Some(Event::QueuesSet),
+                Op::SetReclaim(on) => Some(Event::ReclaimSet(*on)),
                 Op::Order { order: Order::Cancel(job), .. } if self.has_ended(*job) => {
                     self.counts.pending -= 1;
                     self.counts.finished += 1;
@@ -254,6 +259,11 @@ impl Recorder {
             Entry::Bind { job, pods, .. } => {
                 (!pods.is_empty()).then_some(Event::PodsBound { job: *job, pods: pods.len() as u32 })
             }
+            &Entry::Admit { job, .. } => self.is_pending(job).then_some(Event::JobAdmitted(job)),
+            // The eviction of a running job has an entry of its own.
+            &Entry::Revoke { job, eviction } => {
+                Some(Event::AdmissionRevoked { job, eviction: eviction.filter(|_| self.is_pending(job))? })
+            }
             Entry::Node { node, state, .. } => match state {
                 NodeState::Joining => None,
                 NodeState::Up => Some(Event::NodeUp(*node)),
@@ -276,6 +286,10 @@ impl Recorder {
     /// A node is drained before the log begins.
     pub(crate) fn set_aside(&mut self, node: NodeId, reason: &NodeReason) {
         self.cluster_state.apply_drain(node, reason);
+    }
+
+    fn is_pending(&self, job: JobId) -> bool {
+        self.cluster_state.job(job).is_some_and(|record| record.state == JobState::Pending)
     }
 
     fn has_ended(&self, job: JobId) -> bool {
@@ -347,6 +361,14 @@ impl Recorder {
 
     pub(crate) const fn usage_totals_mut(&mut self) -> &mut UsageTotals {
         &mut self.usage_totals
+    }
+
+    pub(crate) const fn queue_log(&self) -> &QueueLog {
+        &self.queue_log
+    }
+
+    pub(crate) const fn queue_log_mut(&mut self) -> &mut QueueLog {
+        &mut self.queue_log
     }
 
     pub(crate) fn stranded(&self, now: SimTime, fleet: &Fleet) -> Stranded {

@@ -141,6 +141,8 @@ sabotages! {
         "A job is only backfilled if it does not delay the reservation of the first job in the queue."
     LimitsNotRuntimes "limits_not_runtimes" Layer::Cluster, ReservationKept
         "The scheduler plans with requested time limits and never sees true runtimes."
+    BorrowingLimitsHold "borrowing_limits_hold" Layer::Cluster, QuotaLimits
+        "Under Kueue, Volcano and KAI, a team never borrows more GPUs than its borrowing limit."
 }
 
 impl Sabotage {

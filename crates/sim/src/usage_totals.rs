@@ -91,7 +91,7 @@ impl UsageTotals {
                 }
                 _ => {}
             },
-            Entry::Preempt { .. } => {}
+            Entry::Preempt { .. } | Entry::Admit { .. } | Entry::Revoke { .. } => {}
         }
         for node in changed {
             let (before, units) = (self.down_units(node), down_units(node, state, fleet, resource));

@@ -31,7 +31,7 @@ pub struct ActionBarView {
 impl ActionBarView {
     pub fn of(world: &World, pace: Pace) -> Self {
         let nodes = world.fleet().nodes().len() as u32;
-        let scheduler = if switchyard_actions::kubernetes::is_wanted(world) { "Kubernetes" } else { "Slurm" };
+        let scheduler = switchyard_actions::kubernetes::scheduler_wanted(world);
         let mut view = ActionBarView {
             pace,
             clock: String::new(),

@@ -101,7 +101,7 @@ fn caveats(world: &World) -> String {
     if lost > 0 {
         sentences.push(format!("Requeued jobs lost {} {unit}-hours.", grouped(lost)));
     }
-    if switchyard_actions::kubernetes::is_in_force(world) {
+    if world.policy().discipline.is_kubernetes() {
         sentences.push("Under Kubernetes, the mean wait can vary by 20% or more between runs.".to_owned());
     }
     sentences.join(" ")

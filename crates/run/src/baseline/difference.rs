@@ -51,7 +51,8 @@ pub struct Course {
     pub own_jobs: u32,
     /// Jobs that have failed in the whole run.
     pub failed: u64,
-    pub is_kubernetes: bool,
+    /// Such as Slurm or Kueue.
+    pub scheduler: String,
     pub tally: Tally,
     pub digest: String,
     pub curve: Vec<Point>,
@@ -146,7 +147,7 @@ impl<'a> Side<'a> {
             started: started.take(JOBS_NAMED).collect(),
             own_jobs: self.own_jobs,
             failed: world.ledger().jobs.failed,
-            is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),
+            scheduler: switchyard_actions::kubernetes::scheduler_name(&world.policy()).to_owned(),
             tally: if world.has_hidden_faults() {
                 Tally::default()
             } else {

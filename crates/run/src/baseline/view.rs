@@ -48,10 +48,9 @@ pub struct BaselineView {
 impl BaselineView {
     /// Words the difference that `act` has made.
     pub fn of(fleet: &Fleet, act: &[Intervention], difference: Arc<Difference>, swapped: bool) -> Self {
-        let mut names = match [&difference.with, &difference.without].map(|course| course.is_kubernetes) {
+        let mut names = match [&difference.with, &difference.without].map(|course| &course.scheduler) {
             [with, without] if with == without => act_name(fleet, act),
-            systems => systems
-                .map(|is_kubernetes| if is_kubernetes { "with Kubernetes" } else { "with Slurm" }.to_owned()),
+            systems => systems.map(|scheduler| format!("with {scheduler}")),
         };
         names.rotate_left(swapped.into());
         let [name, label] = names;
@@ -187,6 +186,9 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
     match commands[..] {
         [Command::SetBackfill(true)] => with("backfill"),
         [Command::SetBackfill(false)] => ["without backfill", "with backfill"].map(str::to_owned),
+        [Command::SetReclaim(true)] => with("reclaim"),
+        [Command::SetReclaim(false)] => ["without reclaim", "with reclaim"].map(str::to_owned),
+        [Command::SetQueues(_)] => ["with the new queues", "with the old queues"].map(str::to_owned),
         [Command::SetPolicy(_)] => ["with the new policy", "with the old policy"].map(str::to_owned),
         [Command::CrashReplica(id)] => power(id.letter().into(), ["down", "still up"]),
         [Command::RestartReplica(id)] => power(id.letter().into(), ["restarted", "still down"]),

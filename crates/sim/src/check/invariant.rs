@@ -134,6 +134,12 @@ invariants! {
     ReservationKept "reservation_kept" "Reservations are honored"
         "A backfilled job leaves enough resources for the first job in the queue to start at its reserved time."
         "backfills(j) at x beside a reservation (k, s) => after s there is still room for k even if every job runs to its time limit"
+    QuotaLimits "quota_limits" "Queues stay within their limits"
+        "Under Kueue, Volcano and KAI, a job only gets quota if its queue and every queue above it stay within their GPU limits."
+        "grants(j) => for each queue q above j, the GPUs of the jobs that hold quota in q <= limit(q)"
+    SharedGpus "shared_gpus" "Shared GPUs are not overcommitted"
+        "The shards or fractions on a shared GPU add up to at most one GPU, and no job also holds that GPU whole."
+        "for each GPU, sum of its fractions <= 1; for each node, whole GPUs + shared GPUs <= capacity"
 }
 
 impl FromStr for Invariant {

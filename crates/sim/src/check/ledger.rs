@@ -152,7 +152,7 @@ impl Ledger {
                 pods.iter()
                     .for_each(|pod| self.must_be_free(Some(*job), &pod.share, cluster_state, findings));
             }
-            Entry::Node { .. } => {}
+            Entry::Node { .. } | Entry::Admit { .. } | Entry::Revoke { .. } => {}
             Entry::Gpus { node, faults, .. } => drop(self.broken.insert(*node, faults.all())),
         }
     }
@@ -187,7 +187,8 @@ impl Ledger {
             }
         }
         if let Err(name) = fleet.free_beside(node.id, free, &held) {
-            findings.broken(Invariant::Exclusive, || {
+            let is_shard = **name == *NamedResources::SHARD;
+            findings.broken(if is_shard { Invariant::SharedGpus } else { Invariant::Exclusive }, || {
                 format!("job {job} over-allocates \"{name}\" on {}", node.name)
             });
         }

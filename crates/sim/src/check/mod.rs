@@ -10,11 +10,13 @@ mod groups;
 mod invariant;
 mod ledger;
 mod machines;
+mod quotas;
 mod site;
 
 use imbl::OrdSet;
 use rand::Rng;
 use switchyard_model::{Fleet, GpuSet, JobId, NodeId, NodeShare, ReplicaId, Resources, SimDuration, SimTime};
+use switchyard_queues::{Kind, QueueScheduler};
 use switchyard_raft::{Entry, Index, Message, PeerId, Persist, RawNode, Ready, Restored, Term};
 use switchyard_scheduler::{Cluster, Discipline, Plan};
 
@@ -23,6 +25,7 @@ use self::contact::Contact;
 pub use self::invariant::Invariant;
 use self::ledger::{Ledger, reservation_is_kept};
 use self::machines::Machines;
+use self::quotas::{QuotaLedger, check_shared_gpus};
 use crate::cluster_state::{Applied, ClusterState, Entry as Line, Reply, replica_of};
 use crate::disk::{Damage, Mark};
 use crate::endpoint::Endpoint;
@@ -70,6 +73,7 @@ pub(crate) struct InvariantChecker {
     contact: Contact,
     machines: Machines,
     ledger: Ledger,
+    quotas: QuotaLedger,
     promised: OrdSet<JobId>,
 }
 
@@ -95,7 +99,25 @@ impl InvariantChecker {
 
     /// Starts may come from this discipline from now on.
     pub(crate) const fn schedules_by(&mut self, discipline: &Discipline) {
-        self.ledger.pods_share_nodes |= discipline.is_kubernetes();
+        self.ledger.pods_share_nodes |= discipline.binds_pods();
+    }
+
+    /// The queues of this scheduler, which has no jobs, limit what is decided after `since`.
+    pub(crate) fn set_limits(
+        &mut self,
+        scheduler: Option<&QueueScheduler>,
+        cluster_state: &ClusterState,
+        since: Option<SimTime>,
+    ) {
+        let ledger = |scheduler| QuotaLedger::new(scheduler, cluster_state, since);
+        self.quotas = scheduler.filter(|_| !self.asleep).map(ledger).unwrap_or_default();
+    }
+
+    /// The leader's Kueue, Volcano or KAI has made a pass. The log doesn't say which GPUs pods share, so this is checked here.
+    pub(crate) fn queues_planned(&mut self, scheduler: &QueueScheduler, fleet: &Fleet) {
+        if !self.asleep && scheduler.kind() == Kind::Kai {
+            check_shared_gpus(&scheduler.jobs().collect::<Vec<_>>(), fleet, &mut self.findings);
+        }
     }
 
     /// It watches no more: for speed. There is no way back, since it would have missed something.
@@ -271,6 +293,9 @@ impl InvariantChecker {
     ) {
         if !self.asleep {
             self.ledger.committed(line, applied, cluster_state, fleet, &self.machines, &mut self.findings);
+            if applied == Applied::Done {
+                self.quotas.committed(line, cluster_state, &mut self.findings);
+            }
         }
     }
 

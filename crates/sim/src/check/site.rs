@@ -69,7 +69,12 @@ impl SiteLedger {
                     self.delayed.insert(job, at + delay.unwrap_or_default());
                 }
             }
-            Entry::Request(_) | Entry::Node { .. } | Entry::Gpus { .. } | Entry::Bind { .. } => {}
+            Entry::Request(_)
+            | Entry::Node { .. }
+            | Entry::Gpus { .. }
+            | Entry::Bind { .. }
+            | Entry::Admit { .. }
+            | Entry::Revoke { .. } => {}
         }
     }
 

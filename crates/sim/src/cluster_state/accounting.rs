@@ -48,7 +48,12 @@ impl AccountingRecord {
                 }
                 _ => return None,
             },
-            Entry::Node { .. } | Entry::Gpus { .. } | Entry::Preempt { .. } | Entry::Bind { .. } => {
+            Entry::Node { .. }
+            | Entry::Gpus { .. }
+            | Entry::Preempt { .. }
+            | Entry::Bind { .. }
+            | Entry::Admit { .. }
+            | Entry::Revoke { .. } => {
                 return None;
             }
         };

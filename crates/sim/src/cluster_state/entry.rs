@@ -6,9 +6,10 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{
     AdvanceReservation, GpuFault, GpuFaults, JobId, JobSpec, NodeId, Outcome, Placement, SimDuration, SimTime,
 };
+use switchyard_queues::{Admission, Queues};
 use switchyard_scheduler::BoundPod;
 
-use super::{NodeReason, NodeState, Order, Preempted};
+use super::{Eviction, NodeReason, NodeState, Order, Preempted, queues_as_text};
 
 /// What a client asks of the control plane.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -36,6 +37,10 @@ pub enum Op {
     CreateReservation(Box<AdvanceReservation>),
     /// Remove the advance reservation with this name.
     DeleteReservation(Arc<str>),
+    /// Replace the queues of Kueue, Volcano and KAI.
+    SetQueues(#[serde(with = "queues_as_text")] Arc<Queues>),
+    /// Turn reclaim on or off in all queues.
+    SetReclaim(bool),
 }
 
 /// A request with its name: `seq` counts up within a session, so that a retry is known for what it is.
@@ -174,6 +179,21 @@ pub enum Entry {
         pods: Vec<BoundPod>,
         /// When this was decided.
         at: SimTime,
+    },
+    /// Kueue grants quota to a job. The job holds it until this attempt ends or the quota is revoked.
+    Admit {
+        job: JobId,
+        /// The attempt that it is for, starting at 1.
+        attempt: u32,
+        admission: Admission,
+        /// When this was decided.
+        at: SimTime,
+    },
+    /// A job no longer holds quota.
+    Revoke {
+        job: JobId,
+        /// `None` if it wasn't evicted: for example, it was put on hold or the policy changed.
+        eviction: Option<Eviction>,
     },
 }
 

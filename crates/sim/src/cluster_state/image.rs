@@ -15,6 +15,7 @@ impl ClusterState {
             (self.extras.is_empty(), postcard::to_stdvec(&self.extras)),
             (self.pods.is_empty(), postcard::to_stdvec(&self.pods)),
             (self.reservations.is_empty(), postcard::to_stdvec(&self.reservations)),
+            (self.quotas.is_empty(), postcard::to_stdvec(&self.quotas)),
         ];
         // Empty parts at the end are left out, so that runs without them keep their digests.
         let count = optional.iter().rposition(|(is_empty, _)| !is_empty).map_or(0, |last| last + 1);
@@ -37,7 +38,10 @@ impl ClusterState {
             (cluster_state.pods, rest) = postcard::take_from_bytes(rest).ok()?;
         }
         if !rest.is_empty() {
-            cluster_state.reservations = postcard::from_bytes(rest).ok()?;
+            (cluster_state.reservations, rest) = postcard::take_from_bytes(rest).ok()?;
+        }
+        if !rest.is_empty() {
+            cluster_state.quotas = postcard::from_bytes(rest).ok()?;
         }
         Some(cluster_state)
     }
@@ -62,6 +66,9 @@ impl ClusterState {
             digest.absorb(&bytes);
         }
         if let (false, Ok(bytes)) = (self.reservations.is_empty(), postcard::to_stdvec(&self.reservations)) {
+            digest.absorb(&bytes);
+        }
+        if let (false, Ok(bytes)) = (self.quotas.is_empty(), postcard::to_stdvec(&self.quotas)) {
             digest.absorb(&bytes);
         }
     }

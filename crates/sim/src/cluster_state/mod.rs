@@ -12,6 +12,7 @@ mod nodes;
 mod orders;
 mod pods;
 mod preemptions;
+mod quotas;
 mod reasons;
 mod reservations;
 mod roster;
@@ -33,6 +34,7 @@ use crate::sabotage::{Broken, Sabotage};
 
 use nodes::has_room;
 use preemptions::Requeued;
+use quotas::Quotas;
 
 pub use accounting::{AccountingRecord, Change};
 pub use entry::{Cause, Entry, Evidence, Op, Reply, Request};
@@ -41,6 +43,8 @@ pub use nodes::{NodeRecord, NodeState};
 pub(crate) use orders::check_limit;
 pub use orders::{Order, OrderError, Stop};
 pub use preemptions::Preempted;
+pub use quotas::Eviction;
+pub(crate) use quotas::as_text as queues_as_text;
 pub use reasons::NodeReason;
 pub use roster::{HostAssignment, Roster, peer_id, replica_of};
 
@@ -110,9 +114,11 @@ pub struct ClusterState {
     /// Of half-started jobs. In an image it follows the extras, and only if there is any.
     #[serde(skip)]
     pods: BTreeMap<JobId, Arc<[BoundPod]>>,
-    /// By name; `None` if it was deleted. In an image it comes last, and only if there is any.
+    /// By name; `None` if it was deleted. In an image it follows the pods, and only if there is any.
     #[serde(skip)]
     reservations: Arc<BTreeMap<Arc<str>, Option<AdvanceReservation>>>,
+    #[serde(skip)]
+    quotas: Quotas,
 }
 
 /// What few runs have. It enters images and digests only if there is any.
@@ -151,6 +157,7 @@ impl ClusterState {
             extras: Extras::default(),
             pods: BTreeMap::new(),
             reservations: Arc::default(),
+            quotas: Quotas::default(),
         }
     }
 
@@ -231,11 +238,14 @@ impl ClusterState {
                 let frees = !broken.has(Sabotage::RequeuedJobsHoldNothing);
                 let applied = self.leave(*job, *attempt, JobState::Pending, *at, frees);
                 if applied == Applied::Done && *cause == Cause::Preempted {
-                    self.note_requeue(*job, *attempt, *at);
+                    let keeps_place = policies.in_force(&self.setting).discipline.queue_kind().is_some();
+                    self.note_requeue(*job, *attempt, *at, keeps_place);
                 }
                 applied
             }
             Entry::Bind { job, pods, .. } => self.apply_bind(*job, pods),
+            Entry::Admit { job, attempt, admission, .. } => self.apply_admit(*job, *attempt, admission),
+            Entry::Revoke { job, .. } => self.release_quota(*job),
             Entry::Node { node, incarnation, state, .. } => self.apply_node(*node, *incarnation, *state),
             Entry::Gpus { node, incarnation, faults, .. } => self.apply_gpus(*node, *incarnation, *faults),
         };
@@ -272,6 +282,7 @@ impl ClusterState {
                 self.apply_reservation(&reservation.name, Some(reservation))
             }
             Op::DeleteReservation(name) => self.apply_reservation(name, None),
+            op @ (Op::SetQueues(_) | Op::SetReclaim(_)) => self.apply_queues(op),
         };
         self.sessions.insert(request.session, (request.seq, reply));
         if reply == Reply::Accepted { Applied::Done } else { Applied::Stale }
@@ -323,6 +334,7 @@ impl ClusterState {
             node.used.memory_mib -= share.memory_mib;
             node.used_gpus = node.used_gpus.minus(share.gpus);
         }
+        self.release_quota(job);
         Applied::Done
     }
 

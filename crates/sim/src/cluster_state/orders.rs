@@ -168,6 +168,7 @@ impl ClusterState {
                         // It holds nothing, and nobody is charged for what it held before it was requeued.
                         record.placement.0.clear();
                         record.incarnations.clear();
+                        self.release_quota(job);
                     }
                     Order::Cancel(_) => record.stop = Some(Stop::Cancel),
                     Order::Requeue(_) => record.stop = Some(Stop::Requeue),

@@ -57,6 +57,7 @@ pub(crate) struct Requeued {
     pub attempt: u32,
     /// It counts as submitted then.
     pub submitted: SimTime,
+    /// Zero if it may start again at once.
     pub not_before: SimTime,
     /// The time that all its attempts spent on work that checkpoints saved.
     pub kept: SimDuration,
@@ -104,13 +105,19 @@ impl ClusterState {
         Applied::Done
     }
 
-    pub(super) fn note_requeue(&mut self, job: JobId, attempt: u32, at: SimTime) {
+    /// Under Kueue, Volcano and KAI, the job `keeps_place` in the queue. Under Slurm, it counts as submitted again.
+    pub(super) fn note_requeue(&mut self, job: JobId, attempt: u32, at: SimTime, keeps_place: bool) {
         let (Some(record), Some(&terms)) = (self.job(job), self.preemption(job, attempt)) else { return };
         let submitted = self.requeued(job).map_or(record.spec.submit, |before| before.submitted);
+        let delay = terms.requeue_delay.unwrap_or_default();
         let requeued = Requeued {
             attempt,
-            submitted: if submitted == at { at + SECOND } else { at },
-            not_before: at + terms.requeue_delay.unwrap_or_default() + SECOND,
+            submitted: match keeps_place {
+                true => submitted,
+                false if submitted == at => at + SECOND,
+                false => at,
+            },
+            not_before: if keeps_place && delay.is_zero() { SimTime::ZERO } else { at + delay + SECOND },
             kept: self.checkpointed(job) + terms.checkpoint.of(terms.at.since(record.started_at)),
         };
         self.extras.preemptions.insert((job, attempt), (terms, Some(requeued)));

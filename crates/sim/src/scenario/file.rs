@@ -5,6 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{FleetSpec, InitialState, Reliability, SimTime, Site};
+use switchyard_queues::Queues;
 use switchyard_scheduler::Policy;
 
 use super::{RequiredRules, Scenario, WorkloadSource, default_policy, default_replicas};
@@ -52,6 +53,8 @@ struct ScenarioFile {
     policy: Arc<str>,
     #[serde(default, skip_serializing_if = "is_default")]
     policies: Vec<Policy>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    queues: Queues,
     #[serde(default = "default_replicas")]
     replicas: u32,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -96,6 +99,7 @@ impl From<&Scenario> for ScenarioFile {
             initial,
             policy: scenario.policy.clone(),
             policies: scenario.policies.clone(),
+            queues: scenario.queues().map(|queues| Queues::clone(queues)).unwrap_or_default(),
             replicas: scenario.replicas,
             spares: scenario.spares,
             timing: scenario.timing.clone(),
@@ -145,7 +149,8 @@ impl TryFrom<ScenarioFile> for Scenario {
         let scenario = scenario
             .on_hardware(file.hardware)
             .with_profiles(file.profiles)
-            .with_reliability(file.reliability);
+            .with_reliability(file.reliability)
+            .with_queues(file.queues);
         Ok(scenario.with_environment(Environment { site, unix_start, initial, instant }))
     }
 }

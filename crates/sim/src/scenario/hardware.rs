@@ -1,16 +1,20 @@
-//! A scenario's hardware, job profiles and reliability settings.
+//! A scenario's hardware, job profiles, reliability settings and queues.
+
+use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::Reliability;
+use switchyard_queues::Queues;
 
 use super::{Scenario, ScenarioError, WorkloadSource};
 
-/// The `hardware`, `profiles` and `reliability` of a [`Scenario`], which has a getter and a setter for each.
+/// The `hardware`, `profiles`, `reliability` and `queues` of a [`Scenario`], which has a getter and a setter for each.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HardwareSettings {
     pub(super) hardware: Option<Hardware>,
     pub(super) profiles: Option<Profiles>,
     pub(super) reliability: Option<Reliability>,
+    pub(super) queues: Option<Arc<Queues>>,
 }
 
 impl Scenario {
@@ -27,6 +31,20 @@ impl Scenario {
     /// How nodes fail, and how jobs write checkpoints.
     pub fn reliability(&self) -> Option<&Reliability> {
         self.hardware_settings()?.reliability.as_ref()
+    }
+
+    /// The queues that Kueue, Volcano and KAI start with. Without any, one queue holds the whole cluster.
+    pub fn queues(&self) -> Option<&Arc<Queues>> {
+        self.hardware_settings()?.queues.as_ref()
+    }
+
+    /// The same scenario with these queues. The default removes them.
+    #[must_use]
+    pub fn with_queues(self, mut queues: Queues) -> Scenario {
+        // The run must not depend on whether serde_json keeps the order of keys.
+        queues.objects.iter_mut().for_each(serde_json::Value::sort_all_objects);
+        let queues = (queues != Queues::default()).then(|| Arc::new(queues));
+        self.with_hardware_settings(|settings| settings.queues = queues)
     }
 
     /// The same scenario on `nodes` nodes of this hardware. This replaces its fleet.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize, Serializer};
 use switchyard_fabric::Profile;
 use switchyard_model::{
-    Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, Resources, Shape,
+    Dependency, Job, JobConstraints, JobId, JobOption, JobSpec, NamedResources, PerMille, Resources, Shape,
     SimDuration, SimTime, Truth,
 };
 
@@ -39,6 +39,9 @@ pub struct DetailedJob {
     pub partition: Option<Arc<str>>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub qos: Option<Arc<str>>,
+    /// The value of its priority class under Kubernetes, from 0 to 1,000. A `qos` takes its place.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub priority: u16,
     /// The number of tasks, which may share nodes (Slurm: `--ntasks`).
     #[serde(default, skip_serializing_if = "is_default")]
     pub tasks: u32,
@@ -118,6 +121,10 @@ impl DetailedJob {
             return Err(JobError::new("features", format!("\"{feature}\" is not a valid feature name")));
         }
         (spec.user, spec.account) = (self.user, self.account);
+        if self.priority > 1_000 {
+            return Err(JobError::new("priority", "the priority must be between 0 and 1000"));
+        }
+        spec.qos = PerMille(self.priority);
         spec.terms = JobConstraints {
             partition: self.partition,
             qos: self.qos,

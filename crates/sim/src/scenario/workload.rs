@@ -45,7 +45,7 @@ pub enum WorkloadSource {
     #[serde(skip)]
     #[non_exhaustive]
     InEnvironment { jobs: Box<WorkloadSource>, environment: Environment },
-    /// The same for the scenario's hardware, profiles and reliability settings. It goes inside `InEnvironment`.
+    /// The same for the scenario's hardware, profiles, reliability settings and queues. It goes inside `InEnvironment`.
     #[serde(skip)]
     #[non_exhaustive]
     OnHardware { jobs: Box<WorkloadSource>, settings: Box<HardwareSettings> },

@@ -11,6 +11,7 @@ use crate::cluster_state::{Applied, Entry, JobState, NodeReason, NodeState};
 use crate::command::{Command, Intervention};
 use crate::control::launch_order;
 use crate::event_queue::EventQueue;
+use crate::policies::preemption_rules;
 use crate::record::Usage;
 use crate::sabotage::Broken;
 use crate::scenario::{Scenario, ScenarioError};
@@ -93,8 +94,10 @@ impl LateStart {
                         if world.environment().is_past(replay.now()) { replay.now() } else { handover };
                     let jobs = &world.jobs[..world.jobs.partition_point(|job| job.spec.submit <= seen)];
                     world.submitted = jobs.len() as u32;
-                    let rules = world.policy().preempt.unwrap_or_default();
+                    let rules = preemption_rules(&world.policy());
                     let entries = entries_of(replay, jobs, &rules, world.environment().initial.as_deref());
+                    // The past has no admissions, so the limits are checked from its end.
+                    world.context.tell_checker_limits(Some(handover));
                     self.phase = Phase::Commit { entries, requests: 0 };
                 }
             }
@@ -195,7 +198,7 @@ impl World {
         let known = self.jobs.partition_point(|job| job.spec.submit <= moment)
             + usize::from(environment.is_instant());
         let jobs = self.jobs.get(..known).unwrap_or(&self.jobs);
-        match &environment.initial {
+        let mut replay = match &environment.initial {
             Some(initial) => {
                 check_initial(initial, &fleet)?;
                 StepwiseReplay::resume(fleet, jobs, &policy, options, initial).map_err(|error| match error {
@@ -208,7 +211,10 @@ impl World {
                 })
             }
             None => StepwiseReplay::new(fleet, jobs, &policy, options).map_err(|_| NO_REPLAY),
-        }
+        }?;
+        let queues = Arc::clone(self.queues());
+        replay.set_queues(queues, self.seed).map_err(|error| ScenarioError::field("queues", &error))?;
+        Ok(replay)
     }
 
     /// Takes what was committed as the initial state, and sets the clock to `boot` before `moment`.

@@ -16,6 +16,7 @@ mod never_starting;
 mod past;
 mod progress_strip;
 mod query;
+mod queues;
 mod requests;
 mod sensors;
 mod setup;
@@ -195,9 +196,6 @@ impl World {
 
     /// Whether a command names only what this world has.
     fn check_targets(&self, command: &Command) -> Result<(), CommandError> {
-        if let Command::SetPolicy(name) = command {
-            self.context.policies.get(name).map_err(CommandError::Policy)?;
-        }
         let hosts = self.context.net.hosts();
         let (racks, feeds) = (hosts.racks(), hosts.feeds());
         match command {
@@ -237,6 +235,7 @@ impl World {
                 return Err(CommandError::Workload(problem.to_owned()));
             }
             Command::Inject(fault) | Command::Repair(fault) => self.check_fault(fault)?,
+            Command::SetPolicy(_) | Command::SetQueues(_) => self.check_queue_change(command)?,
             Command::SetLimits(model) => limit_model(model).map(drop)?,
             Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
             Command::SubmitJob(job) => self.job_for(job).map(drop)?,
@@ -297,10 +296,10 @@ impl World {
             Command::SetLimits(model) => self.set_limits(limit_model(model)?),
             &Command::Submit { nodes, runs, limit } => {
                 let job = HandJob { at: self.now(), nodes, runs, limit };
-                self.add_job(self.job_for(&job.into())?);
+                self.add_job(self.queued_job_for(&job.into())?);
             }
             Command::SubmitJob(request) => {
-                let job = self.job_for(request)?;
+                let job = self.queued_job_for(request)?;
                 if let Some(interval) = request.checkpoint {
                     self.context.progress.set_interval(job.spec.id, interval);
                 }
@@ -312,6 +311,8 @@ impl World {
             Command::DeleteReservation(name) => {
                 self.login.ask(Op::DeleteReservation(Arc::clone(name)), context);
             }
+            Command::SetQueues(queues) => self.login.ask(Op::SetQueues(Arc::clone(queues)), context),
+            Command::SetReclaim(on) => self.login.ask(Op::SetReclaim(*on), context),
             command => self.disturb(command)?,
         }
         // This comes last because a refused command must leave no trace.

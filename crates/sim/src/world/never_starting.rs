@@ -1,16 +1,18 @@
 //! When a run is over, and which jobs are left then.
 
+use switchyard_queues::StepKind;
 use switchyard_scheduler::{Reason, ReservationProblem, Waiting};
 
 use super::World;
 
 impl World {
-    /// Whether every job of the workload was submitted, answered and has ended. A run at a site is also done when only
+    /// Whether every job of the workload was submitted, answered and has ended. A run at a site or with queues is also done when only
     /// [jobs that never start](Self::never_starting) are left.
     pub fn is_done(&self) -> bool {
         self.is_idle()
             && (self.counts().pending == 0
-                || !self.environment().is_plain() && !self.never_starting().is_empty())
+                || (!self.environment().is_plain() || self.queue_scheduler().is_some())
+                    && !self.never_starting().is_empty())
     }
 
     /// The jobs that wait, with their reasons, once nothing runs, nothing is to come and none of them can start unless the operator
@@ -31,6 +33,16 @@ impl World {
             && self.counts().running == 0
     }
 
+    /// Whether Kueue, Volcano or KAI has refused a job although the whole cluster was free.
+    fn is_stuck_in_queue(&self, last_step: StepKind) -> bool {
+        let state = self.cluster_state();
+        let unavailable = state.nodes().iter().filter(|node| !node.takes_jobs()).count();
+        let is_free = unavailable <= state.noted_nodes() && state.half_started().next().is_none();
+        let is_waking = || self.queue_scheduler().is_some_and(|queues| queues.wake_at(self.now()).is_some());
+        // Kueue keeps retrying a job that has quota but fits on no node.
+        is_free && (last_step == StepKind::NoRoom || !is_waking())
+    }
+
     /// Whether a reason stays as long as no job runs.
     fn lasts(&self, reason: &Reason) -> bool {
         match reason {
@@ -39,7 +51,9 @@ impl World {
                 *unavailable as usize <= self.cluster_state().noted_nodes()
             }
             Reason::Topology(problem) => problem.is_permanent(),
-            Reason::NeverFits { .. }
+            Reason::Queued { kind, .. } => self.is_stuck_in_queue(*kind),
+            Reason::NoQueue { .. }
+            | Reason::NeverFits { .. }
             | Reason::BadConstraints { .. }
             | Reason::NoSuchDomain { .. }
             | Reason::Licences { .. }

@@ -23,7 +23,7 @@ impl World {
     /// # Errors
     /// When the request is invalid, or the job could not run even on an empty cluster.
     pub fn check_submit(&self, job: &DetailedJob) -> Result<(), CommandError> {
-        let Job { spec, .. } = self.job_for(job)?;
+        let Job { spec, .. } = self.queued_job_for(job)?;
         if let Some(qos) = &spec.terms.qos
             && self.site().qos.iter().all(|known| known.name != *qos)
         {
@@ -56,7 +56,7 @@ impl World {
         let mut cluster = Cluster::with_site(Arc::clone(&self.context.fleet), site);
         cluster.submit(spec, self.now()).ok()?;
         // Kubernetes accepts any pod and leaves it pending, so it has no reason that means "never".
-        let policy = Some(self.policy()).filter(|policy| !policy.discipline.is_kubernetes());
+        let policy = Some(self.policy()).filter(|policy| !policy.discipline.binds_pods());
         let policy = policy.or_else(|| Policy::named("fcfs").ok())?.without_foresight();
         Scheduler::new(policy).plan(&cluster, self.now()).waiting.pop().map(|waiting| waiting.reason)
     }
@@ -67,6 +67,7 @@ impl World {
             Command::SubmitJob(job) => self.check_submit(job),
             Command::CreateReservation(reservation) => self.check_new_reservation(reservation),
             Command::DeleteReservation(name) => self.check_unused_reservation(name),
+            Command::SetReclaim(on) => self.check_reclaim(*on),
             Command::Order(Order::SetNice { .. }) => {
                 let policy = self.policies().in_force(&self.asked_setting());
                 if policy.order.multifactor().is_some() {

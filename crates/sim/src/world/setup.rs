@@ -75,10 +75,12 @@ impl World {
             scenario.timing.clone(),
             Arc::clone(&fleet),
             policies,
+            scenario.queues().cloned().unwrap_or_default(),
             truths,
         );
         context.checker.set_environment(&environment);
         context.checker.schedules_by(&context.policies.in_force(context.policies.first()).discipline);
+        context.tell_checker_limits(environment.initial.as_ref().map(|initial| initial.at));
         context.environment = environment;
         context.hardware = hardware;
         if scenario.has_hardware_or_reliability() {
@@ -127,6 +129,9 @@ impl World {
             digest: RunDigest::default(),
             steps: 0,
         };
+        world
+            .check_queues(&world.policy(), world.queues())
+            .map_err(|problem| ScenarioError::field("queues", &problem.trim_end_matches('.')))?;
         world.check_planned()?;
         Ok(world)
     }

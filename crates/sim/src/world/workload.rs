@@ -84,6 +84,13 @@ impl World {
         job.map_err(|error| CommandError::Workload(error.problem))
     }
 
+    /// The same job in its queue. Unlike the rest of a job, that depends on the moment.
+    pub(super) fn queued_job_for(&self, request: &DetailedJob) -> Result<Job, CommandError> {
+        let mut request = request.clone();
+        self.assign_queue(&mut request)?;
+        self.job_for(&request)
+    }
+
     pub(super) fn add_job(&mut self, job: Job) {
         let id = job.spec.id;
         Arc::make_mut(&mut self.context.truths).insert(id, job.truth);

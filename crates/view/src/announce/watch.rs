@@ -50,9 +50,12 @@ impl Seen {
 
 fn topic(event: &Event) -> Option<Topic> {
     match event {
-        Event::Intervened(_) | Event::Ordered(_) | Event::BackfillSet(_) | Event::PolicySet(_) => {
-            Some(Topic::Act)
-        }
+        Event::Intervened(_)
+        | Event::Ordered(_)
+        | Event::BackfillSet(_)
+        | Event::PolicySet(_)
+        | Event::QueuesSet
+        | Event::ReclaimSet(_) => Some(Topic::Act),
         Event::Answered { .. } | Event::Regrouped { .. } => Some(Topic::Answer),
         // Every run begins with an election.
         Event::LeaderElected { term, .. } => (*term > 1).then_some(Topic::Leader),

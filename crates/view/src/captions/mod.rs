@@ -13,6 +13,7 @@ mod narrator;
 mod nodes;
 mod offers;
 mod parts;
+mod queues;
 mod scenario;
 mod scheduling;
 mod story;

@@ -34,7 +34,7 @@ pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
 }
 
 pub(super) fn policy_set(world: &World, name: &str) -> Caption {
-    if !kubernetes::is_wanted(world) {
+    if kubernetes::scheduler_wanted(world) != "Kubernetes" {
         let meaning = switchyard_actions::policy::PolicyView::of(world).meaning;
         return Caption::new(Topic::Setting, format!("The policy is now {}.", policy_title(name)), meaning);
     }

@@ -14,7 +14,7 @@ use switchyard_sim::faults::Phase;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 
 use super::caption::{Caption, Focus, Offer, Topic};
-use super::{election, nodes, offers, parts, scheduling};
+use super::{election, nodes, offers, parts, queues, scheduling};
 use crate::status::status;
 use crate::summary::RunSummary;
 
@@ -37,10 +37,12 @@ pub const fn covers(event: &Event) -> bool {
             | Event::NodeSuspect(_)
             | Event::NodeDown(_)
             | Event::BackfillSet(_)
+            | Event::ReclaimSet(_)
+            | Event::EvictionLoop(_)
     )
 }
 
-/// The caption for the world as it is now. There is none until something has been done, or while an incident hides its fault.
+/// The caption for the world as it is now. There is none until something has been done or jobs evict each other in a loop, nor while an incident hides its fault.
 pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
     if world.has_hidden_faults() {
         return None;
@@ -66,7 +68,8 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
     if let Some(summary) = RunSummary::of(world, context.scenario).filter(is_latest) {
         return Some(summary.caption(context.previous));
     }
-    let mut caption = violation.or_else(|| consequence(world, action, context))?;
+    let mut caption =
+        violation.or_else(|| queues::looping(world)).or_else(|| consequence(world, action, context))?;
     caption.cost = caption.cost.or_else(|| scheduling::stranded(world));
     caption.offers.extend(offers::repair(world, action));
     if is_visitors {
@@ -146,6 +149,12 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
         }
         Command::SetBackfill(on) => Some(scheduling::backfill_set(world, *on)),
         Command::SetPolicy(name) => Some(scheduling::policy_set(world, name)),
+        Command::SetReclaim(on) => {
+            queues::last_eviction(world, *at).or_else(|| Some(queues::reclaim_set(*on)))
+        }
+        Command::SetQueues(_) | Command::Submit { .. } | Command::SubmitJob(_) => {
+            queues::last_eviction(world, *at)
+        }
         Command::Inject(fault) if fault.part().is_some() => parts::broken(world, fault, *at),
         _ => from_catalog(world, command),
     }

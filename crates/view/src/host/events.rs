@@ -72,7 +72,9 @@ const fn kind_of(event: &Event) -> Option<(&'static str, Option<JobId>)> {
         Event::NodeSuspect(_) => ("nodeSuspect", None),
         Event::NodeDown(_) => ("nodeDown", None),
         Event::NodeUp(_) => ("nodeUp", None),
-        Event::BackfillSet(_) | Event::PolicySet(_) => ("policyChanged", None),
+        Event::BackfillSet(_) | Event::PolicySet(_) | Event::QueuesSet | Event::ReclaimSet(_) => {
+            ("policyChanged", None)
+        }
         Event::Intervened(_) => ("intervention", None),
         _ => return None,
     })

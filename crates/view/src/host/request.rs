@@ -73,6 +73,7 @@ fn stands(intent: &Intent, world: &World) -> bool {
     match intent {
         Intent::SetPolicy(name) => *name == policy_wanted(world),
         Intent::Do(Command::SetBackfill(on)) => *on == backfill_wanted(world),
+        Intent::Do(Command::SetReclaim(on)) => world.asked_queues().reclaim == Some(*on),
         _ => false,
     }
 }

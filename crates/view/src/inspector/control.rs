@@ -112,7 +112,13 @@ fn running(world: &World, status: &Status, applied: u64, view: &mut InspectorVie
     view.say(predicate);
     view.evidence = evidence;
     if kubernetes::is_in_force(world) {
-        let scheduler = if status.role == Role::Leader { ", kube-scheduler" } else { "" };
+        let scheduler = match kubernetes::scheduler_name(&world.policy()) {
+            _ if status.role != Role::Leader => "",
+            "Kueue" => ", Kueue, kube-scheduler",
+            "Volcano" => ", Volcano",
+            "KAI" => ", KAI Scheduler",
+            _ => ", kube-scheduler",
+        };
         view.fact("Components", format!("API server, etcd{scheduler}"));
         view.about("The API server stores nodes and pods in etcd. In this simulation, the scheduler runs on the etcd leader.");
     }
@@ -170,7 +176,7 @@ pub(super) fn signal(world: &World) -> InspectorView {
         true => "on".to_owned(),
         false => "off".to_owned(),
     };
-    view.fact(if is_kubernetes { "Bin packing" } else { "Backfill" }, state);
+    view.fact(backfill.name, state);
     view.about(backfill.words);
     view.acts.push(act(Intent::ShowPolicies(true), "Change policy"));
     view.acts.push(act(backfill.intent, &backfill.act));

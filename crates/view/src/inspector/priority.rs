@@ -24,7 +24,7 @@ impl PriorityView {
         let Thing::Job(job) = thing else { return None };
         let record = world.cluster_state().job(job).filter(|record| record.state == JobState::Pending)?;
         let policy = world.policy();
-        if policy.discipline.is_kubernetes() || world.has_hidden_faults() {
+        if policy.discipline.binds_pods() || world.has_hidden_faults() {
             return None;
         }
         if policy.order.multifactor().is_none() {

@@ -33,7 +33,17 @@ impl LeaderController {
             Entry::Preempt { job, .. } if applied == Applied::Done => {
                 self.relaunch(*job, cluster_state, context);
             }
-            Entry::Finish { .. } | Entry::Requeue { .. } | Entry::Preempt { .. } | Entry::Bind { .. } => {}
+            Entry::Finish { .. }
+            | Entry::Requeue { .. }
+            | Entry::Preempt { .. }
+            | Entry::Bind { .. }
+            | Entry::Revoke { .. } => {}
+            Entry::Admit { job, .. } => {
+                if applied != Applied::Done {
+                    self.proposed_admissions.remove(job);
+                    self.want_pass(context);
+                }
+            }
             Entry::Node { node, state, evidence, .. } => {
                 let now = self.clock(context);
                 let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
@@ -82,6 +92,7 @@ impl LeaderController {
                 return self.want_prompt_pass(context);
             }
             Op::SetBackfill(_) | Op::SetPolicy(_) => self.follow_setting(cluster_state, context),
+            Op::SetQueues(_) | Op::SetReclaim(_) => self.follow_queues(cluster_state, context),
             Op::Order { order, .. } => self.follow_order(*order, cluster_state, context),
             Op::Drain { node, .. } => self.follow_drain(*node, cluster_state, context),
             // The next pass sees that the site has changed.
@@ -130,9 +141,10 @@ impl LeaderController {
     ) {
         let Some(record) = cluster_state.job(job) else { return };
         self.forget_parts(job, record);
+        self.proposed_admissions.remove(&job);
         let Some(cluster) = &mut self.planner.cluster else { return };
         let preempted = cluster_state.requeued(job).filter(|last| last.attempt == record.attempt);
-        if let Some(last) = preempted {
+        if let Some(last) = preempted.filter(|last| last.not_before > SimTime::ZERO) {
             drop(cluster.requeue_anew(job, last.submitted, last.not_before));
         } else if requeued {
             drop(cluster.requeue(job));

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{JobSpec, NodeId, Resources, SimTime, Site};
 use switchyard_scheduler::{Cluster, Policy, Scheduler};
 
-use super::mistakes::told;
+use super::mistakes::{told, told_queues};
 use super::preemption::{note_grace, note_requeue_delay};
 use crate::cluster_state::{AccountingRecord, Change, ClusterState, JobState};
 use crate::context::SimContext;
@@ -62,6 +62,8 @@ fn requeued_attempts<'a>(cluster_state: &'a ClusterState, policy: &Policy, site:
 pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> Cluster {
     let mut cluster = Cluster::with_site(Arc::clone(&context.fleet), Arc::clone(&context.environment.site));
     cluster.set_unix_start(context.environment.unix_start);
+    cluster.set_seed(context.seed);
+    cluster.set_queues(told_queues(cluster_state, context));
     for (job, record) in cluster_state.jobs().iter() {
         if let JobState::Finished(outcome) = record.state {
             cluster.remember(*job, outcome);

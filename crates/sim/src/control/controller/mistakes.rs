@@ -3,8 +3,10 @@
 use std::sync::Arc;
 
 use switchyard_model::{JobSpec, Oracle, SimTime};
+use switchyard_queues::Queues;
 use switchyard_scheduler::{Cluster, Plan, Scheduler};
 
+use crate::cluster_state::ClusterState;
 use crate::context::SimContext;
 use crate::sabotage::{Broken, Sabotage};
 
@@ -18,6 +20,15 @@ pub(super) fn told(spec: &Arc<JobSpec>, context: &SimContext) -> Arc<JobSpec> {
         }
         None => context.with_padded_limit(spec),
     }
+}
+
+/// The queues that the scheduler is given.
+pub(super) fn told_queues(cluster_state: &ClusterState, context: &SimContext) -> Arc<Queues> {
+    let mut queues = Arc::clone(cluster_state.queues());
+    if context.broken.has(Sabotage::BorrowingLimitsHold) {
+        Arc::make_mut(&mut queues).teams.iter_mut().for_each(|team| team.borrow = None);
+    }
+    queues
 }
 
 /// Spoils a plan.

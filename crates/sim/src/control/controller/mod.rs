@@ -28,11 +28,13 @@ mod passes;
 mod planner;
 mod pods;
 mod preemption;
+mod quotas;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 use switchyard_model::{GpuFaults, JobId, NodeId, Outcome, ReplicaId, SimDuration, SimTime, Stream};
+use switchyard_queues::Admission;
 use switchyard_raft::{RawNode, Term};
 use switchyard_scheduler::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, Scheduler};
 
@@ -112,6 +114,10 @@ pub struct LeaderController {
     played: forecast::ForecastCache,
     /// The bound pods as they will stand in the cluster state when everything proposed is applied.
     proposed_pods: BTreeMap<JobId, Vec<BoundPod>>,
+    /// The same for Kueue's admissions.
+    proposed_admissions: BTreeMap<JobId, Admission>,
+    /// Kueue, Volcano or KAI has acted on a decision that didn't reach the log, so it must be rebuilt from the cluster state.
+    is_out_of_step: bool,
     liveness_of: Vec<NodeLiveness>,
     /// No node can be silent for too long before this, unless one is lost or changes its state.
     calm_until: SimTime,
@@ -158,6 +164,8 @@ impl LeaderController {
             forecast: OnceLock::new(),
             played: forecast::ForecastCache::default(),
             proposed_pods: BTreeMap::new(),
+            proposed_admissions: BTreeMap::new(),
+            is_out_of_step: false,
             liveness_of: Vec::new(),
             calm_until: SimTime::ZERO,
             asked: BTreeMap::new(),
@@ -228,6 +236,8 @@ impl LeaderController {
 
     /// From now on it breaks these rules, and keeps all others.
     pub(crate) const fn set_broken_rules(&mut self, broken: Broken) {
+        let rule = Sabotage::BorrowingLimitsHold;
+        self.is_out_of_step |= self.broken.has(rule) != broken.has(rule);
         self.broken = broken;
     }
 

@@ -49,6 +49,8 @@ impl LeaderController {
         self.planner.scheduler = scheduler_for(policy);
         charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
         self.restore_pods(cluster_state);
+        self.restore_admissions(cluster_state);
+        self.is_out_of_step = false;
         self.planner.cluster = Some(cluster_of(cluster_state, context));
     }
 
@@ -94,7 +96,7 @@ impl LeaderController {
             self.want_pass_at(context.now + PASS_RETRY, context);
             return;
         }
-        if self.has_old_site(context) {
+        if self.is_out_of_step || self.has_old_site(context) {
             // What is proposed and not applied would be missing in a cluster that is made anew.
             let status = core.status();
             if status.applied < status.last_index {
@@ -117,7 +119,16 @@ impl LeaderController {
             cluster,
             cluster_state,
         );
-        let mut refused = !self.propose_bindings(core, context.now);
+        let mut refused = false;
+        let has_queues = self.planner.scheduler.queue_scheduler().is_some();
+        if let Some(scheduler) = self.planner.scheduler.queue_scheduler() {
+            context.checker.queues_planned(scheduler, &context.fleet);
+            self.record_decisions(context);
+            // An evicted job stops counting toward its queue at once, so a start in this pass may use its quota.
+            refused |= !self.propose_preemptions(core, cluster_state, context);
+        }
+        refused |= !self.propose_admissions(core, cluster_state, context.now);
+        refused |= !self.propose_bindings(core, context.now);
         let Some(cluster) = &mut self.planner.cluster else { return };
         for start in &self.plan.starts {
             let Some(record) = cluster_state.job(start.job) else { continue };
@@ -138,7 +149,10 @@ impl LeaderController {
                 refused = true;
             }
         }
-        refused |= !self.propose_preemptions(core, cluster_state, context.now);
+        if !has_queues {
+            refused |= !self.propose_preemptions(core, cluster_state, context);
+        }
+        self.is_out_of_step |= refused && has_queues;
         let frees_nodes =
             !refused && context.is_instant() && self.plan.preemptions.iter().any(|one| one.grace.is_zero());
         if std::mem::replace(&mut self.passes_again, frees_nodes) {

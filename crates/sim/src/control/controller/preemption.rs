@@ -6,22 +6,26 @@
 use switchyard_model::{JobId, Outcome, SimTime};
 use switchyard_scheduler::{Cluster, Preemption};
 
+use super::quotas::eviction_of;
 use super::{Core, LeaderController};
 use crate::cluster_state::{Cause, ClusterState, Entry, JobRecord, JobState, Preempted, Stop};
+use crate::context::SimContext;
+use crate::policies::preemption_rules;
 
 impl LeaderController {
-    /// Proposes the preemptions of the last plan, after its starts; false if one was refused.
+    /// Proposes the preemptions of the last plan; false if one was refused.
     pub(super) fn propose_preemptions(
         &mut self,
         core: &mut Core,
         cluster_state: &ClusterState,
-        now: SimTime,
+        context: &mut SimContext,
     ) -> bool {
-        let (Some(rules), Some(cluster)) =
-            (&self.planner.scheduler.policy().preempt, &mut self.planner.cluster)
+        let Some(cluster) = self.planner.cluster.as_mut().filter(|_| !self.plan.preemptions.is_empty())
         else {
             return true;
         };
+        let (scheduler, now) = (&self.planner.scheduler, context.now);
+        let rules = &preemption_rules(scheduler.policy());
         for &Preemption { victim: job, by, mode, grace } in &self.plan.preemptions {
             let Some(record) = cluster_state.job(job) else { continue };
             // The victim's own start may not be applied yet.
@@ -35,6 +39,9 @@ impl LeaderController {
                 return false;
             }
             drop(cluster.shorten(job, terms.until));
+            if let Some(eviction) = eviction_of(job, scheduler.decisions()) {
+                context.recorder.queue_log_mut().causes.insert((job, attempt), eviction.cause);
+            }
         }
         true
     }
@@ -63,6 +70,7 @@ pub(super) fn note_grace(cluster: &mut Cluster, record: &JobRecord, cluster_stat
 pub(super) fn note_requeue_delay(cluster: &mut Cluster, job: JobId, cluster_state: &ClusterState) {
     if let (Some(record), Some(last)) = (cluster_state.job(job), cluster_state.requeued(job))
         && last.attempt == record.attempt
+        && last.not_before > SimTime::ZERO
     {
         drop(cluster.put_off(job, last.not_before));
     }

@@ -1,0 +1,37 @@
+//! Sentences about evictions under Kueue, Volcano and KAI: who evicted whom, and why.
+
+use switchyard_model::JobId;
+use switchyard_queues::Cause;
+use switchyard_sim::World;
+
+use crate::words::capitalised;
+
+/// "Job 5 evicted job 3", without a period.
+pub fn who_evicted(victim: JobId, by: JobId) -> String {
+    if victim == by { format!("Job {victim} was evicted") } else { format!("Job {by} evicted job {victim}") }
+}
+
+/// The reason for an eviction, as a sentence.
+pub fn why_evicted(world: &World, victim: JobId, by: JobId, cause: Cause) -> String {
+    let queue = |job| {
+        let account = world.cluster_state().job(job).map(|record| record.spec.account.trim());
+        account.filter(|name| !name.is_empty()).map_or("its queue".to_owned(), |name| format!("queue {name}"))
+    };
+    let (theirs, ours) = (queue(victim), queue(by));
+    let reason = match cause {
+        Cause::Preempt => "it ranks higher in the same queue".to_owned(),
+        Cause::Reclaim => format!("{ours} is reclaiming GPUs that {theirs} had borrowed"),
+        Cause::ReclaimWhileBorrowing => {
+            format!("both {ours} and {theirs} are borrowing, and job {by} has the higher priority")
+        }
+        Cause::FairSharing => format!("{theirs} had borrowed more than its fair share"),
+        Cause::Consolidation => format!("moving job {victim} to other nodes makes room for job {by}"),
+        Cause::Timeout => "not all of its pods were running in time".to_owned(),
+        _ => "the scheduler needed its resources".to_owned(),
+    };
+    capitalised(&reason) + "."
+}
+
+pub(super) fn evicted(world: &World, victim: JobId, by: JobId, cause: Cause) -> String {
+    format!("{}. {}", who_evicted(victim, by), why_evicted(world, victim, by, cause))
+}
