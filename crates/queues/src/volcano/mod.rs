@@ -1,23 +1,265 @@
-//! The rules of volcano.
+//! A model of the [Volcano](https://volcano.sh) 1.15 scheduler. `docs/volcano.md` has its rules.
+//!
+//! Each cycle opens a `Session`, runs the configured actions on it (`enqueue`, `allocate` and `evict`), and closes it.
 
+mod allocate;
+mod config;
+mod enqueue;
+mod evict;
+mod explain;
+mod heap;
+mod hypernodes;
+mod nodes;
 mod options;
+mod order;
+mod queue_specs;
+mod resources;
+mod score;
+mod session;
+mod shares;
+mod topology;
+mod victims;
 
-pub use options::{JobOptions, NetworkTopology, Phase};
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use crate::QueueError;
-use crate::engine::{Built, Setup};
+use switchyard_kube::Amounts;
+use switchyard_model::{JobId, SimTime};
+
+use self::config::{Config, Pass, Plugin};
+use self::hypernodes::HyperNodes;
+pub use self::options::{JobOptions, NetworkTopology, Phase};
+use self::queue_specs::{QueueSpec, QueueSpecs};
+use self::resources::Resources;
+use self::session::{Outcome, Session};
+use self::shares::Entitlement;
+use crate::cluster::Cluster;
+use crate::decision::Log;
+use crate::engine::{Built, Engine, Event, Quota, Setup};
 use crate::manifest::Field;
+use crate::{Draws, Job, PodKey, QueueError, Usage};
 
 pub(crate) const API_GROUP: &str = "volcano.sh";
-
 const GPU: &str = "nvidia.com/gpu";
+
+pub(crate) fn build(setup: &Setup<'_>, packs_gpus: bool) -> Result<Built, QueueError> {
+    let mut unmodeled = Vec::new();
+    let config = Config::read(setup, packs_gpus, &mut unmodeled)?;
+    let QueueSpecs { tree, specs, is_default } = queue_specs::read(setup, &config, &mut unmodeled)?;
+    let hypernodes = config.topology.map(|_| HyperNodes::read(setup.objects, &mut unmodeled)).transpose()?;
+    let engine = Volcano {
+        config: Arc::new(config),
+        job_counts: vec![0; specs.len()],
+        specs: specs.into(),
+        hypernodes,
+        total: None,
+        unsettled: BTreeSet::new(),
+        has_more_to_do: false,
+    };
+    Ok(Built { engine: Box::new(engine), tree, default_queue: is_default.then_some(0), unmodeled })
+}
+
+/// What lasts from one cycle to the next, besides the status in each job's [`JobOptions`].
+#[derive(Clone, Debug)]
+struct Volcano {
+    config: Arc<Config>,
+    specs: Arc<[QueueSpec]>,
+    hypernodes: Option<HyperNodes>,
+    /// The sum of all nodes, or `None` if a node has changed since the last cycle.
+    total: Option<Resources>,
+    /// The number of jobs in each queue.
+    job_counts: Vec<u32>,
+    /// The jobs whose phase is Pending or may be out of date. A cycle leaves the phases of the others alone.
+    unsettled: BTreeSet<JobId>,
+    has_more_to_do: bool,
+}
+
+impl Volcano {
+    fn total(&self, cluster: &Cluster) -> Resources {
+        let sum = || cluster.nodes.iter().fold(Usage::default(), |sum, node| sum + node.capacity).into();
+        self.total.unwrap_or_else(sum)
+    }
+
+    fn entitlements(&self, cluster: &Cluster) -> Vec<Entitlement> {
+        let mut requests: Vec<Usage> =
+            cluster.queues.iter().map(|queue| queue.held + queue.pending).collect();
+        let entries = self.unsettled.iter().map(|id| &cluster.jobs[id]);
+        for entry in entries.filter(|entry| entry.job.volcano.awaits_pods) {
+            for pod in entry.job.pods.iter().filter(|pod| pod.is_pending()) {
+                requests[entry.queue] -= Usage::of_pod(pod.spec.requests);
+            }
+        }
+        let requests = requests.into_iter().zip(&self.job_counts);
+        let requests: Vec<_> = requests.map(|(request, &jobs)| (jobs > 0).then(|| request.into())).collect();
+        shares::entitlements(&self.config, &cluster.tree, &self.specs, self.total(cluster), &requests)
+    }
+
+    /// When the sla plugin starts to treat a job as overdue.
+    fn deadline(&self, job: &Job) -> Option<SimTime> {
+        Some(job.created + job.volcano.sla_waiting_time.or(self.config.sla_waiting_time)?)
+    }
+
+    fn run(
+        &mut self,
+        cluster: &mut Cluster,
+        now: SimTime,
+        draws: &mut dyn Draws,
+        log: &mut Log,
+        explains_pending: bool,
+    ) {
+        if self.total.is_none() {
+            self.total = Some(self.total(cluster));
+            if let Some(hypernodes) = &mut self.hypernodes {
+                hypernodes.assign(&cluster.nodes);
+            }
+        }
+        let mut session = Session::open(self, cluster, now, draws, log, explains_pending);
+        if !self.config.has(Pass::Enqueue) {
+            session.enqueue_all();
+        }
+        for pass in &self.config.passes {
+            match pass {
+                Pass::Enqueue => session.enqueue(),
+                Pass::Allocate => session.allocate(),
+                Pass::Backfill => session.backfill(),
+                Pass::Preempt => session.preempt(),
+                Pass::Reclaim => session.reclaim(),
+            }
+        }
+        let outcome = session.close();
+        self.write_status(outcome, cluster, now);
+    }
+
+    /// Writes what a cycle found to the jobs and their pods.
+    fn write_status(&mut self, outcome: Outcome, cluster: &mut Cluster, now: SimTime) {
+        for pod in outcome.unbound {
+            cluster.update_pod(pod, |pod| pod.bound = None);
+        }
+        self.has_more_to_do = false;
+        self.unsettled.clear();
+        let enqueues_first = self.config.passes.first() == Some(&Pass::Enqueue);
+        for update in outcome.jobs {
+            let Some(entry) = cluster.jobs.get_mut(&update.job) else { continue };
+            let (job, pods) = (&mut entry.job.volcano, entry.job.pods.len() as u32);
+            let before = std::mem::replace(&mut job.phase, update.phase);
+            // A phase affects other jobs only through `minResources`, and the job itself only while it is Pending.
+            let is_unnoticed =
+                job.min_resources.is_none() && update.phase != Phase::Pending && enqueues_first;
+            self.has_more_to_do |= update.has_changed_pods || (before != update.phase && !is_unnoticed);
+            if update.has_changed_pods || update.phase == Phase::Pending {
+                self.unsettled.insert(update.job);
+            }
+            if job.awaits_pods && update.phase != Phase::Pending {
+                job.awaits_pods = false;
+                job.pods_created.extend((0..pods).map(|index| (index, now)));
+            }
+            job.hypernode = update.hypernode.or(job.hypernode.take());
+        }
+        for (pod, node) in outcome.nominations {
+            if let Some(entry) = cluster.jobs.get_mut(&pod.job) {
+                entry
+                    .job
+                    .volcano
+                    .nominated_nodes
+                    .insert(pod.index, Arc::clone(&cluster.nodes[node as usize].node.name));
+            }
+        }
+        for pod in outcome.evicted {
+            if let Some(entry) = cluster.jobs.get_mut(&pod.job) {
+                entry.job.volcano.evicted_pods.push(pod.index);
+            }
+        }
+    }
+}
+
+impl Engine for Volcano {
+    fn observe(&mut self, event: Event<'_>, cluster: &mut Cluster, now: SimTime) {
+        self.has_more_to_do = true;
+        match event {
+            Event::JobAdded(id) => {
+                let Some(entry) = cluster.jobs.get_mut(&id) else { return };
+                self.job_counts[entry.queue] += 1;
+                self.unsettled.insert(id);
+                let job = &mut entry.job;
+                if job.volcano.awaits_pods {
+                    let minimum = job.pods.iter().take(job.min_pods as usize);
+                    let minimum = minimum.fold(Amounts::default(), |sum, pod| sum.plus(pod.spec.requests));
+                    job.volcano.min_resources.get_or_insert(minimum);
+                    job.volcano.awaits_pods =
+                        job.volcano.phase == Phase::Pending && job.pods.iter().all(|pod| pod.bound.is_none());
+                }
+            }
+            Event::JobRemoved(entry) => {
+                self.job_counts[entry.queue] -= 1;
+                self.unsettled.remove(&entry.job.id);
+            }
+            Event::PodChanged(key @ PodKey { job, index }) => {
+                self.unsettled.insert(job);
+                let is_gone = cluster.pod(key).is_some_and(|pod| pod.bound.is_none());
+                let Some(entry) = cluster.jobs.get_mut(&job).filter(|_| is_gone) else { return };
+                let status = &mut entry.job.volcano;
+                status.pods_created.insert(index, now);
+                status.nominated_nodes.remove(&index);
+                status.evicted_pods.retain(|&evicted| evicted != index);
+                if entry.held.pods == 0 {
+                    status.hypernode = None;
+                }
+            }
+            Event::NodeChanged(_) => self.total = None,
+        }
+    }
+
+    fn cycle(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {
+        self.run(cluster, now, draws, log, false);
+    }
+
+    fn explain_pending(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {
+        self.run(cluster, now, draws, log, true);
+    }
+
+    fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
+        if self.has_more_to_do && !(cluster.waiting.is_empty() && self.unsettled.is_empty()) {
+            return Some(now);
+        }
+        let mut voters = self.config.enqueue_voters.iter().chain(&self.config.holding_voters).flatten();
+        voters.find(|&&plugin| plugin == Plugin::Sla)?;
+        let deadlines = cluster.waiting.iter().filter_map(|id| self.deadline(&cluster.jobs[id].job));
+        deadlines.filter(|&deadline| deadline > now).min()
+    }
+
+    fn quotas(&self, cluster: &Cluster) -> Vec<Quota> {
+        // Proportion gives nothing to a queue without jobs. An empty cluster shows what each would get if all were busy.
+        let entitlements = if cluster.jobs.is_empty() {
+            let requests = vec![Some(Resources::UNLIMITED); self.specs.len()];
+            shares::entitlements(&self.config, &cluster.tree, &self.specs, self.total(cluster), &requests)
+        } else {
+            self.entitlements(cluster)
+        };
+        let total = self.total(cluster).gpus();
+        let has_quotas = self.config.queue_plugin.is_some();
+        let quota = |(entitlement, load): (Entitlement, &crate::cluster::QueueLoad)| Quota {
+            quota: has_quotas.then(|| entitlement.deserved.gpus()),
+            limit: Some(entitlement.limit.gpus()).filter(|&limit| has_quotas && limit < total),
+            used: load.held.gpus(),
+            reclaims: self.config.has(Pass::Reclaim),
+        };
+        entitlements.into_iter().zip(&cluster.queues).map(quota).collect()
+    }
+
+    fn clone_box(&self) -> Box<dyn Engine> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> &dyn std::any::Any {
+        self
+    }
+}
 
 /// Reads a quantity that can't be negative.
 fn amount(field: &Field<'_>) -> Result<Option<f64>, QueueError> {
     match field.number()? {
-        Some(number) if !(0.0..1e19).contains(&number) => {
-            Err(field.error("expected a number from 0 to 2^63"))
-        }
+        Some(number) if number < 0.0 => Err(field.error("it can't be negative")),
+        Some(number) if !(0.0..1e19).contains(&number) => Err(field.error("it is too large")),
         number => Ok(number),
     }
 }
@@ -25,8 +267,4 @@ fn amount(field: &Field<'_>) -> Result<Option<f64>, QueueError> {
 /// Names a field for the list of settings that aren't modeled.
 fn setting(field: &Field<'_>) -> String {
     field.error("").to_string().trim_end_matches(": .").to_owned()
-}
-
-pub(crate) fn build(_: &Setup<'_>, _: bool) -> Result<Built, QueueError> {
-    Err(QueueError::new("unfinished".to_owned()))
 }

@@ -1,0 +1,425 @@
+//! The wording of the steps. The actions call these at the point where they decide.
+
+use switchyard_kube::PodSpec;
+use switchyard_model::JobId;
+
+use super::config::{Pass, Plugin};
+use super::evict::{Failure, Scope};
+use super::nodes::Choice;
+use super::resources::{CPU, GPUS, MEMORY, Resources, fits};
+use super::session::{Refusal, Session, Tally};
+use super::victims::Verdict;
+use crate::cluster::NodeFilter;
+use crate::decision::{gpus, sentence};
+use crate::transaction::Operation;
+use crate::tree::QueueId;
+use crate::{PodKey, Step, StepKind, Usage};
+
+/// The nodes of a larger gang's other pods are left out.
+const PODS_SHOWN: usize = 4;
+
+/// Writes a step's text and detail, given the name of the job that it is about.
+type Wording<'a, 's> = &'a dyn Fn(&Session<'s>, &str) -> (String, String);
+
+/// "8 GPUs", "1.5 CPUs" or "64 GiB of memory".
+pub(super) fn quantity(resource: usize, amount: f64) -> String {
+    match resource {
+        GPUS => gpus(amount / 1000.0),
+        CPU => gpus(amount / 1000.0).replace("GPU", "CPU"),
+        _ => format!("{} GiB of memory", (amount / f64::from(1 << 30) * 100.0).round() / 100.0),
+    }
+}
+
+/// GPUs if there are any, since that is what users of a GPU cluster count.
+fn main_resource(request: Resources) -> usize {
+    [GPUS, CPU, MEMORY].into_iter().find(|&resource| request[resource] > 0.0).unwrap_or(GPUS)
+}
+
+fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
+
+impl Refusal {
+    pub(super) const fn kind(self) -> StepKind {
+        if matches!(self, Refusal::Limit(..)) { StepKind::NoQuota } else { StepKind::Wait }
+    }
+}
+
+impl<'s> Session<'s> {
+    fn step(&self, kind: StepKind, about: JobId, wording: Wording<'_, 's>) -> Step {
+        let (text, detail) = wording(self, &self.job(about).name);
+        Step::new(kind, about, sentence(text), sentence(detail))
+    }
+
+    /// Adds a step about the job `about` to the reasoning for `job`.
+    pub(super) fn note(&mut self, job: JobId, kind: StepKind, about: JobId, wording: Wording<'_, 's>) {
+        if self.log.explains {
+            let step = self.step(kind, about, wording);
+            self.log.note(job, || step);
+        }
+    }
+
+    /// Records why a job can't go on. The last such reason becomes its last step.
+    pub(super) fn block(&mut self, job: JobId, kind: StepKind, wording: Wording<'_, 's>) {
+        let step = self.reasons.is_some().then(|| self.step(kind, job, wording));
+        if let Some((reasons, step)) = self.reasons.as_mut().zip(step) {
+            reasons.insert(job, step);
+        }
+    }
+
+    fn queue_name(&self, queue: QueueId) -> &str {
+        &self.cluster.tree[queue].name
+    }
+
+    fn node_name(&self, node: u32) -> &str {
+        &self.cluster.nodes[node as usize].node.name
+    }
+
+    /// "job 5" or "pod 2 of job 5".
+    fn pod_name(&self, pod: PodKey) -> String {
+        let job = self.job(pod.job);
+        if job.pods.len() == 1 { job.name.to_string() } else { format!("pod {} of {}", pod.index, job.name) }
+    }
+
+    /// "Queue climate uses 6 GPUs and deserves 4 GPUs."
+    fn standing(&self, queue: QueueId) -> String {
+        let (held, deserved) = (self.held(queue), self.entitlements[queue].deserved);
+        let listed = Resources(deserved.0.map(|amount| if amount > 0.0 { amount } else { f64::INFINITY }));
+        let resource = held.excess(listed, held).unwrap_or_else(|| main_resource(held + deserved));
+        let (held, deserved) = (quantity(resource, held[resource]), quantity(resource, deserved[resource]));
+        format!("Queue {} uses {held} and deserves {deserved}.", self.queue_name(queue))
+    }
+
+    /// `counted` gives what already counts against a queue.
+    pub(super) fn describe(
+        &self,
+        refusal: Refusal,
+        request: Resources,
+        counted: &dyn Fn(QueueId) -> Resources,
+    ) -> (String, String) {
+        match refusal {
+            Refusal::Closed(queue) => (
+                format!("Queue {} isn't open.", self.queue_name(queue)),
+                "A closed queue starts no jobs.".to_owned(),
+            ),
+            Refusal::ParentWithJobs(queue) => (
+                format!("Parent queue {} has a job.", self.queue_name(queue)),
+                "The capacity plugin schedules nothing while a queue has both jobs and children.".to_owned(),
+            ),
+            Refusal::Limit(queue, resource, cap) => {
+                let is_share = cap < self.entitlements[queue].limit[resource];
+                let bound = if is_share { "share" } else { "limit" };
+                let [request, counted, cap] = [request[resource], counted(queue)[resource], cap]
+                    .map(|amount| quantity(resource, amount));
+                (
+                    format!("Queue {} would exceed its {bound}.", self.queue_name(queue)),
+                    format!("The job needs {request} on top of {counted}, and the queue's {bound} is {cap}."),
+                )
+            }
+        }
+    }
+
+    pub(super) fn block_by_queue(&mut self, job: JobId, refusal: Refusal, request: Usage) {
+        self.block(job, refusal.kind(), &|session, _| {
+            session.describe(refusal, request.into(), &|queue| session.held(queue))
+        });
+    }
+
+    pub(super) fn block_overused(&mut self, job: JobId, queue: QueueId) {
+        self.block(job, StepKind::NoQuota, &|session, _| {
+            (format!("Queue {} has used up its share.", session.queue_name(queue)), session.standing(queue))
+        });
+    }
+
+    /// Only `room` of the `needed` pods have found a node.
+    pub(super) fn block_by_nodes(&mut self, job: JobId, spec: &PodSpec, room: u32, needed: u32) {
+        self.block(job, StepKind::NoRoom, &|session, name| {
+            let (request, filter) = (Usage::of_pod(spec.requests), NodeFilter::new(spec));
+            let nodes =
+                (0..).zip(&session.cluster.nodes).filter(|&(index, node)| filter.passes(index, node, None));
+            let free: Vec<Usage> = nodes.map(|(_, node)| node.future_idle()).collect();
+            if free.is_empty() {
+                let detail = "Its selectors, taints, cordons or extended resources rule out every node.";
+                return (format!("No node suits {name}."), detail.to_owned());
+            }
+            let most = free.iter().fold(Resources::ZERO, |most, &free| most.max(free.into()));
+            let wanted = Resources::from(request);
+            let short = wanted.excess(most, wanted);
+            let resource = short.unwrap_or_else(|| main_resource(wanted));
+            let size = quantity(resource, wanted[resource]);
+            if room > 0 {
+                let detail =
+                    format!("It needs {needed} at once, with {size} each. Nothing is reserved for it.");
+                return (format!("There is room for only {}.", count(room as usize, "pod")), detail);
+            }
+            let detail = if short.is_some() {
+                let total = free.iter().map(|&free| Resources::from(free)[resource].max(0.0)).sum();
+                let (most, total) = (quantity(resource, most[resource]), quantity(resource, total));
+                format!(
+                    "A pod needs {size}. The most that a node has free is {most}, out of {total} free in all."
+                )
+            } else if free.iter().any(|free| fits(&request, free)) {
+                "The nodes with room are short of an extended resource, or can't be used yet.".to_owned()
+            } else {
+                format!("The nodes with {size} free are short of CPU, memory or pod slots.")
+            };
+            (format!("No node has room for {name}."), detail)
+        });
+    }
+
+    pub(super) fn block_by_topology(&mut self, job: JobId, highest: u32) {
+        let reason = self.reasons.as_ref().and_then(|reasons| reasons.get(&job));
+        if reason.is_some_and(|step| step.kind != StepKind::NoRoom) {
+            return;
+        }
+        self.block(job, StepKind::NoRoom, &|_, name| {
+            let tiers =
+                if highest == u32::MAX { "any tier".to_owned() } else { format!("tier {highest} or lower") };
+            let detail = format!("It needs one of {tiers} with room for all of its pending pods.");
+            (format!("No HyperNode has room for {name}."), detail)
+        });
+    }
+
+    /// The job keeps places that it can't use yet.
+    pub(super) fn block_holding(&mut self, job: JobId) {
+        self.block(job, StepKind::Wait, &|session, name| {
+            let tally = Tally::of(session.job(job));
+            if tally.missing() == 0 {
+                let detail =
+                    "It holds their resources for this cycle only, so another job may still take them.";
+                return (format!("{name} waits for pods to terminate."), detail.to_owned());
+            }
+            let held = count((tally.ready + tally.pipelined) as usize, "pod");
+            let why = if session.is_overdue(session.job(job)) { "Its SLA has run out, so it" } else { "It" };
+            (
+                format!("{name} holds room for {held}."),
+                format!("{why} keeps that while it waits for {} more.", tally.missing()),
+            )
+        });
+    }
+
+    /// Gives every job with pending pods its last step.
+    pub(super) fn note_pending_jobs(&mut self) {
+        let Some(mut reasons) = self.reasons.take() else { return };
+        let holding = self.cluster.changes_since(Default::default()).iter().filter(|change| {
+            change.operation == Operation::Pipeline || self.placed.get(&change.pod) == Some(&false)
+        });
+        let mut jobs = self.cluster.waiting.clone();
+        jobs.extend(holding.map(|change| change.pod.job));
+        for job in jobs {
+            let step = reasons.remove(&job).unwrap_or_else(|| {
+                self.step(StepKind::Wait, job, &|_, name| {
+                    (format!("{name} isn't scheduled yet."), self.why_skipped(job))
+                })
+            });
+            self.log.note(job, || step);
+        }
+    }
+
+    fn why_skipped(&self, job: JobId) -> String {
+        let job = self.job(job);
+        let tally = Tally::of(job);
+        if job.volcano.awaits_pods {
+            "Its pods are created once it has been enqueued.".to_owned()
+        } else if tally.valid() < tally.minimum {
+            format!(
+                "It has {}, but its minMember is {}.",
+                count(tally.valid() as usize, "pod"),
+                tally.minimum
+            )
+        } else if !self.config.has(Pass::Allocate) {
+            "The configuration has no allocate action.".to_owned()
+        } else if tally.best_effort > 0 && !self.config.has(Pass::Backfill) {
+            "Pods that request nothing need the backfill action.".to_owned()
+        } else {
+            "It is considered in the next cycle.".to_owned()
+        }
+    }
+
+    pub(super) fn note_turn(&mut self, job: JobId) {
+        self.note(job, StepKind::Check, job, &|session, name| {
+            let entry = session.entry(job);
+            let mut detail = format!("It has priority {}.", entry.job.priority);
+            if session.config.queue_plugin.is_some() {
+                detail = format!("{detail} {}", session.standing(entry.queue));
+            }
+            (format!("{name} is next in queue {}.", session.queue_name(entry.queue)), detail)
+        });
+    }
+
+    /// The queue has allowed these pods, and they have nodes.
+    pub(super) fn note_choices(&mut self, job: JobId, choices: &[Choice]) {
+        if self.config.limits_queues {
+            self.note(job, StepKind::Check, job, &|session, name| {
+                let queue = session.entry(job).queue;
+                let resource = main_resource(session.request(choices[0].pod).into());
+                let (held, deserved) = (session.held(queue)[resource], session.entitlements[queue].deserved[resource]);
+                let (queue, used) = (session.queue_name(queue), quantity(resource, held));
+                let share = quantity(resource, deserved);
+                if held > deserved {
+                    let detail = format!("With it, queue {queue} uses {used}. That is over the {share} it deserves, but within its limit.");
+                    (format!("{name} borrows idle resources."), detail)
+                } else {
+                    (format!("{name} is within {queue}'s share."), format!("With it, the queue uses {used} of the {share} it deserves."))
+                }
+            });
+        }
+        self.note_nodes(job, choices);
+    }
+
+    pub(super) fn note_backfill(&mut self, job: JobId, choices: &[Choice]) {
+        self.note(job, StepKind::Check, job, &|_, name| {
+            (
+                format!("{name} is backfilled."),
+                "Its pods request nothing, so its queue isn't asked.".to_owned(),
+            )
+        });
+        self.note_nodes(job, choices);
+    }
+
+    fn note_nodes(&mut self, job: JobId, choices: &[Choice]) {
+        for choice in choices.iter().take(PODS_SHOWN) {
+            self.note(job, StepKind::Check, job, &|session, _| {
+                let Choice { candidates, ties, score, .. } = *choice;
+                let detail = if choice.is_nominated {
+                    "It is the pod's nominated node.".to_owned()
+                } else if candidates == 1 {
+                    "It is the only node with room.".to_owned()
+                } else if ties == 1 {
+                    format!("It has the best score, {score:.2}, of {candidates} nodes with room.")
+                } else {
+                    format!("It was drawn from {ties} nodes that tie for the best score, {score:.2}.")
+                };
+                (
+                    format!("Place {} on {}.", session.pod_name(choice.pod), session.node_name(choice.node)),
+                    detail,
+                )
+            });
+        }
+    }
+
+    pub(super) fn note_start(&mut self, job: JobId, pods: usize) {
+        self.note(job, StepKind::Start, job, &|session, name| {
+            let tally = Tally::of(session.job(job));
+            let text = if tally.ready as usize == pods {
+                format!("Start {name}.")
+            } else {
+                format!("Add {} to {name}.", count(pods, "pod"))
+            };
+            (
+                text,
+                format!(
+                    "It has {} placed, and its minMember is {}.",
+                    count(tally.ready as usize, "pod"),
+                    tally.minimum
+                ),
+            )
+        });
+    }
+
+    pub(super) fn note_search(&mut self, job: JobId, scope: Scope) {
+        self.note(job, StepKind::Check, job, &|session, name| {
+            let entry = session.entry(job);
+            let missing = count(Tally::of(&entry.job).missing().max(1) as usize, "more pod");
+            if scope == Scope::OtherQueues {
+                let standing = session.standing(entry.queue);
+                (format!("{name} tries to reclaim."), format!("It needs room for {missing}. {standing}"))
+            } else {
+                let detail = format!("It has priority {} and needs room for {missing}.", entry.job.priority);
+                (format!("{name} tries to preempt in its queue."), detail)
+            }
+        });
+    }
+
+    pub(super) fn note_failure(&mut self, job: JobId, scope: Scope, failure: Failure) {
+        if self.reasons.is_none() {
+            return;
+        }
+        self.note(job, StepKind::Check, job, &|session, name| {
+            let detail = match failure {
+                Failure::NeverPreempts => "Its preemptionPolicy is Never.".to_owned(),
+                Failure::AboveDeserved => {
+                    format!(
+                        "It would take its queue past its share. {}",
+                        session.standing(session.entry(job).queue)
+                    )
+                }
+                Failure::Nominated => {
+                    "A pod that has a nominated node waits for that node instead.".to_owned()
+                }
+                Failure::NoVictims => "The pods that it may evict wouldn't make enough room.".to_owned(),
+            };
+            (
+                format!("{name} can't {}.", if scope == Scope::OtherQueues { "reclaim" } else { "preempt" }),
+                detail,
+            )
+        });
+    }
+
+    pub(super) fn note_verdict(&mut self, pod: PodKey, node: u32, scope: Scope, verdict: &Verdict) {
+        self.note(pod.job, StepKind::Check, pod.job, &|session, _| {
+            let order = if scope == Scope::OtherQueues {
+                "Reclaim takes any"
+            } else {
+                "Preempt takes the best-scoring"
+            };
+            let victims = count(verdict.victims.len(), "pod");
+            let detail = format!("{order} node where evictions make room. The plugins name {victims} here.");
+            (format!("Look for victims on {}.", session.node_name(node)), detail)
+        });
+        for &(spared, plugin) in verdict.spared.iter().take(PODS_SHOWN) {
+            self.note(pod.job, StepKind::Spare, spared.job, &|session, _| {
+                let entry = session.entry(spared.job);
+                let detail = match plugin {
+                    Plugin::Priority => format!("Its priority, {}, isn't lower.", entry.job.priority),
+                    Plugin::Gang => {
+                        format!("Its job would fall below its minMember of {}.", entry.job.min_pods)
+                    }
+                    Plugin::Drf => {
+                        "Its job would be left with a smaller share than the preemptor.".to_owned()
+                    }
+                    Plugin::Conformance => "It is system-critical.".to_owned(),
+                    _ => {
+                        let standing = session.standing(entry.queue);
+                        format!("The {} plugin takes no more from its queue. {standing}", plugin.name())
+                    }
+                };
+                (format!("Spare {}.", session.pod_name(spared)), detail)
+            });
+        }
+    }
+
+    pub(super) fn note_eviction(&mut self, job: JobId, victim: PodKey, named_by: Option<Plugin>) {
+        self.note(job, StepKind::Evict, victim.job, &|session, _| {
+            let entry = session.entry(victim.job);
+            let detail = match named_by {
+                Some(Plugin::Priority) => {
+                    format!(
+                        "Its priority, {}, is lower than {}.",
+                        entry.job.priority,
+                        session.job(job).priority
+                    )
+                }
+                Some(Plugin::Gang) => {
+                    format!(
+                        "Its job has more pods than its minMember of {}, so shares aren't checked.",
+                        entry.job.min_pods
+                    )
+                }
+                Some(Plugin::Drf) => {
+                    "Without it, its job still has at least the preemptor's share.".to_owned()
+                }
+                Some(Plugin::Proportion | Plugin::Capacity) => session.standing(entry.queue),
+                _ => "The conformance plugin allows any pod that isn't system-critical.".to_owned(),
+            };
+            (format!("Evict {}.", session.pod_name(victim)), detail)
+        });
+    }
+
+    pub(super) fn note_pipelined(&mut self, pod: PodKey, node: u32) {
+        self.note(pod.job, StepKind::Wait, pod.job, &|session, _| {
+            let text = format!("Hold {} for {}.", session.node_name(node), session.pod_name(pod));
+            (text, "The hold ends with this cycle, so another job may take the room first.".to_owned())
+        });
+    }
+}

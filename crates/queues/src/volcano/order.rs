@@ -1,0 +1,110 @@
+//! The order of queues, jobs, pods and victims.
+
+use std::cmp::Reverse;
+
+use switchyard_model::{JobId, SimTime};
+
+use super::config::Plugin;
+use super::heap::{Heap, shuffle};
+use super::resources::Resources;
+use super::session::{Session, Tally, is_best_effort};
+use crate::tree::QueueId;
+use crate::{PodKey, Subject};
+
+/// One number per plugin that orders jobs. The lowest goes first.
+type Keys = [u64; 4];
+
+/// A job's place in its queue. The lowest goes first.
+pub(super) type Rank = (Keys, (SimTime, JobId));
+
+impl Session<'_> {
+    pub(super) fn queue_before(&self, one: QueueId, other: QueueId) -> bool {
+        if !self.config.orders_queues {
+            return one < other;
+        }
+        let branches =
+            if self.config.has_hierarchy { self.cluster.tree.branches(one, other) } else { (one, other) };
+        let key = |queue: QueueId, branch: QueueId| {
+            let deserves_nothing =
+                self.config.uses_capacity() && self.entitlements[branch].deserved.is_empty();
+            (Reverse(self.engine.specs[queue].priority), self.shares[branch], deserves_nothing, queue)
+        };
+        key(one, branches.0) < key(other, branches.1)
+    }
+
+    /// A heap of the queues that `include` accepts.
+    pub(super) fn queue_heap(&mut self, include: &dyn Fn(QueueId) -> bool) -> Heap<QueueId> {
+        let mut queues: Vec<QueueId> = (0..self.shares.len()).filter(|&queue| include(queue)).collect();
+        shuffle(&mut queues, self.draws, |queues| Subject::Queue(queues));
+        Heap::new(queues, &|one, other| self.queue_before(one, other))
+    }
+
+    pub(super) fn next_queue(&self, queues: &mut Heap<QueueId>) -> Option<QueueId> {
+        queues.pop(&|one, other| self.queue_before(one, other))
+    }
+
+    pub(super) fn return_queue(&self, queues: &mut Heap<QueueId>, queue: QueueId) {
+        queues.push(queue, &|one, other| self.queue_before(one, other));
+    }
+
+    pub(super) fn rank(&self, job: JobId) -> Rank {
+        let entry = self.entry(job);
+        let mut keys = Keys::default();
+        for (key, plugin) in keys.iter_mut().zip(&self.config.job_order) {
+            *key = match plugin {
+                Plugin::Priority => i32::MAX.abs_diff(entry.job.priority).into(),
+                Plugin::Gang => Tally::of(&entry.job).is_ready().into(),
+                // Floats that aren't negative sort like their bits.
+                Plugin::Drf if entry.held.pods > 0 => {
+                    Resources::from(entry.held).dominant_share(self.total).to_bits()
+                }
+                Plugin::Sla => self.engine.deadline(&entry.job).unwrap_or(SimTime::MAX).as_micros(),
+                _ => 0,
+            };
+        }
+        (keys, entry.job.age())
+    }
+
+    /// Sorts jobs so that the first to be served is the last in the list.
+    pub(super) fn ranked(&self, jobs: &[JobId]) -> Vec<Rank> {
+        let mut ranks: Vec<Rank> = jobs.iter().map(|&job| self.rank(job)).collect();
+        ranks.sort_unstable_by(|one, other| other.cmp(one));
+        ranks
+    }
+
+    /// A job's pending pods in the order in which they are tried: either those that request nothing, or the others.
+    pub(super) fn pending_pods(&self, job: JobId, best_effort: bool) -> Vec<PodKey> {
+        let job = self.job(job);
+        let pending =
+            job.keyed_pods().filter(|(_, pod)| pod.is_pending() && is_best_effort(&pod.spec) == best_effort);
+        let mut pods: Vec<PodKey> = pending.map(|(key, _)| key).collect();
+        if self.config.orders_pods {
+            pods.sort_by_key(|pod| Reverse(job.pods[pod.index as usize].spec.priority));
+        }
+        pods
+    }
+
+    /// Whether one pod is evicted before another, for a job in the queue `evictor`.
+    pub(super) fn victim_before(&self, one: PodKey, other: PodKey, evictor: QueueId) -> bool {
+        let queues = (self.entry(one.job).queue, self.entry(other.job).queue);
+        if queues.0 != queues.1 {
+            let tree = &self.cluster.tree;
+            let shared_ancestors = |queue| {
+                tree.path(queue).skip(1).filter(|&above| tree.path(evictor).any(|id| id == above)).count()
+            };
+            let closeness = shared_ancestors(queues.0).cmp(&shared_ancestors(queues.1));
+            return if closeness.is_eq() {
+                !self.queue_before(queues.0, queues.1)
+            } else {
+                closeness.is_gt()
+            };
+        }
+        let key = |pod: PodKey| {
+            let job = self.job(pod.job);
+            let priority = if self.config.orders_pods { self.pod(pod).spec.priority } else { 0 };
+            let created = job.volcano.pods_created.get(&pod.index).unwrap_or(&job.created);
+            (self.rank(pod.job).0, Reverse(priority), pod.index, *created, pod.job)
+        };
+        key(one) > key(other)
+    }
+}

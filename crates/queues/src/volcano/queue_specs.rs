@@ -1,0 +1,154 @@
+//! Reads Queue objects, or makes queues for teams.
+
+use std::sync::Arc;
+
+use super::config::Config;
+use super::resources::{CPU, GPUS, MEMORY, Resources};
+use super::{API_GROUP, GPU, amount, setting};
+use crate::engine::Setup;
+use crate::manifest::Field;
+use crate::tree::{Declared, QueueTree};
+use crate::{QueueError, Team};
+
+/// The parent of all other queues. It has no limits and takes no jobs, so it is left out of the tree.
+const ROOT: &str = "root";
+
+/// A queue's settings.
+#[derive(Clone, Debug)]
+pub(super) struct QueueSpec {
+    pub(super) weight: f64,
+    pub(super) priority: i32,
+    pub(super) is_open: bool,
+    pub(super) is_reclaimable: bool,
+    pub(super) capability: Resources,
+    pub(super) guarantee: Resources,
+    pub(super) deserved: Resources,
+}
+
+const DEFAULT_SPEC: QueueSpec = QueueSpec {
+    weight: 1.0,
+    priority: 0,
+    is_open: true,
+    is_reclaimable: true,
+    capability: Resources::UNLIMITED,
+    guarantee: Resources::ZERO,
+    deserved: Resources::ZERO,
+};
+
+/// All queues, oldest first.
+pub(super) struct QueueSpecs {
+    pub(super) tree: QueueTree,
+    pub(super) specs: Vec<QueueSpec>,
+    /// Whether none were declared, so that there is only the default queue.
+    pub(super) is_default: bool,
+}
+
+pub(super) fn read(
+    setup: &Setup<'_>,
+    config: &Config,
+    unmodeled: &mut Vec<String>,
+) -> Result<QueueSpecs, QueueError> {
+    let mut queues: Vec<(Declared, QueueSpec)> = Vec::new();
+    let mut add = |name: &str, parent: Option<&str>, spec: QueueSpec| {
+        // As with `kubectl apply`, a later object replaces an earlier one of the same name.
+        match queues.iter_mut().find(|(queue, _)| *queue.name == *name) {
+            Some(queue) => *queue = (declare(name, parent), spec),
+            None => queues.push((declare(name, parent), spec)),
+        }
+    };
+    setup.teams.iter().for_each(|team| add(&team.name, None, team_spec(team)));
+    let objects = if setup.teams.is_empty() { setup.objects } else { &[] };
+    for queue in Field::objects(objects, API_GROUP, "Queue") {
+        let name = queue.get("metadata.name");
+        if name.text()?.ok_or_else(|| name.error("expected a name"))? == ROOT {
+            continue;
+        }
+        let mut spec = read_spec(&queue, unmodeled)?;
+        spec.is_reclaimable |= setup.reclaim == Some(true);
+        if !config.was_given && !spec.deserved.is_empty() {
+            let field = setting(&queue.get("spec.deserved"));
+            unmodeled.push(format!("{field} (it needs a scheduler configuration with the capacity plugin)"));
+        }
+        add(queue.name(), queue.get("spec.parent").text()?.filter(|&parent| parent != ROOT), spec);
+    }
+    let is_default = queues.is_empty();
+    if is_default {
+        queues.push((declare("default", None), DEFAULT_SPEC));
+    }
+
+    let (mut declared, specs): (Vec<Declared>, Vec<QueueSpec>) = queues.into_iter().unzip();
+    let mut tree = QueueTree::new(&declared)?;
+    if !config.has_hierarchy {
+        declared.iter_mut().for_each(|queue| queue.parent = None);
+        tree = QueueTree::new(&declared)?;
+    }
+    Ok(QueueSpecs { tree, specs, is_default })
+}
+
+fn declare(name: &str, parent: Option<&str>) -> Declared {
+    Declared {
+        kind: "Queue",
+        name: name.into(),
+        parent: parent.map(Arc::from),
+        parent_field: "spec.parent",
+        can_have_children: true,
+        can_have_jobs: true,
+    }
+}
+
+fn team_spec(team: &Team) -> QueueSpec {
+    let mut spec = DEFAULT_SPEC;
+    let quota = f64::from(team.quota);
+    spec.deserved.0[GPUS] = 1000.0 * quota;
+    spec.capability.0[GPUS] =
+        team.borrow.map_or(f64::INFINITY, |borrow| 1000.0 * (quota + f64::from(borrow)));
+    spec
+}
+
+fn read_spec(queue: &Field<'_>, unmodeled: &mut Vec<String>) -> Result<QueueSpec, QueueError> {
+    let spec = queue.get("spec");
+    spec.members()?;
+    let (affinity, strategy) = (spec.get("affinity"), spec.get("dequeueStrategy"));
+    if affinity.is_set() {
+        unmodeled.push(setting(&affinity));
+    }
+    if strategy.text()?.is_some_and(|strategy| strategy != "traverse") {
+        unmodeled.push(setting(&strategy));
+    }
+    let mut capability = resources(&spec.get("capability"), Resources::UNLIMITED, unmodeled)?;
+    // Volcano can't tell a CPU or memory limit of 0 from a missing one.
+    for resource in [CPU, MEMORY] {
+        if capability[resource] <= 0.0 {
+            capability.0[resource] = f64::INFINITY;
+        }
+    }
+    let states = [("Open", true), ("Closed", false), ("Closing", false), ("Unknown", false)];
+    Ok(QueueSpec {
+        // The webhook turns a weight of 0 into 1.
+        weight: amount(&spec.get("weight"))?.unwrap_or(1.0).max(1.0),
+        priority: spec.get("priority").number()?.unwrap_or(0.0) as i32,
+        is_open: queue.get("status.state").choice(&states)?.unwrap_or(true),
+        is_reclaimable: spec.get("reclaimable").flag()?.unwrap_or(true),
+        capability,
+        guarantee: resources(&spec.get("guarantee.resource"), Resources::ZERO, unmodeled)?,
+        deserved: resources(&spec.get("deserved"), Resources::ZERO, unmodeled)?,
+    })
+}
+
+fn resources(
+    list: &Field<'_>,
+    missing: Resources,
+    unmodeled: &mut Vec<String>,
+) -> Result<Resources, QueueError> {
+    let mut resources = missing;
+    for (name, field) in list.members()? {
+        let Some(amount) = amount(&field)? else { continue };
+        match name {
+            "cpu" => resources.0[CPU] = (amount * 1000.0).round(),
+            "memory" => resources.0[MEMORY] = amount.round(),
+            GPU => resources.0[GPUS] = (amount * 1000.0).round(),
+            _ => unmodeled.push(setting(&field)),
+        }
+    }
+    Ok(resources)
+}
