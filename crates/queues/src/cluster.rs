@@ -22,9 +22,16 @@ pub(crate) struct NodeState {
     pub(crate) held: Load,
     /// The pods that are bound to it, in ascending order.
     pub(crate) pods: Vec<PodKey>,
+    /// Pods that no queue manages. They count in `occupied` and `held`, and are never evicted.
+    pub(crate) other_pods: Vec<Arc<PodSpec>>,
 }
 
 impl NodeState {
+    /// What the pods that no queue manages take.
+    pub(crate) fn other_usage(&self) -> Usage {
+        self.other_pods.iter().fold(Usage::default(), |sum, pod| sum + Usage::of_pod(pod.requests))
+    }
+
     /// What a pod can use right now.
     pub(crate) fn idle(&self) -> Usage {
         self.capacity - self.occupied.total()
@@ -84,14 +91,18 @@ impl Load {
         Usage { gpu_milli: self.requests.gpu_milli + 1000 * self.shared_gpus.len() as i64, ..self.requests }
     }
 
-    fn add(&mut self, pod: &Pod, binding: &Binding, sign: i64) {
-        self.requests += Usage::of_pod(pod.spec.requests) * sign;
-        self.scored_requests += Usage::from(pod.spec.scored_requests) * sign;
+    fn add_requests(&mut self, spec: &PodSpec, sign: i64) {
+        self.requests += Usage::of_pod(spec.requests) * sign;
+        self.scored_requests += Usage::from(spec.scored_requests) * sign;
         if sign > 0 {
-            self.extended.add_all(&pod.spec.extended());
+            self.extended.add_all(&spec.extended());
         } else {
-            self.extended.remove_all(&pod.spec.extended());
+            self.extended.remove_all(&spec.extended());
         }
+    }
+
+    fn add(&mut self, pod: &Pod, binding: &Binding, sign: i64) {
+        self.add_requests(&pod.spec, sign);
         for gpu in &binding.shared_gpus {
             let used = self.shared_gpus.entry(*gpu).or_default();
             *used += i64::from(binding.shared_gpu_mib) * sign;
@@ -148,7 +159,24 @@ impl Cluster {
         } else {
             debug_assert_eq!(index as usize, self.nodes.len());
             let (occupied, held) = Default::default();
-            self.nodes.push(NodeState { node, capacity, extended, occupied, held, pods: Vec::new() });
+            self.nodes.push(NodeState {
+                node,
+                capacity,
+                extended,
+                occupied,
+                held,
+                pods: Vec::new(),
+                other_pods: Vec::new(),
+            });
+        }
+    }
+
+    pub(crate) fn set_other_pods(&mut self, index: u32, pods: Vec<Arc<PodSpec>>) {
+        let state = &mut self.nodes[index as usize];
+        let before = std::mem::replace(&mut state.other_pods, pods);
+        for load in [&mut state.occupied, &mut state.held] {
+            before.iter().for_each(|pod| load.add_requests(pod, -1));
+            state.other_pods.iter().for_each(|pod| load.add_requests(pod, 1));
         }
     }
 

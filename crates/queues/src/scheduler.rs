@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_kube::Node;
+use switchyard_kube::{Node, PodSpec};
 use switchyard_model::{JobId, SimTime};
 
 use crate::cluster::{Cluster, JobEntry};
@@ -73,6 +73,14 @@ impl QueueScheduler {
     pub fn set_node(&mut self, index: u32, node: Node, now: SimTime) {
         self.cluster.set_node(index, Arc::new(node));
         self.engine.observe(Event::NodeChanged(index), &mut self.cluster, now);
+    }
+
+    /// Replaces the pods on a node that no queue manages. They take room, but no quota.
+    pub fn set_other_pods(&mut self, index: u32, pods: Vec<Arc<PodSpec>>, now: SimTime) {
+        if self.node(index).is_some() {
+            self.cluster.set_other_pods(index, pods);
+            self.engine.observe(Event::NodeChanged(index), &mut self.cluster, now);
+        }
     }
 
     /// The node with this index.
