@@ -17,7 +17,7 @@ pub const DRA_LABEL: &str = "switchyard/dra-gpus";
 const GPU_MEMORY_LABEL: &str = "nvidia.com/gpu.memory";
 
 /// The size that KAI assumes for a GPU without that label, which turns fractions into percentages.
-const UNLABELED_GPU_MIB: u32 = 100;
+pub(super) const UNLABELED_GPU_MIB: u32 = 100;
 
 /// A pod can't share more GPUs than this.
 const MAX_SHARED_GPUS: f64 = 1024.0;

@@ -1,0 +1,371 @@
+//! The wording of the steps. The actions call these with what they found, and nothing here decides anything.
+
+use switchyard_model::{JobId, SimTime};
+
+use super::amount::{Amount, Resource, UNLIMITED};
+use super::config::{Eviction, Packing};
+use super::placement::Refusal;
+use super::request::Request;
+use super::roster::{Ticket, Waiting, minimum};
+use super::search::{Failure, Solution};
+use super::session::{Exceeded, Session};
+use super::trial::{Fate, Rejection, Victim};
+use crate::cluster::NodeFilter;
+use crate::decision::sentence;
+use crate::tree::QueueId;
+use crate::{Binding, PodKey, Step, StepKind};
+
+/// Longer lists of nodes are cut short.
+const MAX_NAMED_NODES: usize = 3;
+
+fn step(kind: StepKind, job: JobId, text: String, detail: String) -> Step {
+    Step::new(kind, job, sentence(text), sentence(detail))
+}
+
+fn gpus(amount: Amount) -> String {
+    Resource::Gpu.describe(amount.gpu())
+}
+
+fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
+
+impl Session<'_> {
+    /// How a job that has just started stands with its queue.
+    pub(super) fn quota_step(&self, ticket: &Ticket) -> Step {
+        let (job, queue) = (self.name(ticket.job()), self.queue_name(ticket.queue));
+        let (used, quota) = (self.used(ticket.queue), self.rules.queues[ticket.queue].quota);
+        let (text, detail) = match used.excess(quota) {
+            Some(resource) => (
+                format!("{job} takes {queue} over its quota."),
+                format!(
+                    "The queue now uses {}, and its quota is {}. Only a limit would stop it.",
+                    resource.describe(used[resource]),
+                    resource.describe(quota[resource])
+                ),
+            ),
+            None if quota.gpu() == UNLIMITED => (
+                format!("{job} is within {queue}'s quota."),
+                format!("It asks for {}, and the quota is unlimited.", gpus(ticket.cost)),
+            ),
+            None => (
+                format!("{job} is within {queue}'s quota."),
+                format!("The queue now uses {}, and its quota is {}.", gpus(used), gpus(quota)),
+            ),
+        };
+        step(StepKind::Check, ticket.job(), text, detail)
+    }
+
+    pub(super) fn start_step(&self, id: JobId, started: &[(PodKey, Binding)]) -> Step {
+        let (job, config) = (&self.entry(id).job, &self.rules.config);
+        let nodes = self.node_names(&mut started.iter().map(|(_, binding)| binding.node));
+        let is_extra = job.pods.iter().filter(|pod| pod.is_running()).count() > minimum(job);
+        let text = format!("Start {}{}.", if is_extra { "an extra pod of " } else { "" }, job.name);
+        let packing = if self.entry(id).held.gpu_milli > 0 { config.gpu_pods } else { config.cpu_pods };
+        let rule = match packing {
+            _ if job.kai.topology.is_some() => "Topology prefers the fullest domain that fits",
+            Packing::Binpack => "Bin packing prefers the fullest node with room",
+            Packing::Spread => "Spreading prefers the emptiest node",
+        };
+        step(StepKind::Start, id, text, format!("{rule}, so it runs on {nodes}."))
+    }
+
+    pub(super) fn pipelined_step(&self, id: JobId) -> Step {
+        let job = &self.entry(id).job;
+        let nodes =
+            self.node_names(&mut job.pods.iter().filter_map(|pod| Some(pod.pipelined.as_ref()?.node)));
+        let detail =
+            format!("It will fit on {nodes} once they are gone, unless another job gets there first.");
+        step(StepKind::Wait, id, format!("{} waits for terminating pods.", job.name), detail)
+    }
+
+    pub(super) fn stale_step(&self, id: JobId, since: SimTime) -> Step {
+        let job = &self.entry(id).job;
+        let (placed, time) = (self.roster.placed_pods(job), self.now.since(since));
+        let detail =
+            format!("It has had only {placed} of the {} pods that it needs for {time}.", minimum(job));
+        step(StepKind::Evict, id, format!("Evict {} as a stale gang.", job.name), detail)
+    }
+
+    /// The verdict for a job that the allocate action never tried.
+    pub(super) fn untried_step(&self, waiting: &Waiting) -> Step {
+        let (id, queue) = (waiting.ticket.job(), waiting.ticket.queue);
+        let job = &self.entry(id).job;
+        let (problem, detail) = if !self.transaction.tree[queue].children.is_empty() {
+            let detail = format!(
+                "KAI only schedules jobs in leaf queues, and {} has children.",
+                self.queue_name(queue)
+            );
+            ("is in a parent queue", detail)
+        } else if !waiting.is_ready {
+            let detail =
+                format!("It needs {}, and the rest are terminating or missing.", count(minimum(job), "pod"));
+            ("has too few pods to start", detail)
+        } else {
+            ("can't be started", "The scheduler's configuration has no allocate action.".to_owned())
+        };
+        step(StepKind::Wait, id, format!("{} {problem}.", job.name), detail)
+    }
+
+    /// The verdict for a job that the allocate action couldn't place.
+    pub(super) fn refusal_step(&self, waiting: &Waiting, refusal: &Refusal) -> Step {
+        let id = waiting.ticket.job();
+        let job = &self.entry(id).job;
+        let pods = self.roster.next_pods(job, &|_| false);
+        let (kind, problem, detail) = match refusal {
+            Refusal::Queue(exceeded) => {
+                let bound = if exceeded.is_limit { "limit" } else { "quota" };
+                let problem = format!("would exceed {}'s {bound}", self.queue_name(exceeded.queue));
+                (StepKind::NoQuota, problem, self.describe_excess(waiting, *exceeded))
+            }
+            Refusal::InvalidTopology(reason) => {
+                (StepKind::Wait, "has an invalid topology constraint".to_owned(), reason.clone())
+            }
+            Refusal::NoDomain => {
+                let level = job.kai.topology.as_ref().and_then(|constraint| constraint.required.as_deref());
+                let place =
+                    level.map_or("part of the topology".to_owned(), |level| format!("single {level}"));
+                let detail = format!("No {place} has room for {}.", count(pods.len(), "pod"));
+                (StepKind::NoRoom, "fits in no topology domain".to_owned(), detail)
+            }
+            Refusal::NoNode(0) => {
+                (StepKind::NoRoom, "fits on no node".to_owned(), self.describe_shortage(&pods[0]))
+            }
+            Refusal::NoNode(placed) => {
+                let detail = format!(
+                    "There is room for {placed} of the {} pods that must start together.",
+                    pods.len()
+                );
+                (StepKind::NoRoom, "doesn't fit as a whole".to_owned(), detail)
+            }
+        };
+        step(kind, id, format!("{} {problem}.", job.name), detail)
+    }
+
+    pub(super) fn failure_step(&self, action: Eviction, asker: &Waiting, failure: Failure) -> Step {
+        let Ticket { queue, cost, .. } = asker.ticket;
+        let detail = match (failure, action) {
+            (Failure::Delayed, _) => {
+                format!("Its preemption delay lasts another {}.", asker.may_evict_at.since(self.now))
+            }
+            (Failure::OverShare, _) => {
+                let (total, share) = (self.used(queue) + cost, self.shares[queue].fair);
+                match total.excess(share) {
+                    Some(resource) => format!(
+                        "With it, {} would use {}, and its fair share is {}.",
+                        self.queue_name(queue),
+                        resource.describe(total[resource]),
+                        resource.describe(share[resource])
+                    ),
+                    None => "It is non-preemptible, and doesn't fit in its queue's quota.".to_owned(),
+                }
+            }
+            (Failure::Skipped(other), _) => {
+                format!("KAI skips it because {}, which is similar, has just failed.", self.name(other))
+            }
+            (Failure::Queue(exceeded), _) => self.describe_excess(asker, exceeded),
+            (Failure::TooFewFreeGpus, _) => {
+                format!("It needs {}, and the whole cluster has {} free.", gpus(cost), self.free_gpus())
+            }
+            (Failure::NoCandidates, Eviction::Consolidation) => "No preemptible job is running.".to_owned(),
+            (Failure::NoCandidates, Eviction::Reclaim) => {
+                "No queue that has too much is running a job that may be evicted.".to_owned()
+            }
+            (Failure::NoCandidates, Eviction::Preempt) => {
+                format!("No job of lower priority in {} may be evicted.", self.queue_name(queue))
+            }
+            (Failure::NotEnoughRoom(jobs), Eviction::Consolidation) => {
+                format!("KAI looked at {}, and found no move that makes room.", count(jobs, "running job"))
+            }
+            (Failure::NotEnoughRoom(jobs), _) => {
+                format!(
+                    "KAI looked at {}, and found no eviction that makes room.",
+                    count(jobs, "running job")
+                )
+            }
+            (Failure::Rejected(rejection), _) => self.describe_rejection(rejection),
+        };
+        let text = match action {
+            Eviction::Consolidation => "Consolidation doesn't help.",
+            Eviction::Reclaim => "Reclaim doesn't help.",
+            Eviction::Preempt => "Preemption doesn't help.",
+        };
+        step(StepKind::Check, asker.ticket.job(), text.to_owned(), detail)
+    }
+
+    /// Writes the steps of a valid trial, before it is kept.
+    pub(super) fn explain_eviction(&mut self, action: Eviction, asker: &Waiting, solution: &Solution) {
+        if !self.log.explains {
+            return;
+        }
+        let id = asker.ticket.job();
+        self.note(id, &|session| session.right_to_evict_step(action, &asker.ticket, solution));
+        let mut jobs: Vec<JobId> = Vec::new();
+        for job in solution.victims.iter().map(|victim| victim.key.job) {
+            if !jobs.contains(&job) {
+                jobs.push(job);
+                let own: Vec<&Victim> =
+                    solution.victims.iter().filter(|victim| victim.key.job == job).collect();
+                self.note(id, &|session| session.victim_step(action, &asker.ticket, &own, solution));
+            }
+        }
+    }
+
+    fn right_to_evict_step(&self, action: Eviction, asker: &Ticket, solution: &Solution) -> Step {
+        let (job, queue) = (self.name(asker.job()), self.queue_name(asker.queue));
+        let (text, detail) = match action {
+            Eviction::Consolidation => (
+                format!("{job} would fit if other jobs moved."),
+                format!(
+                    "It needs {}, and the cluster has {} free, but scattered.",
+                    gpus(asker.cost),
+                    self.free_gpus()
+                ),
+            ),
+            Eviction::Reclaim => (
+                format!("{job} is within {queue}'s fair share."),
+                format!(
+                    "With it, the queue uses {}, and its fair share is {}.",
+                    gpus(solution.used[asker.queue] + asker.cost),
+                    gpus(self.shares[asker.queue].fair)
+                ),
+            ),
+            Eviction::Preempt => (
+                format!("{job} may preempt jobs in {queue}."),
+                format!("It needs {}, and has priority {}.", gpus(asker.cost), asker.rank.priority.0),
+            ),
+        };
+        step(StepKind::Check, asker.job(), text, detail)
+    }
+
+    fn victim_step(&self, action: Eviction, asker: &Ticket, pods: &[&Victim], solution: &Solution) -> Step {
+        let entry = self.entry(pods[0].key.job);
+        let job = &entry.job;
+        let fates: Vec<Fate> = pods.iter().map(|victim| self.fate(victim)).collect();
+        let leaving = fates.iter().filter(|&&fate| fate != Fate::Spared).count();
+        if leaving == 0 {
+            let detail = "There is still room for it where it is.".to_owned();
+            return step(StepKind::Spare, job.id, format!("Spare {}.", job.name), detail);
+        }
+        let some_stay = job
+            .keyed_pods()
+            .any(|(key, pod)| pod.is_running() && pods.iter().all(|victim| victim.key != key));
+        let subject = if some_stay || leaving < pods.len() {
+            format!("{} of {}", count(leaving, "pod"), job.name)
+        } else {
+            job.name.to_string()
+        };
+        if !fates.contains(&Fate::Evicted) {
+            let moved = |fate: &Fate| if let Fate::Moved(node) = fate { Some(*node) } else { None };
+            let nodes = self.node_names(&mut fates.iter().filter_map(moved));
+            let detail = format!("It is evicted, and there is room for it to restart on {nodes}.");
+            return step(StepKind::Evict, job.id, format!("Move {subject}."), detail);
+        }
+        let detail = if action == Eviction::Preempt {
+            format!("Its priority, {}, is lower than {}.", job.priority, asker.rank.priority.0)
+        } else {
+            let queue = self.transaction.tree.branches(asker.queue, entry.queue).1;
+            let (used, allowed) = (solution.used[queue], self.shares[queue].allowed);
+            let quota = self.rules.queues[queue].quota;
+            let (name, bound) = match used.is_within(allowed) || allowed == quota {
+                true => ("quota", quota),
+                false => ("fair share", allowed),
+            };
+            let resource = used.excess(bound).unwrap_or(Resource::Gpu);
+            let [before, bound, after] =
+                [used, bound, self.used(queue)].map(|amount| resource.describe(amount[resource]));
+            format!(
+                "Queue {} uses {before}, and its {name} is {bound}. It is left with {after}.",
+                self.queue_name(queue)
+            )
+        };
+        step(StepKind::Evict, job.id, format!("Evict {subject}."), detail)
+    }
+
+    fn describe_rejection(&self, rejection: Rejection) -> String {
+        match rejection {
+            Rejection::AskerNotPlaced => {
+                "It wasn't placed in any trial, even with the victims gone.".to_owned()
+            }
+            Rejection::VictimNotPlaced(job) => format!("{} would have nowhere to restart.", self.name(job)),
+            Rejection::Protected(job) => format!("{} hasn't reached its minimum runtime.", self.name(job)),
+            Rejection::Entitled(queue) => {
+                format!("Queue {} would lose jobs that it is entitled to run.", self.queue_name(queue))
+            }
+            Rejection::Unfair(queue) => {
+                format!(
+                    "Its queue would end up further above its fair share than {}.",
+                    self.queue_name(queue)
+                )
+            }
+        }
+    }
+
+    fn describe_excess(&self, waiting: &Waiting, Exceeded { queue, resource, is_limit }: Exceeded) -> String {
+        let spec = &self.rules.queues[queue];
+        let (used, bound) = if is_limit {
+            (self.used(queue), spec.limit)
+        } else {
+            (self.roster.non_preemptible[queue], spec.quota)
+        };
+        let [cost, used, bound] =
+            [waiting.ticket.cost, used, bound].map(|amount| resource.describe(amount[resource]));
+        if is_limit {
+            format!("It asks for {cost}. The queue uses {used}, and its limit is {bound}.")
+        } else {
+            format!(
+                "It is non-preemptible and asks for {cost}. Such jobs use {used}, and the quota is {bound}."
+            )
+        }
+    }
+
+    fn describe_shortage(&self, pod: &Request) -> String {
+        let filter = NodeFilter::new(&pod.spec);
+        let suitable = self.nodes.all.iter().filter(|&&node| self.suits(pod, &filter, node));
+        let free = |&node: &u32| Amount::from(self.transaction.nodes[node as usize].future_idle());
+        let Some(most) = suitable.map(free).reduce(Amount::max) else {
+            return "No schedulable node matches its selectors, tolerations and kind of GPU request."
+                .to_owned();
+        };
+        let request = Amount::from(pod.whole);
+        match request.excess(most) {
+            Some(resource) => format!(
+                "A pod needs {}, and the most that a suitable node has free is {}.",
+                resource.describe(request[resource]),
+                resource.describe(most[resource].max(0))
+            ),
+            None if pod.shared.is_some() => "No suitable node has a GPU with enough free memory.".to_owned(),
+            None => "No suitable node has everything that a pod needs free at once.".to_owned(),
+        }
+    }
+
+    fn name(&self, job: JobId) -> &str {
+        &self.entry(job).job.name
+    }
+
+    fn queue_name(&self, queue: QueueId) -> &str {
+        &self.transaction.tree[queue].name
+    }
+
+    fn free_gpus(&self) -> String {
+        Resource::Gpu.describe(self.free.total)
+    }
+
+    /// "n0", "n0 and n1", or "n0, n1, n2 and 5 more nodes".
+    fn node_names(&self, nodes: &mut dyn Iterator<Item = u32>) -> String {
+        let mut names: Vec<&str> = Vec::new();
+        for name in nodes.map(|node| &*self.transaction.nodes[node as usize].node.name) {
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        match names.split_last() {
+            _ if names.len() > MAX_NAMED_NODES => {
+                let more = count(names.len() - MAX_NAMED_NODES, "more node");
+                format!("{} and {more}", names[..MAX_NAMED_NODES].join(", "))
+            }
+            Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+            _ => names.concat(),
+        }
+    }
+}

@@ -1,0 +1,220 @@
+//! What KAI keeps between cycles, and the order of one cycle.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{JobId, SimDuration, SimTime};
+
+use super::Rules;
+use super::amount::{Amount, ONE_GPU, Resource, UNLIMITED};
+use super::config::Stage;
+use super::nodes::{FreeGpus, NodeTable};
+use super::roster::Roster;
+use super::session::{Outlook, Session};
+use super::shares::{Share, fair_shares};
+use crate::cluster::Cluster;
+use crate::decision::Log;
+use crate::engine::{Engine, Event, Quota};
+use crate::transaction::Transaction;
+use crate::{Action, Decision, Draws, Pod, QueueScheduler, Step};
+
+/// The time between two cycles of the real scheduler.
+const PERIOD: SimDuration = SimDuration::from_secs(1);
+
+/// How many cycles in a row repeat a search that failed by chance. The real scheduler never gives up, but a run must end.
+const MAX_RETRIES: u32 = 10;
+
+/// The engine.
+#[derive(Clone, Debug)]
+pub(super) struct Kai {
+    rules: Arc<Rules>,
+    /// `None` after a node has changed.
+    nodes: Option<Arc<NodeTable>>,
+    roster: Roster,
+    stale_since: BTreeMap<JobId, SimTime>,
+    next_cycle: Option<SimTime>,
+    /// The cycles since anything last happened.
+    retries: u32,
+}
+
+impl Kai {
+    pub(super) fn new(rules: Rules) -> Kai {
+        let roster = Roster::new(rules.queues.len());
+        Kai {
+            rules: Arc::new(rules),
+            nodes: None,
+            roster,
+            stale_since: BTreeMap::new(),
+            next_cycle: None,
+            retries: 0,
+        }
+    }
+
+    /// Brings the node table and the roster up to date.
+    fn catch_up(&mut self, cluster: &Cluster) -> Arc<NodeTable> {
+        let nodes = self.nodes.get_or_insert_with(|| {
+            // What a pending request for GPU memory counts as depends on the nodes.
+            self.roster.changed.extend(&cluster.waiting);
+            Arc::new(NodeTable::new(cluster, &self.rules.topologies))
+        });
+        self.roster.refresh(cluster, nodes);
+        Arc::clone(nodes)
+    }
+
+    fn shares(&self, cluster: &Cluster, nodes: &NodeTable) -> Vec<Share> {
+        fair_shares(&cluster.tree, &self.rules.queues, &self.roster.requests(cluster), nodes.total)
+    }
+
+    fn run(
+        &mut self,
+        cluster: &mut Cluster,
+        now: SimTime,
+        draws: &mut dyn Draws,
+        log: &mut Log,
+        verdicts: Option<BTreeMap<JobId, Step>>,
+    ) {
+        let nodes = self.catch_up(cluster);
+        if cluster.waiting.is_empty() && self.roster.below_minimum.is_empty() {
+            self.stale_since.clear();
+            self.next_cycle = None;
+            return;
+        }
+        let mut session = Session {
+            shares: self.shares(cluster, &nodes),
+            free: FreeGpus::new(cluster, &nodes),
+            transaction: Transaction::new(cluster),
+            rules: &self.rules,
+            nodes: &nodes,
+            roster: &mut self.roster,
+            ghosts: Vec::new(),
+            now,
+            draws,
+            log,
+            verdicts,
+            outlook: Outlook::default(),
+        };
+        for stage in &self.rules.config.stages {
+            match *stage {
+                Stage::Allocate => session.allocate(),
+                Stage::Evict(action) => session.evict_for_pending_jobs(action),
+                Stage::StaleGangEviction => session.evict_stale_gangs(&mut self.stale_since),
+            }
+        }
+        session.write_verdicts();
+        let Session { transaction, outlook, .. } = session;
+        transaction.commit();
+        self.plan_next_cycle(cluster, &outlook, &log.decisions, now);
+    }
+
+    fn plan_next_cycle(
+        &mut self,
+        cluster: &Cluster,
+        outlook: &Outlook,
+        decisions: &[Decision],
+        now: SimTime,
+    ) {
+        // Evicting a pod that never started changes nothing, so the next cycle would only repeat it.
+        let has_effect = |decision: &Decision| match &decision.action {
+            Action::Evict(pods, _) => pods.iter().any(|&key| !cluster.pod(key).is_some_and(Pod::is_pending)),
+            _ => true,
+        };
+        let has_changed = decisions.iter().any(has_effect);
+        self.retries = if has_changed { 0 } else { self.retries.saturating_add(1) };
+        let retry = (outlook.was_unlucky && self.retries <= MAX_RETRIES).then(|| now + PERIOD);
+        let at_once = (has_changed && outlook.is_unsettled).then_some(now);
+        self.next_cycle = [at_once, retry, outlook.timer].into_iter().flatten().min();
+    }
+}
+
+impl Session<'_> {
+    /// Ends the explanation of every job that still has pending pods.
+    fn write_verdicts(&mut self) {
+        let Some(mut verdicts) = self.verdicts.take() else { return };
+        for waiting in self.roster.waiting.iter().flatten() {
+            verdicts.entry(waiting.ticket.job()).or_insert_with(|| self.untried_step(waiting));
+        }
+        for (job, step) in verdicts {
+            self.log.note(job, || step);
+        }
+    }
+}
+
+impl Engine for Kai {
+    fn observe(&mut self, event: Event<'_>, cluster: &mut Cluster, now: SimTime) {
+        match event {
+            Event::JobAdded(job) => self.roster.add(&cluster.jobs[&job]),
+            Event::JobRemoved(entry) => {
+                self.roster.remove(entry.job.id, &cluster.tree);
+                self.stale_since.remove(&entry.job.id);
+            }
+            Event::PodChanged(pod) => _ = self.roster.changed.insert(pod.job),
+            Event::NodeChanged(_) => self.nodes = None,
+        }
+        let has_work =
+            !cluster.waiting.is_empty() || !self.roster.changed.is_empty() || !self.stale_since.is_empty();
+        (self.next_cycle, self.retries) = (has_work.then_some(now), 0);
+    }
+
+    fn cycle(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {
+        self.run(cluster, now, draws, log, None);
+    }
+
+    fn explain_pending(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {
+        self.run(cluster, now, draws, log, Some(BTreeMap::new()));
+    }
+
+    fn wake_at(&self, _: &Cluster, now: SimTime) -> Option<SimTime> {
+        self.next_cycle.map(|time| time.max(now))
+    }
+
+    fn quotas(&self, cluster: &Cluster) -> Vec<Quota> {
+        let finite = |bound: Amount| (bound.gpu() != UNLIMITED).then(|| in_gpus(bound));
+        let reclaims = self.rules.config.reclaims();
+        let queues = self.rules.queues.iter().zip(&cluster.queues);
+        queues
+            .map(|(spec, load)| Quota {
+                quota: finite(spec.quota),
+                limit: finite(spec.limit),
+                used: load.held.gpus(),
+                reclaims,
+            })
+            .collect()
+    }
+
+    fn clone_box(&self) -> Box<dyn Engine> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> &dyn std::any::Any {
+        self
+    }
+}
+
+/// What the next cycle will compute for a queue.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct QueueShare {
+    /// The GPUs of the running and pending pods in it and below it.
+    pub requested_gpus: f64,
+    /// Its fair share of the GPUs.
+    pub gpus: f64,
+    /// Its fair share of the CPU cores.
+    pub cpus: f64,
+}
+
+/// The fair share of each queue, in the order of [`QueueScheduler::status`], or `None` if the scheduler isn't KAI.
+pub fn queue_shares(scheduler: &QueueScheduler) -> Option<Vec<QueueShare>> {
+    let mut kai = scheduler.engine.as_any().downcast_ref::<Kai>()?.clone();
+    let cluster = &scheduler.cluster;
+    let nodes = kai.catch_up(cluster);
+    let share = |(share, requested): (Share, Amount)| QueueShare {
+        requested_gpus: in_gpus(requested),
+        gpus: in_gpus(share.fair),
+        cpus: share.fair[Resource::Cpu] as f64 / 1000.0,
+    };
+    Some(kai.shares(cluster, &nodes).into_iter().zip(kai.roster.requests(cluster)).map(share).collect())
+}
+
+fn in_gpus(amount: Amount) -> f64 {
+    amount.gpu() as f64 / ONE_GPU as f64
+}
