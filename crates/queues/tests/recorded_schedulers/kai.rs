@@ -47,7 +47,7 @@ fn play(case: &Value, mut config: Value) -> Result<(), String> {
         }
         items(&step["do"]).iter().for_each(|action| player.act(action));
         // In a trace, a step ended with the first cycle that evicted nothing.
-        let ends_quietly = !case["stable"].is_null();
+        let ends_quietly = !text(&case["about"]).contains("whole trace");
         player.settle(&step["then"], ends_quietly).map_err(|problem| format!("step {index}, {problem}"))?;
     }
     Ok(())
