@@ -121,6 +121,9 @@ pub(crate) trait Engine: Debug + Send + Sync {
     /// One entry per queue of the tree.
     fn quotas(&self, cluster: &Cluster) -> Vec<Quota>;
 
+    /// Takes over what the jobs themselves don't say from the engine that it replaces when the queues change.
+    fn inherit(&mut self, _previous: &dyn Engine, _now: SimTime) {}
+
     fn clone_box(&self) -> Box<dyn Engine>;
 
     /// For what only one scheduler has, such as its shares.

@@ -54,6 +54,25 @@ impl QueueScheduler {
         Ok(scheduler)
     }
 
+    /// Changes the queues while keeping the nodes, the jobs and their admissions.
+    ///
+    /// # Errors
+    /// If the queues are invalid, or a job's queue isn't among them. Nothing changes then.
+    pub fn set_queues(&mut self, queues: &Queues, now: SimTime) -> Result<(), QueueError> {
+        let nodes = self.cluster.nodes.iter().map(|state| Node::clone(&state.node)).collect();
+        let mut changed = QueueScheduler::new(self.kind, queues, nodes, now)?;
+        changed.explains = self.explains;
+        for (index, state) in (0..).zip(&self.cluster.nodes) {
+            changed.set_other_pods(index, state.other_pods.clone(), now);
+        }
+        for job in self.jobs() {
+            changed.add_job(job.clone(), now)?;
+        }
+        changed.engine.inherit(&*self.engine, now);
+        *self = changed;
+        Ok(())
+    }
+
     /// Whether decisions come with their steps, which takes longer.
     pub const fn set_explains(&mut self, explains: bool) {
         self.explains = explains;

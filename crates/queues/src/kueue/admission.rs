@@ -1,0 +1,249 @@
+//! Granting quota to a job and taking it back.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use switchyard_model::{JobId, SimTime};
+
+use super::admitted::{Holder, Seat, VictimOrder};
+use super::claim::FlavorId;
+use super::demand::{Demand, live_pods};
+use super::engine::Kueue;
+use super::notes::{job_name, node_names, note, pods};
+use super::plan::Plan;
+use crate::cluster::{Cluster, JobEntry};
+use crate::decision::Log;
+use crate::{Action, Admission, Cause, Job, Pod, PodKey, StepKind, Usage};
+
+impl Kueue {
+    /// Puts a job without quota in its queue, once its backoff is over.
+    pub(super) fn enqueue(&mut self, JobEntry { job, queue, .. }: &JobEntry, now: SimTime) {
+        if job.kueue.is_deactivated {
+            return;
+        }
+        if let Some(end) = job.kueue.requeue_at.filter(|&end| end > now) {
+            self.timers.backoffs.set(job.id, end);
+            return;
+        }
+        let keeps_position = self.rules.settings.pods_ready.is_none_or(|ready| ready.keeps_position);
+        let since = job.kueue.timed_out_at.filter(|_| !keeps_position).unwrap_or(job.created);
+        self.pending.insert(job, *queue, since);
+        self.status_changed(*queue, now);
+    }
+
+    pub(super) fn admit(&mut self, mut plan: Plan, cluster: &mut Cluster, now: SimTime, log: &mut Log) {
+        let id = plan.id();
+        plan.notes.add(StepKind::Start, id, &|| {
+            let detail = match &*plan.nodes {
+                [] => "Kueue only counts quota, so kube-scheduler still has to find nodes.".to_owned(),
+                nodes => {
+                    format!("Kueue assigns its {} to {}.", pods(nodes.len()), node_names(cluster, nodes))
+                }
+            };
+            (format!("Admit {}.", job_name(cluster, id)), detail)
+        });
+        plan.notes.flush(id, None, log);
+        self.pending.remove(id);
+        let Some(entry) = cluster.jobs.get_mut(&id) else {
+            debug_assert!(false, "a job that is removed takes its plan with it");
+            return;
+        };
+        let mut nodes = plan.nodes.iter().copied();
+        let seats: Vec<Seat> = live_pods(&entry.job)
+            .take(plan.pods as usize)
+            .map(|(key, pod)| Seat::new(key, pod, nodes.next()))
+            .collect();
+        // An admission lists pods by index, so one that has ended needs a stand-in.
+        let count = seats.last().map_or(0, |seat| seat.index + 1);
+        let mut nodes = plan.nodes.first().map_or_else(Vec::new, |&first| vec![first; count as usize]);
+        for (seat, &node) in seats.iter().zip(&plan.nodes) {
+            nodes[seat.index as usize] = node;
+        }
+        let flavor = Arc::clone(&self.rules.flavors[plan.flavor].name);
+        let admission = Admission { flavor, pods: count, nodes, since: now };
+        self.admissions += 1;
+        let status = &mut entry.job.kueue;
+        (status.admission_number, status.timed_out_at, status.requeue_at) = (self.admissions, None, None);
+        entry.job.admission = Some(admission.clone());
+        log.decide(id, Action::Admit(admission));
+        self.start(entry, plan.flavor, seats, now);
+    }
+
+    /// Takes in a job that already holds quota, or that has bound pods without it.
+    pub(super) fn adopt(&mut self, id: JobId, cluster: &mut Cluster, now: SimTime) {
+        let Some(JobEntry { job, queue, .. }) = cluster.jobs.get(&id) else { return };
+        let total = Demand::of(job, u32::MAX).map_or_else(Usage::default, |demand| demand.total);
+        let choices = self.rules.choices(*queue, total).iter().copied();
+        let flavors = &self.rules.flavors;
+        let bindings = job.pods.iter().filter_map(|pod| pod.bound.as_ref());
+        let is_named = |&flavor: &FlavorId| {
+            job.admission.as_ref().is_some_and(|held| held.flavor == flavors[flavor].name)
+        };
+        let has_pods = |&flavor: &FlavorId| {
+            bindings
+                .clone()
+                .all(|binding| flavors[flavor].includes(&cluster.nodes[binding.node as usize].node))
+        };
+        // The last resort is for a queue without flavors, where the job counts against nothing.
+        let flavor = (choices.clone().find(is_named).or_else(|| choices.clone().find(has_pods)))
+            .or_else(|| choices.clone().next())
+            .unwrap_or(FlavorId::MAX);
+        let mut admission = job.admission.clone().unwrap_or_else(|| {
+            let since = bindings.clone().map(|binding| binding.since).min().unwrap_or(now);
+            let last_bound =
+                job.pods.iter().rposition(|pod| pod.bound.is_some()).map_or(0, |index| index + 1);
+            Admission::new("", job.min_pods.max(last_bound as u32), since)
+        });
+        admission.flavor = flavors.get(flavor).map_or(admission.flavor, |flavor| Arc::clone(&flavor.name));
+        let seats =
+            seats_of(job, &admission, flavors.get(flavor).is_some_and(|flavor| flavor.has_topology()));
+        self.admissions = self.admissions.max(job.kueue.admission_number);
+        if let Some(entry) = cluster.jobs.get_mut(&id) {
+            entry.job.admission = Some(admission);
+            self.start(entry, flavor, seats, now);
+        }
+    }
+
+    /// Counts an admitted job's quota, and hands its pods to kube-scheduler.
+    fn start(
+        &mut self,
+        JobEntry { job, queue, .. }: &JobEntry,
+        flavor: FlavorId,
+        seats: Vec<Seat>,
+        now: SimTime,
+    ) {
+        let since = job.admission.as_ref().map_or(now, |admission| admission.since);
+        let is_evicted =
+            job.pods.iter().any(|pod| pod.is_terminating) && !job.pods.iter().any(Pod::is_running);
+        let admitted = Reverse((since, job.kueue.admission_number, job.id));
+        let order = VictimOrder { is_staying: !is_evicted, priority: job.priority, admitted };
+        let claim = self.rules.claim(*queue, flavor, Seat::total(&seats));
+        let holder = Holder { id: job.id, queue: *queue, order, created: job.created, flavor, claim, seats };
+        for seat in &holder.seats {
+            self.sync_pod(job, seat.index, &holder, now);
+        }
+        if let Some(ready) = self.rules.settings.pods_ready.filter(|_| !holder.is_ready(job)) {
+            self.timers.deadlines.set(job.id, if is_evicted { SimTime::MAX } else { since + ready.timeout });
+        }
+        holder.book(&mut self.ledger, &mut self.topologies, 1);
+        self.admitted.insert(holder);
+        self.status_changed(*queue, now);
+    }
+
+    /// Evicts a plan's victims, and returns whether any weren't being evicted already.
+    pub(super) fn preempt(
+        &mut self,
+        mut plan: Plan,
+        cluster: &mut Cluster,
+        now: SimTime,
+        log: &mut Log,
+    ) -> bool {
+        let id = plan.id();
+        plan.note_waiting_for_victims(cluster);
+        plan.victims
+            .retain(|(victim, _)| self.admitted.get(*victim).is_some_and(|holder| !holder.is_evicted()));
+        for (position, &(victim, cause)) in plan.victims.iter().enumerate() {
+            plan.notes.flush(id, Some(victim).filter(|_| position + 1 < plan.victims.len()), log);
+            log.decide(id, Action::Evict(self.evict(victim, cluster, now), cause));
+        }
+        !plan.victims.is_empty()
+    }
+
+    /// Evicts a job whose pods didn't all start in time.
+    pub(super) fn time_out(&mut self, id: JobId, cluster: &mut Cluster, now: SimTime, log: &mut Log) {
+        let (Some(ready), Some(holder), Some(JobEntry { job, .. })) =
+            (self.rules.settings.pods_ready, self.admitted.get(id), cluster.jobs.get_mut(&id))
+        else {
+            debug_assert!(false, "only admitted jobs have a deadline");
+            return;
+        };
+        let status = &mut job.kueue;
+        status.timeouts = status.timeouts.saturating_add(1);
+        status.is_deactivated = status.timeouts > ready.max_requeues;
+        let backoff = ready.backoff(status.timeouts);
+        (status.timed_out_at, status.requeue_at) = (Some(now), Some(now + backoff));
+        log.truncate(id, 0);
+        note(log, StepKind::Check, id, &|| {
+            let (unbound, all) = (holder.unbound(job).count(), pods(holder.seats.len()));
+            let detail = format!("After {}, {unbound} of its {all} still had no node.", ready.timeout);
+            (format!("{} wasn't ready in time.", job.name), detail)
+        });
+        note(log, StepKind::Evict, id, &|| match job.kueue.is_deactivated {
+            true => (format!("Deactivate {}.", job.name), "It has used up its retries.".to_owned()),
+            false => (
+                format!("Evict {}.", job.name),
+                format!("It gives up its quota, and may try again in {backoff}."),
+            ),
+        });
+        log.decide(id, Action::Evict(self.evict(id, cluster, now), Cause::Timeout));
+    }
+
+    /// The job keeps its quota until the pods that this returns are gone.
+    fn evict(&mut self, id: JobId, cluster: &mut Cluster, now: SimTime) -> Vec<PodKey> {
+        let Some(mut holder) = self.admitted.remove(id) else { return Vec::new() };
+        holder.order.is_staying = false;
+        let keys: Vec<PodKey> =
+            holder.seats.iter().map(|seat| PodKey { job: id, index: seat.index }).collect();
+        for &key in &keys {
+            cluster.update_pod(key, |pod| pod.is_terminating = true);
+            self.placer.stop(key, now);
+        }
+        if self.timers.deadlines.get(id).is_some() {
+            self.timers.deadlines.set(id, SimTime::MAX);
+        }
+        self.admitted.insert(holder);
+        keys
+    }
+
+    /// Reacts to a pod of an admitted job that has ended, started terminating or been replaced.
+    pub(super) fn pod_changed(&mut self, key: PodKey, entry: &mut JobEntry, now: SimTime) {
+        let Some(mut holder) = self.admitted.remove(key.job) else { return };
+        let job = &entry.job;
+        self.sync_pod(job, key.index, &holder, now);
+        if job.pods[key.index as usize].has_ended && holder.seat(key.index).is_some() {
+            holder.book(&mut self.ledger, &mut self.topologies, -1);
+            holder.seats.retain(|seat| seat.index != key.index);
+            holder.claim = self.rules.claim(holder.queue, holder.flavor, Seat::total(&holder.seats));
+            holder.book(&mut self.ledger, &mut self.topologies, 1);
+            self.wake_soon(holder.queue, now);
+        }
+        if holder.is_evicted() && job.pods.iter().all(|pod| pod.bound.is_none() && !pod.is_terminating) {
+            self.release(&holder, now);
+            entry.job.admission = None;
+            self.enqueue(entry, now);
+        } else {
+            if holder.is_ready(job) {
+                self.timers.deadlines.remove(key.job);
+            }
+            self.admitted.insert(holder);
+        }
+    }
+
+    /// Returns the quota of a job that has been taken out of `admitted`.
+    pub(super) fn release(&mut self, holder: &Holder, now: SimTime) {
+        holder.book(&mut self.ledger, &mut self.topologies, -1);
+        for seat in &holder.seats {
+            self.remove_pod(PodKey { job: holder.id, index: seat.index }, now);
+        }
+        self.timers.deadlines.remove(holder.id);
+        self.wake_soon(holder.queue, now);
+    }
+}
+
+/// The pods that an existing admission covers. Bound pods always count, on the node where they are.
+fn seats_of(job: &Job, admission: &Admission, has_topology: bool) -> Vec<Seat> {
+    let is_bound = |pod: &Pod| pod.bound.is_some();
+    let bound_beyond = job.pods.iter().skip(admission.pods as usize).filter(|pod| is_bound(pod)).count();
+    let unbound = live_pods(job).filter(|(key, pod)| key.index < admission.pods && !is_bound(pod)).count();
+    let mut places_left = unbound.saturating_sub(bound_beyond);
+    let mut seats = Vec::new();
+    for (key, pod) in live_pods(job) {
+        if is_bound(pod) || places_left > 0 {
+            places_left -= usize::from(!is_bound(pod));
+            let bound = pod.bound.as_ref().map(|binding| binding.node);
+            let node = bound.or(admission.nodes.get(key.index as usize).copied());
+            seats.push(Seat::new(key, pod, node.filter(|_| has_topology)));
+        }
+    }
+    seats
+}

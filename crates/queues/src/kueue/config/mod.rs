@@ -1,0 +1,224 @@
+//! Everything that is configured: the scheduler's settings, flavors, cohorts and ClusterQueues.
+
+mod flavor;
+mod queue;
+mod settings;
+
+use std::collections::BTreeMap;
+
+pub(super) use flavor::{Flavor, Mismatch};
+pub(super) use queue::{Policy, QueueRules};
+pub(super) use settings::{Settings, Strategy};
+
+use super::API_GROUP;
+use super::claim::{Amount, Claim, FlavorId, Key, Resource};
+use crate::engine::Setup;
+use crate::manifest::Field;
+use crate::tree::{Declared, QueueId, QueueTree};
+use crate::{QueueError, Usage};
+
+/// The ledger has a cell for each flavor in each queue.
+const MAX_QUEUES_TIMES_FLAVORS: usize = 200_000;
+
+/// The cohort that teams share.
+const TEAM_COHORT: &str = "all-teams";
+
+/// The configuration, checked and indexed.
+#[derive(Debug)]
+pub(super) struct Rules {
+    pub(super) settings: Settings,
+    pub(super) flavors: Vec<Flavor>,
+    pub(super) tree: QueueTree,
+    pub(super) queues: Vec<QueueRules>,
+    /// The root of each queue's tree.
+    pub(super) roots: Vec<QueueId>,
+    /// For a root, the ClusterQueues in its tree.
+    pub(super) leaves: Vec<Vec<QueueId>>,
+    pub(super) default_queue: Option<QueueId>,
+}
+
+type Declarations = Vec<(Declared, QueueRules)>;
+
+impl Rules {
+    pub(super) fn read(setup: &Setup<'_>, unmodeled: &mut Vec<String>) -> Result<Rules, QueueError> {
+        let mut settings = Settings::read(setup.objects, unmodeled)?;
+        let cluster_queues = latest(setup, "ClusterQueue")?;
+        let has_objects = setup.teams.is_empty() && !cluster_queues.is_empty();
+        let has_default = setup.teams.is_empty() && cluster_queues.is_empty();
+        let mut flavors = flavor::read_all(setup, unmodeled)?;
+        let declarations = if has_objects {
+            read_queues(setup, &cluster_queues, &flavors, unmodeled)?
+        } else {
+            flavors = vec![flavor::whole_cluster(setup, &flavors, unmodeled)?];
+            if has_default {
+                whole_cluster(setup.capacity)
+            } else {
+                settings.ignored.extend([Resource::Cpu, Resource::Memory]);
+                teams(setup)?
+            }
+        };
+        let (declared, mut queues): (Vec<Declared>, Vec<QueueRules>) = declarations.into_iter().unzip();
+        if queues.len() * flavors.len() > MAX_QUEUES_TIMES_FLAVORS {
+            return Err(QueueError::new(format!(
+                "There are {} queues and {} flavors, but their product can be at most {MAX_QUEUES_TIMES_FLAVORS}.",
+                queues.len(),
+                flavors.len()
+            )));
+        }
+        if let Some(reclaim) = setup.reclaim {
+            queues.iter_mut().for_each(|queue| queue.set_reclaim(reclaim));
+        }
+        let tree = QueueTree::new(&declared)?;
+        let roots: Vec<QueueId> = (0..tree.len()).map(|id| tree.path(id).last().unwrap_or(id)).collect();
+        let mut leaves = vec![Vec::new(); tree.len()];
+        for id in (0..tree.len()).filter(|&id| !queues[id].is_cohort) {
+            leaves[roots[id]].push(id);
+        }
+        Ok(Rules { settings, flavors, tree, queues, roots, leaves, default_queue: has_default.then_some(0) })
+    }
+
+    /// The resources of a request that need quota in a queue, GPUs first.
+    pub(super) fn counted(&self, queue: QueueId, request: Usage) -> impl Iterator<Item = Resource> {
+        Resource::ALL.into_iter().filter(move |&resource| {
+            let is_optional =
+                resource == Resource::Pods && self.queues[queue].flavors_for(resource).is_none();
+            resource.of(request) > 0 && !is_optional && !self.settings.ignored.contains(&resource)
+        })
+    }
+
+    /// The flavors that a request chooses from: those of the resource group that has its first resource.
+    pub(super) fn choices(&self, queue: QueueId, request: Usage) -> &[FlavorId] {
+        let rules = &self.queues[queue];
+        let covering = self.counted(queue, request).find_map(|resource| rules.flavors_for(resource));
+        covering.or(rules.groups.first().map(|group| &*group.flavors)).unwrap_or_default()
+    }
+
+    /// What a request takes in a flavor. Resources of other groups come from their group's first flavor.
+    pub(super) fn claim(&self, queue: QueueId, chosen: FlavorId, request: Usage) -> Claim {
+        let mut claim = Claim::default();
+        for resource in self.counted(queue, request) {
+            if let Some(flavors @ &[first, ..]) = self.queues[queue].flavors_for(resource) {
+                let flavor = if flavors.contains(&chosen) { chosen } else { first };
+                claim.set(Key { flavor, resource }, resource.of(request));
+            }
+        }
+        claim
+    }
+
+    /// The closest cohort that contains both queues.
+    pub(super) fn common_cohort(&self, one: QueueId, other: QueueId) -> QueueId {
+        let branch = self.tree.branches(one, other).0;
+        self.tree[branch].parent.unwrap_or(branch)
+    }
+
+    pub(super) fn name(&self, queue: QueueId) -> &str {
+        &self.tree[queue].name
+    }
+}
+
+/// The objects of a kind. Of several with one name the last counts, as with `kubectl apply`.
+fn latest<'a>(setup: &Setup<'a>, kind: &str) -> Result<Vec<Field<'a>>, QueueError> {
+    let (mut objects, mut positions) = (Vec::new(), BTreeMap::new());
+    for object in Field::objects(setup.objects, API_GROUP, kind) {
+        let position = *positions.entry(required(&object.get("metadata.name"))?).or_insert(objects.len());
+        match objects.get_mut(position) {
+            Some(earlier) => *earlier = object,
+            None => objects.push(object),
+        }
+    }
+    Ok(objects)
+}
+
+fn required<'a>(field: &Field<'a>) -> Result<&'a str, QueueError> {
+    field.text()?.ok_or_else(|| field.error("it is missing"))
+}
+
+fn non_negative(field: &Field<'_>) -> Result<Option<f64>, QueueError> {
+    match field.number()? {
+        Some(number) if number < 0.0 => Err(field.error("it can't be negative")),
+        number => Ok(number),
+    }
+}
+
+/// Names a setting for the list of those that aren't modeled.
+fn setting(object: &Field<'_>, what: &str) -> String {
+    format!("{what} of {} \"{}\"", object.value["kind"].as_str().unwrap_or_default(), object.name())
+}
+
+fn declare(name: &str, parent: Option<&str>, is_cohort: bool) -> Declared {
+    Declared {
+        kind: if is_cohort { "Cohort" } else { "ClusterQueue" },
+        name: name.into(),
+        parent: parent.map(Into::into),
+        parent_field: if is_cohort { "spec.parentName" } else { "spec.cohortName" },
+        can_have_children: is_cohort,
+        can_have_jobs: !is_cohort,
+    }
+}
+
+fn read_queues(
+    setup: &Setup<'_>,
+    cluster_queues: &[Field<'_>],
+    flavors: &[Flavor],
+    unmodeled: &mut Vec<String>,
+) -> Result<Declarations, QueueError> {
+    let mut declarations = Declarations::new();
+    let cohorts = latest(setup, "Cohort")?;
+    for object in cohorts.iter().chain(cluster_queues) {
+        let is_cohort = object.value["kind"] == "Cohort";
+        let [current, older] = if is_cohort { ["parentName", "parent"] } else { ["cohortName", "cohort"] };
+        let spec = object.key("spec");
+        let parent = spec.key(current).text()?.or(spec.key(older).text()?);
+        let rules = QueueRules::read(object, is_cohort, flavors, unmodeled)?;
+        declarations.push((declare(object.name(), parent, is_cohort), rules));
+    }
+    // A cohort exists as soon as something names it.
+    let mut known: Vec<&str> = cohorts.iter().map(Field::name).collect();
+    let parents: Vec<_> = declarations.iter().filter_map(|(declared, _)| declared.parent.clone()).collect();
+    for parent in &parents {
+        if !known.contains(&&**parent) {
+            known.push(parent);
+            declarations.push((declare(parent, None, true), QueueRules::empty(true)));
+        }
+    }
+    for local in Field::objects(setup.objects, API_GROUP, "LocalQueue") {
+        let field = local.get("spec.clusterQueue");
+        let name = required(&field)?;
+        if cluster_queues.iter().all(|queue| queue.name() != name) {
+            return Err(field.error(&format!("there is no ClusterQueue named \"{name}\"")));
+        }
+        queue::note_stop_policy(&local, unmodeled)?;
+    }
+    Ok(declarations)
+}
+
+fn whole_cluster(capacity: Usage) -> Declarations {
+    let mut rules = QueueRules::empty(false);
+    for resource in [Resource::Gpu, Resource::Cpu, Resource::Memory] {
+        rules.grant(resource, resource.of(capacity), None);
+    }
+    vec![(declare("default", None, false), rules)]
+}
+
+/// One ClusterQueue per team, in a cohort that owns the GPUs that no team does.
+fn teams(setup: &Setup<'_>) -> Result<Declarations, QueueError> {
+    let amount = |gpus: u32| Amount::from(gpus) * 1000;
+    let mut declarations = Declarations::new();
+    let mut unowned = Resource::Gpu.of(setup.capacity);
+    for team in setup.teams {
+        if declarations.iter().any(|(declared, _)| *declared.name == team.name) {
+            return Err(QueueError::in_field("Team", &team.name, "name", "another team has the same name"));
+        }
+        let mut rules = QueueRules::empty(false);
+        rules.grant(Resource::Gpu, amount(team.quota), team.borrow.map(amount));
+        declarations.push((declare(&team.name, Some(TEAM_COHORT), false), rules));
+        unowned -= amount(team.quota);
+    }
+    let mut cohort = QueueRules::empty(true);
+    if unowned > 0 {
+        cohort.grant(Resource::Gpu, unowned, None);
+        cohort.is_cohort_object = true;
+    }
+    declarations.push((declare(TEAM_COHORT, None, true), cohort));
+    Ok(declarations)
+}

@@ -1,0 +1,155 @@
+//! Reads Kueue's `Configuration`, in v1beta2 or v1beta1.
+
+use serde_json::Value;
+use switchyard_model::SimDuration;
+
+use super::{non_negative, required};
+use crate::QueueError;
+use crate::kueue::API_GROUP;
+use crate::kueue::claim::Resource;
+use crate::manifest::Field;
+
+const DISABLE_PODS_READY: &str = "DisableWaitForPodsReady";
+
+/// Fields that change decisions if they are set.
+const UNMODELED: [&str; 5] = [
+    "admissionFairSharing",
+    "resources.transformations",
+    "resources.deviceClassMappings",
+    "resources.quotaCheckStrategy",
+    "waitForPodsReady.recoveryTimeout",
+];
+
+/// When fair sharing lets one borrower preempt another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::kueue) enum Strategy {
+    LessThanOrEqualToFinalShare,
+    LessThanInitialShare,
+}
+
+/// `waitForPodsReady`.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::kueue) struct PodsReady {
+    pub(in crate::kueue) timeout: SimDuration,
+    pub(in crate::kueue) blocks_admission: bool,
+    /// A job that timed out is still ordered by its creation time.
+    pub(in crate::kueue) keeps_position: bool,
+    pub(in crate::kueue) max_requeues: u32,
+    backoff_base: SimDuration,
+    backoff_max: SimDuration,
+}
+
+impl PodsReady {
+    pub(in crate::kueue) fn backoff(&self, timeouts: u32) -> SimDuration {
+        self.backoff_base.saturating_mul(1 << timeouts.saturating_sub(1).min(62)).min(self.backoff_max)
+    }
+
+    /// `field` may be missing, which gives the defaults.
+    fn read(field: &Field<'_>, is_v1beta1: bool) -> Result<PodsReady, QueueError> {
+        let requeuing = field.key("requeuingStrategy");
+        let whole = |key: &str, default: u32| {
+            non_negative(&requeuing.key(key)).map(|number| number.map_or(default, |number| number as u32))
+        };
+        let timeout = field.key("timeout");
+        let invalid = || timeout.error("expected a duration of at least 1s, such as 30m or 1h30m");
+        let given = timeout.text()?.map(|text| duration(text).ok_or_else(invalid)).transpose()?;
+        let timestamps = [("Eviction", false), ("Creation", true)];
+        Ok(PodsReady {
+            timeout: given.unwrap_or(SimDuration::from_secs(if is_v1beta1 { 300 } else { 1800 })),
+            blocks_admission: field.key("blockAdmission").flag()?.unwrap_or(is_v1beta1),
+            keeps_position: requeuing.key("timestamp").choice(&timestamps)?.unwrap_or(false),
+            max_requeues: whole("backoffLimitCount", u32::MAX)?,
+            backoff_base: SimDuration::from_secs(whole("backoffBaseSeconds", 60)?.into()),
+            backoff_max: SimDuration::from_secs(whole("backoffMaxSeconds", 3600)?.into()),
+        })
+    }
+}
+
+/// The settings that apply to all queues.
+#[derive(Debug)]
+pub(in crate::kueue) struct Settings {
+    /// Empty if fair sharing is off.
+    pub(in crate::kueue) strategies: Vec<Strategy>,
+    pub(in crate::kueue) pods_ready: Option<PodsReady>,
+    /// Resources that need no quota.
+    pub(super) ignored: Vec<Resource>,
+}
+
+impl Settings {
+    pub(in crate::kueue) fn is_fair(&self) -> bool {
+        !self.strategies.is_empty()
+    }
+
+    pub(super) fn read(objects: &[Value], unmodeled: &mut Vec<String>) -> Result<Settings, QueueError> {
+        let missing = Field::of(&Value::Null);
+        let config =
+            Field::objects(objects, API_GROUP, "Configuration").pop().unwrap_or_else(|| missing.clone());
+        let is_v1beta1 =
+            config.key("apiVersion").text()?.is_some_and(|version| version.ends_with("/v1beta1"));
+        let section = |key: &str| -> Result<Field<'_>, QueueError> {
+            let field = config.key(key);
+            field.members()?;
+            let is_dropped = is_v1beta1 && field.key("enable").flag()? != Some(true);
+            Ok(if is_dropped { missing.clone() } else { field })
+        };
+        let waiting = section("waitForPodsReady")?;
+        let mut settings = Settings {
+            strategies: read_strategies(&section("fairSharing")?)?,
+            pods_ready: Some(PodsReady::read(&waiting, is_v1beta1 && waiting.is_set())?),
+            ignored: Vec::new(),
+        };
+        for prefix in config.get("resources.excludeResourcePrefixes").items()? {
+            let prefix = required(&prefix)?;
+            settings
+                .ignored
+                .extend(Resource::ALL.into_iter().filter(|resource| resource.name().starts_with(prefix)));
+        }
+        for (gate, value) in config.key("featureGates").members()? {
+            if gate != DISABLE_PODS_READY {
+                unmodeled.push(format!("the feature gate {gate} in Kueue's Configuration"));
+            } else if value.flag()? == Some(true) {
+                settings.pods_ready = None;
+            }
+        }
+        for path in UNMODELED.into_iter().filter(|path| config.get(path).is_set()) {
+            unmodeled.push(format!("{path} in Kueue's Configuration"));
+        }
+        let schedulers = Field::objects(objects, "kubescheduler.config.k8s.io", "KubeSchedulerConfiguration");
+        if schedulers.iter().any(|scheduler| scheduler.key("profiles").is_set()) {
+            unmodeled.push("the profiles of the KubeSchedulerConfiguration".to_owned());
+        }
+        Ok(settings)
+    }
+}
+
+fn read_strategies(fair_sharing: &Field<'_>) -> Result<Vec<Strategy>, QueueError> {
+    let (by_final, by_initial) = (Strategy::LessThanOrEqualToFinalShare, Strategy::LessThanInitialShare);
+    let field = fair_sharing.key("preemptionStrategies");
+    let mut strategies = Vec::new();
+    for item in field.items()? {
+        strategies.extend(
+            item.choice(&[("LessThanOrEqualToFinalShare", by_final), ("LessThanInitialShare", by_initial)])?,
+        );
+    }
+    if strategies.is_empty() && fair_sharing.is_set() {
+        strategies = vec![by_final, by_initial];
+    }
+    if strategies.len() > 1 && strategies != [by_final, by_initial] {
+        return Err(field
+            .error("expected one strategy, or LessThanOrEqualToFinalShare and then LessThanInitialShare"));
+    }
+    Ok(strategies)
+}
+
+/// Parses a Go duration of at least a second, such as `1h30m`.
+fn duration(mut text: &str) -> Option<SimDuration> {
+    let mut seconds = 0.0;
+    while !text.is_empty() {
+        let (number, rest) = text.split_at(text.find(char::is_alphabetic)?);
+        let units = [("ms", 0.001), ("s", 1.0), ("m", 60.0), ("h", 3600.0)];
+        let (unit, length) = units.into_iter().find(|(unit, _)| rest.starts_with(unit))?;
+        seconds += number.parse::<f64>().ok()? * length;
+        text = &rest[unit.len()..];
+    }
+    SimDuration::from_secs_f64(seconds).filter(|_| seconds >= 1.0)
+}

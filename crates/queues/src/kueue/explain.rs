@@ -1,0 +1,120 @@
+//! Says why each job that isn't running is waiting.
+
+use switchyard_model::SimTime;
+
+use super::admitted::Holder;
+use super::engine::Kueue;
+use super::notes::{Notes, job_name, note, pods};
+use super::pending::Entry;
+use super::plan::{Outcome, Plan};
+use crate::cluster::Cluster;
+use crate::decision::Log;
+use crate::{Job, StepKind};
+
+impl Kueue {
+    /// This runs on a copy of the scheduler.
+    pub(super) fn explain(&mut self, cluster: &mut Cluster, now: SimTime, log: &mut Log) {
+        for job in cluster.waiting.iter().filter_map(|id| Some(&cluster.jobs.get(id)?.job)) {
+            if let Some(holder) = self.admitted.get(job.id) {
+                self.explain_admitted(job, holder, now, log);
+            } else if let Some(mut plan) = self.plan(job.id, None, cluster, true) {
+                if let Some(entry) = self.pending.get(job.id).filter(|_| plan.is_viable()) {
+                    self.explain_delay(entry, &mut plan, cluster);
+                }
+                plan.notes.flush(job.id, None, log);
+            } else {
+                explain_absent(job, now, log);
+            }
+        }
+        // Only a cycle shows which heads lose out to other heads.
+        if self.blocked.is_empty() {
+            let mut trial = Log { explains: true, ..Log::default() };
+            self.run_cycle(cluster, now, &mut trial);
+            log.steps.extend(trial.steps.into_iter().filter(|(_, steps)| !steps.is_empty()));
+        }
+    }
+
+    /// Why a job waits although it fits, or has victims.
+    fn explain_delay(&self, entry: &Entry, plan: &mut Plan, cluster: &Cluster) {
+        let (id, queue) = (plan.id(), self.rules.name(entry.queue));
+        let name = job_name(cluster, id);
+        let head = self.pending.head(entry.queue).map(|head| head.rank.id).filter(|&head| head != id);
+        let blocker =
+            self.blocking_job().filter(|_| plan.outcome == Outcome::Fits || !self.blocked.is_empty());
+        let words = if let Some(blocker) = blocker {
+            let detail =
+                format!("blockAdmission waits for all pods of {} to start.", job_name(cluster, blocker));
+            ("Kueue has stopped admitting jobs.".to_owned(), detail)
+        } else if self.pending.is_parked(entry) {
+            let detail = match self.timers.wake_ups.contains_key(&self.rules.roots[entry.queue]) {
+                true => "Kueue looks at it again within a second.",
+                false => "It didn't fit earlier, and Kueue only looks again when quota is freed.",
+            };
+            (format!("{name} was set aside as inadmissible."), detail.to_owned())
+        } else if let Some(head) = head {
+            let detail = match self.rules.queues[entry.queue].is_strict {
+                true => format!("With StrictFIFO, only the first job in {queue} can be admitted."),
+                false => format!("Kueue takes one job from {queue} at a time."),
+            };
+            (format!("{name} is behind {}.", job_name(cluster, head)), detail)
+        } else if plan.outcome == Outcome::Preempts {
+            return plan.note_waiting_for_victims(cluster);
+        } else {
+            (format!("{name} goes next."), "Kueue admits it in the next cycle.".to_owned())
+        };
+        plan.notes.drop_evictions();
+        plan.notes.add(StepKind::Wait, id, &|| words.clone());
+    }
+
+    fn explain_admitted(&self, job: &Job, holder: &Holder, now: SimTime, log: &mut Log) {
+        let (name, mut notes) = (&job.name, Notes::new(true));
+        let all = pods(holder.seats.len());
+        if holder.is_evicted() {
+            let detail = || "It keeps its quota until all its pods are gone.".to_owned();
+            notes.add(StepKind::Wait, job.id, &|| (format!("{name} is being evicted."), detail()));
+        } else if let Some(seat) = holder.unbound(job).next() {
+            notes.add(StepKind::Check, job.id, &|| {
+                let detail = match self.timers.deadlines.get(job.id) {
+                    Some(at) => {
+                        format!("Kueue evicts it in {} unless all its pods have started.", at.since(now))
+                    }
+                    None => "It keeps the quota however long its pods are pending.".to_owned(),
+                };
+                (format!("{name} has quota."), detail)
+            });
+            let text = match (holder.unbound(job).count(), holder.seats.len()) {
+                (1, 1) => "No node has room for its pod.".to_owned(),
+                (unbound, _) => format!("No node has room for {unbound} of its {all}."),
+            };
+            match self.placer.kube.why_not(&self.confined(job, holder, seat)) {
+                Some(message) => notes.add(StepKind::NoRoom, job.id, &|| (text.clone(), message.clone())),
+                None => notes.add(StepKind::Wait, job.id, &|| {
+                    (format!("{name} starts next."), "kube-scheduler hasn't tried its pods yet.".to_owned())
+                }),
+            }
+        } else {
+            let detail = || "A job that was partially admitted never grows.".to_owned();
+            notes.add(StepKind::Wait, job.id, &|| (format!("{name} runs with only {all}."), detail()));
+        }
+        notes.flush(job.id, None, log);
+    }
+}
+
+/// Why a job is neither admitted nor in its queue.
+fn explain_absent(job: &Job, now: SimTime, log: &mut Log) {
+    note(log, StepKind::Wait, job.id, &|| {
+        let (name, status) = (&job.name, &job.kueue);
+        if !status.is_deactivated {
+            let delay = status.requeue_at.unwrap_or(now).since(now);
+            let detail = format!("Its pods didn't all start in time. It returns to its queue in {delay}.");
+            (format!("{name} is backing off."), detail)
+        } else if status.timeouts > 0 {
+            (
+                format!("{name} was deactivated."),
+                "It timed out more often than backoffLimitCount allows.".to_owned(),
+            )
+        } else {
+            (format!("{name} is deactivated."), "Its Workload has spec.active set to false.".to_owned())
+        }
+    });
+}

@@ -1,0 +1,94 @@
+//! The steps of one attempt. Most attempts are thrown away, so steps reach the log only with the attempt that counts.
+
+use switchyard_model::JobId;
+
+use crate::cluster::Cluster;
+use crate::decision::{Log, sentence};
+use crate::{Step, StepKind};
+
+/// Writes a step's text and detail. It is only called when explaining.
+pub(super) type Words<'a> = &'a dyn Fn() -> (String, String);
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Notes {
+    is_on: bool,
+    steps: Vec<Step>,
+}
+
+impl Notes {
+    pub(super) const fn new(is_on: bool) -> Notes {
+        Notes { is_on, steps: Vec::new() }
+    }
+
+    pub(super) fn add(&mut self, kind: StepKind, job: JobId, words: Words<'_>) {
+        if self.is_on {
+            self.steps.push(step(kind, job, words));
+        }
+    }
+
+    /// Takes back the step that chose a victim.
+    pub(super) fn spare(&mut self, victim: JobId, words: Words<'_>) {
+        if let Some(position) = self.eviction_of(victim) {
+            self.steps[position] = step(StepKind::Spare, victim, words);
+        }
+    }
+
+    /// Takes back the choice of all victims.
+    pub(super) fn drop_evictions(&mut self) {
+        self.steps.retain(|step| step.kind == StepKind::Check);
+    }
+
+    fn eviction_of(&self, victim: JobId) -> Option<usize> {
+        self.steps.iter().position(|step| step.kind == StepKind::Evict && step.job == victim)
+    }
+
+    pub(super) const fn len(&self) -> usize {
+        self.steps.len()
+    }
+
+    pub(super) fn truncate(&mut self, count: usize) {
+        self.steps.truncate(count);
+    }
+
+    /// Moves the steps to the log in place of the job's earlier ones: all of them, or those up to the choice of a victim.
+    pub(super) fn flush(&mut self, job: JobId, through: Option<JobId>, log: &mut Log) {
+        let last = through.and_then(|victim| self.eviction_of(victim));
+        log.truncate(job, 0);
+        for step in self.steps.drain(..last.map_or(self.steps.len(), |last| last + 1)) {
+            log.note(job, || step);
+        }
+    }
+}
+
+/// Writes a step about a job straight to the log.
+pub(super) fn note(log: &mut Log, kind: StepKind, job: JobId, words: Words<'_>) {
+    log.note(job, || step(kind, job, words));
+}
+
+fn step(kind: StepKind, job: JobId, words: Words<'_>) -> Step {
+    let (text, detail) = words();
+    Step::new(kind, job, sentence(text), sentence(detail))
+}
+
+pub(super) fn job_name(cluster: &Cluster, id: JobId) -> &str {
+    cluster.jobs.get(&id).map_or("another job", |entry| &entry.job.name)
+}
+
+/// "1 pod" or "3 pods".
+pub(super) fn pods(count: usize) -> String {
+    if count == 1 { "1 pod".to_owned() } else { format!("{count} pods") }
+}
+
+/// "n0", "n0 and n1" or "n0, n1 and 3 more".
+pub(super) fn node_names(cluster: &Cluster, nodes: &[u32]) -> String {
+    let mut distinct = nodes.to_vec();
+    distinct.sort_unstable();
+    distinct.dedup();
+    let name = |node: u32| &cluster.nodes[node as usize].node.name;
+    match *distinct {
+        [] => "no node".to_owned(),
+        [only] => name(only).to_string(),
+        [first, second] => format!("{} and {}", name(first), name(second)),
+        [first, second, ..] => format!("{}, {} and {} more", name(first), name(second), distinct.len() - 2),
+    }
+}

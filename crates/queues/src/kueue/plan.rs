@@ -1,0 +1,191 @@
+//! Works out what it would take to admit one job: its pod count, flavor, nodes and victims.
+
+use switchyard_model::JobId;
+
+use super::admitted::Admitted;
+use super::claim::{Claim, FlavorId};
+use super::config::Rules;
+use super::demand::Demand;
+use super::notes::{Notes, job_name, pods};
+use super::pending::{Entry, Rank};
+use super::quota::Ledger;
+use super::topology::{Rooms, Topologies};
+use super::victims::{Failure, Search, Victims};
+use crate::cluster::Cluster;
+use crate::tree::QueueId;
+use crate::{Cause, StepKind, Usage};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    /// No flavor would take the job, even with preemption.
+    NoFlavor,
+    /// It needs victims but has none.
+    NoVictims,
+    Preempts,
+    Fits,
+}
+
+/// What Kueue intends for a job, judged on the usage at one moment.
+#[derive(Clone, Debug)]
+pub(super) struct Plan {
+    pub(super) queue: QueueId,
+    pub(super) rank: Rank,
+    pub(super) outcome: Outcome,
+    pub(super) pods: u32,
+    /// The room that each pod takes on its node.
+    pub(super) pod: Usage,
+    pub(super) flavor: FlavorId,
+    pub(super) claim: Claim,
+    /// How far up the tree it borrows.
+    pub(super) level: u32,
+    /// One per pod, if the flavor has a topology.
+    pub(super) nodes: Vec<u32>,
+    pub(super) victims: Vec<(JobId, Cause)>,
+    /// Where the next search for a flavor starts if this plan comes to nothing.
+    pub(super) next_flavor: usize,
+    pub(super) notes: Notes,
+}
+
+impl Plan {
+    pub(super) const fn id(&self) -> JobId {
+        self.rank.id
+    }
+
+    pub(super) const fn is_viable(&self) -> bool {
+        matches!(self.outcome, Outcome::Fits | Outcome::Preempts)
+    }
+
+    pub(super) fn note_waiting_for_victims(&mut self, cluster: &Cluster) {
+        let id = self.id();
+        self.notes.add(StepKind::Wait, id, &|| {
+            let detail = "It is admitted once the evicted pods are gone, if it still fits.".to_owned();
+            (format!("{} goes next.", job_name(cluster, id)), detail)
+        });
+    }
+}
+
+/// Plans for one pending job.
+pub(super) struct Planner<'a> {
+    pub(super) rules: &'a Rules,
+    pub(super) cluster: &'a Cluster,
+    pub(super) admitted: &'a Admitted,
+    pub(super) topologies: &'a Topologies,
+    pub(super) ledger: &'a mut Ledger,
+    pub(super) entry: &'a Entry,
+    /// The only flavor to consider, when a job is evaluated again within a cycle.
+    pub(super) only_flavor: Option<FlavorId>,
+    pub(super) explains: bool,
+}
+
+impl<'a> Planner<'a> {
+    /// The plan for the whole job, or else for the largest part of it that can be admitted.
+    pub(super) fn plan(&mut self) -> Option<Plan> {
+        let job = &self.cluster.jobs.get(&self.entry.rank.id)?.job;
+        let whole = Demand::of(job, u32::MAX)?;
+        let mut plan = self.plan_for(&whole, Notes::new(self.explains));
+        if plan.is_viable() {
+            return Some(plan);
+        }
+        // A binary search for the fewest pods to leave out.
+        let (mut low, mut high) = (0, (whole.pods + 1).saturating_sub(job.min_pods.max(1)));
+        while low < high && job.min_pods < whole.pods {
+            let middle = (low + high) / 2;
+            let part = Demand::of(job, whole.pods - middle)?;
+            let mut notes = Notes::new(self.explains);
+            notes.add(StepKind::Check, job.id, &|| {
+                let detail =
+                    format!("All {} don't fit, and it accepts as few as {}.", whole.pods, job.min_pods);
+                (format!("Shrink {} to {}.", job.name, pods(part.pods as usize)), detail)
+            });
+            let trial = self.plan_for(&part, notes);
+            if trial.is_viable() {
+                (high, plan) = (middle, trial);
+            } else {
+                low = middle + 1;
+            }
+        }
+        Some(plan)
+    }
+
+    fn plan_for(&mut self, demand: &Demand<'a>, notes: Notes) -> Plan {
+        let mut plan = Plan {
+            queue: self.entry.queue,
+            rank: self.entry.rank,
+            outcome: Outcome::NoFlavor,
+            pods: demand.pods,
+            pod: demand.largest,
+            flavor: 0,
+            claim: Claim::default(),
+            level: 0,
+            nodes: Vec::new(),
+            victims: Vec::new(),
+            next_flavor: 0,
+            notes,
+        };
+        let Some(choice) = self.choose_flavor(demand, &mut plan.notes) else { return plan };
+        (plan.flavor, plan.claim) = (choice.flavor, choice.claim);
+        (plan.level, plan.next_flavor) = (choice.level, choice.next_flavor);
+        let mut rooms = self.rooms(choice.flavor, demand, false);
+        let nodes = || rooms.as_ref().map_or(Some(Vec::new()), Rooms::place);
+        if let Some(nodes) = choice.short.is_empty().then(nodes).flatten() {
+            (plan.outcome, plan.nodes) = (Outcome::Fits, nodes);
+            return plan;
+        }
+        let mut short = choice.short;
+        if let Some(empty) = self.rooms(choice.flavor, demand, true) {
+            let Some(nodes) = empty.place() else {
+                plan.notes.add(StepKind::NoRoom, plan.rank.id, &|| self.never_has_room(demand, &empty));
+                return plan;
+            };
+            // Without victims, these are the nodes that it reserves.
+            (plan.nodes, short) = (nodes, choice.claim);
+        }
+        if let Some(rooms) = rooms.as_ref().filter(|rooms| !rooms.has_room()) {
+            plan.notes.add(StepKind::Check, plan.rank.id, &|| self.lacks_room(demand, rooms));
+        }
+        match self.search(demand, (choice.claim, short), rooms.as_mut(), &mut plan.notes) {
+            Ok(victims) => {
+                if let Some(rooms) = &mut rooms {
+                    victims.iter().for_each(|(victim, _)| rooms.book(victim, -1));
+                    plan.nodes = rooms.place().unwrap_or_default();
+                }
+                plan.victims = victims.into_iter().map(|(victim, cause)| (victim.id, cause)).collect();
+                plan.outcome = Outcome::Preempts;
+            }
+            Err(failure) => {
+                self.note_no_victims(demand, &choice.short, failure, &mut plan.notes);
+                plan.outcome = Outcome::NoVictims;
+            }
+        }
+        plan
+    }
+
+    fn rooms(&self, flavor: FlavorId, demand: &Demand<'_>, is_empty: bool) -> Option<Rooms<'a>> {
+        self.topologies.rooms((flavor, &self.rules.flavors[flavor]), demand, self.cluster, is_empty)
+    }
+
+    pub(super) fn search(
+        &mut self,
+        demand: &Demand<'a>,
+        (claim, short): (Claim, Claim),
+        rooms: Option<&mut Rooms<'a>>,
+        notes: &mut Notes,
+    ) -> Result<Victims<'a>, Failure> {
+        let Planner { rules, cluster, admitted, entry, .. } = *self;
+        let (job, queue, since) = (demand.job, entry.queue, entry.rank.since);
+        Search {
+            rules,
+            cluster,
+            admitted,
+            ledger: self.ledger,
+            rooms,
+            notes,
+            job,
+            queue,
+            since,
+            claim,
+            short,
+        }
+        .run()
+    }
+}
