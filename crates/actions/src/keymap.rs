@@ -60,7 +60,7 @@ pub static ROWS: [Row; 42] = [
     row(Key::Char('o'), Intent::OpenFilePicker, "Open a trace, scenario or lab"),
     row(Key::Char('1'), Intent::OpenTab(Tab::Charts), "Metrics: Charts"),
     row(Key::Char('2'), Intent::OpenTab(Tab::Gantt), "Jobs: Gantt"),
-    row(Key::Char('3'), Intent::OpenTab(Tab::Queue), "Jobs: Queue"),
+    row(Key::Char('3'), Intent::OpenTab(Tab::Queue), "Jobs: Pending"),
     row(Key::Char('4'), Intent::OpenTab(Tab::Raft), "Raft: Log"),
     row(Key::Char('5'), Intent::OpenTab(Tab::Terminal), "Terminal"),
     row(Key::Char('6'), Intent::OpenTab(Tab::Events), "Operations: Events"),

@@ -16,6 +16,7 @@ use switchyard_view::inspector::InspectorView;
 use switchyard_view::invariants::InvariantsView;
 use switchyard_view::now::NowView;
 use switchyard_view::page::PageState;
+use switchyard_view::queues::QueuesView;
 use switchyard_view::raft::RaftView;
 
 /// What the open tab shows.
@@ -27,6 +28,8 @@ pub enum TabView {
     Gantt(GanttView),
     /// Who waits.
     Queue(QueueView),
+    /// The queues, if the scheduler has any.
+    Queues { view: Option<QueuesView>, has_leader: bool },
     /// Logs.
     Raft(RaftView),
     /// What the operator typed.
@@ -68,6 +71,10 @@ impl TabView {
                 });
                 TabView::Queue(QueueView::of(world, accounts, page.sort, page.part, before))
             }
+            Tab::Queues => TabView::Queues {
+                view: QueuesView::of(world, accounts),
+                has_leader: world.leader().is_some(),
+            },
             Tab::Raft => TabView::Raft(RaftView::of(world, page.message)),
             Tab::Terminal => TabView::Terminal(terminal.view()),
             Tab::Events => TabView::Events(EventsView::of(world, page.filter)),
@@ -84,6 +91,7 @@ impl TabView {
             TabView::Charts(_) => Tab::Charts,
             TabView::Gantt(_) => Tab::Gantt,
             TabView::Queue(_) => Tab::Queue,
+            TabView::Queues { .. } => Tab::Queues,
             TabView::Raft(_) => Tab::Raft,
             TabView::Terminal(_) => Tab::Terminal,
             TabView::Events(_) => Tab::Events,

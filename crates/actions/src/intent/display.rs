@@ -130,6 +130,8 @@ pub enum Tab {
     /// A snapshot of a real cluster, played forward.
     #[serde(alias = "forecast")]
     Now,
+    /// The queues and quotas of Kueue, Volcano or KAI.
+    Queues,
 }
 
 impl Tab {
@@ -139,7 +141,8 @@ impl Tab {
             Tab::Selected => "Selection",
             Tab::Charts => "Charts",
             Tab::Gantt => "Gantt",
-            Tab::Queue => "Queue",
+            Tab::Queue => "Pending",
+            Tab::Queues => "Queues",
             Tab::Raft => "Log",
             Tab::Terminal => "Terminal",
             Tab::Events => "Events",
@@ -152,7 +155,7 @@ impl Tab {
 
     /// The five tabs of Details, each with its views.
     pub const GROUPS: [(&'static str, &'static [Tab]); 5] = [
-        ("Jobs", &[Tab::Queue, Tab::Gantt, Tab::Now]),
+        ("Jobs", &[Tab::Queue, Tab::Queues, Tab::Gantt, Tab::Now]),
         ("Metrics", &[Tab::Charts, Tab::Compare]),
         ("Raft", &[Tab::Raft, Tab::Invariants]),
         ("Operations", &[Tab::Events, Tab::Automation]),

@@ -1,5 +1,6 @@
 //! Named figures of a run, of which a lab's conditions and the numbers in its texts are made.
 
+mod queues;
 mod training;
 
 use std::collections::BTreeSet;
@@ -115,7 +116,7 @@ impl Figure {
     pub fn parse(text: &str) -> Result<Self, String> {
         let (name, argument) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
         let Some(&(_, takes, unit, read)) =
-            FIGURES.iter().chain(&training::FIGURES).find(|row| row.0 == name)
+            FIGURES.iter().chain(&training::FIGURES).chain(&queues::FIGURES).find(|row| row.0 == name)
         else {
             return Err(format!("unknown metric \"{name}\"; choose one of {}", Self::names().join(", ")));
         };
@@ -146,7 +147,7 @@ impl Figure {
     }
 
     pub fn names() -> Vec<&'static str> {
-        FIGURES.iter().chain(&training::FIGURES).map(|row| row.0).collect()
+        FIGURES.iter().chain(&training::FIGURES).chain(&queues::FIGURES).map(|row| row.0).collect()
     }
 
     /// Nothing for the start of a job that hasn't started, the term while nobody leads, and the like.

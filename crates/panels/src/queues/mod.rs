@@ -14,6 +14,7 @@ use switchyard_view::queues::QueuesView;
 use crate::control::take_right;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
+use crate::ui_colours::UiColours;
 use crate::widgets::{intent_button, muted};
 
 /// From this width on, the reasoning is beside the chart instead of below it.
@@ -45,6 +46,9 @@ pub(crate) fn show(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>) {
     }
     let (mut choice, mut intents) = (before, Outbox::new());
     let mut history = scene.is_some().then_some(&mut intents);
+    if let Some(warning) = &view.warning {
+        ui.colored_label(UiColours::of(ui).warn, warning);
+    }
     let mut room = ui.available_rect_before_wrap();
     if room.width() >= WIDE {
         let width = COLUMN_WIDTH.max(0.22 * room.width()).min(0.34 * room.width());
@@ -77,9 +81,13 @@ pub(crate) fn show(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>) {
 }
 
 /// The view in Details, or an invitation if the scheduler has no queues.
-pub(crate) fn tab_ui(ui: &mut Ui, view: Option<&QueuesView>, out: &mut Outbox) {
+pub(crate) fn tab_ui(ui: &mut Ui, view: Option<&QueuesView>, has_leader: bool, out: &mut Outbox) {
     if let Some(view) = view {
         return show(ui, view, Some(out));
+    }
+    if !has_leader {
+        ui.label(muted(ui, "The control plane has no leader, so nothing is being scheduled."));
+        return;
     }
     ui.label(muted(ui, "Kueue, Volcano and KAI share a Kubernetes cluster among teams, each with a queue and a quota. While one of them is scheduling, this view shows the queues and explains each decision."));
     ui.horizontal_wrapped(|ui| {

@@ -3,12 +3,16 @@
 mod explanations;
 mod nodes;
 mod rows;
+#[cfg(test)]
+mod tests;
 
 use std::collections::BTreeMap;
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_model::{JobId, SimTime, stream};
-use switchyard_queues::{Decision, Kind, QueueScheduler, QueueStatus, Step};
+use switchyard_model::JobId;
+use switchyard_queues::{Kind, QueueStatus, Step};
+use switchyard_scheduler::EvictionLoop;
+use switchyard_sim::World;
 
 pub use explanations::Explanation;
 pub use nodes::{Meter, NodeRow};
@@ -28,6 +32,8 @@ pub struct QueuesView {
     pub decisions: Vec<Explanation>,
     /// Why each pending job is pending.
     pub pending: BTreeMap<JobId, Explanation>,
+    /// Names the jobs that keep evicting each other, if there are any.
+    pub warning: Option<String>,
 }
 
 impl QueuesView {
@@ -41,21 +47,31 @@ impl QueuesView {
     ) -> Self {
         let rows = rows::of(queues, total_gpus, accounts);
         let pending = explanations::of_pending(&rows, pending);
-        QueuesView { scheduler, rows, nodes: Vec::new(), meters: Vec::new(), decisions: Vec::new(), pending }
+        QueuesView {
+            scheduler,
+            rows,
+            nodes: Vec::new(),
+            meters: Vec::new(),
+            decisions: Vec::new(),
+            pending,
+            warning: None,
+        }
     }
 
-    /// The queues of a running scheduler. `decisions` are oldest first.
-    pub fn of<'a>(
-        scheduler: &QueueScheduler,
-        decisions: impl Iterator<Item = &'a (SimTime, Decision)>,
-        accounts: &Accounts,
-        now: SimTime,
-    ) -> Self {
+    /// The leader's queues, or `None` if there is no leader or its scheduler has no queues.
+    pub fn of(world: &World, accounts: &Accounts) -> Option<Self> {
+        let (scheduler, now) = (world.queue_scheduler()?, world.now());
         let nodes = (0..).map_while(|index| scheduler.node(index));
         let total_gpus = nodes.map(|node| node.allocatable.gpus as f64).sum();
-        let pending = scheduler.explain_pending(now, &mut stream(0, "explain pending jobs"));
-        let mut view = QueuesView::new(scheduler.kind(), &scheduler.status(), total_gpus, accounts, pending);
-        view.decisions = explanations::of_decisions(decisions, now);
+        let mut view = QueuesView::new(
+            scheduler.kind(),
+            &scheduler.status(),
+            total_gpus,
+            accounts,
+            world.pending_steps(),
+        );
+        view.decisions = explanations::of_decisions(world.queue_decisions().iter(), now);
+        view.warning = world.eviction_loop().map(EvictionLoop::sentence);
         view.mark_preemptors();
         if let [row] = &mut view.rows[..] {
             view.nodes = nodes::of(scheduler, row);
@@ -65,7 +81,7 @@ impl QueuesView {
                 nodes::meters(scheduler, row, &view.nodes, now)
             };
         }
-        view
+        Some(view)
     }
 
     /// Marks the pending jobs whose victims are still terminating.
