@@ -11,6 +11,7 @@ use crate::failure::Failure;
 use crate::open;
 use crate::options::conditions::ConditionArgs;
 use crate::options::input::MachineArgs;
+use crate::options::queues::QueueArgs;
 
 pub(crate) use switchyard_experiment::form::AMPLE_MEMORY_MIB;
 pub(crate) use switchyard_experiment::text::described;
@@ -59,7 +60,10 @@ pub(crate) fn described_by(args: &MachineArgs) -> Result<Option<FleetSpec>, Fail
 impl MachineArgs {
     /// The options that a sweep can vary.
     pub(crate) fn varied() -> impl Iterator<Item = &'static str> {
-        ["fleet", "procs", "nodes", "cpus", "gpus", "site"].into_iter().chain(ConditionArgs::VARIED)
+        ["fleet", "procs", "nodes", "cpus", "gpus", "site"]
+            .into_iter()
+            .chain(ConditionArgs::VARIED)
+            .chain(QueueArgs::VARIED)
     }
 
     /// Whether the option of this name is given.
@@ -71,7 +75,7 @@ impl MachineArgs {
             "cpus" => self.cpus.is_some(),
             "gpus" => self.gpus.is_some(),
             "site" => self.site.is_some(),
-            _ => self.conditions.has(key),
+            _ => self.conditions.has(key) || self.queues.has(key),
         }
     }
 
@@ -87,6 +91,7 @@ impl MachineArgs {
             let wrong = || MachineError::Number { key: key.to_owned(), least, found: value.to_owned() };
             number.ok_or_else(wrong).map(Some)
         };
+        let invalid = |problem| MachineError::Value { key: key.to_owned(), found: value.to_owned(), problem };
         match key {
             "fleet" => self.fleet = Some(value.into()),
             "procs" => self.procs = number(1)?,
@@ -94,11 +99,8 @@ impl MachineArgs {
             "cpus" => self.cpus = number(1)?,
             "gpus" => self.gpus = number(0)?,
             "site" => self.site = Some(value.into()),
-            _ => self.conditions.set(key, value).map_err(|problem| MachineError::Value {
-                key: key.to_owned(),
-                found: value.to_owned(),
-                problem,
-            })?,
+            _ if QueueArgs::can_vary(key) => self.queues.set(key, value).map_err(invalid)?,
+            _ => self.conditions.set(key, value).map_err(invalid)?,
         }
         Ok(())
     }

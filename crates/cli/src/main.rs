@@ -23,6 +23,7 @@ mod paths;
 mod picture;
 mod pod_input;
 mod policy;
+mod queues;
 #[cfg(test)]
 mod reference;
 mod setting;

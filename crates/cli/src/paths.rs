@@ -21,6 +21,7 @@ pub(crate) fn read_by<'a>(
         .into_iter()
         .flatten()
         .chain(&input.trace)
+        .chain(&machine.queues.queues)
         .chain(machine.slurm.files())
         .map(PathBuf::as_path)
         .chain(machine.conditions.files())

@@ -2,6 +2,7 @@
 
 use switchyard_kube::Node;
 use switchyard_model::{FleetSpec, PodRecord, Progress, SimDuration};
+use switchyard_queues::Queues;
 use switchyard_workload::generate::Generator;
 use switchyard_workload::kubernetes::{Dump, PodJob, PodTrace, is_dump};
 use switchyard_workload::{
@@ -38,6 +39,8 @@ pub(crate) struct Request<'a> {
     pub(crate) fleet: Option<FleetSpec>,
     /// Of `--demand`.
     pub(crate) seed: u64,
+    /// If a policy has queues: where to put those of the dumps.
+    pub(crate) queues: Option<&'a mut Queues>,
 }
 
 enum Work {
@@ -59,9 +62,14 @@ pub(crate) fn has_pods(file: &Opened) -> bool {
 /// The trace without the jobs that fit on no node. Its notes say what was assumed.
 pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<PodTrace, Failure> {
     let (mut dump, mut work, mut machines) = (Dump::default(), Vec::new(), Vec::new());
+    let mut with_queues: Vec<(String, String)> = Vec::new();
     let first = files.first().map(|file| file.name.clone());
     for Opened { path, name, head, reader } in files {
-        if is_dump(&head) {
+        if is_dump(&head) && request.queues.is_some() {
+            let text = text_of(&name, &open::rest_of(&path, reader)?)?;
+            with_queues.push((name, text));
+            continue;
+        } else if is_dump(&head) {
             dump.add(&name, reader)?;
             continue;
         }
@@ -94,6 +102,10 @@ pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<PodTr
                 work.push(Work::Jobs(Box::new(workload)));
             }
         }
+    }
+    if let Some(queues) = request.queues.take() {
+        let texts: Vec<_> = with_queues.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
+        (dump, *queues) = Dump::with_queues(&texts)?;
     }
     machines.extend(dump.has_nodes().then(|| Machines::Nodes(dump.nodes())));
     if let Some(recipe) = request.generate {

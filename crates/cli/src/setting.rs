@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::replay::jobs_of;
+use switchyard_experiment::replay::{has_teams, jobs_of};
 use switchyard_experiment::site_files::{Fitted, fit, give_rights};
 use switchyard_fabric::Hardware;
 use switchyard_model::{Fleet, FleetSpec, Site};
+use switchyard_queues::Queues;
 use switchyard_scheduler::{Conditions, Policy, Progress, ReplayOptions};
 use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{SlurmConf, Workload};
@@ -15,10 +16,11 @@ use crate::fleet::{self, described};
 use crate::open::Opened;
 use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::policy::PolicyArgs;
+use crate::options::queues::QueueArgs;
 use crate::pod_input::{self, Request};
 use crate::show::progress::Bar;
 use crate::show::{self, Once};
-use crate::{conditions, conf, load, policy, site};
+use crate::{conditions, conf, load, policy, queues, site};
 
 /// What is replayed.
 pub(crate) struct Setting {
@@ -30,6 +32,9 @@ pub(crate) struct Setting {
     pub(crate) policy: Policy,
     /// If any option asks for hardware, failures or checkpoints.
     pub(crate) conditions: Option<Conditions>,
+    /// For Kueue, Volcano and KAI, with the seed of their random choices.
+    pub(crate) queues: Arc<Queues>,
+    pub(crate) seed: u64,
 }
 
 impl Setting {
@@ -62,6 +67,7 @@ pub(crate) fn prepare(
     let mut said = Once::default();
     let mut machine_options = MachineOptions::read(machine)?;
     let policy = policy::compose(changes, machine_options.conf())?;
+    machine_options.read_queues(machine, has_teams([&policy]))?;
     let workload = machine_options.load(input, &mut said)?;
     let (_, fleet) = machine_options.fleet(&workload, &mut said)?;
     let mut site = site::of(machine, machine_options.conf(), &fleet, &mut said)?;
@@ -75,10 +81,12 @@ pub(crate) fn prepare(
     }
     let hardware = machine_options.hardware.as_ref();
     let mut conditions = conditions::of(&machine.conditions, hardware, &fleet, &workload, &mut said)?;
+    let seed = input.generate.map_or(0, |recipe| recipe.seed);
     if let Some(conditions) = &mut conditions {
+        conditions.queues = Arc::clone(&machine_options.queues);
         let implied = conditions::implied_repair(&machine.conditions, &fleet, &workload, &mut said);
         conditions.reliability.repair = implied.unwrap_or(conditions.reliability.repair);
-        conditions.seed = conditions.seed.wrapping_add(input.generate.map_or(0, |recipe| recipe.seed));
+        conditions.seed = conditions.seed.wrapping_add(seed);
     }
     Ok(Setting {
         workload,
@@ -87,6 +95,8 @@ pub(crate) fn prepare(
         site: Arc::new(site),
         policy,
         conditions,
+        queues: machine_options.queues,
+        seed,
     })
 }
 
@@ -102,6 +112,10 @@ pub(crate) struct MachineOptions {
     spares: u32,
     /// Whether a seed changes when nodes fail or are repaired.
     pub(crate) has_failures: bool,
+    /// Set by [`read_queues`](Self::read_queues) if a policy has queues.
+    queue_args: Option<QueueArgs>,
+    /// Those of the options, and after [`load`](Self::load) also those of a dump.
+    pub(crate) queues: Arc<Queues>,
 }
 
 impl MachineOptions {
@@ -125,7 +139,42 @@ impl MachineOptions {
         };
         let (spares, has_failures) =
             (machine.conditions.spares.unwrap_or(0), machine.conditions.has_failures());
-        Ok(MachineOptions { conf, spec, pods: None, hardware, spares, has_failures })
+        Ok(MachineOptions {
+            conf,
+            spec,
+            pods: None,
+            hardware,
+            spares,
+            has_failures,
+            queue_args: None,
+            queues: Arc::default(),
+        })
+    }
+
+    /// Prepares for policies that have queues if `are_used`, and otherwise refuses the options for them.
+    pub(crate) fn read_queues(&mut self, machine: &MachineArgs, are_used: bool) -> Result<(), Failure> {
+        if are_used {
+            self.queue_args = Some(machine.queues.clone());
+        } else if machine.queues.is_given() {
+            let names = Policy::QUEUE_NAMES.join(", ");
+            return Err(Failure::Question(format!(
+                "queues, teams and reclaim only apply to these policies: {names}"
+            )));
+        }
+        Ok(())
+    }
+
+    /// Whether any policy has queues, so that results are shown per team.
+    pub(crate) const fn has_teams(&self) -> bool {
+        self.queue_args.is_some()
+    }
+
+    /// Applies the options to `own`, the queues of the input.
+    pub(crate) fn set_queues(&mut self, own: Queues) -> Result<(), Failure> {
+        if let Some(args) = &self.queue_args {
+            self.queues = Arc::new(queues::of(args, own)?);
+        }
+        Ok(())
     }
 
     pub(crate) fn conf(&self) -> Option<&SlurmConf> {
@@ -143,11 +192,12 @@ impl MachineOptions {
         let has_pods =
             files.len() > 1 || input.format.from.is_none() && files.iter().any(pod_input::has_pods);
         input.check_options(has_pods)?;
+        let mut own_queues = Queues::default();
         let mut workload = if has_pods {
             let (args, format, fleet) = (&input.pods, &input.format, self.spec.clone());
-            let trace = self
-                .pods
-                .insert(pod_input::read(files, Request { args, format, generate: None, fleet, seed: 0 })?);
+            let queues = self.has_teams().then_some(&mut own_queues);
+            let request = Request { args, format, generate: None, fleet, seed: 0, queues };
+            let trace = self.pods.insert(pod_input::read(files, request)?);
             trace.notes.iter().cloned().chain(pod_input::light_load(trace)).for_each(|note| said.say(note));
             jobs_of(trace)
         } else if let Some(file) = files.pop() {
@@ -159,6 +209,7 @@ impl MachineOptions {
                 recipe.generate(self.processors())
             })?
         };
+        self.set_queues(own_queues)?;
         input.change.cut(&mut workload)?;
         Ok(workload)
     }

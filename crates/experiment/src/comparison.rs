@@ -223,9 +223,37 @@ impl<'a> Comparison<'a> {
         }
     }
 
+    /// The settings of the queues that aren't modeled, a sentence for each scheduler. They belong above the results.
+    pub fn unmodeled_settings(&self) -> Vec<String> {
+        let mut sentences: Vec<String> = Vec::new();
+        for sentence in self.trials.iter().filter_map(|trials| trials.first()?.queue_notes.not_modeled()) {
+            if !sentences.contains(&sentence) {
+                sentences.push(sentence);
+            }
+        }
+        sentences
+    }
+
+    /// Which policies read another scheduler's queues, and under which ones jobs evicted each other in a loop.
+    pub fn queue_cautions(&self, titles: &[String]) -> Vec<String> {
+        let mut cautions = Vec::new();
+        for (title, trials) in titles.iter().zip(self.trials) {
+            cautions.extend(trials.first().and_then(|trial| trial.queue_notes.translation(title)));
+            let mut runs = self.design.replicates.iter().zip(trials);
+            let first = runs.find_map(|(replicate, trial)| Some((replicate, trial.queue_notes.loops()?)));
+            cautions.extend(first.map(|(replicate, loops)| format!("{title}, in {replicate}: {loops}")));
+        }
+        cautions
+    }
+
+    /// The names of the policies, where [`queue_cautions`](Self::queue_cautions) and tables need titles.
+    pub fn titles(&self) -> Vec<String> {
+        self.names().map(str::to_owned).collect()
+    }
+
     /// What is not modeled, the [`caution`](Self::caution), and the [`caveat`] of the first policy that has one.
     pub fn cautions(&self) -> Vec<String> {
-        let not_modeled = self.design.not_modeled.iter().cloned();
+        let not_modeled = self.design.not_modeled.iter().cloned().chain(self.queue_cautions(&self.titles()));
         not_modeled.chain(self.caution()).chain(self.design.policies.iter().find_map(caveat)).collect()
     }
 

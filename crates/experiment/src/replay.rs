@@ -6,18 +6,20 @@ use std::sync::Arc;
 
 use switchyard_kube::{KubeScheduler, Profile};
 use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, Outcome, Resources, SimTime, Site};
+use switchyard_queues::{Kind, Queues};
 use switchyard_scheduler::metrics::{
     Curves, CutOff, Goodput, Horizon, Metrics, MetricsOptions, Resource, ResourceTime, UsageLedger,
 };
 use switchyard_scheduler::{
     Conditions, Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, Span, StepwiseReplay,
-    Stopped, replay_with_ledger,
+    Stopped,
 };
 use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
 
 use crate::pods::{self, Ending, PodSchedule, PodSpan, as_jobs};
-use crate::trial::{PodHours, Trial};
+use crate::teams::TeamResult;
+use crate::trial::{PodHours, QueueNotes, Trial};
 
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
@@ -47,6 +49,10 @@ pub struct Replayed {
     pods: Option<(Run, Vec<Job>)>,
     /// The GPU time that pods held before the rest of their job was bound, whether they worked or not.
     stranded: ResourceTime,
+    /// The GPU-hours that preemptions have cost each job.
+    lost: BTreeMap<JobId, f64>,
+    /// Under Kueue, Volcano or KAI.
+    queue_notes: Option<QueueNotes>,
 }
 
 /// Runs `workload` under `policy`. If its jobs came from pods, `source` has those pods under the same job IDs.
@@ -56,6 +62,19 @@ pub fn replay(
     source: Option<&PodTrace>,
     policy: &Policy,
     options: ReplayOptions<'_>,
+) -> Result<Replayed, Error> {
+    replay_on_queues(fleet, workload, source, policy, options, &Arc::default(), 0)
+}
+
+/// Like [`replay`], with the queues of Kueue, Volcano and KAI and the seed of their random choices.
+pub fn replay_on_queues(
+    fleet: &Arc<Fleet>,
+    workload: &Workload,
+    source: Option<&PodTrace>,
+    policy: &Policy,
+    options: ReplayOptions<'_>,
+    queues: &Arc<Queues>,
+    seed: u64,
 ) -> Result<Replayed, Error> {
     if is_by_pod(source, policy) {
         let jobs = by_id(workload, options.overrun)?;
@@ -70,7 +89,9 @@ pub fn replay(
             return Ok(Replayed::of_pods(&trace, &schedule, &jobs, policy));
         }
     }
-    Ok(replay_with_ledger(Arc::clone(fleet), &workload.jobs, policy, options)?.into())
+    let mut replay = StepwiseReplay::new(Arc::clone(fleet), &workload.jobs, policy, options)?;
+    replay.set_queues(Arc::clone(queues), seed)?;
+    Ok(Replayed::to_end(replay)?)
 }
 
 /// Like [`replay`], with the failures, checkpoints and speeds of `conditions`. A replay pod by pod only accepts conditions that are off.
@@ -92,12 +113,11 @@ pub fn replay_under(
         };
         return Err(Error::PodsUnderConditions { policy: Arc::clone(&policy.name), advice });
     }
-    let mut replay = StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?;
-    while replay.advance(SimTime::MAX)? {}
-    let (ledger, goodput, stopped) = (replay.ledger(), replay.goodput(), replay.stopped());
-    let run = replay.finish();
-    let joined = (!conditions.reliability.is_off() || stopped.is_some()).then(|| joined(&run));
-    Ok(Replayed { goodput, stopped, joined, ..(run, ledger).into() })
+    let replay = StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?;
+    let replayed = Replayed::to_end(replay)?;
+    let joined =
+        (!conditions.reliability.is_off() || replayed.stopped.is_some()).then(|| joined(&replayed.run));
+    Ok(Replayed { joined, ..replayed })
 }
 
 const fn is_by_pod(source: Option<&PodTrace>, policy: &Policy) -> bool {
@@ -157,6 +177,11 @@ pub fn caveat(policy: &Policy) -> Option<String> {
     })
 }
 
+/// Whether results are shown per team: they are for all policies if one of them has queues.
+pub fn has_teams<'a>(policies: impl IntoIterator<Item = &'a Policy>) -> bool {
+    policies.into_iter().any(|policy| policy.discipline.queue_kind().is_some())
+}
+
 /// The jobs, with the time limits that hold under `overrun`.
 fn by_id(workload: &Workload, overrun: Overrun) -> Result<BTreeMap<JobId, Job>, ReplayError> {
     let mut jobs = BTreeMap::new();
@@ -193,11 +218,39 @@ impl From<(Run, UsageLedger)> for Replayed {
             joined: None,
             pods: None,
             stranded: ledger.stranded,
+            lost: BTreeMap::new(),
+            queue_notes: None,
         }
     }
 }
 
 impl Replayed {
+    /// Runs a replay until it ends.
+    pub fn to_end(mut replay: StepwiseReplay<'_>) -> Result<Replayed, ReplayError> {
+        while replay.advance(SimTime::MAX)? {}
+        let (ledger, goodput, stopped) = (replay.ledger(), replay.goodput(), replay.stopped());
+        let queue_notes = replay.queue_scheduler().map(|scheduler| {
+            let original = replay.cluster().queues().scheduler().map(Kind::project);
+            QueueNotes {
+                unmodeled: scheduler.unmodeled().to_vec(),
+                translated_from: original.filter(|original| *original != scheduler.kind().project()),
+                eviction_loops: replay.eviction_loops().to_vec(),
+            }
+        });
+        let (resource, spans) = (Resource::main(&replay.cluster().capacity()), replay.spans());
+        let hours = |span: &Span, time| {
+            ResourceTime::of(resource.amount(&span.placement.total()), time).as_hours_f64()
+        };
+        let mut lost: BTreeMap<JobId, f64> = BTreeMap::new();
+        for span in spans.iter().filter(|span| span.outcome == Outcome::Preempted) {
+            *lost.entry(span.job).or_default() += hours(span, span.end.since(span.start));
+        }
+        for (span, saved) in replay.saved_by_victims().iter().map(|&(index, saved)| (&spans[index], saved)) {
+            lost.entry(span.job).and_modify(|lost| *lost = (*lost - hours(span, saved)).max(0.0));
+        }
+        Ok(Replayed { goodput, stopped, lost, queue_notes, ..(replay.finish(), ledger).into() })
+    }
+
     fn of_pods(
         trace: &PodTrace,
         schedule: &PodSchedule,
@@ -222,12 +275,17 @@ impl Replayed {
         }
         let (window, mut wasted) =
             (Horizon::FirstSubmitToLastEnd.window(&run.spans), ResourceTime::default());
+        let mut lost: BTreeMap<JobId, f64> = BTreeMap::new();
         for span in &schedule.spans {
             let amount = resource.amount(&span.pod.rounded_up(trace));
             let work = ResourceTime::of(amount, window.overlap(span.started, span.end));
             wasted += ResourceTime::of(amount, window.overlap(span.bound, span.started));
-            match finished.get(&trace.jobs[span.pod.job].job.spec.id) {
-                _ if span.ending == Ending::Evicted => ledger.interrupted += work,
+            let job = trace.jobs[span.pod.job].job.spec.id;
+            match finished.get(&job) {
+                _ if span.ending == Ending::Evicted => {
+                    ledger.interrupted += work;
+                    *lost.entry(job).or_default() += work.as_hours_f64();
+                }
                 Some(outcome) => ledger.add_attempt(*outcome, work),
                 None => wasted += work,
             }
@@ -245,7 +303,7 @@ impl Replayed {
             PodSpan { bound: span.started, released, ..*span }
         });
         let pods = Some(as_jobs(trace, working.chain(schedule.left_pending())));
-        Replayed { pods, stranded: schedule.stranded(trace), ..(run, ledger).into() }
+        Replayed { pods, lost, stranded: schedule.stranded(trace), ..(run, ledger).into() }
     }
 
     /// What was in use on which node and when.
@@ -262,11 +320,21 @@ impl Replayed {
                 self.run.spans.iter().filter(|span| span.outcome == Outcome::Preempted).count();
         }
         Trial {
-            pod_hours: PodHours { is_by_pod: self.pods.is_some(), stranded, lost },
+            pod_hours: PodHours {
+                is_by_pod: self.pods.is_some() || self.queue_notes.is_some(),
+                stranded,
+                lost,
+            },
             goodput: self.goodput.clone(),
             stopped: self.stopped,
+            queue_notes: self.queue_notes.clone().unwrap_or_default(),
             ..trial
         }
+    }
+
+    /// The results of each account, by name. `jobs` are those of the workload.
+    pub fn teams(&self, jobs: &[Job]) -> Vec<TeamResult> {
+        TeamResult::all(jobs, &self.run, self.joined.as_ref().unwrap_or(&self.run), &self.lost)
     }
 
     /// All metrics. `jobs` are those of the workload.

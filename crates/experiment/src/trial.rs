@@ -1,7 +1,11 @@
 //! The figures of one policy on one workload.
 
 use switchyard_scheduler::metrics::{Curves, Goodput, Row};
-use switchyard_scheduler::{Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf};
+use switchyard_scheduler::{
+    EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
+};
+
+use crate::teams::TeamResult;
 
 /// What came of a run.
 #[derive(Debug)]
@@ -20,12 +24,56 @@ pub struct Trial {
     pub goodput: Option<Goodput>,
     /// Why the run ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
+    /// Where they are asked for.
+    pub teams: Vec<TeamResult>,
+    pub queue_notes: QueueNotes,
+}
+
+/// What a reader must know about a run under Kueue, Volcano or KAI.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct QueueNotes {
+    /// Settings that could change decisions but aren't modeled, as noun phrases.
+    pub unmodeled: Vec<String>,
+    /// The scheduler that the queues were written for, if it is another one.
+    pub translated_from: Option<&'static str>,
+    pub eviction_loops: Vec<EvictionLoop>,
+}
+
+impl QueueNotes {
+    /// What isn't modeled, in a sentence.
+    pub fn not_modeled(&self) -> Option<String> {
+        (!self.unmodeled.is_empty()).then(|| format!("Not modeled: {}.", self.unmodeled.join("; ")))
+    }
+
+    /// What `policy` made of another scheduler's queues, in a sentence.
+    pub fn translation(&self, policy: &str) -> Option<String> {
+        self.translated_from.map(|original| {
+            format!(
+                "The queues were written for {original}, so {policy} gets only their GPU quotas, borrowing limits and \
+                 reclaim setting."
+            )
+        })
+    }
+
+    /// The first eviction loop, and how the replay got past it.
+    pub fn loops(&self) -> Option<String> {
+        let (first, more) = self.eviction_loops.split_first()?;
+        let more = match more.len() {
+            0 => String::new(),
+            count => format!(", and {} followed", crate::text::counted(count, "other loop")),
+        };
+        Some(format!(
+            "{first} It began at {}{more}. The replay pauses a loop until a job arrives or finishes, so a real cluster \
+             would lose more work.",
+            first.at
+        ))
+    }
 }
 
 /// GPU-hours that tell schedulers of pods apart.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PodHours {
-    /// Whether the run was replayed pod by pod. A comparison shows these hours if any of its runs was.
+    /// Whether the run was replayed pod by pod, or under Kueue, Volcano or KAI. A comparison shows these hours if any run was.
     pub is_by_pod: bool,
     pub stranded: f64,
     pub lost: f64,
@@ -80,6 +128,8 @@ impl Trial {
             pod_hours: PodHours::default(),
             goodput: None,
             stopped: None,
+            teams: Vec::new(),
+            queue_notes: QueueNotes::default(),
         }
     }
 }

@@ -1,5 +1,8 @@
 //! A cluster's queues as the user gave them: as a list of teams, or as Kubernetes objects.
 
+use std::fmt;
+use std::str::FromStr;
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -49,5 +52,28 @@ impl Team {
     /// A team that may borrow without limit.
     pub fn new(name: &str, quota: u32) -> Team {
         Team { name: name.to_owned(), quota, borrow: None }
+    }
+}
+
+impl FromStr for Team {
+    type Err = &'static str;
+
+    /// Reads `NAME=QUOTA` or `NAME=QUOTA+BORROW`.
+    fn from_str(text: &str) -> Result<Team, Self::Err> {
+        let expected =
+            "expected NAME=QUOTA or NAME=QUOTA+BORROW in GPUs, such as research=64 or research=64+16";
+        let gpus = |text: &str| text.trim().parse().map_err(|_| expected);
+        let (name, amounts) =
+            text.rsplit_once('=').filter(|(name, _)| !name.trim().is_empty()).ok_or(expected)?;
+        let (quota, borrow) =
+            amounts.split_once('+').map_or((amounts, None), |(quota, borrow)| (quota, Some(borrow)));
+        Ok(Team { borrow: borrow.map(gpus).transpose()?, ..Team::new(name.trim(), gpus(quota)?) })
+    }
+}
+
+impl fmt::Display for Team {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}={}", self.name, self.quota)?;
+        self.borrow.map_or(Ok(()), |borrow| write!(f, "+{borrow}"))
     }
 }

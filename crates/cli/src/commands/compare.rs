@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
+use switchyard_experiment::replay::has_teams;
 use switchyard_experiment::report;
 use switchyard_experiment::text::counted;
 use switchyard_experiment::trial::Trial;
@@ -80,8 +81,9 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
         return what_if::run(args, question);
     }
     let mut said = Once::default();
-    let machine_options = MachineOptions::read(&args.machine)?;
+    let mut machine_options = MachineOptions::read(&args.machine)?;
     let cells = cells(args, &machine_options, &mut said)?;
+    machine_options.read_queues(&args.machine, has_teams(cells.iter().map(|cell| &cell.policy)))?;
     let CompareArgs { input, machine, replicates, slowdown, .. } = args;
     let experiment = Experiment::prepare(machine_options, input, machine, replicates, slowdown, &mut said)?;
     cells.iter().try_for_each(|cell| experiment.say_about_qos(cell, &mut said))?;

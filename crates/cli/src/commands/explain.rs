@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{Job, JobId, SimTime};
-use switchyard_scheduler::{Snapshot, StepwiseReplay, replay_until};
+use switchyard_scheduler::{Snapshot, StepwiseReplay};
 use switchyard_workload::Workload;
 
 use crate::date;
@@ -107,7 +107,11 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
             StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?
                 .snapshot(at)
         }
-        None => replay_until(Arc::clone(fleet), &workload.jobs, policy, options, at),
+        None => {
+            let mut replay = StepwiseReplay::new(Arc::clone(fleet), &workload.jobs, policy, options)?;
+            replay.set_queues(Arc::clone(&setting.queues), setting.seed)?;
+            replay.snapshot(at)
+        }
     })?;
     let explanation = Explanation { setting: &setting, job, snapshot: &snapshot };
     show::result(&if args.json {

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use switchyard_experiment::csv;
-use switchyard_experiment::replay::{Replayed, caveat, replay, replay_under};
+use switchyard_experiment::replay::{Replayed, caveat, has_teams, replay_on_queues, replay_under};
 use switchyard_experiment::trial::Trial;
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
@@ -69,10 +69,10 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     if let Some(note) = caveat(&setting.policy) {
         show::say(&note);
     }
-    let Setting { fleet, workload, policy, pods, .. } = &setting;
+    let Setting { fleet, workload, policy, pods, queues, seed, .. } = &setting;
     let replayed = setting.with_options(&args.input, |options| match &setting.conditions {
         Some(conditions) => replay_under(fleet, workload, pods.as_ref(), policy, options, conditions),
-        None => replay(fleet, workload, pods.as_ref(), policy, options),
+        None => replay_on_queues(fleet, workload, pods.as_ref(), policy, options, queues, *seed),
     })?;
     let run = &replayed.run;
     let given_up = goodput::given_up(replayed.stopped);
@@ -102,7 +102,11 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let slowdown = args.figures.slowdown.rule(args.input.generate.as_ref());
     let options = MetricsOptions { slowdown, horizon: args.figures.horizon.horizon(), size: None };
     let metrics = args.figures.metrics.then(|| replayed.metrics(fleet, &workload.jobs, options));
-    let figures = Figures { trial: replayed.trial(slowdown), replayed, metrics };
+    let teams = if has_teams([policy]) { replayed.teams(&workload.jobs) } else { Vec::new() };
+    let trial = Trial { teams, ..replayed.trial(slowdown) };
+    let notes = &trial.queue_notes;
+    notes.translation(&policy.name).into_iter().chain(notes.loops()).for_each(|note| show::say(&note));
+    let figures = Figures { trial, replayed, metrics };
     let page = if args.json {
         replay_json::page(args, &setting, &figures)
     } else {

@@ -27,6 +27,8 @@ use crate::sweep::points::Points;
 use crate::sweep::shard::Shard;
 use crate::sweep::submit;
 
+const LOOPS: &str = "In some runs, jobs evicted each other in a loop; see the eviction_loops column. Use replay to see which jobs.";
+
 /// Results go to standard output or to --output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct SweepArgs {
@@ -38,7 +40,7 @@ pub(crate) struct SweepArgs {
     /// VALUES is a list (1440,2880), an inclusive range (60..600:60), or a mix of both. KEY is policy, order,
     /// discipline, placement, preempt (qos, partition or none), limits, load, shake, fleet, procs, nodes, cpus, gpus,
     /// site, hardware, profiles, failure-rate, fault-trace, repair, lemons, spares, checkpoint, checkpoint-write, restart,
-    /// or any parameter that --param accepts.
+    /// queues, reclaim, quota:TEAM, borrow:TEAM, or any parameter that --param accepts.
     #[arg(long, value_name = "KEY=VALUES", value_parser = Axis::parse, help_heading = "Experiment")]
     pub(crate) vary: Vec<Axis>,
 
@@ -73,7 +75,7 @@ pub(crate) struct SweepArgs {
 impl SweepArgs {
     /// Files that `--vary` names.
     pub(crate) fn varied_files(&self) -> impl Iterator<Item = &Path> {
-        let keys = ["fleet", "site", "hardware", "profiles", "fault-trace"];
+        let keys = ["fleet", "site", "hardware", "profiles", "fault-trace", "queues"];
         let named = self.vary.iter().filter(move |axis| keys.contains(&axis.key.as_str()));
         // Some values are names instead of files.
         named.flat_map(|axis| &axis.values).map(Path::new).filter(|path| path.exists())
@@ -178,24 +180,30 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
     let wanted = Wanted { metrics: args.metrics, curves: false };
     let work = |run: usize| {
         let Some((point, experiment, replicate)) = plan.run(run) else {
-            return Ok((String::new(), (None, None)));
+            return Ok((String::new(), (None, None, Vec::new())));
         };
         let trial = experiment.run(&point.cell, replicate, wanted)?;
         let (row, given_up) = (plan.row(run, &trial), goodput::given_up(trial.stopped).map(|why| (run, why)));
-        Ok((row, (trial.never.map(|first| (run, trial.summary.never_started, first)), given_up)))
+        let notes = &trial.queue_notes;
+        let looping = notes.loops().map(|_| LOOPS.to_owned());
+        let notes = [notes.not_modeled(), notes.translation(&point.cell.policy.name), looping];
+        let notes: Vec<String> = notes.into_iter().flatten().collect();
+        Ok((row, (trial.never.map(|first| (run, trial.summary.never_started, first)), given_up, notes)))
     };
     let (shard, output, threads) = (args.spread.shard, args.output.as_deref(), args.replicates.threads());
     let table =
         Table { header: plan.header(), experiment: &plan.digest, runs: plan.runs(), shard, output, threads };
-    let (mut refused, mut given_up) = (None, Vec::new());
+    let (mut refused, mut given_up, mut notes) = (None, Vec::new(), BTreeSet::new());
     // That of the first run, whichever finishes first.
-    let text = table.fill(work, |(never, why)| {
+    let text = table.fill(work, |(never, why, more)| {
+        notes.extend(more);
         refused = refused.take().into_iter().chain(never).min();
         given_up.extend(why);
     })?;
     if let Some(text) = text.filter(|_| output.is_none_or(|path| path.as_os_str() == "-")) {
         show::result(text.trim_end_matches('\n'))?;
     }
+    notes.iter().for_each(|note| show::say(note));
     if let Some((run, why)) = given_up.iter().min() {
         let runs = counted(given_up.len(), "run");
         show::say(&format!("{runs} stopped early; see the stopped column. Run {run}: {why}"));

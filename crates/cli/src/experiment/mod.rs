@@ -15,6 +15,7 @@ use switchyard_experiment::form::Form;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::site_files::{give_rights, qos_note, weighs_qos};
 use switchyard_model::{Fleet, FleetSpec, Job, Repair, Site};
+use switchyard_queues::Queues;
 use switchyard_scheduler::metrics::{CutOff, Resource, SizeOf};
 use switchyard_scheduler::{Conditions, Overrun, Policy, SlowdownRule};
 use switchyard_workload::{Recipe, Workload};
@@ -86,7 +87,10 @@ impl<'a> Experiment<'a> {
         let jobs = match self.machine_options.pods {
             // Which pods fit, and where, depends on the nodes.
             Some(_) => replicate::load(&mut machine_options, self.input, args, said)?,
-            None => (self.trace.clone(), self.replicates.clone()),
+            None => {
+                machine_options.set_queues(Queues::default())?;
+                (self.trace.clone(), self.replicates.clone())
+            }
         };
         let other = Experiment::furnish(machine_options, self.input, machine, jobs, self.slowdown, said)?;
         // The columns of a table have to mean the same in all rows.

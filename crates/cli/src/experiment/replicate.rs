@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_experiment::replicate::Replicate;
+use switchyard_queues::Queues;
 use switchyard_workload::{Recipe, Workload};
 
 use super::error::ExperimentError;
@@ -21,6 +22,7 @@ pub(super) fn load(
 ) -> Result<(Option<Arc<Workload>>, Vec<Replicate>), Failure> {
     if let Some(recipe) = input.generate.filter(|_| args.repeats.is_none()) {
         input.check_options(false)?;
+        machine_options.set_queues(Queues::default())?;
         let seeds = args.seeds.as_ref().map_or(vec![recipe.seed], |seeds| seeds.0.clone());
         return Ok((
             None,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::replay::{replay, replay_under};
+use switchyard_experiment::replay::{replay_on_queues, replay_under};
 use switchyard_experiment::replicate::{Replicate, reseeded};
 use switchyard_experiment::site_files::dated;
 use switchyard_experiment::trial::Trial;
@@ -38,14 +38,16 @@ impl Experiment<'_> {
             policy = reseeded(&policy, 0, repeat);
         }
         let pods = self.machine_options.pods.as_ref();
+        // Every policy sees the same failures on a workload, and every workload has its own.
+        let own = replicate.seed().or(replicate.slice().map(u64::from)).unwrap_or(0);
+        let queues = &self.machine_options.queues;
         let replayed = match self.conditions.clone() {
             Some(mut conditions) => {
-                // Every policy sees the same failures on a workload, and every workload has its own.
-                let own = replicate.seed().or(replicate.slice().map(u64::from)).unwrap_or(0);
+                conditions.queues = Arc::clone(queues);
                 conditions.seed = conditions.seed.wrapping_add(own);
                 replay_under(&self.fleet, &workload, pods, &policy, options, &conditions)?
             }
-            None => replay(&self.fleet, &workload, pods, &policy, options)?,
+            None => replay_on_queues(&self.fleet, &workload, pods, &policy, options, queues, own)?,
         };
         let slowdown = self.slowdown;
         let options = MetricsOptions { slowdown, size: Some(self.size), ..MetricsOptions::default() };
@@ -58,6 +60,7 @@ impl Experiment<'_> {
                 .map(|(job, reason)| never::sentence(*job, reason, pods.is_some())),
             metrics: if wanted.metrics { metrics() } else { Vec::new() },
             curves: wanted.curves.then(|| replayed.curves(&workload.jobs)),
+            teams: if self.machine_options.has_teams() { replayed.teams(&workload.jobs) } else { Vec::new() },
             ..replayed.trial(slowdown)
         })
     }

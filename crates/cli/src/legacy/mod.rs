@@ -108,6 +108,7 @@ pub(crate) fn run(args: &ComparisonArgs, mut files: Vec<Opened>) -> Result<Exit,
     } else {
         let fleet = args.fleet.as_deref().map(fleet::named).transpose()?;
         let request = Request {
+            queues: None,
             args: &args.pods,
             format: &args.format,
             generate: args.generate,

@@ -10,6 +10,7 @@ use switchyard_workload::{LimitModel, Recipe};
 use crate::failure::Failure;
 use crate::options::conditions::ConditionArgs;
 use crate::options::formats::{ChangeArgs, FormatArgs};
+use crate::options::queues::QueueArgs;
 use crate::pod_input::PodArgs;
 
 #[derive(Debug, clap::Args)]
@@ -112,6 +113,9 @@ pub(crate) struct MachineArgs {
 
     #[command(flatten)]
     pub(crate) conditions: ConditionArgs,
+
+    #[command(flatten)]
+    pub(crate) queues: QueueArgs,
 }
 
 /// The configuration of a Slurm cluster.

@@ -5,4 +5,5 @@ pub(crate) mod formats;
 pub(crate) mod input;
 pub(crate) mod metrics;
 pub(crate) mod policy;
+pub(crate) mod queues;
 pub(crate) mod replicates;

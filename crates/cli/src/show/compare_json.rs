@@ -27,7 +27,7 @@ struct Page<'a> {
     figures: Vec<Figure<'a>>,
     runs: Vec<Run<'a>>,
     caution: Option<String>,
-    not_modeled: &'a [String],
+    not_modeled: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -76,6 +76,8 @@ struct Run<'a> {
     slice: Option<u32>,
     #[serde(flatten)]
     metrics: MainMetrics,
+    #[serde(flatten)]
+    queues: Option<super::teams::Json<'a>>,
 }
 
 pub(crate) fn page(comparison: &Comparison<'_>) -> String {
@@ -100,8 +102,9 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         sign_test_rule: SIGN_TEST_RULE,
         figures: figures.iter().chain(metrics).map(|compared| figure(comparison, compared)).collect(),
         runs: runs.collect(),
-        caution: Some(comparison.cautions().join(" ")).filter(|words| !words.is_empty()),
-        not_modeled: &comparison.design.not_modeled,
+        caution: Some([comparison.unmodeled_settings(), comparison.cautions()].concat().join(" "))
+            .filter(|words| !words.is_empty()),
+        not_modeled: [&comparison.unmodeled_settings()[..], &design.not_modeled].concat(),
     })
 }
 
@@ -146,6 +149,12 @@ fn difference(paired: &Paired, judged: bool) -> Difference {
     }
 }
 
-fn run<'a>(policy: &'a str, replicate: &Replicate, trial: &Trial) -> Run<'a> {
-    Run { policy, seed: replicate.seed(), slice: replicate.slice(), metrics: trial.main_metrics() }
+fn run<'a>(policy: &'a str, replicate: &Replicate, trial: &'a Trial) -> Run<'a> {
+    Run {
+        policy,
+        seed: replicate.seed(),
+        slice: replicate.slice(),
+        metrics: trial.main_metrics(),
+        queues: super::teams::Json::of(trial),
+    }
 }

@@ -2,8 +2,9 @@
 
 use switchyard_experiment::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_experiment::figure::FigureUnit;
+use switchyard_experiment::teams::TeamTable;
 
-use super::{WIDTH, wrapped};
+use super::{WIDTH, teams, wrapped};
 use crate::fleet::described;
 
 /// How far rows are moved in below the name of their figure.
@@ -28,7 +29,11 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         .collect();
     let first = comparison.names().next().unwrap_or_default();
     let (figures, reading) = (figures(comparison), wrapped(&comparison.reading(first)));
-    format!("{head}\n\n{figures}\n\n{reading}{rest}{cautions}")
+    let unmodeled: String =
+        comparison.unmodeled_settings().iter().map(|words| wrapped(words) + "\n\n").collect();
+    let tables = TeamTable::of_comparison(comparison, &comparison.titles());
+    let teams: String = tables.iter().map(|table| format!("\n\n{}", teams::table(table))).collect();
+    format!("{unmodeled}{head}\n\n{figures}\n\n{reading}{teams}{rest}{cautions}")
 }
 
 /// The usual figures, a block for each.

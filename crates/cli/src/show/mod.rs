@@ -25,6 +25,7 @@ pub(crate) mod progress;
 pub(crate) mod replay_json;
 pub(crate) mod replay_table;
 pub(crate) mod run_page;
+pub(crate) mod teams;
 
 use std::io::{self, ErrorKind, IsTerminal, Write};
 

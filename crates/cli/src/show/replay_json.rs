@@ -33,6 +33,8 @@ struct Figures<'a> {
     utilisation_rule: &'a str,
     usage: serde_json::Value,
     #[serde(flatten)]
+    queues: Option<super::teams::Json<'a>>,
+    #[serde(flatten)]
     goodput: Option<serde_json::Value>,
     #[serde(skip_serializing_if = "Option::is_none")]
     metrics_horizon: Option<&'a str>,
@@ -82,6 +84,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         bounded_slowdown_rule: options.slowdown.definition(),
         utilisation_rule: options.utilisation.definition(),
         usage: super::ledger::json(&computed.replayed.ledger, fleet),
+        queues: super::teams::Json::of(&computed.trial),
         goodput: setting.conditions.as_ref().zip(computed.replayed.goodput.as_ref()).map(
             |(conditions, goodput)| super::goodput::json(conditions, goodput, computed.replayed.stopped),
         ),

@@ -1,8 +1,9 @@
 //! The figures of a replay for people.
 
+use switchyard_experiment::teams::TeamTable;
 use switchyard_model::{JobId, SimDuration};
 
-use super::{goodput, ledger, metrics};
+use super::{goodput, ledger, metrics, teams};
 use crate::commands::replay::{Figures, ReplayArgs};
 use crate::fleet::described;
 use crate::setting::Setting;
@@ -40,6 +41,12 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
     }
     rows.extend(ledger::rows(&figures.replayed.ledger, fleet));
     let mut table = super::table(&rows);
+    if let Some(unmodeled) = figures.trial.queue_notes.not_modeled() {
+        table = format!("{}\n\n{table}", super::wrapped(&unmodeled));
+    }
+    if let Some(by_team) = TeamTable::of_policy(&[&figures.trial.teams]) {
+        table += &format!("\n\n{}", teams::table(&by_team));
+    }
     if let (Some(conditions), Some(results)) = (&setting.conditions, &figures.replayed.goodput) {
         table += &format!("\n\n{}", goodput::page(conditions, results, figures.replayed.stopped, fleet));
     }

@@ -1,6 +1,10 @@
 //! Which runs a sweep has, in which order, and what identifies each of them.
 
+use std::collections::BTreeSet;
+
+use switchyard_experiment::quotas::team_names;
 use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::teams::TeamMetric;
 use switchyard_experiment::trial::Trial;
 use switchyard_experiment::{csv, digest};
 use switchyard_model::RunDigest;
@@ -48,6 +52,8 @@ pub(crate) struct Plan<'a> {
     /// Of the fleet and of the site, for each set of machines.
     machine_digests: Vec<[String; 2]>,
     metrics: Vec<String>,
+    /// The teams that get columns, if any policy has queues.
+    teams: Option<Vec<&'a str>>,
     pub(crate) digest: String,
 }
 
@@ -69,6 +75,7 @@ impl<'a> Plan<'a> {
             input_digest: trace.unwrap_or_default(),
             machine_digests: experiments.iter().map(machines).collect(),
             metrics: metrics.unwrap_or_default(),
+            teams: first.filter(|first| first.machine_options.has_teams()).map(|_| teams(experiments)),
             digest: String::new(),
         };
         let mut digest = RunDigest::default();
@@ -79,6 +86,9 @@ impl<'a> Plan<'a> {
         for conditions in experiments.iter().filter_map(|experiment| experiment.conditions.as_ref()) {
             let Conditions { hardware, profiles, reliability, seed, until, .. } = conditions;
             digest.absorb(digest::of(&(hardware, profiles, reliability, seed, until)).as_bytes());
+        }
+        for experiment in experiments.iter().filter(|_| plan.teams.is_some()) {
+            digest.absorb(digest::of(&experiment.machine_options.queues).as_bytes());
         }
         plan.digest = digest.to_string();
         plan
@@ -121,9 +131,30 @@ impl<'a> Plan<'a> {
                 csv::summary_columns().map(str::to_owned).collect(),
                 metrics,
                 owned(if self.has_conditions() { &goodput::COLUMNS } else { &[] }),
+                self.team_columns(),
             ]
             .concat(),
         )
+    }
+
+    fn team_columns(&self) -> Vec<String> {
+        let Some(teams) = &self.teams else { return Vec::new() };
+        let columns = teams
+            .iter()
+            .flat_map(|team| TeamMetric::ALL.map(|metric| format!("team_{team}_{}", metric.key())));
+        ["lost_gpu_h", "eviction_loops"].map(str::to_owned).into_iter().chain(columns).collect()
+    }
+
+    fn team_cells(&self, trial: &Trial) -> Vec<String> {
+        let Some(teams) = &self.teams else { return Vec::new() };
+        let values =
+            teams.iter().flat_map(|team| TeamMetric::ALL.map(|metric| metric.of(&trial.teams, team)));
+        let lost = trial.teams.iter().fold(0.0, |sum, team| sum + team.lost_gpu_h);
+        let totals = [lost.to_string(), trial.queue_notes.eviction_loops.len().to_string()];
+        totals
+            .into_iter()
+            .chain(values.map(|value| value.map(|value| value.to_string()).unwrap_or_default()))
+            .collect()
     }
 
     /// The axes that have a column of their own, with their places.
@@ -178,10 +209,24 @@ impl<'a> Plan<'a> {
         let metrics: Vec<String> = trial.metrics.iter().map(metric).collect();
         let goodput = if self.has_conditions() { goodput::cells(trial).to_vec() } else { Vec::new() };
         table::line(
-            &[key.to_vec(), self.identity(run), csv::summary_cells(trial).collect(), metrics, goodput]
-                .concat(),
+            &[
+                key.to_vec(),
+                self.identity(run),
+                csv::summary_cells(trial).collect(),
+                metrics,
+                goodput,
+                self.team_cells(trial),
+            ]
+            .concat(),
         )
     }
+}
+
+/// The teams of all experiments, in the order in which they are declared.
+fn teams<'a>(experiments: &'a [Experiment<'a>]) -> Vec<&'a str> {
+    let mut seen = BTreeSet::new();
+    let names = experiments.iter().flat_map(|experiment| team_names(&experiment.machine_options.queues));
+    names.filter(|name| seen.insert(*name)).collect()
 }
 
 fn workload_name(experiment: &Experiment<'_>, replicate: &Replicate) -> String {

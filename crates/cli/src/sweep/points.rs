@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use switchyard_experiment::replay::has_teams;
 use switchyard_workload::SlurmConf;
 
 use crate::commands::sweep::SweepArgs;
@@ -10,6 +11,7 @@ use crate::experiment::cell::Cell;
 use crate::experiment::error::ExperimentError;
 use crate::failure::Failure;
 use crate::options::input::MachineArgs;
+use crate::options::queues::QueueArgs;
 use crate::setting::MachineOptions;
 use crate::show::Once;
 use crate::{conf, policy};
@@ -61,6 +63,9 @@ impl Points {
             let values = values.into_iter().map(str::to_owned).collect();
             all.points.push(Point { values, cell, machines });
         }
+        for (options, machine) in &mut all.machines {
+            options.read_queues(machine, has_teams(all.points.iter().map(|point| &point.cell.policy)))?;
+        }
         let nodes = all.machines.iter().map(|(machine_options, _)| machine_options.nodes()).sum();
         if all.machines.len() > 1 && nodes > NODES_MAX {
             return Err(ExperimentError::TooManyNodes { nodes, most: NODES_MAX }.into());
@@ -70,7 +75,7 @@ impl Points {
 }
 
 fn is_of_machines(axis: &Axis) -> bool {
-    MachineArgs::varied().any(|key| key == axis.key)
+    MachineArgs::varied().any(|key| key == axis.key) || QueueArgs::can_vary(&axis.key)
 }
 
 /// Refuses what is said twice.

@@ -59,6 +59,7 @@ fn files(args: &SweepArgs) -> impl Iterator<Item = &Path> {
         .trace
         .iter()
         .chain([machine.site.as_ref(), fleet, args.changes.scheduler_config.as_ref()].into_iter().flatten())
+        .chain(&machine.queues.queues)
         .chain(machine.slurm.files())
         .map(PathBuf::as_path)
         .chain(machine.conditions.files())

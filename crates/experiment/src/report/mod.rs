@@ -9,6 +9,7 @@ use crate::chart::{self, Chart};
 use crate::comparison::{Compared, Comparison, Row, interval, probability, signs};
 use crate::digest;
 use crate::html::{Forest, Tag, escaped};
+use crate::teams::TeamTable;
 use crate::text::{capital, described};
 use glance::{class, key, panel};
 
@@ -38,9 +39,10 @@ pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
             "Scheduling policies, simulated on {cluster}. Workload: {}.",
             comparison.workloads()
         ),
-        cautions: comparison.cautions(),
+        cautions: [comparison.unmodeled_settings(), comparison.cautions()].concat(),
         figures: comparison.figures.iter().collect(),
-        details: [all_figures(comparison), curves(comparison), setup(comparison)].join("\n"),
+        details: [teams(comparison) + &all_figures(comparison), curves(comparison), setup(comparison)]
+            .join("\n"),
     };
     report.html(command)
 }
@@ -119,6 +121,24 @@ fn table(names: &[&str], compared: &Compared) -> String {
         escaped(&capital(&name)),
         better.unwrap_or_default()
     )
+}
+
+fn teams(comparison: &Comparison<'_>) -> String {
+    let table = |table: &TeamTable| {
+        let row = |tag, cells: &Vec<String>| {
+            format!("<tr>{}</tr>", cells.iter().map(|cell| Tag(tag).with(cell)).collect::<String>())
+        };
+        let head: String = table.rows.iter().take(1).map(|cells| row("th", cells)).collect();
+        let body: String = table.rows.iter().skip(1).map(|cells| row("td", cells)).collect();
+        format!(
+            "<div class=\"panel\"><table>{}<thead>{head}</thead><tbody>{body}</tbody></table><p class=\"small\">{}</p></div>\n",
+            Tag("caption").with(&table.title),
+            escaped(&table.about)
+        )
+    };
+    let tables: String =
+        TeamTable::of_comparison(comparison, &comparison.titles()).iter().map(table).collect();
+    if tables.is_empty() { tables } else { format!("<h2>Teams</h2>\n{tables}") }
 }
 
 /// All figures, a row for each with its definition, closed until somebody asks.

@@ -8,10 +8,11 @@ use switchyard_scheduler::metrics::Paired;
 use super::cluster::Cluster;
 use super::measure::{Measures, Metric};
 use super::question::{Change, Question};
+use super::teams::{self, TeamChange};
 use super::words::{amount, count, rounded};
 use super::{Jobs, Study};
 use crate::comparison::ENOUGH;
-use crate::text::{capital, counted, grouped};
+use crate::text::{aligned, capital, counted, grouped};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Answer {
@@ -30,6 +31,9 @@ pub struct Answer {
     pub method: String,
     /// The change that the bars show, spelled as a question.
     pub change: Option<String>,
+    /// Under Kueue, Volcano or KAI: what the change does to each team, if there are several.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub teams: Vec<TeamChange>,
 }
 
 /// One metric for the baseline and for the change.
@@ -67,6 +71,14 @@ pub struct Point {
     pub value: f64,
 }
 
+impl Answer {
+    /// Whether the change is one of the queues, so that the table of teams matters more than the bars.
+    pub fn is_about_teams(&self) -> bool {
+        let change = self.change.as_deref().unwrap_or_default();
+        !self.teams.is_empty() && ["reclaim=", "quota:", "borrow:"].iter().any(|key| change.starts_with(key))
+    }
+}
+
 /// The sentences, and the bars and the curve as tables.
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -80,6 +92,12 @@ impl fmt::Display for Answer {
                 let noise = if bar.is_noise && before != after { "  within the noise" } else { "" };
                 writeln!(f, "{:20}  {before:>width$}  {after:>width$}{noise}", bar.metric.title())?;
             }
+        }
+        if !self.teams.is_empty() {
+            let rows = [TeamChange::HEADINGS.map(str::to_owned)]
+                .into_iter()
+                .chain(self.teams.iter().map(TeamChange::cells));
+            writeln!(f, "\n{}", aligned(&rows.map(Vec::from).collect::<Vec<_>>()))?;
         }
         if let Some(curve) = &self.curve {
             writeln!(f, "\n{:20}  {}", curve.setting, curve.metric.title())?;
@@ -96,12 +114,17 @@ impl fmt::Display for Answer {
 impl Bar {
     pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
         let values = |runs: &[Measures]| runs.iter().map(|run| metric.of(run)).collect::<Vec<_>>();
-        let paired = Paired::of(&values(baseline), &values(changed), metric.better(), metric.title());
+        Bar::of_values(metric, &values(baseline), &values(changed))
+    }
+
+    /// From the metric's value in each run.
+    pub(super) fn of_values(metric: Metric, baseline: &[f64], changed: &[f64]) -> Bar {
+        let paired = Paired::of(baseline, changed, metric.better(), metric.title());
         let stands_out = paired.interval.is_some_and(|interval| interval.excludes(0.0));
         let has_enough_runs = baseline.len() >= ENOUGH;
         Bar {
             metric,
-            values: [metric.mean(baseline), metric.mean(changed)],
+            values: [baseline, changed].map(|values| values.iter().sum::<f64>() / values.len().max(1) as f64),
             interval: paired.interval.map(|interval| [interval.low, interval.high]),
             is_clear: has_enough_runs && stands_out,
             is_noise: has_enough_runs && !stands_out,
@@ -190,6 +213,21 @@ fn label(cluster: &Cluster, change: &Change) -> String {
         }
         Change::FailureRate(_) => "No failures".to_owned(),
         Change::Spares(_) => count(reliability.spares, "spare"),
+        Change::Reclaim(_) => if cluster.reclaims() { "Reclaim" } else { "No reclaim" }.to_owned(),
+        Change::Quota(team, _) | Change::Borrow(team, _) => {
+            let queue = cluster.teams().into_iter().find(|queue| *queue.name == **team);
+            let (quota, limit) = queue.map_or((None, None), |queue| (queue.quota, queue.limit));
+            let total = cluster.build().map_or(0.0, |fleet| fleet.capacity().gpus.into());
+            match (change, quota, limit.filter(|limit| *limit < total)) {
+                (Change::Quota(..), Some(quota), _) => format!("Quota {}", amount(quota)),
+                (Change::Quota(..), None, _) => "Unlimited quota".to_owned(),
+                (_, Some(quota), Some(limit)) if limit > quota => {
+                    format!("Borrows up to {}", amount(limit - quota))
+                }
+                (_, Some(_), Some(_)) => "No borrowing".to_owned(),
+                _ => "Borrows freely".to_owned(),
+            }
+        }
     }
 }
 
@@ -212,6 +250,11 @@ fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) -> String {
         Change::FailureRate(rate) if *rate > 0.0 => format!("At {rate} failures per 1,000 node-days"),
         Change::FailureRate(_) => "Without failures".to_owned(),
         Change::Spares(spares) => format!("With {}", count(*spares, "hot spare")),
+        Change::Reclaim(on) => if *on { "With reclaim" } else { "Without reclaim" }.to_owned(),
+        Change::Quota(team, gpus) => format!("If {team} owns {}", count(*gpus, "GPU")),
+        Change::Borrow(team, Some(0)) => format!("If {team} can't borrow"),
+        Change::Borrow(team, Some(gpus)) => format!("If {team} can borrow {}", count(*gpus, "GPU")),
+        Change::Borrow(team, None) => format!("If {team} can borrow freely"),
     }
 }
 
@@ -268,6 +311,14 @@ pub(super) fn of_change(
         (None, None) if count < ENOUGH => String::new(),
         (None, None) => "No other metric changes clearly.".to_owned(),
     };
+    let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();
+    match change {
+        Change::Reclaim(_) => (headline, detail) = teams::sentences(&opening, &teams, None),
+        Change::Quota(team, _) | Change::Borrow(team, _) => {
+            (headline, detail) = teams::sentences(&opening, &teams, Some(team));
+        }
+        _ => {}
+    }
     let never = |runs: &[Measures]| mean(runs, |run| run.never_started as f64);
     let fails = [&study.cluster, changed].map(|cluster| cluster.conditions.reliability.has_failures());
     if never(after) > never(before) {
@@ -283,15 +334,34 @@ pub(super) fn of_change(
             _ => headline = format!("{opening}, the training run may never finish."),
         }
     }
+    if let Some(unmodeled) = runs.iter().flatten().find_map(|run| run.queue_notes.not_modeled()) {
+        detail = format!("{unmodeled} {detail}").trim_end().to_owned();
+    }
     let labels = [&study.cluster, changed].map(|cluster| label(cluster, change));
     let mut notes = notes(study, &labels, runs);
+    let sides = [&study.cluster, changed].into_iter().zip(runs);
+    notes.extend(
+        sides
+            .filter_map(|(cluster, runs)| runs.first()?.queue_notes.translation(&cluster.policy.name))
+            .next_back(),
+    );
     if let Change::Hardware(_) = change {
         notes.push(
             "This assumes that compute scales with peak TFLOP/s. Real jobs often gain less.".to_owned(),
         );
     }
     let change = Some(Question::Change(change.clone()).to_string());
-    Answer { headline, detail, labels, bars, curve: None, notes, method: method(study, before), change }
+    Answer {
+        headline,
+        detail,
+        labels,
+        bars,
+        curve: None,
+        notes,
+        method: method(study, before),
+        change,
+        teams,
+    }
 }
 
 fn notes(study: &Study, labels: &[String; 2], runs: &[Vec<Measures>; 2]) -> Vec<String> {
@@ -301,6 +371,9 @@ fn notes(study: &Study, labels: &[String; 2], runs: &[Vec<Measures>; 2]) -> Vec<
             let jobs = counted(amount(mean(runs, |run| run.never_started as f64)), "job");
             notes.push(format!("{label}: {jobs} never started. {why}"));
         }
+        notes.extend(
+            runs.iter().find_map(|run| run.queue_notes.loops()).map(|loops| format!("{label}: {loops}")),
+        );
         if unfinished(runs) > 0 {
             notes.push(format!(
                 "{label}: the training run was stopped unfinished in {} of {count} runs, so its time is a lower bound.", unfinished(runs) ));

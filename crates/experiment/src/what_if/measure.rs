@@ -12,6 +12,8 @@ use super::cluster::Cluster;
 use super::mix::TRAINING_JOB;
 use super::words::{amount, rounded};
 use crate::replay::replay_under;
+use crate::teams::TeamResult;
+use crate::trial::{QueueNotes, Trial};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Measures {
@@ -28,6 +30,9 @@ pub struct Measures {
     /// Why the replay stopped early, if it did.
     pub stopped: Option<String>,
     pub training: Option<Training>,
+    /// Empty unless one side of the question has queues.
+    pub teams: Vec<TeamResult>,
+    pub queue_notes: QueueNotes,
 }
 
 /// How the training run went.
@@ -137,6 +142,7 @@ impl Measures {
         workload: &Workload,
         seed: u64,
         until: Option<SimTime>,
+        by_team: bool,
     ) -> Result<Measures, String> {
         let mut conditions = cluster.conditions.clone();
         (conditions.seed, conditions.until) = (seed, until.or(conditions.until));
@@ -148,7 +154,8 @@ impl Measures {
         let replayed =
             replay_under(&Arc::new(cluster.build()?), workload, None, &cluster.policy, options, &conditions)
                 .map_err(|error| error.to_string())?;
-        let (run, summary) = (&replayed.run, replayed.trial(SlowdownRule::CLASSICAL).summary);
+        let (run, Trial { summary, queue_notes, .. }) =
+            (&replayed.run, replayed.trial(SlowdownRule::CLASSICAL));
         // Jobs that were waiting when a replay stopped might still have started.
         let never_started = if replayed.stopped.is_some() { &[][..] } else { &run.never_started };
         let training = until.zip(workload.jobs.first()).map(|(until, job)| {
@@ -180,6 +187,8 @@ impl Measures {
             why_never: never_started.first().map(|(job, reason)| format!("Job {job}: {reason}")),
             timed_out: replayed.ledger.jobs.timed_out,
             training,
+            teams: if by_team { replayed.teams(&workload.jobs) } else { Vec::new() },
+            queue_notes,
         })
     }
 }

@@ -10,6 +10,7 @@ mod mix;
 mod question;
 mod resize;
 mod search;
+mod teams;
 #[cfg(test)]
 mod tests;
 pub mod words;
@@ -19,6 +20,8 @@ use std::sync::Arc;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_workload::{Shake, Workload};
 
+use crate::replay::has_teams;
+
 pub use answer::{Answer, Bar, Curve, Point};
 pub use cluster::Cluster;
 pub use jobs::Pool;
@@ -26,6 +29,7 @@ pub use measure::{Measures, Metric};
 pub use mix::{Mix, MixKind, MixProblem, TRAINING_JOB};
 pub use question::{Change, Question};
 pub use resize::MOST_NODES;
+pub use teams::TeamChange;
 
 /// Later runs of a trace shift its submit times by up to this much, so that they show how much of a difference is chance.
 const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
@@ -81,7 +85,11 @@ impl Study {
         match question {
             Question::Change(change) => {
                 let changed = self.cluster.changed(change)?;
-                let runs = [self.measure(&self.cluster, executor)?, self.measure(&changed, executor)?];
+                let by_team = has_teams([&self.cluster.policy, &changed.policy]);
+                let runs = [
+                    self.measure_teams(&self.cluster, by_team, executor)?,
+                    self.measure_teams(&changed, by_team, executor)?,
+                ];
                 Ok(answer::of_change(self, change, &changed, &runs))
             }
             Question::FewestNodes(wait) => search::fewest_nodes(self, *wait, executor),
@@ -112,11 +120,21 @@ impl Study {
 
     /// Replays the baseline's jobs and failures on `cluster`, once for each seed.
     fn measure(&self, cluster: &Cluster, executor: Executor<'_>) -> Result<Vec<Measures>, String> {
+        self.measure_teams(cluster, has_teams([&cluster.policy]), executor)
+    }
+
+    /// The same, with results per team if `by_team` is set.
+    fn measure_teams(
+        &self,
+        cluster: &Cluster,
+        by_team: bool,
+        executor: Executor<'_>,
+    ) -> Result<Vec<Measures>, String> {
         let until = self.training_time().map(|time| SimTime::ZERO + time.saturating_mul(PATIENCE));
         executor(self.seeds.len(), &|run| {
             let mut workload = self.workload(run)?;
             jobs::port(&mut workload, &self.cluster, cluster)?;
-            Measures::of(cluster, &workload, self.seeds[run], until)
+            Measures::of(cluster, &workload, self.seeds[run], until, by_team)
         })
     }
 }

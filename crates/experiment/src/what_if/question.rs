@@ -9,6 +9,7 @@ use switchyard_scheduler::Policy;
 
 use super::resize::MOST_NODES;
 use super::words::{self, compact};
+use crate::quotas;
 
 /// The one thing that differs from the baseline.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,6 +26,11 @@ pub enum Change {
     /// Per 1,000 node-days.
     FailureRate(f64),
     Spares(u32),
+    Reclaim(bool),
+    /// A team and the GPUs that it owns.
+    Quota(String, u32),
+    /// A team and how many GPUs it may borrow. `None` is unlimited.
+    Borrow(String, Option<u32>),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -55,11 +61,16 @@ impl FromStr for Question {
             ("policy", _) => {
                 Change::Policy(Box::new(Policy::named(value).map_err(|error| error.to_string())?))
             }
-            ("backfill", _) => Change::Backfill(match value.to_ascii_lowercase().as_str() {
-                "on" => true,
-                "off" => false,
-                _ => return Err("choose on or off".to_owned()),
-            }),
+            ("backfill", _) => Change::Backfill(words::switch(value)?),
+            ("reclaim", _) => Change::Reclaim(words::switch(value)?),
+            ("quota" | "borrow", _) => {
+                let expected = || format!("expected {key}:TEAM=GPUS, such as {key}:research=32");
+                let (team, gpus) = value.rsplit_once(['=', ':']).ok_or_else(expected)?;
+                match key.as_str() {
+                    "quota" => Change::Quota(team.trim().to_owned(), quotas::gpus(gpus)?),
+                    _ => Change::Borrow(team.trim().to_owned(), quotas::borrowing(gpus)?),
+                }
+            }
             ("checkpoint", _) if value.eq_ignore_ascii_case("best") => return Ok(Question::BestCheckpoint),
             ("checkpoint", _) => Change::Checkpoint(words::interval(value)?),
             ("failure-rate", _) => Change::FailureRate(words::failure_rate(value)?),
@@ -68,7 +79,7 @@ impl FromStr for Question {
             _ => {
                 return Err(
                     "expected KEY=VALUE, where KEY is nodes, hardware, policy, backfill, checkpoint, \
-                            failure-rate, spares or p95-wait"
+                            failure-rate, spares, p95-wait, reclaim, quota:TEAM or borrow:TEAM"
                         .to_owned(),
                 );
             }
@@ -94,6 +105,10 @@ impl fmt::Display for Question {
             }
             Question::Change(Change::FailureRate(rate)) => write!(f, "failure-rate={rate}"),
             Question::Change(Change::Spares(spares)) => write!(f, "spares={spares}"),
+            Question::Change(Change::Reclaim(on)) => write!(f, "reclaim={}", if *on { "on" } else { "off" }),
+            Question::Change(Change::Quota(team, gpus)) => write!(f, "quota:{team}={gpus}"),
+            Question::Change(Change::Borrow(team, Some(gpus))) => write!(f, "borrow:{team}={gpus}"),
+            Question::Change(Change::Borrow(team, None)) => write!(f, "borrow:{team}=any"),
         }
     }
 }

@@ -58,6 +58,15 @@ pub fn whole(text: &str, least: u32, most: u32) -> Result<u32, String> {
     })
 }
 
+/// Reads `on` or `off`.
+pub fn switch(text: &str) -> Result<bool, String> {
+    match text.trim().to_ascii_lowercase().as_str() {
+        "on" => Ok(true),
+        "off" => Ok(false),
+        _ => Err("choose on or off".to_owned()),
+    }
+}
+
 /// Reads a checkpoint interval, or `off`.
 pub fn interval(text: &str) -> Result<Option<SimDuration>, String> {
     if ["off", "none"].iter().any(|word| text.trim().eq_ignore_ascii_case(word)) {

@@ -2,7 +2,7 @@
 
 use egui::{Align, Align2, FontId, Pos2, Rect, RichText, Sense, Shape, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::{Intent, PlannerIntent};
-use switchyard_run::planner::{Answer, Bar, Curve};
+use switchyard_run::planner::{Answer, Bar, Curve, TeamChange};
 
 use super::line;
 use super::what_if::chip_height;
@@ -16,9 +16,19 @@ use crate::widgets::{medium_font, muted, paint_label, strong_font};
 
 const BAR_ROW: f32 = 26.0;
 const BARS_HEIGHT: f32 = 22.0 + 2.0 * BAR_ROW + 18.0;
+const TEAM_ROW: f32 = 21.0;
 const CURVE_HEIGHT: f32 = 126.0;
 /// In a narrower card, the metrics stand below each other.
 const SIDE_BY_SIDE: f32 = 480.0;
+
+/// How much taller than a row of bars the answer's table of teams makes it. Further teams scroll.
+pub(super) fn teams_height(answer: &Answer) -> f32 {
+    if answer.teams.is_empty() || answer.curve.is_some() {
+        return 0.0;
+    }
+    let table = TEAM_ROW * (answer.teams.len().min(4) + 1) as f32 + 8.0;
+    if answer.is_about_teams() { (table - BARS_HEIGHT).max(0.0) } else { table }
+}
 
 pub(super) fn answer_ui(ui: &mut Ui, answer: &Answer, adopt: Option<&str>, out: &mut Outbox) {
     let (colors, width) = (UiColours::of(ui), ui.available_width());
@@ -30,10 +40,14 @@ pub(super) fn answer_ui(ui: &mut Ui, answer: &Answer, adopt: Option<&str>, out: 
     ui.add_space(if answer.curve.is_some() { 6.0 } else { 16.0 });
     match &answer.curve {
         Some(curve) => curve_ui(ui, curve),
+        None if answer.is_about_teams() => {}
         None => {
             let per_row = if width < SIDE_BY_SIDE { 1 } else { answer.bars.len().max(1) };
             answer.bars.chunks(per_row).for_each(|bars| bars_ui(ui, &answer.labels, bars));
         }
+    }
+    if !answer.teams.is_empty() && answer.curve.is_none() {
+        teams_ui(ui, &answer.teams);
     }
     for note in &answer.notes {
         ui.label(RichText::new(note).color(colors.warn));
@@ -120,6 +134,36 @@ fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
             paint_label(ui, column.left_top(), Align2::LEFT_TOP, "Within the noise");
         }
     }
+}
+
+/// A row for each team, with its values before and after the change.
+fn teams_ui(ui: &mut Ui, teams: &[TeamChange]) {
+    let (colors, width) = (UiColours::of(ui), ui.available_width());
+    let font = medium_font(if width < SIDE_BY_SIDE { 12.0 } else { 14.0 });
+    let headings = TeamChange::HEADINGS.map(str::to_owned);
+    let rows = std::iter::once(headings.clone()).chain(teams.iter().map(TeamChange::cells));
+    let spacing = std::mem::replace(&mut ui.spacing_mut().item_spacing.y, 0.0);
+    for (index, cells) in rows.enumerate() {
+        let (mut row, response) = ui.allocate_exact_size(vec2(width, TEAM_ROW), Sense::hover());
+        ui.painter().hline(row.x_range(), row.bottom(), Stroke::new(1.0, colors.line));
+        let ink = if index == 0 { colors.muted } else { colors.text };
+        for (cell, share) in cells.iter().zip([0.2, 0.32, 0.22, 0.26]) {
+            let place = take_left(&mut row, width * share);
+            ui.painter().with_clip_rect(place.with_max_x(place.right() - 4.0)).text(
+                place.left_center(),
+                Align2::LEFT_CENTER,
+                cell,
+                font.clone(),
+                ink,
+            );
+        }
+        if index > 0 {
+            let spoken = headings.iter().zip(&cells).map(|(heading, cell)| format!("{heading}: {cell}."));
+            response.reads(|| spoken.collect::<Vec<_>>().join(" "));
+        }
+    }
+    ui.spacing_mut().item_spacing.y = spacing;
+    ui.add_space(8.0);
 }
 
 fn curve_ui(ui: &mut Ui, curve: &Curve) {

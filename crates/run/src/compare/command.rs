@@ -10,6 +10,7 @@ use crate::input_file::InputFile;
 use crate::slurm_conf::SiteImport;
 
 pub(super) const JOBS_FILE: &str = "switchyard-jobs.json";
+const QUEUES_FILE: &str = "queues.json";
 pub(crate) const FLEET_FILE: &str = "switchyard-fleet.json";
 
 /// The size of a cluster that is just so many nodes of its hardware.
@@ -106,6 +107,13 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
     for (flag, value) in condition_flags(subject, plan) {
         add(&[flag, &value]);
     }
+    let queues = Some(subject.queues()).filter(|_| subject.has_teams(plan)).unwrap_or_default();
+    if !queues.objects.is_empty() {
+        add(&["--queues", QUEUES_FILE]);
+    } else {
+        queues.teams.iter().for_each(|team| add(&["--team", &team.to_string()]));
+        queues.reclaim.iter().for_each(|on| add(&["--reclaim", if *on { "on" } else { "off" }]));
+    }
     if subject.is_scaled() {
         add(&["--scale"]);
     }
@@ -139,7 +147,7 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
 pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
     if subject.replays_dump(plan) {
         return vec![
-            "With a per-pod policy, the whole dump is replayed, starting from its oldest pod.".to_owned(),
+            "With these policies, the whole dump is replayed, starting from its oldest pod.".to_owned(),
         ];
     } else if subject.source().is_snapshot() {
         return vec![
@@ -174,8 +182,12 @@ pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
     let faults = (!conditions.reliability.fault_trace.is_empty())
         .then(|| "The command needs the scenario's fault trace as faults.csv.".to_owned());
     let dropped = (conditions.is_off() && !subject.source().conditions().is_off()).then(|| "Per-pod policies don't model hardware, failures or checkpoints, so this comparison leaves them out.".to_owned());
+    let queues = (subject.has_teams(plan) && !subject.queues().objects.is_empty()).then(|| {
+        format!("Save the scenario's \"queues\" as {QUEUES_FILE}, or pass your manifests to --queues.")
+    });
     dropped
         .into_iter()
+        .chain(queues)
         .chain(files)
         .chain(site)
         .chain(hardware)

@@ -7,6 +7,7 @@ use switchyard_actions::words::grouped;
 use switchyard_experiment::chart::{self, Chart};
 use switchyard_experiment::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_experiment::figure::FigureUnit;
+use switchyard_experiment::teams::TeamTable;
 use switchyard_experiment::text::capital;
 use switchyard_experiment::waits::{GroupWaits, JobSize, Tally};
 use switchyard_model::{JobId, SimTime};
@@ -82,8 +83,18 @@ impl Results {
             1 => vec![overview(comparison, titles)],
             _ => comparison.figures.iter().map(|compared| figure(comparison, titles, compared)).collect(),
         };
+        let teams = TeamTable::of_comparison(comparison, titles);
+        let accounts = groups(titles, "account", &work.accounts).filter(|_| teams.is_empty());
+        // Who gains and who pays is what Kueue, Volcano and KAI are compared for, so it follows the first table.
+        let teams = teams.into_iter().map(|TeamTable { title, about, rows }| Table {
+            title,
+            about,
+            rows,
+            ..Table::default()
+        });
+        tables.splice(tables.len().min(1)..tables.len().min(1), teams);
         tables.push(sizes(titles, &work.sizes));
-        tables.extend(groups(titles, "account", &work.accounts));
+        tables.extend(accounts);
         tables.extend(groups(titles, "user", &work.users));
         let mut charts = chart::overlaid(comparison);
         if let Some(next_part) = work.next_part {
@@ -95,11 +106,14 @@ impl Results {
         }
         let from = crate::run_source::axis_begin(&work.environment);
         Results {
-            headline: sentences::headline(comparison, titles),
+            headline: [vec![sentences::headline(comparison, titles)], comparison.unmodeled_settings()]
+                .concat()
+                .join(" "),
             scope: sentences::scope(comparison),
             cautions: [
                 sentences::time_limits(comparison, titles, &work.cut_offs),
                 sentences::cautions(comparison, titles),
+                comparison.queue_cautions(titles),
                 work.pods.iter().flat_map(|pods| pods.notes.clone()).collect(),
             ]
             .concat(),

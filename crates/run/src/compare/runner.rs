@@ -9,7 +9,7 @@ use switchyard_actions::words::{counted, grouped};
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
 use switchyard_experiment::figure::usual_slowdown;
 use switchyard_experiment::form::Form;
-use switchyard_experiment::replay::{Replayed, jobs_of, replay, replay_under};
+use switchyard_experiment::replay::{Replayed, has_teams, jobs_of, replay_on_queues, replay_under};
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::site_files::{Fitted, fit};
 use switchyard_experiment::trial::Trial;
@@ -17,6 +17,7 @@ use switchyard_experiment::waits::{GroupWaits, JobSize};
 use switchyard_experiment::{chart, csv, report};
 use switchyard_model::{FleetSpec, SimTime};
 use switchyard_scheduler::metrics::{Curves, CutOff, Series};
+use switchyard_scheduler::queues::Queues;
 use switchyard_scheduler::{Conditions, Overrun, ReplayOptions, Run, StepwiseReplay};
 use switchyard_sim::Environment;
 use switchyard_workload::kubernetes::PodTrace;
@@ -84,6 +85,8 @@ pub(super) struct Work {
     conf: Option<SlurmConf>,
     /// If the run has hardware, failures or checkpoints.
     conditions: Option<Conditions>,
+    /// For Kueue, Volcano and KAI.
+    queues: Arc<Queues>,
     /// What a generator is told about the machines.
     processors: Option<u32>,
     /// Of each variant.
@@ -110,7 +113,7 @@ impl Work {
             variants.push((subject.policy(name)?, limits));
         }
         let (count, recipe) = (variants.len(), subject.recipe());
-        let pods = subject.replays_dump(plan).then(|| subject.pods()).transpose()?;
+        let (pods, own_queues) = subject.replays_dump(plan).then(|| subject.pods(plan)).transpose()?.unzip();
         let (fleet, fleet_spec, trace) = match &pods {
             Some(pods) => (Arc::clone(&pods.fleet), None, Some(jobs_of(pods))),
             None => {
@@ -149,6 +152,7 @@ impl Work {
             pods,
             environment,
             conditions: Some(subject.conditions(plan)).filter(|conditions| !conditions.is_off()),
+            queues: own_queues.map_or_else(|| subject.queues(), Arc::new),
             conf: subject.site()?.and_then(|site| site.read.conf),
             processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
             forms: variants.iter().map(form).collect(),
@@ -194,22 +198,25 @@ impl Work {
             site: Arc::clone(site),
             ..ReplayOptions::default()
         };
+        // As on the command line, each workload has its own failures and random choices.
+        let own =
+            replicates.get(workload).and_then(|one| one.seed().or(one.slice().map(u64::from))).unwrap_or(0);
         let mut replayed = match (initial, self.conditions.clone()) {
             (Some(initial), _) => {
                 let mut replay =
                     StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?;
-                while replay.advance(SimTime::MAX)? {}
-                let ledger = replay.ledger();
-                Replayed::from((replay.finish(), ledger))
+                replay.set_queues(Arc::clone(&self.queues), own)?;
+                Replayed::to_end(replay)?
             }
             (None, Some(mut conditions)) => {
-                // As on the command line, each workload has its own failures.
-                let own = replicates.get(workload).and_then(|one| one.seed().or(one.slice().map(u64::from)));
                 let first = if self.design.trace.is_some() { conditions.seed } else { 0 };
-                conditions.seed = first.wrapping_add(own.unwrap_or(0));
+                conditions.seed = first.wrapping_add(own);
+                conditions.queues = Arc::clone(&self.queues);
                 replay_under(fleet, &jobs, self.pods.as_ref(), &policy, options, &conditions)?
             }
-            (None, None) => replay(fleet, &jobs, self.pods.as_ref(), &policy, options)?,
+            (None, None) => {
+                replay_on_queues(fleet, &jobs, self.pods.as_ref(), &policy, options, &self.queues, own)?
+            }
         };
         // Sentences take its name from there.
         replayed.run.policy = self.titles.get(variant).map_or("", String::as_str).into();
@@ -227,6 +234,9 @@ impl Work {
             nodes: Series::default(),
             ..replayed.curves(&jobs)
         });
+        if has_teams(&self.design.policies) {
+            trial.teams = replayed.teams(&jobs);
+        }
         let (run, cut_off) = (replayed.run, replayed.ledger.cut_off);
         trial.never = run.never_started.first().map(|(job, reason)| format!("job {job}: {reason}"));
         self.accounts.add(variant, &run, &jobs);

@@ -1,10 +1,14 @@
 //! The jobs and machines that policies are compared on.
 
+use std::sync::Arc;
+
+use switchyard_experiment::replay::has_teams;
 use switchyard_model::{FleetSpec, SimTime};
+use switchyard_scheduler::queues::Queues;
 use switchyard_scheduler::{Conditions, NamedPolicy, Policy};
 use switchyard_sim::{Command, Environment, Intervention, Scenario, WorkloadSource};
 use switchyard_workload::kubernetes::{Dump, PodTrace, is_dump};
-use switchyard_workload::{LimitModel, Recipe, Workload, fleet_for};
+use switchyard_workload::{LimitModel, Recipe, Workload, fleet_for, text_of};
 
 use super::Plan;
 use crate::input_file::InputFile;
@@ -48,7 +52,11 @@ impl Subject {
     pub(super) fn is(&self, other: &Subject) -> bool {
         let (a, b) = (&self.0.scenario, &other.0.scenario);
         let same_jobs = self.0.files().eq(other.0.files()) && (self.has_files() || a.seed == b.seed);
-        same_jobs && a.workload == b.workload && a.fleet == b.fleet && a.policies == b.policies
+        same_jobs
+            && a.workload == b.workload
+            && a.fleet == b.fleet
+            && a.policies == b.policies
+            && a.queues() == b.queues()
     }
 
     pub(super) fn recipe(&self) -> Option<Recipe> {
@@ -102,27 +110,48 @@ impl Subject {
 
     /// The run's hardware, failures and checkpoints. A per-pod policy can't have them, and then no policy gets them.
     pub(super) fn conditions(&self, plan: &Plan) -> Conditions {
-        if self.has_per_pod_policy(plan) { Conditions::default() } else { self.0.conditions() }
+        let mut conditions =
+            if self.has_per_pod_policy(plan) { Conditions::default() } else { self.0.conditions() };
+        (conditions.queues, conditions.seed) = (self.queues(), self.0.scenario.seed);
+        conditions
+    }
+
+    pub(super) fn queues(&self) -> Arc<Queues> {
+        self.0.scenario.queues().cloned().unwrap_or_default()
+    }
+
+    /// Whether a plan has Kueue, Volcano or KAI, so that its results are shown per team.
+    pub(super) fn has_teams(&self, plan: &Plan) -> bool {
+        plan.policies.iter().any(|name| self.policy(name).is_ok_and(|policy| has_teams([&policy])))
     }
 
     /// A policy for single pods can't take over a running cluster, so a plan that has one replays a dump from its first pod.
+    /// So does one with Kueue, Volcano or KAI, which need each pod's queue.
     pub(super) fn replays_dump(&self, plan: &Plan) -> bool {
-        self.0.is_snapshot() && self.has_per_pod_policy(plan)
+        let is_of_queues = || self.has_teams(plan) && self.0.files().all(|file| is_dump(&file.bytes));
+        self.0.is_snapshot() && (self.has_per_pod_policy(plan) || is_of_queues())
     }
 
-    /// The pods of its files, as `switchyard compare` reads them.
-    pub(super) fn pods(&self) -> Result<PodTrace, Box<dyn std::error::Error>> {
-        let mut dump = Dump::default();
+    /// The pods of its files, as `switchyard compare` reads them, and their queues if the plan uses any.
+    pub(super) fn pods(&self, plan: &Plan) -> Result<(PodTrace, Queues), Box<dyn std::error::Error>> {
+        let (mut dump, mut queues, mut texts) = (Dump::default(), Queues::default(), Vec::new());
         for file in self.0.files() {
             if !is_dump(&file.bytes) {
                 return Err("a per-pod policy needs a trace or a kubectl dump, not a Slurm snapshot; choose Kubernetes instead".into());
             }
-            dump.add(&file.name, Box::new(&file.bytes[..]))?;
+            match self.has_teams(plan) {
+                true => texts.push((&*file.name, text_of(&file.name, &file.bytes)?)),
+                false => dump.add(&file.name, Box::new(&file.bytes[..]))?,
+            }
+        }
+        if !texts.is_empty() {
+            (dump, queues) =
+                Dump::with_queues(&texts.iter().map(|(name, text)| (*name, &**text)).collect::<Vec<_>>())?;
         }
         let nodes = dump.nodes();
         let mut trace = dump.trace(nodes)?;
         trace.leave_out_unschedulable();
-        Ok(trace)
+        Ok((trace, queues))
     }
 
     /// The machines, and the jobs unless a generator makes them. Reads the file.

@@ -22,7 +22,7 @@ use crate::run_source::RunSource;
 pub use given::{FileChecksums, Given};
 pub use planned::{Planned, Refusal};
 pub use preview::Preview;
-pub use switchyard_experiment::what_if::{Answer, Bar, Curve, Question};
+pub use switchyard_experiment::what_if::{Answer, Bar, Curve, Question, TeamChange};
 pub use view::{Choice, Input, PlannerView, QuestionsView, Row, Stage};
 
 /// The key of the control that chooses between the visitor's cluster files and a generated cluster.
@@ -193,6 +193,7 @@ impl Planner {
             Change::Checkpoint(_) | Change::FailureRate(_) | Change::Spares(_) => {
                 plan.reliability = changed.conditions.reliability;
             }
+            Change::Reclaim(_) | Change::Quota(..) | Change::Borrow(..) => return,
         }
         self.restart();
     }
@@ -207,7 +208,7 @@ impl Planner {
         let fits = changed.nodes() <= switchyard_actions::cluster_plan::MOST_NODES
             && (!is_policy
                 || switchyard_scheduler::Policy::all_names().any(|name| *name == *changed.policy.name));
-        (fits && answer.labels[0] != answer.labels[1]).then_some(change)
+        (fits && !answer.is_about_teams() && answer.labels[0] != answer.labels[1]).then_some(change)
     }
 
     fn cluster(&self) -> Result<Cluster, Refusal> {

@@ -4,6 +4,7 @@ use switchyard_actions::policy::policy_title;
 use switchyard_experiment::what_if::{Change, Cluster};
 use switchyard_fabric::Hardware;
 use switchyard_model::Reliability;
+use switchyard_scheduler::Policy;
 
 use super::{Choice, Planner, QuestionsView, Stage};
 
@@ -17,10 +18,13 @@ const EDITABLE: [(&str, &str, &str, &str); 5] = [
 ];
 const POLICIES: [&str; 6] =
     ["easy-machine", "conservative-machine", "slurm", "seed-lab", "kubernetes", "kubernetes-pack"];
+/// The menu offers questions about this many teams.
+const MAX_TEAMS: usize = 8;
 
 pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsView {
     let plan = &planner.plan;
-    let usual = vec![
+    let teams = cluster.map(Cluster::teams).unwrap_or_default();
+    let mut usual = vec![
         Choice::new("nodes=+8", "+8 nodes", "What would eight more nodes buy?"),
         match plan.reliability.has_failures() {
             true => Choice::new("failure-rate=0", "No failures", "What do failures cost?"),
@@ -32,6 +36,16 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
         },
         Choice::new("checkpoint=best", "Best checkpoint", "How often should jobs checkpoint?"),
     ];
+    if teams.len() > 1 {
+        usual.push(match teams.iter().any(|team| team.reclaims) {
+            true => Choice::new("reclaim=off", "No reclaim", "What if teams couldn't take their GPUs back?"),
+            false => Choice::new(
+                "reclaim=on",
+                "With reclaim",
+                "What if teams evicted borrowers to get their GPUs back?",
+            ),
+        });
+    }
     let current = planner.question.clone();
     let key = current.split('=').next().unwrap_or_default();
     let is_fixed = usual[1..].iter().any(|choice| choice.value == current);
@@ -46,6 +60,14 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
             Choice::new(value, *title, if *own == "p95-wait" { "that meet a wait target" } else { "" })
         })
         .collect();
+    for team in teams.iter().take(MAX_TEAMS).rev() {
+        let quota = team.quota.unwrap_or(0.0).round() as u32 + 8;
+        for (own, title, first) in [("borrow", "Borrowing by", 0), ("quota", "Quota of", quota)] {
+            let own = format!("{own}:{}", team.name);
+            let value = if own == key { current.clone() } else { format!("{own}={first}") };
+            others.insert(0, Choice::new(value, format!("{title} {}", team.name), ""));
+        }
+    }
     if let Some(policy) = cluster.map(|cluster| &cluster.policy) {
         if !policy.discipline.binds_pods() {
             let (value, title) = if policy.has_backfill() {
@@ -55,7 +77,7 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
             };
             others.push(Choice::new(value, title, ""));
         }
-        let policies = POLICIES.into_iter().filter(|name| **name != *policy.name);
+        let policies = POLICIES.into_iter().chain(Policy::QUEUE_NAMES).filter(|name| **name != *policy.name);
         others.extend(
             policies.map(|name| Choice::new(format!("policy={name}"), policy_title(name), "scheduler")),
         );
@@ -66,7 +88,11 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
         presets
             .map(|preset| Choice::new(format!("hardware={}", preset.name), &*preset.title, "as many GPUs")),
     );
-    let argument = EDITABLE.iter().find(|row| row.0 == key && !is_fixed).map(|row| row.3);
+    let argument = match key.split_once(':') {
+        Some(("quota", _)) => Some("GPUs that the team owns"),
+        Some(("borrow", _)) => Some("GPUs that the team may borrow, or any"),
+        _ => EDITABLE.iter().find(|row| row.0 == key && !is_fixed).map(|row| row.3),
+    };
     QuestionsView { current, usual, others, argument }
 }
 

@@ -62,6 +62,8 @@ pub(super) struct Driver {
     /// Only in a replay under conditions.
     pub(super) environment: Option<Box<Environment>>,
     pub(super) eviction_loops: Vec<EvictionLoop>,
+    /// The work that each preempted attempt has saved, if any, by its place in `spans`.
+    pub(super) saved_by_victims: Vec<(usize, SimDuration)>,
 }
 
 impl Driver {
@@ -114,6 +116,7 @@ impl Driver {
             unused: Unused::default(),
             environment: None,
             eviction_loops: Vec::new(),
+            saved_by_victims: Vec::new(),
         }
     }
 
@@ -382,6 +385,9 @@ impl Driver {
         }
         let rules = self.policy().preempt.clone().unwrap_or_default();
         if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get_mut(place)) {
+            if saved > planned.checkpoint {
+                self.saved_by_victims.push((live.span, saved - planned.checkpoint));
+            }
             planned.checkpoint = saved;
             planned.time_used += rules.checkpoint.of(preempted_at.unwrap_or(now).since(start));
         }

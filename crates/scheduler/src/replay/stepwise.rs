@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, InitialState, Job, JobId, Rate, SimTime};
+use switchyard_model::{Fleet, InitialState, Job, JobId, Rate, SimDuration, SimTime};
 use switchyard_queues::{QueueScheduler, Queues};
 
 use super::{
@@ -71,6 +71,11 @@ impl<'a> StepwiseReplay<'a> {
     /// Each set of jobs that has evicted each other in a loop so far.
     pub fn eviction_loops(&self) -> &[EvictionLoop] {
         &self.driver.eviction_loops
+    }
+
+    /// The work that preempted attempts have saved, by their index in [`spans`](Self::spans). Those that saved none are left out.
+    pub fn saved_by_victims(&self) -> &[(usize, SimDuration)] {
+        &self.driver.saved_by_victims
     }
 
     /// Why a replay [`under`](Self::under) conditions has ended before its jobs did, if it has.

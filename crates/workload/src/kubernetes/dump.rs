@@ -1,5 +1,7 @@
 //! `kubectl get nodes,pods -o json` as a trace: each pod comes when it was created, and runs as long as it did.
 
+mod queued;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::BufRead;
 use std::sync::Arc;
@@ -16,12 +18,16 @@ use super::trace::Group;
 use super::{DumpSummary, KubernetesError, PodTrace};
 use crate::ReadError;
 use crate::source::Source;
+use queued::{QUEUE_LABEL, Queued};
 
 /// A pod that is created so much later than the first of its group belongs to a later run of it.
 const GROUP_WINDOW: SimDuration = SimDuration::from_secs(60);
 
 /// How the notes begin that belong next to the results of a comparison.
 pub(super) const NOT_MODELED: &str = "not modeled: ";
+
+/// How long the jobs of a dump with queues run if none of its pods has a start time.
+const ASSUMED_RUNTIME: SimDuration = SimDuration::from_secs(3_600);
 
 const SCHEDULERS_NAMED: usize = 5;
 
@@ -52,6 +58,8 @@ struct JobPod<'a> {
 pub struct Dump {
     files: Vec<File>,
     inventory: Inventory,
+    /// Set if it was read [with its queues](Self::with_queues).
+    queued: Option<Queued>,
 }
 
 #[derive(Debug, Default)]
@@ -77,22 +85,20 @@ impl Dump {
     /// When it is neither JSON nor YAML, or an object lacks what it needs.
     pub fn add<'a>(&mut self, name: &str, input: Box<dyn BufRead + 'a>) -> Result<(), KubernetesError> {
         let mut file = File { name: name.to_owned(), ..File::default() };
-        let mut take = |object: &Value, _| {
+        each_object(name, input, &mut |object| {
             self.inventory.add(object);
             file.object(object).map_err(|problem| problem.to_string())
-        };
-        let mut source = Source::open(name, input)?;
-        if yaml::is_yaml(source.head()) {
-            yaml::each(name, &source.whole()?, &mut take)?;
-        } else {
-            entries::each(name, source.reader(), &mut take).map_err(ReadError::from)?;
-        }
+        })?;
+        self.insert(file);
+        Ok(())
+    }
+
+    fn insert(&mut self, file: File) {
         self.files.insert(self.files.partition_point(|other| other.latest <= file.latest), file);
         // File by file, since a pod that is in two dumps doesn't share its claims with itself.
         for file in &mut self.files {
             self.inventory.resolve(file.pods.values_mut().chain(file.services.values_mut()));
         }
-        Ok(())
     }
 
     /// Whether any file had nodes.
@@ -162,7 +168,7 @@ impl Dump {
             pod.caveats().into_iter().for_each(|caveat| *caveats.entry(caveat).or_default() += 1);
             pod.queue_manager.into_iter().for_each(|name| *managers.entry(name).or_default() += 1);
         }
-        let managed = managers.into_iter().map(|(name, count)| {
+        let managed = managers.into_iter().filter(|_| self.queued.is_none()).map(|(name, count)| {
             format!("{NOT_MODELED}the queues and quotas of {name} (pods affected: {count}).")
         });
         let left_out = caveats.into_iter().map(|(Caveat { what, command, .. }, count)| {
@@ -197,7 +203,8 @@ impl Dump {
             (self.files.iter().map(|file| &*file.name).collect::<Vec<_>>().join(", "), self.pods());
         let mut known: Vec<SimDuration> = pods.iter().filter_map(|one| one.ran).collect();
         known.sort_unstable();
-        let median = *known.get(known.len() / 2).ok_or_else(|| {
+        let assumed = (self.queued.is_some() && !pods.is_empty()).then_some(ASSUMED_RUNTIME);
+        let median = known.get(known.len() / 2).copied().or(assumed).ok_or_else(|| {
             KubernetesError::new(format!(
                 "{name}: no job has a pod that started, so there is nothing to replay; provide the output of \
                  kubectl get nodes,pods -A -o json, including finished pods"
@@ -215,7 +222,10 @@ impl Dump {
         note(running.count(), "pods that were still running are replayed with their runtime so far");
         note(
             pods.len() - known.len(),
-            &format!("pods that never started are given the median runtime of {median}"),
+            &match known.len() {
+                0 => format!("no pod has a start time, so all are assumed to run for {median}"),
+                _ => format!("pods that never started are given the median runtime of {median}"),
+            },
         );
         let (own_nodes, mut counted) = self.nodes_and_scarce();
         if nodes != own_nodes {
@@ -242,7 +252,8 @@ impl Dump {
             Arc::new(spec)
         };
         let group = |mut gang: Vec<JobPod<'_>>| {
-            let (submit, account) = (gang[0].created, gang[0].pod.namespace.as_str().into());
+            let JobPod { pod: first, created: submit, .. } = gang[0];
+            let account = first.spec.labels.get(QUEUE_LABEL).unwrap_or(&first.namespace).into();
             // A pod that failed early was replaced.
             if gang.iter().any(|one| !one.pod.has_failed) {
                 gang.retain(|JobPod { pod, .. }| {
@@ -267,8 +278,10 @@ impl Dump {
                 }
             }
         }
-        notes.extend(recorded(&gangs).map(|words| format!("{name}: {words}")));
-        let others = schedulers.iter().filter(|(other, _)| **other != super::DEFAULT_SCHEDULER);
+        notes.extend(recorded(&gangs).filter(|_| !known.is_empty()).map(|words| format!("{name}: {words}")));
+        let others = schedulers
+            .iter()
+            .filter(|(other, _)| **other != super::DEFAULT_SCHEDULER && self.queued.is_none());
         for (other, count) in others.take(SCHEDULERS_NAMED) {
             let other = shown(other);
             notes.push(format!(
@@ -277,13 +290,34 @@ impl Dump {
         }
         let most_named = schedulers.into_iter().max_by_key(|(_, count)| *count);
         let budgets: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.budgets).collect();
+        let label_keys = self.queued.as_ref().map(|queued| queued.label_keys.clone()).unwrap_or_default();
+        let mut trace =
+            PodTrace::of_groups(&name, gangs.into_iter().map(group).collect(), nodes, &label_keys)?;
+        if let Some(queued) = &self.queued {
+            notes.extend(queued.notes.iter().cloned());
+            trace.jobs.iter_mut().for_each(|job| queued.complete(job));
+        }
         Ok(PodTrace {
             notes,
             scheduler: most_named.map_or(super::DEFAULT_SCHEDULER, |(name, _)| name).to_owned(),
             budgets: budgets.into_values().cloned().collect(),
-            ..PodTrace::of_groups(&name, gangs.into_iter().map(group).collect(), nodes)?
+            ..trace
         })
     }
+}
+
+fn each_object<'a>(
+    name: &str,
+    input: Box<dyn BufRead + 'a>,
+    take: &mut dyn FnMut(&Value) -> Result<(), String>,
+) -> Result<(), KubernetesError> {
+    let (mut source, mut take) = (Source::open(name, input)?, |object: &Value, _| take(object));
+    if yaml::is_yaml(source.head()) {
+        yaml::each(name, &source.whole()?, &mut take)?;
+    } else {
+        entries::each(name, source.reader(), &mut take).map_err(ReadError::from)?;
+    }
+    Ok(())
 }
 
 impl File {

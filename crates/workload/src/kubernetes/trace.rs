@@ -220,14 +220,16 @@ impl PodTrace {
                  switchyard pods to place pods without them"
             ))
         })?;
-        Self::of_groups(name, groups, nodes)
+        Self::of_groups(name, groups, nodes, &BTreeSet::new())
     }
 
     /// Slurm gets whole CPUs, a task for each of the job's largest pods, and the nodes that those accept as a feature.
+    /// The node labels with `label_keys` become features of the form `KEY=VALUE`.
     pub(super) fn of_groups(
         name: &str,
         mut groups: Vec<Group>,
         nodes: Vec<Node>,
+        label_keys: &BTreeSet<String>,
     ) -> Result<PodTrace, KubernetesError> {
         check_count(name, groups.iter().map(|group| group.pods.len()).sum())?;
         groups.sort_by_key(|group| group.submit);
@@ -236,7 +238,13 @@ impl PodTrace {
             groups.iter().flat_map(|group| &group.pods).map(|pod| pod.priority).collect();
         priorities.sort_unstable();
         priorities.dedup();
-        let mut features: Vec<Vec<Arc<str>>> = vec![Vec::new(); nodes.len()];
+        let labels = |node: &Node| {
+            label_keys
+                .iter()
+                .filter_map(|key| Some(format!("{key}={}", node.labels.get(key)?).into()))
+                .collect()
+        };
+        let mut features: Vec<Vec<Arc<str>>> = nodes.iter().map(labels).collect();
         let mut sets: BTreeMap<String, Option<Arc<str>>> = BTreeMap::new();
         let mut jobs = Vec::new();
         for (number, Group { account, submit, duration, pods }) in (1..).zip(groups) {

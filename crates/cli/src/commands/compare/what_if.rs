@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use switchyard_experiment::replay::has_teams;
 use switchyard_experiment::site_files::{fit, give_rights};
-use switchyard_experiment::what_if::{Cluster, Jobs, MOST_NODES, Mix, MixKind, Question, Study};
+use switchyard_experiment::what_if::{Change, Cluster, Jobs, MOST_NODES, Mix, MixKind, Question, Study};
 use switchyard_workload::{LoadScale, Recipe, Workload};
 
 use super::CompareArgs;
@@ -25,7 +26,8 @@ pub(crate) struct WhatIfArgs {
     /// Change one thing, or search for a setting, instead of comparing policies
     ///
     /// QUESTION is nodes=+8, nodes=-4, nodes=72, hardware=PRESET, policy=NAME, backfill=on|off, checkpoint=TIME|off,
-    /// failure-rate=RATE or spares=N. checkpoint=best searches for the best interval, and p95-wait=TIME for the fewest nodes
+    /// failure-rate=RATE, spares=N, reclaim=on|off, quota:TEAM=GPUS or borrow:TEAM=GPUS|any.
+    /// checkpoint=best searches for the best interval, and p95-wait=TIME for the fewest nodes
     /// that keep the 95th percentile wait under TIME. --policies names the one baseline policy. Without --seeds, there are 10
     /// runs, or 5 for a trace or more than 256 nodes.
     #[arg(long, value_name = "QUESTION", conflicts_with_all = ["html", "metrics", "slices", "repeats"])]
@@ -87,7 +89,7 @@ impl WhatIfArgs {
 }
 
 pub(super) fn run(args: &CompareArgs, question: &Question) -> Result<Exit, Failure> {
-    let study = study(args)?;
+    let study = study(args, question)?;
     let (threads, mut runs) = (args.replicates.threads(), Runs::new(study.expected_replays(question)));
     let answer = study.answer(question, &mut |count, task| {
         let mut done = BTreeMap::new();
@@ -104,7 +106,7 @@ pub(super) fn run(args: &CompareArgs, question: &Question) -> Result<Exit, Failu
     Ok(Exit::Ok)
 }
 
-fn study(args: &CompareArgs) -> Result<Study, Failure> {
+fn study(args: &CompareArgs, question: &Question) -> Result<Study, Failure> {
     let CompareArgs { input, machine, what_if, .. } = args;
     let [policy] = &args.policies[..] else {
         return refuse("with --what-if, --policies names one policy, the baseline");
@@ -122,6 +124,8 @@ fn study(args: &CompareArgs) -> Result<Study, Failure> {
     let mut cell = Cell::written(policy.trim(), input.form(), options.conf())?;
     cell.change(&args.changes)?;
     cell.notes.iter().for_each(|note| said.say(note.clone()));
+    let asked = if let Question::Change(Change::Policy(policy)) = question { Some(&**policy) } else { None };
+    options.read_queues(machine, has_teams(asked.into_iter().chain([&cell.policy])))?;
     let loaded = options.load(input, &mut said)?;
     let (Some(spec), fleet) = options.fleet(&loaded, &mut said)? else {
         return refuse(
@@ -134,8 +138,9 @@ fn study(args: &CompareArgs) -> Result<Study, Failure> {
     given.checkpoint.get_or_insert(Interval(None));
     given.failure_rate = given.failure_rate.or(given.fault_trace.is_none().then_some(0.0));
     let spares = given.spares.take();
-    let conditions =
+    let mut conditions =
         conditions::of(&given, options.hardware.as_ref(), &fleet, &loaded, &mut said)?.unwrap_or_default();
+    conditions.queues = Arc::clone(&options.queues);
     let site = site::of(machine, options.conf(), &fleet, &mut said)?;
     let mut cluster = Cluster { fleet: spec, site, policy: cell.policy.clone(), conditions };
     if let Some(nodes) = what_if.resize {

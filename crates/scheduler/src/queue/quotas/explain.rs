@@ -21,7 +21,7 @@ impl State {
         if jobs.is_empty() {
             return;
         }
-        jobs.sort_by_key(|job| Reverse(pods::priority(&job.spec, cluster)));
+        jobs.sort_by_cached_key(|job| Reverse(self.translator.priority(&job.spec, cluster)));
         let reasons = self.reasons.take().unwrap_or_else(|| Arc::new(self.find_reasons(pass.now)));
         for job in jobs {
             let id = job.spec.id;

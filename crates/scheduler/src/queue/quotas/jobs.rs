@@ -1,64 +1,163 @@
 //! Our jobs as gangs of pods. A job's account names its queue, and its QOS is its priority.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_kube::{Amounts, PodSpec};
+use switchyard_kube::{Amounts, PodSpec, Requirement};
 use switchyard_model::{JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, Shape, SimTime};
-use switchyard_queues::{Admission, Binding, Job, Kind, Pod};
+use switchyard_queues::kai::{Portion, SharedGpus};
+use switchyard_queues::kueue::TopologyRequest;
+use switchyard_queues::{Admission, Binding, Job, Kind, Pod, QueueScheduler, Queues};
 
+use super::nodes;
 use crate::cluster::{NamedNeeds, Rules};
 use crate::pass::Pass;
 use crate::queue::BoundPod;
 use crate::queue::kubernetes::pods;
 use crate::{Cluster, Pending, Running};
 
-pub(super) fn pending(job: &Pending, kind: Kind, pass: &Pass<'_>) -> Job {
-    let only_nodes = usable_nodes(job, pass);
-    let mut pods = Vec::new();
-    for equal in pods::sizes(job).chunk_by(|one, next| one == next) {
-        let spec = pod_spec(&job.spec, equal[0], job.named(), kind, pass.cluster);
-        let spec = Arc::new(PodSpec { only_nodes: only_nodes.clone(), ..spec });
-        pods.extend(equal.iter().map(|_| Pod::new(Arc::clone(&spec))));
-    }
-    gang(&job.spec, job.submitted, pods, pass.cluster)
+/// What it takes to turn jobs into gangs for one scheduler and its queues.
+#[derive(Clone, Debug)]
+pub(super) struct Translator {
+    kind: Kind,
+    /// The values of the priority classes among the objects.
+    priority_classes: BTreeMap<String, i32>,
+    /// If all of Kueue's flavors have a topology: the level that gangs prefer to stay within.
+    rack_label: Option<Arc<str>>,
 }
 
-/// A job that was started before the scheduler was built.
-pub(super) fn running(job: &Running, kind: Kind, cluster: &Cluster) -> Job {
-    let mut pods = Vec::new();
-    for share in &job.placement.0 {
-        let held = share.resources();
-        // Several pods of a job can be on one node, where they make up one share.
-        let (size, count) = match job.spec.shape {
-            Shape::Nodes { per_node, .. } if per_node.scaled(held.times(&per_node)) == held => {
-                (per_node, held.times(&per_node).clamp(1, job.spec.shape.parts().0.max(1)))
-            }
-            _ => (held, 1),
+impl Translator {
+    pub(super) fn new(kind: Kind, queues: &Queues) -> Translator {
+        let classes = queues.objects.iter().filter_map(|object| {
+            let is_class = object["kind"] == "PriorityClass" || object["kind"] == "WorkloadPriorityClass";
+            let value = object["value"].as_i64().filter(|_| is_class)?.try_into().ok()?;
+            Some((object["metadata"]["name"].as_str()?.to_owned(), value))
+        });
+        Translator { kind, priority_classes: classes.collect(), rack_label: nodes::rack_label(queues) }
+    }
+
+    /// The value of the priority class that has the name of the job's QOS. A QOS such as `p100` stands for its number.
+    pub(super) fn priority(&self, job: &JobSpec, cluster: &Cluster) -> i32 {
+        let name = job.terms.qos.as_deref().unwrap_or_default();
+        let numbered = || {
+            name.strip_prefix('p')?
+                .parse()
+                .ok()
+                .filter(|_| cluster.site().qos.iter().all(|qos| *qos.name != *name))
         };
-        let mut pod = Pod::new(Arc::new(pod_spec(&job.spec, size, Rules::named(&job.rules), kind, cluster)));
-        pod.bound = Some(Binding::new(share.node.0, job.start));
-        pods.extend(std::iter::repeat_n(pod, count as usize));
+        self.priority_classes
+            .get(name)
+            .copied()
+            .or_else(numbered)
+            .unwrap_or_else(|| pods::priority(job, cluster))
     }
-    gang(&job.spec, job.submitted, pods, cluster)
+
+    pub(super) fn pending(&self, job: &Pending, pass: &Pass<'_>) -> Job {
+        let only_nodes = usable_nodes(job, pass);
+        let mut pods = Vec::new();
+        for equal in pods::sizes(job).chunk_by(|one, next| one == next) {
+            let spec = self.pod_spec(&job.spec, equal[0], job.named(), pass.cluster);
+            let spec = Arc::new(PodSpec { only_nodes: only_nodes.clone(), ..spec });
+            pods.extend(equal.iter().map(|_| Pod::new(Arc::clone(&spec))));
+        }
+        self.gang(&job.spec, job.submitted, pods, job.named(), pass.cluster)
+    }
+
+    /// A job that was started before the scheduler was built.
+    pub(super) fn running(&self, job: &Running, cluster: &Cluster) -> Job {
+        let (needs, mut pods) = (Rules::named(&job.rules), Vec::new());
+        for share in &job.placement.0 {
+            let held = share.resources();
+            // Several pods of a job can be on one node, where they make up one share.
+            let (size, count) = match job.spec.shape {
+                Shape::Nodes { nodes, per_node } if per_node.scaled(held.times(&per_node)) == held => {
+                    (per_node, held.times(&per_node).clamp(1, nodes.max(1)))
+                }
+                _ => (held, 1),
+            };
+            let mut pod = Pod::new(Arc::new(self.pod_spec(&job.spec, size, needs, cluster)));
+            pod.bound = Some(Binding::new(share.node.0, job.start));
+            pods.extend(std::iter::repeat_n(pod, count as usize));
+        }
+        self.gang(&job.spec, job.submitted, pods, needs, cluster)
+    }
+
+    fn gang(
+        &self,
+        spec: &JobSpec,
+        submitted: SimTime,
+        pods: Vec<Pod>,
+        needs: &NamedNeeds,
+        cluster: &Cluster,
+    ) -> Job {
+        let name = format!("job {}", spec.id);
+        let mut job = Job::new(spec.id, &name, &spec.account, spec.submit.min(submitted), pods);
+        job.priority = self.priority(spec, cluster);
+        job.kai.shared_gpus =
+            self.fraction(spec, needs, cluster).map(|part| SharedGpus::new(Portion::Fraction(part), 1));
+        job.kueue.topology =
+            self.rack_label.clone().filter(|_| job.pods.len() > 1).map(TopologyRequest::Preferred);
+        job
+    }
+
+    /// The part of a GPU that a job's shards stand for, if the scheduler can divide GPUs.
+    fn fraction(&self, job: &JobSpec, needs: &NamedNeeds, cluster: &Cluster) -> Option<f64> {
+        let shards = needs.resources.get(NamedResources::SHARD);
+        if self.kind != Kind::Kai || shards == 0 || job.shape.total().gpus > 0 {
+            return None;
+        }
+        // Where nodes differ, the largest shards decide, so that the fraction is enough on every node.
+        let fleet = cluster.fleet();
+        let per_gpu = fleet
+            .nodes()
+            .iter()
+            .map(|node| fleet.shards_per_gpu(node.id))
+            .filter(|count| *count >= shards)
+            .min()?;
+        (shards < per_gpu).then(|| shards as f64 / per_gpu as f64)
+    }
+
+    fn pod_spec(&self, job: &JobSpec, size: Resources, needs: &NamedNeeds, cluster: &Cluster) -> PodSpec {
+        let mut requests = Amounts::from(size);
+        requests.cpu_milli = requests.cpu_milli.saturating_add(needs.resources.get(NamedResources::MILLICPU));
+        // `nvidia.com/gpu` can't be divided, so without fractions, part of a GPU takes a whole one.
+        let has_shards = needs.resources.get(NamedResources::SHARD) > 0;
+        requests.gpus += u64::from(has_shards && self.fraction(job, needs, cluster).is_none());
+        // Volcano neither preempts nor reclaims for a pod that may not preempt. Under Kueue, kube-scheduler must not.
+        let preempts = self.kind != Kind::Kueue;
+        let mut spec = PodSpec { priority: self.priority(job, cluster), preempts, ..PodSpec::new(requests) };
+        // Kueue chooses a flavor by the node selector.
+        let labels = job.terms.features.iter().filter_map(|feature| feature.split_once('='));
+        let is_label = |(key, value): &(&str, &str)| {
+            let mut features = cluster.fleet().nodes().iter().flat_map(|node| node.features.iter());
+            features.any(|feature| feature.split_once('=') == Some((key, value)))
+        };
+        let labels =
+            labels.filter(|(key, _)| !key.starts_with(NamedResources::STORED_PREFIX)).filter(is_label);
+        spec.node_selector.0.extend(labels.map(|(key, value)| Requirement::equal(key, value)));
+        spec
+    }
+
+    pub(super) fn has_same_pods(&self, known: &Job, job: &Pending, pass: &Pass<'_>) -> bool {
+        known.pods.iter().map(|pod| &pod.spec).eq(self.pending(job, pass).pods.iter().map(|pod| &pod.spec))
+    }
 }
 
-fn gang(spec: &JobSpec, submitted: SimTime, pods: Vec<Pod>, cluster: &Cluster) -> Job {
-    let name = format!("job {}", spec.id);
-    let mut job = Job::new(spec.id, &name, &spec.account, spec.submit.min(submitted), pods);
-    job.priority = pods::priority(spec, cluster);
-    job
-}
-
-fn pod_spec(job: &JobSpec, size: Resources, needs: &NamedNeeds, _: Kind, cluster: &Cluster) -> PodSpec {
-    let mut requests = Amounts::from(size);
-    requests.cpu_milli = requests.cpu_milli.saturating_add(needs.resources.get(NamedResources::MILLICPU));
-    // `nvidia.com/gpu` can't be divided, so part of a GPU takes a whole one.
-    requests.gpus += u64::from(needs.resources.get(NamedResources::SHARD) > 0);
-    PodSpec { priority: pods::priority(job, cluster), ..PodSpec::new(requests) }
-}
-
-pub(super) fn has_same_pods(known: &Job, job: &Pending, kind: Kind, pass: &Pass<'_>) -> bool {
-    known.pods.iter().map(|pod| &pod.spec).eq(pending(job, kind, pass).pods.iter().map(|pod| &pod.spec))
+/// Puts the pods of a running job with a GPU fraction on shared GPUs. The cluster only counts shards per node, so each pod
+/// goes to the first GPU with room. `in_use` has the thousandths that are taken of each node's shared GPUs.
+pub(super) fn share_gpus(job: &mut Job, scheduler: &QueueScheduler, in_use: &mut BTreeMap<u32, Vec<u32>>) {
+    let Some(Portion::Fraction(fraction)) = job.kai.shared_gpus.as_ref().map(|shared| shared.portion) else {
+        return;
+    };
+    let milli = (fraction * 1000.0) as u32;
+    for binding in job.pods.iter_mut().filter_map(|pod| pod.bound.as_mut()) {
+        let Some(node) = scheduler.node(binding.node) else { continue };
+        let gpus = in_use.entry(binding.node).or_default();
+        let gpu = gpus.iter().position(|used| used + milli <= 1000).unwrap_or(gpus.len());
+        gpus.resize(gpus.len().max(gpu + 1), 0);
+        gpus[gpu] += milli;
+        *binding = job.kai.binding(binding.node, node, binding.since, vec![gpu as u32]);
+    }
 }
 
 /// Whether all its pods are bound and none is terminating.

@@ -19,6 +19,7 @@ use super::BoundPod;
 use super::kubernetes::{gate, pods};
 use crate::pass::Pass;
 use crate::{Pending, Reason};
+use jobs::Translator;
 use loops::LoopDetector;
 
 /// When a pass has to leave work for the next one, that one comes this much later. It is Volcano's and KAI's default period.
@@ -55,6 +56,7 @@ struct Holdings {
 #[derive(Clone, Debug)]
 struct State {
     scheduler: QueueScheduler,
+    translator: Translator,
     draws: Stream,
     /// The bound pods of jobs that haven't started, in the order in which they were bound.
     bound: BTreeMap<JobId, Vec<BoundPod>>,
@@ -162,6 +164,7 @@ impl State {
         (0..).map(NodeId).zip(&mut nodes).for_each(|(id, node)| nodes::update(node, id, cluster));
         let mut state = State {
             scheduler: QueueScheduler::new(kind, cluster.queues(), nodes, now)?,
+            translator: Translator::new(kind, cluster.queues()),
             draws: stream(cluster.seed(), "queue scheduler"),
             bound: BTreeMap::new(),
             starting: BTreeSet::new(),
@@ -173,9 +176,11 @@ impl State {
             decisions: Vec::new(),
             reasons: None,
         };
+        let mut shared_gpus = BTreeMap::new();
         for running in cluster.running() {
             let id = running.spec.id;
-            let mut job = jobs::running(running, kind, cluster);
+            let mut job = state.translator.running(running, cluster);
+            jobs::share_gpus(&mut job, &state.scheduler, &mut shared_gpus);
             job.admission = held.admissions.remove(&id).map(|admission| jobs::fitted(admission, &job));
             if jobs::is_leaving(running) {
                 job.pods.iter_mut().for_each(|pod| pod.is_terminating = true);
@@ -218,10 +223,7 @@ impl State {
             let pending = cluster.pending_job(id);
             if let (true, Some(job)) = (self.evicted.remove(&id), pending) {
                 // The pods of a job that was running when the scheduler was built are only inferred from its placement.
-                if self
-                    .scheduler
-                    .job(id)
-                    .is_some_and(|known| jobs::has_same_pods(known, job, self.scheduler.kind(), pass))
+                if self.scheduler.job(id).is_some_and(|known| self.translator.has_same_pods(known, job, pass))
                 {
                     self.recreate_pods(id, now);
                 } else {
@@ -312,7 +314,10 @@ impl State {
     /// Adds or replaces a pending job. It keeps what it holds, as far as its nodes are still usable.
     fn add(&mut self, pending: &Pending, admission: Option<Admission>, held: Vec<BoundPod>, pass: &Pass<'_>) {
         let (cluster, id) = (pass.cluster, pending.spec.id);
-        let mut job = jobs::pending(pending, self.scheduler.kind(), pass);
+        let mut job = self.translator.pending(pending, pass);
+        if let Some(known) = self.scheduler.job(id) {
+            job.kueue = known.kueue.clone();
+        }
         let is_usable = |admission: &Admission| {
             admission.pods as usize == job.pods.len()
                 && admission.nodes.iter().all(|&node| cluster.is_available(NodeId(node)))

@@ -81,6 +81,17 @@ fn topologies(queues: &Queues) -> Vec<Vec<&str>> {
     keys.map(|keys| keys.filter(|key| *key != HOSTNAME).collect()).collect()
 }
 
+/// The lowest level above the nodes, if Kueue has just one Topology and every flavor uses it. A job that asks for a level that its
+/// flavor lacks is never admitted.
+pub(super) fn rack_label(queues: &Queues) -> Option<Arc<str>> {
+    let mut flavors = queues.objects.iter().filter(|object| object["kind"] == "ResourceFlavor");
+    let [levels] = &topologies(queues)[..] else { return None };
+    levels
+        .last()
+        .filter(|_| flavors.all(|flavor| flavor["spec"]["topologyName"].is_string()))
+        .map(|key| (*key).into())
+}
+
 /// The values that Kueue's flavors expect of each node label.
 fn flavor_labels(queues: &Queues) -> BTreeMap<&str, BTreeSet<&str>> {
     let flavors = queues.objects.iter().filter(|object| object["kind"] == "ResourceFlavor");

@@ -1,0 +1,65 @@
+//! Results per team, as text and as JSON.
+
+use serde::Serialize;
+use switchyard_experiment::teams::{TeamResult, TeamTable};
+use switchyard_experiment::text::aligned;
+use switchyard_experiment::trial::Trial;
+use switchyard_model::JobId;
+
+use super::WIDTH;
+
+/// What a run adds to the JSON output if any policy has queues.
+#[derive(Serialize)]
+pub(crate) struct Json<'a> {
+    teams: &'a [TeamResult],
+    unmodeled_settings: &'a [String],
+    eviction_loops: Vec<Loop<'a>>,
+}
+
+#[derive(Serialize)]
+struct Loop<'a> {
+    at_s: f64,
+    jobs: &'a [JobId],
+}
+
+impl<'a> Json<'a> {
+    pub(crate) fn of(trial: &'a Trial) -> Option<Json<'a>> {
+        let loops = trial.queue_notes.eviction_loops.iter();
+        (!trial.teams.is_empty()).then(|| Json {
+            teams: &trial.teams,
+            unmodeled_settings: &trial.queue_notes.unmodeled,
+            eviction_loops: loops
+                .map(|found| Loop { at_s: found.at.as_secs_f64(), jobs: &found.jobs })
+                .collect(),
+        })
+    }
+}
+
+/// A table with the names on the left. Columns that don't fit continue in another block below.
+pub(crate) fn table(table: &TeamTable) -> String {
+    let width = |column: usize| {
+        table
+            .rows
+            .iter()
+            .filter_map(|row| row.get(column))
+            .map(|cell| cell.chars().count())
+            .max()
+            .unwrap_or(0)
+    };
+    let mut blocks: Vec<Vec<usize>> = Vec::new();
+    for column in 1..table.rows.first().map_or(0, Vec::len) {
+        match blocks.last_mut() {
+            Some(block)
+                if block.iter().map(|&known| width(known) + 2).sum::<usize>() + width(column) <= WIDTH =>
+            {
+                block.push(column);
+            }
+            _ => blocks.push(vec![0, column]),
+        }
+    }
+    let text = |block: &Vec<usize>| {
+        let cells = |row: &Vec<String>| block.iter().filter_map(|&column| row.get(column).cloned()).collect();
+        aligned(&table.rows.iter().map(cells).collect::<Vec<_>>())
+    };
+    blocks.iter().map(text).collect::<Vec<_>>().join("\n\n")
+}

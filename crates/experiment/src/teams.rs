@@ -1,0 +1,227 @@
+//! What each team got under Kueue, Volcano or KAI, or under a policy that is compared with them. A team is an account.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde::Serialize;
+use switchyard_model::{Job, JobId, Outcome};
+use switchyard_scheduler::Run;
+
+use crate::comparison::{Comparison, NOTHING};
+use crate::figure::FigureUnit;
+use crate::text::grouped;
+use crate::trial::Trial;
+use crate::what_if::words::amount;
+
+/// A table shows at most this many teams.
+const MAX_TEAMS: usize = 50;
+
+/// One team in one run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct TeamResult {
+    pub team: Arc<str>,
+    /// The jobs that started.
+    pub jobs: usize,
+    pub never_started: usize,
+    /// `None` if no job started.
+    pub mean_wait_s: Option<f64>,
+    pub preemptions: usize,
+    pub lost_gpu_h: f64,
+}
+
+impl TeamResult {
+    /// All teams, by name. Waits are taken from `waits`, and `lost` has the GPU-hours that preemptions cost each job.
+    pub(crate) fn all(jobs: &[Job], run: &Run, waits: &Run, lost: &BTreeMap<JobId, f64>) -> Vec<TeamResult> {
+        let mut last_waits = BTreeMap::new();
+        last_waits.extend(waits.spans.iter().map(|span| (span.job, span.start.since(span.submit))));
+        let mut preemptions: BTreeMap<JobId, usize> = BTreeMap::new();
+        for span in run.spans.iter().filter(|span| span.outcome == Outcome::Preempted) {
+            *preemptions.entry(span.job).or_default() += 1;
+        }
+        let mut teams: BTreeMap<&Arc<str>, (TeamResult, f64)> = BTreeMap::new();
+        for spec in jobs.iter().map(|job| &job.spec) {
+            let (team, waited_secs) = teams.entry(&spec.account).or_default();
+            match last_waits.get(&spec.id) {
+                Some(wait) => (team.jobs, *waited_secs) = (team.jobs + 1, *waited_secs + wait.as_secs_f64()),
+                None => team.never_started += 1,
+            }
+            team.preemptions += preemptions.get(&spec.id).unwrap_or(&0);
+            team.lost_gpu_h += lost.get(&spec.id).unwrap_or(&0.0);
+        }
+        let finish = |(name, (team, waited_secs)): (&Arc<str>, (TeamResult, f64))| TeamResult {
+            team: Arc::clone(name),
+            mean_wait_s: (team.jobs > 0).then(|| waited_secs / team.jobs as f64),
+            ..team
+        };
+        teams.into_iter().map(finish).collect()
+    }
+}
+
+/// What is reported for each team.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TeamMetric {
+    Wait,
+    Preemptions,
+    Lost,
+}
+
+impl TeamMetric {
+    pub const ALL: [TeamMetric; 3] = [TeamMetric::Wait, TeamMetric::Preemptions, TeamMetric::Lost];
+
+    /// Its key in JSON and CSV.
+    pub const fn key(self) -> &'static str {
+        match self {
+            TeamMetric::Wait => "mean_wait_s",
+            TeamMetric::Preemptions => "preemptions",
+            TeamMetric::Lost => "lost_gpu_h",
+        }
+    }
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            TeamMetric::Wait => "mean wait",
+            TeamMetric::Preemptions => "preemptions",
+            TeamMetric::Lost => "lost GPU-hours",
+        }
+    }
+
+    pub const fn definition(self) -> &'static str {
+        match self {
+            TeamMetric::Wait => {
+                "The mean time from a job's submission to its last start, over the team's jobs that started."
+            }
+            TeamMetric::Preemptions => "How often one of the team's running jobs was evicted.",
+            TeamMetric::Lost => "The GPU-hours of work that the team's evicted jobs had not saved.",
+        }
+    }
+
+    /// Its value for a team in one run, if the team has one.
+    pub fn of(self, teams: &[TeamResult], name: &str) -> Option<f64> {
+        let team = &teams[teams.binary_search_by(|team| (*team.team).cmp(name)).ok()?];
+        match self {
+            TeamMetric::Wait => team.mean_wait_s,
+            TeamMetric::Preemptions => Some(team.preemptions as f64),
+            TeamMetric::Lost => Some(team.lost_gpu_h),
+        }
+    }
+
+    /// The mean over the runs in which the team has a value.
+    pub fn mean(self, runs: &[&[TeamResult]], name: &str) -> Option<f64> {
+        let values: Vec<f64> = runs.iter().filter_map(|teams| self.of(teams, name)).collect();
+        (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
+    }
+
+    /// A heading, and these values as text in the unit that the heading names.
+    fn cells(self, values: &[Option<f64>]) -> (String, Vec<String>) {
+        let unit = FigureUnit::Seconds.for_people(values.iter().flatten().copied().fold(0.0, f64::max));
+        let text = |value: f64| if self == TeamMetric::Wait { unit.shown(value) } else { amount(value) };
+        let heading = if self == TeamMetric::Wait {
+            format!("{}{}", self.name(), unit.head())
+        } else {
+            self.name().to_owned()
+        };
+        (heading, values.iter().map(|value| value.map_or(NOTHING.to_owned(), text)).collect())
+    }
+}
+
+/// The teams of all these runs, with the most jobs first.
+pub fn names<'a>(runs: &[&'a [TeamResult]]) -> Vec<&'a str> {
+    let mut jobs: BTreeMap<&str, usize> = BTreeMap::new();
+    for team in runs.iter().copied().flatten() {
+        *jobs.entry(&team.team).or_default() += team.jobs + team.never_started;
+    }
+    let mut names: Vec<&str> = jobs.keys().copied().collect();
+    names.sort_by_key(|name| std::cmp::Reverse(jobs[name]));
+    names
+}
+
+/// A team's name in a table.
+pub const fn label(name: &str) -> &str {
+    if name.is_empty() { "(none)" } else { name }
+}
+
+/// Text in rows and columns, with a row for each team.
+#[derive(Debug)]
+pub struct TeamTable {
+    pub title: String,
+    pub about: String,
+    /// The headings come first.
+    pub rows: Vec<Vec<String>>,
+}
+
+impl TeamTable {
+    /// `columns` has a heading and a cell for each of the first [`MAX_TEAMS`] names.
+    fn new(
+        title: String,
+        about: String,
+        corner: &str,
+        names: &[&str],
+        columns: &[(String, Vec<String>)],
+    ) -> TeamTable {
+        let row = |first: &str, cell: &dyn Fn(&(String, Vec<String>)) -> &String| {
+            std::iter::once(first.to_owned()).chain(columns.iter().map(cell).cloned()).collect()
+        };
+        let mut rows = vec![row(corner, &|column| &column.0)];
+        for (index, name) in names.iter().take(MAX_TEAMS).enumerate() {
+            rows.push(row(label(name), &|column| &column.1[index]));
+        }
+        if names.len() > MAX_TEAMS {
+            rows.push(vec![format!("and {} more", grouped((names.len() - MAX_TEAMS) as u64))]);
+        }
+        TeamTable { title, about, rows }
+    }
+
+    /// All metrics of one policy, as means over its runs. `None` if those have no teams.
+    pub fn of_policy(runs: &[&[TeamResult]]) -> Option<TeamTable> {
+        let names = Some(names(runs)).filter(|names| !names.is_empty())?;
+        let shown = &names[..names.len().min(MAX_TEAMS)];
+        let column = |metric: TeamMetric| {
+            metric.cells(&shown.iter().map(|name| metric.mean(runs, name)).collect::<Vec<_>>())
+        };
+        let jobs = |name: &&str| {
+            let own = runs.iter().copied().flatten().filter(|team| *team.team == **name);
+            amount(own.map(|team| team.jobs).sum::<usize>() as f64 / runs.len() as f64)
+        };
+        let mut columns = vec![("jobs".to_owned(), shown.iter().map(jobs).collect())];
+        columns.extend(TeamMetric::ALL.map(column));
+        let about = TeamMetric::ALL.map(TeamMetric::definition).join(" ");
+        Some(TeamTable::new("Teams".to_owned(), about, "team", &names, &columns))
+    }
+
+    /// A table for each metric with a column for each policy, which `titles` names. Metrics that are all zero are left out.
+    pub fn of_comparison(comparison: &Comparison<'_>, titles: &[String]) -> Vec<TeamTable> {
+        fn teams(trials: &[Trial]) -> Vec<&[TeamResult]> {
+            trials.iter().map(|trial| &trial.teams[..]).collect()
+        }
+        let policies: Vec<Vec<&[TeamResult]>> =
+            comparison.trials.iter().map(|trials| teams(trials)).collect();
+        if let [only] = &policies[..] {
+            return TeamTable::of_policy(only).into_iter().collect();
+        }
+        let names = names(&policies.concat());
+        let shown = &names[..names.len().min(MAX_TEAMS)];
+        let table = |metric: TeamMetric| {
+            let values =
+                policies.iter().flat_map(|runs| shown.iter().map(move |name| metric.mean(runs, name)));
+            let values: Vec<Option<f64>> = values.collect();
+            values.iter().flatten().find(|value| metric == TeamMetric::Wait || **value > 0.0)?;
+            let (corner, cells) = metric.cells(&values);
+            let columns: Vec<_> =
+                titles.iter().cloned().zip(cells.chunks(shown.len()).map(<[_]>::to_vec)).collect();
+            let several = if comparison.design.replicates.len() > 1 {
+                " Values are means over the workloads."
+            } else {
+                ""
+            };
+            let title = format!("{} by team", crate::text::capital(metric.name()));
+            Some(TeamTable::new(
+                title,
+                format!("{}{several}", metric.definition()),
+                &corner,
+                &names,
+                &columns,
+            ))
+        };
+        TeamMetric::ALL.into_iter().filter_map(table).collect()
+    }
+}
