@@ -26,6 +26,7 @@ interface Window {
     mayStart(): boolean;
     pickFile(): void;
     pickFolder(): void;
+    progress: typeof import('./shell/progress.mjs');
     save: typeof import('./shell/save.mjs');
     showControls(json: string): void;
     stored: typeof import('./shell/stored.mjs');

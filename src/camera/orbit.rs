@@ -114,7 +114,7 @@ impl Orbit {
     pub(crate) fn is_zoomed(&self) -> bool {
         let is_close_up = |fitted: Fitted| match fitted.shot {
             Shot::Cluster => false,
-            Shot::ControlPlane | Shot::Node(_) | Shot::Network(_) => true,
+            Shot::ControlPlane | Shot::Racks(..) | Shot::Node(_) | Shot::Network(_) => true,
             Shot::Rack(_) => fitted.racks > RACKS_IN_FIRST_ROW,
         };
         !self.at_home || self.framed.is_some() || self.fitted.is_some_and(is_close_up)
@@ -219,7 +219,8 @@ fn steer(
     let shot = match (hardware.open_node(), &hardware.network) {
         (Some(node), _) => Shot::Node(node),
         (None, Some(network)) => Shot::Network(network.job),
-        _ if reduced.0 => Shot::Cluster,
+        // A lab that frames racks depends on them being large, so it gets its shot without the glide.
+        _ if reduced.0 && !matches!(captions.shown().focus.shot, Shot::Racks(..)) => Shot::Cluster,
         _ => captions.shown().focus.shot,
     };
     // Opening or closing a node takes the camera along, wherever the visitor had put it.
@@ -246,6 +247,7 @@ fn steer(
             Shot::Cluster => home::home(&scene.0, size, canvas.y),
             Shot::ControlPlane => home::control_plane(&scene.0, size, canvas.y),
             Shot::Rack(rack) => home::rack_and_queue(&scene.0, rack, size, canvas.y),
+            Shot::Racks(first, last) => home::racks(&scene.0, first, last, size, canvas.y),
             Shot::Node(_) => match Drawer::open(&scene.0) {
                 Some(drawer) => home::open_node(&drawer, size, canvas.y),
                 None => home::home(&scene.0, size, canvas.y),
@@ -272,7 +274,10 @@ fn steer(
         match request {
             LookAt::Linked(camera) => orbit.take_link(*camera),
             LookAt::Home => {
-                orbit.send(home::home(&scene.0, size, canvas.y));
+                orbit.send(match shot {
+                    Shot::Racks(first, last) => home::racks(&scene.0, first, last, size, canvas.y),
+                    _ => home::home(&scene.0, size, canvas.y),
+                });
                 (orbit.at_home, orbit.framed) = (true, None);
                 orbit.fitted = Some(fitted);
             }

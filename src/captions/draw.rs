@@ -8,7 +8,7 @@ use switchyard_panels::{
     Annotations, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_callouts,
     paint_labels,
 };
-use switchyard_view::captions::{Anchor, Shot, anchor_bounds};
+use switchyard_view::captions::{Anchor, Note, Shot, anchor_bounds};
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::labels::{Label, labels, overview_labels};
 use switchyard_view::layout::pick::Bounds;
@@ -31,6 +31,8 @@ pub(crate) struct Drawn {
     pub(crate) band: Option<egui::Rect>,
     pub(crate) breadcrumb: Option<egui::Rect>,
     notes: Vec<(String, egui::Rect)>,
+    /// What the caption points at, by its label, and where that is if it exists.
+    subjects: Vec<(String, egui::Rect)>,
     labels: Vec<(String, egui::Rect)>,
 }
 
@@ -59,6 +61,8 @@ fn draw(
         arrows: focus.arrows.iter().filter_map(arrow).collect(),
         subjects: spotlight.boxes.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
     };
+    let subject = |note: &Note| (note.text.clone(), seen(note.anchor).unwrap_or(egui::Rect::ZERO));
+    drawn.subjects = focus.notes.iter().map(subject).collect();
     drawn.notes = paint_annotations(&painter, free, &annotations);
     // The parts of a node are named once they have arrived.
     let is_sliding = scene.0.hardware.open.is_some() && !sliding.is_out();
@@ -75,6 +79,11 @@ fn draw(
         paint_callouts(&painter, (free, &obstacles), &callouts, &mut drawn.notes);
     }
 
+    // Beside a diagram, the scene is too small for names.
+    if labs.view().is_some_and(|lab| lab.diagram.is_some()) {
+        drawn.labels.clear();
+        return Ok(());
+    }
     // Racks and queue positions are named only for those who are reading about them, and only where there is room.
     let (is_election, in_lab) = (focus.shot == Shot::ControlPlane, labs.view().is_some());
     let is_roomy = free.height() >= ROOMY;
@@ -148,6 +157,7 @@ fn publish(
             "title": caption.title,
             "body": caption.body,
             "notes": drawn.notes.iter().map(note).collect::<Vec<_>>(),
+            "subjects": drawn.subjects.iter().map(note).collect::<Vec<_>>(),
             "labels": drawn.labels.iter().map(|(text, _)| text).collect::<Vec<_>>(),
             "placed_labels": drawn.labels.iter().map(note).collect::<Vec<_>>(),
             "dimmed": !caption.focus.lit.is_empty() && !spotlight.boxes.is_empty(),

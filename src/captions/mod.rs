@@ -10,7 +10,7 @@ use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
 use switchyard_view::announce;
 use switchyard_view::captions::{
-    Caption, Context, Cost, Focus, Narrator, Offer, Reader, Topic, headline, inside_node, ringed, story,
+    Caption, Context, Cost, Focus, Narrator, Offer, Reader, Shot, Topic, headline, inside_node, ringed, story,
 };
 use switchyard_view::embed::Controls;
 
@@ -230,5 +230,6 @@ fn consequences(simulation: &Simulation, baseline: &Baseline) -> Option<Caption>
 
 /// While a step plays, the whole scene is worth watching, so nothing is dimmed.
 fn lab_step(lab: &LabView, playing: bool) -> Caption {
-    Caption { focus: Focus::of_pointers(&lab.pointers, !playing), ..Caption::of_lab(lab) }
+    let shot = lab.frame.map_or(Shot::Cluster, |(first, last)| Shot::Racks(first, last));
+    Caption { focus: Focus { shot, ..Focus::of_pointers(&lab.pointers, !playing) }, ..Caption::of_lab(lab) }
 }

@@ -1,6 +1,7 @@
 //! Plays labs and incidents: fetches their files, and has the driver do what their sessions ask for.
 
 pub(crate) mod fetch;
+mod shell;
 
 use std::sync::Arc;
 
@@ -10,10 +11,10 @@ use serde_json::json;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::sizes::FIRST_MOMENT;
 use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticket};
-use switchyard_lessons::lab::{Effect, Lab, LabList, LabView, Session};
+use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session};
 use switchyard_link::Base;
 use switchyard_model::SimTime;
-use switchyard_panels::lab::list_ui;
+use switchyard_panels::lab::{LearnView, learn_ui};
 use switchyard_run::input_file::InputFile;
 use switchyard_run::run_source::RunSource;
 use switchyard_view::announce::Topic;
@@ -29,6 +30,7 @@ use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 
 const LIST: &str = "labs/index.json";
+const GLOSSARY: &str = "labs/glossary.json";
 
 /// A dropped file that is meant as a lab or an incident.
 #[derive(Message)]
@@ -43,6 +45,7 @@ pub(crate) struct Labs {
     pub(crate) incidents: Library,
     view: Option<LabView>,
     list: LabList,
+    glossary: Glossary,
     shows_list: bool,
     /// The name of the lab that is being fetched.
     wanted: Option<String>,
@@ -129,8 +132,12 @@ impl Labs {
 
     fn show_list(&mut self) {
         (self.shows_list, self.problem, self.is_problem_told) = (true, None, false);
+        self.list.set_done(&shell::finished_labs());
         if self.list.0.is_empty() {
             fetch::request(LIST.to_owned());
+        }
+        if self.glossary.0.is_empty() {
+            fetch::request(GLOSSARY.to_owned());
         }
     }
 
@@ -163,6 +170,12 @@ impl Labs {
             match bytes.and_then(|bytes| LabList::read(&bytes)) {
                 Ok(list) => self.list = list,
                 Err(problem) => drop(self.problem.get_or_insert(format!("{LIST}: {problem}."))),
+            }
+            self.list.set_done(&shell::finished_labs());
+        } else if path == GLOSSARY {
+            match bytes.and_then(|bytes| Glossary::read(&bytes)) {
+                Ok(glossary) => self.glossary = glossary,
+                Err(problem) => drop(self.problem.get_or_insert(format!("{GLOSSARY}: {problem}."))),
             }
         } else if let Some(name) =
             self.wanted.take_if(|name| LabList::path_of(name).is_ok_and(|own| own == path))
@@ -237,6 +250,18 @@ fn take_input(
                 (labs.shows_list, labs.wanted) = (false, None);
             }
             (Intent::Lab(LabIntent::Open(name)), _) => labs.open(name),
+            (Intent::Lab(LabIntent::ResetProgress), _) => {
+                shell::reset_progress();
+                labs.list.set_done("");
+            }
+            (Intent::Lab(LabIntent::Read(number)), _) => {
+                if let Some((_, address)) = labs.view.as_ref().and_then(|view| view.reading.get(*number)) {
+                    shell::open(address, "_blank", "noopener,noreferrer");
+                }
+            }
+            (Intent::Enter(line), None) if let Some((investigation, _)) = &mut labs.investigation => {
+                investigation.note_entered(line);
+            }
             (Intent::Lab(LabIntent::Incident), _) => {
                 labs.shows_list = false;
                 open_incident(&mut opener, labs.incidents.unplayed(fresh_number()));
@@ -329,6 +354,13 @@ fn show(
     let view = current.as_ref().map(|current| {
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
         list.place(&current.name, wanted.is_some(), &mut view);
+        // The position may only be known after the last step has begun, when a link leads there.
+        let is_finished = |view: &LabView| view.is_last && view.position.is_some();
+        if is_finished(&view)
+            && !shown.as_ref().is_some_and(|old| is_finished(old) && old.title == view.title)
+        {
+            shell::finish_lab(&current.name);
+        }
         view
     });
     let view = view.or_else(|| Some(investigation.as_ref()?.0.view(simulation.world(), incidents)));
@@ -360,7 +392,13 @@ fn draw_list(
 ) -> Result {
     if labs.shows_list && free.0.is_some() {
         let is_loading = labs.problem.is_none() && (labs.wanted.is_some() || labs.list.0.is_empty());
-        list_ui(contexts.ctx_mut()?, &labs.list, is_loading, labs.problem.as_deref(), &mut intents.0);
+        let view = LearnView {
+            list: &labs.list,
+            glossary: &labs.glossary,
+            is_loading,
+            problem: labs.problem.as_deref(),
+        };
+        learn_ui(contexts.ctx_mut()?, view, &mut intents.0);
     }
     Ok(())
 }

@@ -11,6 +11,7 @@ use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
 use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
+use switchyard_view::diagram::DiagramView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::{LegendView, marks_of};
@@ -123,6 +124,7 @@ pub(super) fn refresh(
                 has_manual: crate::link::has_manual(),
                 tape: TapeView::of(&simulation.time),
                 lab: None,
+                diagram: None,
                 form: page.0.form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
                 legend: LegendView {
                     marks: marks_of(&scene.0),
@@ -179,6 +181,9 @@ pub(super) fn refresh(
     if view.lab.as_ref() != labs.view() {
         view.lab = labs.view().cloned();
     }
+    let diagram = labs.view().and_then(|lab| lab.diagram.as_ref());
+    view.diagram =
+        diagram.map(|diagram| DiagramView::of(diagram, world, simulation.scene_builder.accounts()));
     if let Some(TabView::Compare(compare)) = &mut view.tab {
         *compare = comparison.view();
     }

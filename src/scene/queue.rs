@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use bevy::prelude::*;
 use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
-use switchyard_view::layout::lane::{Block, lane_blocks, lane_pose};
+use switchyard_view::layout::lane::{Block, lane_blocks, lane_pose, unsubmitted_blocks};
 use switchyard_view::layout::measures::SLICE;
 use switchyard_view::scene_state::Waiting;
 
@@ -42,6 +42,7 @@ impl LanePlaces {
 struct View {
     zone: Zone,
     drawn: Option<(Vec<Waiting>, Option<JobId>)>,
+    unsubmitted: Vec<Block>,
 }
 
 fn draw(
@@ -62,7 +63,8 @@ fn draw(
     let blocks = lane_blocks(queue);
     let settled =
         blocks.iter().all(|block| places.of(block.job).is_some_and(|at| (at - block.along).abs() < 1e-4));
-    if same && settled && !ringed.is_changed() {
+    let unsubmitted = unsubmitted_blocks(&scene.0);
+    if same && settled && unsubmitted == view.unsubmitted && !ringed.is_changed() {
         return;
     }
     let seconds = if reduced.0 || view.drawn.is_none() { f32::INFINITY } else { time.delta_secs().min(0.1) };
@@ -86,6 +88,13 @@ fn draw(
             draw_list.outline(&frame, block.size + margin, Pen::new(MaterialId::Reserved(block.colour), 2.0));
         }
     }
+    for block in &unsubmitted {
+        let (frame, material) = (Frame::from(block.pose()), MaterialId::Block(block.colour));
+        draw_list.ghost(&frame, block.size, material, 0.45);
+        draw_list.outline(&frame, block.size, Pen::new(MaterialId::Reserved(block.colour), 2.0).dashed(0.08));
+        draw_ring(&mut draw_list, &frame, block);
+    }
+    view.unsubmitted = unsubmitted;
     places.0 = now;
     picture.print(&mut view.zone, &draw_list);
     view.drawn = Some((queue.clone(), lifted));

@@ -112,8 +112,8 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   await visited.until('time passes', (state) => state.playing);
   await activate(visited, 'button', 'Learn');
   assert.equal(await focused(visited), 'dialog Learn');
-  await activate(visited, 'button', /^1\./);
-  await visited.untilText(/Lab 1/);
+  await activate(visited, 'button', 'Start the lab');
+  await visited.untilText(/Lab \d/);
   assert.equal(await focused(visited), 'region What is happening');
   assertNoErrors(visited);
 });

@@ -61,6 +61,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.press('Database: Processes');
   await visited.untilText(/Dsl +mariadbd/);
   await visited.untilText(/D is waiting for a disk/);
+  await visited.locate('Database: Processes (used)');
   await visited.act({ seek: { secs: 300 } });
   await visited.untilText(/hasn't been reported yet/, 'Lab');
   await visited.act({ enter: 'sbatch --wrap hostname' });
@@ -74,12 +75,24 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.untilText(/you were close: it was the shared storage/, CAPTION);
   await visited.untilText(/Your answer: Database.+0\.45.+0\.21.+0\.25/s, 'Lab');
   await visited.press('Show what happened');
-  for (const step of ['hop-0', 'hop-1', 'hop-2', 'distractors']) {
+  for (const step of ['hop-0', 'hop-1', 'hop-2']) {
     await reach(visited, step);
     await visited.press('Next', 'Actions');
   }
   await visited.untilText(/\| Commit /);
   assert.doesNotMatch(await visited.text(), /storage:\/mysql/, 'the df that hung is not answered by the replay');
+  await reach(visited, 'distractors');
+  await visited.press('Next', 'Actions');
+  await reach(visited, 'repair');
+  await visited.press('Restart slurmdbd');
+  await visited.untilText(/No, sacct still hangs/, CAPTION);
+  await visited.untilText(/waiting; press Enter/);
+  await visited.press('Try another repair');
+  await reach(visited, 'repair');
+  await visited.press('Restore the storage server');
+  await visited.untilText(/Yes, sacct responds again/, CAPTION);
+  await visited.untilText(/COMPLETED/);
+  await visited.press('Finish');
   assert.equal(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), `v=1&incident=${number}`);
   await visited.press('Another incident');
   const next = await reach(visited, 'look');
@@ -92,7 +105,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
 test("the list begins one; the manual's file plays when it is dropped, and its mistakes are told", async (t) => {
   const visited = await visitReady(t);
   await visited.press('Learn');
-  await visited.press(/^What broke/);
+  await visited.press('Diagnose an incident');
   await reach(visited, 'look');
   const example = (await readFile(new URL('../../docs/incidents.md', import.meta.url), 'utf8')).split('```json\n')[1].split('```')[0];
   await visited.dropBytes('mine.json', example.replace('"credit": 1', '"credit": 0.5'));

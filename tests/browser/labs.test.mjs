@@ -1,33 +1,84 @@
-// Each lab from the list to its end, by clicks and keys, with guesses that don't come true.
+// Every lab from start to end, Learn, and visitors who don't follow the steps.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { useBrowser } from './harness/browser.mjs';
-import { CAPTION, reach, WAYS } from './harness/labs.mjs';
+import { PHONE, useBrowser } from './harness/browser.mjs';
+import { LABS, playLab, visitQuickly } from './harness/course.mjs';
+import { CAPTION, reach } from './harness/labs.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-test('all labs, one after the other', async (t) => {
-  const visited = await visitReady(t);
+for (const [device, settings] of Object.entries({ desktop: {}, phone: { ...PHONE, deviceScaleFactor: 1 } })) {
+  test(`every lab on a ${device}, with the subject of each step in view`, async (t) => {
+    const visited = await visitQuickly(t, { settings });
+    const problems = [];
+    for (const { name } of LABS) problems.push(...(await playLab(visited, name, { opposite: device === 'phone' })));
+    assert.deepEqual(problems, []);
+    await visited.press('All labs');
+    await visited.untilText(/You've finished every lab/);
+    assertNoErrors(visited);
+  });
+}
+
+test('Learn suggests where to start, remembers finished labs, and has a glossary', async (t) => {
+  // With settings, the tab has its own storage.
+  const visited = await visitReady(t, { settings: {} });
   await visited.press('Learn');
-  await visited.press(/^1\. Backfill/);
-  for (const [name, moves] of Object.entries(WAYS)) {
-    for (const [step, control, says, region = 'Lab'] of moves) {
-      await reach(visited, name, step);
-      if (says) await visited.untilText(says, region);
-      await (control.length === 1 ? visited.key(control) : visited.press(control));
-    }
+  await visited.untilText(/Start here\sBackfill/);
+  await visited.press('Glossary');
+  await visited.untilText(/Backfill, Starting a job ahead of its turn/);
+  await visited.press('Backfill');
+  await reach(visited, 'backfill', 'look');
+
+  await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig&step=answer'));
+  await reach(visited, 'mig', 'answer');
+  await visited.page.evaluate(() => {
+    window.open = (address) => {
+      document.body.dataset.opened = String(address);
+      return null;
+    };
+  });
+  await visited.press("NVIDIA's MIG user guide");
+  assert.match((await visited.page.locator('body').getAttribute('data-opened')) ?? '', /^https:\/\/docs\.nvidia\.com\//);
+  await visited.press('Next lab');
+  await reach(visited, 'checkpoints', 'look');
+
+  await visited.page.reload();
+  await visited.ready();
+  await visited.press('Learn');
+  await visited.untilText(/Up next\sBackfill.+MIG \(done\).+1 of \d+ labs done/s);
+  await visited.press('Reset progress');
+  await visited.untilText(/Start here.+0 of \d+ labs done/s);
+  assertNoErrors(visited);
+});
+
+test("job 7's time limit can be dragged, and changed with the keyboard", async (t) => {
+  const visited = await visitQuickly(t, { hash: 'v=1&lab=backfill&step=goal' });
+  await reach(visited, 'backfill', 'goal');
+  const [x, y] = await visited.locate('Time limit of job 7');
+  const { mouse } = visited.page;
+  for (const move of [() => mouse.move(x + 300, y), () => mouse.down(), () => mouse.move(x + 150, y), () => mouse.move(x + 45, y), () => mouse.up()]) {
+    await move();
+    await visited.frames(2);
   }
-  assert.equal((await visited.text()).match(/ done\s/g)?.length, Object.keys(WAYS).length);
+  await visited.locate('Try 40 min');
+  const slider = visited.page.getByRole('slider', { name: 'Time limit of job 7' });
+  assert.match((await slider.getAttribute('aria-valuetext')) ?? '', /Could run until 01:05 and delay job 3/);
+  await slider.focus();
+  await visited.frames(4);
+  await visited.key('ArrowLeft');
+  await visited.locate('Try 35 min');
+  await visited.key('Enter');
+  await reach(visited, 'backfill', 'met');
   assertNoErrors(visited);
 });
 
 test('a visitor strays, goes back, acts early, starts again and leaves', async (t) => {
   const visited = await visitReady(t);
   await visited.key('g');
-  await visited.press(/^11\. Raft leader election/);
+  await visited.press(/^Raft leader election/);
   const first = await reach(visited, 'leader-lost', 'look');
   await visited.key('p');
   await visited.press('Return to the lab');

@@ -55,7 +55,7 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
   await visited.press('Earlier');
   await visited.until('the third step', (state) => state.lab?.step === 'act' && state.lab.ready);
   const link = await linkOf(visited);
-  assert.equal(link, 'v=1&lab=backfill&seed=5&step=act&path=n,a2&tab=gantt&lanes=job');
+  assert.equal(link, 'v=1&lab=backfill&seed=5&step=act&path=n,a2');
 
   const compared = 'v=1&lab=backfill&questions=0&t=60&paused=1&compare=easy,fcfs&compare_limits=exact&tab=compare';
   assert.equal((await openLink(visited, compared)).lab, null);

@@ -14,6 +14,7 @@ import * as loading from './loading.mjs';
 import * as messages from './messages.mjs';
 import { options } from './options.mjs';
 import { ignoreFalsePointerOut } from './pointer.mjs';
+import * as progress from './progress.mjs';
 import * as save from './save.mjs';
 import * as stored from './stored.mjs';
 import { hasWebGl2 } from './webgl.mjs';
@@ -25,7 +26,7 @@ function mayStart() {
   return !('failed' in document.documentElement.dataset);
 }
 
-window.switchyardShell = { fail, guest, link, loading, mayStart, messages, pickFile, pickFolder, save, showControls, stored, workers };
+window.switchyardShell = { fail, guest, link, loading, mayStart, messages, pickFile, pickFolder, progress, save, showControls, stored, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {

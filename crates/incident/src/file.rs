@@ -49,6 +49,8 @@ pub struct Incident {
     pub distractors: Vec<Distractor>,
     /// The actions that help; without it, actions are not scored.
     pub helpful: Option<Vec<Action>>,
+    /// What a visitor of the page can try after the diagnosis.
+    pub repairs: Option<Repairs>,
     pub lesson: String,
     #[serde(skip)]
     text: Arc<str>,
@@ -179,6 +181,35 @@ pub struct Distractor {
     pub why: String,
     /// Holds when the incident is reported.
     pub check: Check,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Repairs {
+    pub options: Vec<Repair>,
+    /// Holds [`Repairs::WAIT`] after a repair that works, and after no other.
+    pub check: Check,
+}
+
+impl Repairs {
+    /// Long enough for a node to reboot and for a health check to run.
+    pub const WAIT: SimDuration = SimDuration::from_secs(120);
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Repair {
+    pub text: String,
+    #[serde(default, rename = "do")]
+    pub commands: Vec<Command>,
+    /// Starts with "Yes" if the repair works, and with "No" otherwise.
+    pub reply: String,
+}
+
+impl Repair {
+    pub fn works(&self) -> bool {
+        self.reply.starts_with("Yes")
+    }
 }
 
 impl Incident {

@@ -2,7 +2,7 @@
 
 use switchyard_model::{SimDuration, SimTime};
 
-use crate::{Check, Component, Difficulty, Incident};
+use crate::{Check, Component, Difficulty, Incident, Repair};
 
 /// Naming a symptom, or nothing, is worth no more.
 const SYMPTOM_CREDIT: f64 = 0.2;
@@ -21,10 +21,10 @@ fn is_uuid(text: &str) -> bool {
 /// The first rule that is broken, with its remedy.
 #[rustfmt::skip]
 pub(crate) fn check(incident: &Incident) -> Result<(), String> {
-    let Incident { chain, scoring, distractors, verification, observe, reported, .. } = incident;
+    let Incident { chain, scoring, distractors, verification, observe, reported, repairs, .. } = incident;
     let (cause, credit) = (incident.cause(), |component| incident.credit(component));
     let evidence = chain.iter().flat_map(|hop| &hop.evidence);
-    let mut checks = evidence.chain(&incident.confirmed_by).chain(distractors.iter().map(|one| &one.check));
+    let mut checks = evidence.chain(&incident.confirmed_by).chain(distractors.iter().map(|one| &one.check)).chain(repairs.iter().map(|all| &all.check));
     let is_sound = |check: &Check| !is_blank(&check.run) && check.hangs == (check.shows.is_none() && check.lacks.is_none());
     let is_seen = |at: SimDuration| at.is_zero() || verification.observations.iter().any(|seen| seen.at == at);
     let is_name = (1..=32).contains(&incident.id.len()) && incident.id.bytes().all(|c| c.is_ascii_alphanumeric() || b"-_".contains(&c));
@@ -54,6 +54,7 @@ pub(crate) fn check(incident: &Incident) -> Result<(), String> {
         (chain.is_sorted_by(|one, next| credit(one.component) >= credit(next.component)), "scoring: credit can't increase along the chain"),
         (*reported == cause || credit(*reported) <= SYMPTOM_CREDIT, "scoring: the reported component can score at most 0.2 unless it is the cause"),
         (distractors.iter().all(|one| one.component != cause && !is_blank(&one.why)), "distractors: each one must have a \"why\", and none can be the cause"),
+        (repairs.iter().all(|all| all.options.iter().any(Repair::works)), "repairs: at least one option must have a reply that starts with \"Yes\""),
         (!verification.measured || chain.iter().all(|hop| is_seen(hop.at)), "verification: a measured incident must have an observation at the time of each hop"),
     ];
     rules.iter().find(|(is_kept, _)| !is_kept).map_or(Ok(()), |(_, problem)| Err((*problem).to_owned()))

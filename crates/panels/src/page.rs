@@ -14,6 +14,7 @@ use switchyard_run::import::Dialog;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::captions::Caption;
 use switchyard_view::cards::Cards;
+use switchyard_view::diagram::DiagramView;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::forms::FormView;
 use switchyard_view::inspector::InspectorView;
@@ -33,7 +34,7 @@ use crate::forms::Forms;
 use crate::header::{navigation_ui, navigation_width, paint_brand};
 use crate::help::help_ui;
 use crate::import::import_ui;
-use crate::lab::{has_many_buttons, has_worksheet, worksheet_ui};
+use crate::lab::{diagram_ui, has_many_buttons, has_worksheet, worksheet_ui};
 use crate::menu::menu_ui;
 use crate::metrics::metrics_ui;
 
@@ -56,6 +57,8 @@ pub struct PageView {
     pub tape: TapeView,
     /// The lab or incident that is being played.
     pub lab: Option<LabView>,
+    /// What the lab's step shows in place of the scene.
+    pub diagram: Option<DiagramView>,
     /// What the colors of jobs stand for.
     pub legend: LegendView,
     pub selected: Option<Thing>,
@@ -129,6 +132,7 @@ impl PageUi {
             lab: view.lab.is_some(),
             many_buttons: view.lab.as_ref().is_some_and(has_many_buttons),
             worksheet: worksheet.map(|_| self.worksheet.1),
+            diagram: view.diagram.is_some(),
             details: view.tab.is_some(),
             details_width: self.details_width,
         };
@@ -140,6 +144,11 @@ impl PageUi {
             area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(colors.backdrop), |ui| {
                 brand_ui(ui, view, &layout);
                 caption_ui(ui, caption, caption_room(band, &layout), out);
+            });
+        }
+        if let Some((diagram, place)) = view.diagram.as_ref().zip(layout.diagram) {
+            area(ctx, "diagram", place, Frame::new().fill(colors.backdrop), |ui| {
+                diagram_ui(ui, diagram, out);
             });
         }
         if let Some((lab, place)) = worksheet.zip(layout.worksheet) {
@@ -158,7 +167,7 @@ impl PageUi {
         let has_tools = view.tab.is_some() && layout.form == Form::Desktop && view.lab.is_none();
         let cards = CardPlaces::of(&view.cards, &mut free, &mut metrics);
         if let Some(place) = metrics {
-            let is_opaque = stage.is_zoomed || place.top() >= free.bottom();
+            let is_opaque = stage.is_zoomed || layout.diagram.is_some() || place.top() >= free.bottom();
             let fill =
                 colors.backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
             area(ctx, "metrics", place, Frame::new().fill(fill), |ui| metrics_ui(ui, &view.metrics));

@@ -24,6 +24,7 @@ const ONE_ROW: f32 = 600.0;
 const TALL: f32 = 740.0;
 const METRICS_WIDTH: f32 = 260.0;
 const WORKSHEET_WIDTH: f32 = 320.0;
+const SMALL_SCENE_HEIGHT: f32 = 220.0;
 
 /// The kinds of layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,6 +59,8 @@ pub(crate) struct Contents {
     pub many_buttons: bool,
     /// The height that the lab's tables and settings need, if it has any.
     pub worksheet: Option<f32>,
+    /// Whether the lab's step has a diagram.
+    pub diagram: bool,
     pub details: bool,
     pub details_width: f32,
 }
@@ -70,11 +73,12 @@ pub(crate) struct PanelLayout {
     pub caption: Option<Rect>,
     pub metrics: Option<Rect>,
     pub worksheet: Option<Rect>,
+    pub diagram: Option<Rect>,
     pub details: Option<Rect>,
     pub bar: Option<Rect>,
     /// The height of the actions, if they are above the playback controls instead of beside them.
     pub stacked_actions: Option<f32>,
-    /// What is left to the scene.
+    /// What is left to the scene. A diagram may cover it.
     pub free: Rect,
 }
 
@@ -122,6 +126,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         caption,
         metrics: None,
         worksheet: None,
+        diagram: None,
         details: None,
         bar,
         stacked_actions,
@@ -131,7 +136,10 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         form == Form::Desktop || form == Form::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
     if contents.details || contents.worksheet.is_some() {
         place_panels(&mut layout, contents, is_beside);
-    } else if contents.controls != Controls::None {
+    } else if contents.diagram && form == Form::Desktop {
+        // As wide as a worksheet, so that the diagram doesn't move from step to step.
+        layout.metrics = Some(take_right(&mut layout.free, WORKSHEET_WIDTH));
+    } else if contents.controls != Controls::None && !contents.diagram {
         let free = &mut layout.free;
         layout.metrics = Some(match form {
             Form::Desktop => take_right(free, METRICS_WIDTH),
@@ -142,6 +150,16 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
             Form::Phone if is_tall => take_bottom(free, 104.0),
             Form::Phone | Form::Compact => take_bottom(free, 46.0),
         });
+    }
+    if contents.diagram {
+        layout.diagram = Some(layout.free);
+        let column = layout.metrics.as_mut().or(layout.worksheet.as_mut());
+        // The scene moves to the top of the right column, unless the worksheet needs that room.
+        if let Some(column) = column.filter(|_| form == Form::Desktop && !contents.details)
+            && column.height() - SMALL_SCENE_HEIGHT >= contents.worksheet.unwrap_or(0.0)
+        {
+            layout.free = take_top(column, SMALL_SCENE_HEIGHT);
+        }
     }
     layout
 }
@@ -193,6 +211,7 @@ mod tests {
                 lab: false,
                 many_buttons: false,
                 worksheet: None,
+                diagram: false,
                 details: false,
                 details_width: DETAILS_WIDTH,
             }
@@ -226,13 +245,13 @@ mod tests {
     proptest! {
         #[test]
         fn no_panel_covers_the_scene_or_another(
-            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, many_buttons: bool, details: bool,
+            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, many_buttons: bool, details: bool, diagram: bool,
             worksheet in proptest::option::of(20.0f32..900.0), details_width in 0.0f32..5_000.0,
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
-            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, details, details_width };
+            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, details, details_width };
             let layout = places(page(width, height), contents);
-            let parts = [layout.caption, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free)];
+            let parts = [layout.caption, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();
             for (place, part) in parts.iter().enumerate() {
                 prop_assert!(part.width() > 0.0 && part.height() > 0.0, "{layout:?}");

@@ -44,11 +44,7 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
                 "Run commands such as squeue and sinfo against this cluster. Type help for a list. Press Tab to complete a command, or Esc to leave the terminal.",
             ));
         } else {
-            ui.add(
-                Label::new(RichText::new(view.transcript.trim_end()).font(font.clone()))
-                    .extend()
-                    .selectable(true),
-            );
+            transcript_ui(ui, view.transcript.trim_end(), &font, whole.width() - 10.0);
         }
     });
     ui.horizontal(|ui| {
@@ -60,6 +56,24 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
         let clicked = ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
         line_ui(ui, view, (font, clicked), out);
     });
+}
+
+/// Whether a line has columns, which wrapping would scramble. Log lines may pad their timestamps, and no more.
+fn is_tabular(line: &str) -> bool {
+    line.starts_with(['|', '+', ' '])
+        || line.match_indices("   ").any(|(at, _)| !line[..at].trim_end().ends_with('['))
+}
+
+/// Wraps long messages and log lines at `width`.
+fn transcript_ui(ui: &mut Ui, transcript: &str, font: &FontId, width: f32) {
+    let columns = (width / ui.fonts_mut(|fonts| fonts.glyph_width(font, 'm'))) as usize;
+    let wraps = |line: &str| line.len() > columns && !is_tabular(line);
+    let lines: Vec<&str> = transcript.lines().collect();
+    for chunk in lines.chunk_by(|a, b| wraps(a) == wraps(b)) {
+        let limit = if wraps(chunk[0]) { width } else { f32::INFINITY };
+        let text = ui.painter().layout(chunk.join("\n"), font.clone(), ui.visuals().text_color(), limit);
+        ui.add(Label::new(text).selectable(true));
+    }
 }
 
 fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), out: &mut Outbox) {

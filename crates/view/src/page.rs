@@ -75,6 +75,7 @@ impl PageState {
             Intent::OpenTab(Tab::Selected) => self.inspecting = true,
             Intent::OpenTab(tab) => (self.tab, self.open, self.inspecting) = (*tab, Some(true), false),
             Intent::ToggleDock => (self.open, self.inspecting) = (Some(self.open_tab().is_none()), false),
+            Intent::CloseDetails => (self.open, self.inspecting) = (self.open.map(|_| false), false),
             Intent::ShowNewCluster(show) => (self.new_cluster, self.policies) = (*show, false),
             Intent::OpenNode(node) => self.open_node = *node,
             Intent::Home => self.open_node = None,

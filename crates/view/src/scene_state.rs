@@ -48,6 +48,8 @@ pub struct SceneState {
     pub spines: Vec<f32>,
     /// The first pending jobs in priority order; the first of them stands at the signal.
     pub queue: Vec<Waiting>,
+    /// Jobs that the login host keeps trying to submit.
+    pub unsubmitted: Vec<Waiting>,
     /// For whom nodes are kept free, if for anyone.
     pub kept: Option<HeadReservation>,
     /// How many jobs are pending, also those that are not in `queue`.

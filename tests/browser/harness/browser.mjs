@@ -79,7 +79,7 @@ export async function newTab(t, settings, flags) {
   return context.newPage();
 }
 
-/** Tabs without settings share a context. The page stores only in sessionStorage, which each tab has for itself. */
+/** Tabs without settings share a context. Each has its own sessionStorage, but they share the list of finished labs. */
 async function openUsualContext() {
   const context = await newContext(await sharedBrowser());
   // An empty tab keeps the window open: a new window costs a second of processor time.

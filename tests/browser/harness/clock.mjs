@@ -77,3 +77,22 @@ export function allowSkippingTime() {
   Performance.prototype.now = () => now() + skipped;
   window.skipTime = (milliseconds) => { skipped += milliseconds; };
 }
+
+/** An init script: frames follow each other as fast as the processor allows, instead of 60 times a second. */
+export function unthrottleFrames() {
+  const { port1, port2 } = new MessageChannel();
+  /** @type {Map<number, FrameRequestCallback>} */
+  let waiting = new Map();
+  let next = 1;
+  port1.onmessage = () => {
+    const due = waiting;
+    waiting = new Map();
+    for (const callback of due.values()) callback(performance.now());
+  };
+  window.requestAnimationFrame = (callback) => {
+    if (waiting.size === 0) port2.postMessage(null);
+    waiting.set(next, callback);
+    return next++;
+  };
+  window.cancelAnimationFrame = (id) => waiting.delete(id);
+}

@@ -1,4 +1,4 @@
-// A way through each lab, with guesses that don't come true.
+// A way through each lab up to its closing question, mostly with predictions that don't come true.
 
 /** @import { Visit } from './visit.mjs' */
 
@@ -17,96 +17,96 @@ export const WAYS = {
     ['look', 'Next', /10 nodes are idle, yet 8 jobs are pending/, CAPTION], ['guess', 'Later'], ['act', 'b'],
     ['see', 'Next', /Your answer: Later\sNo, job 3 still starts.+Mean wait.+34 min.+130 min/s], ['goal', '10 min'],
     ['too-short', 'Try another limit', /job 7 timed out/, CAPTION], ['goal', '30 min'], ['met', 'Next', /00:25/],
-    ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Next lab', /switchyard compare/],
+    ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Test yourself', /switchyard compare/],
   ],
   'time-limits': [
     ['look', 'Next'], ['guess', 'Shorten it'], ['act', 'Make all limits exact'], ['gap', 'Next'],
-    ['see', 'Next', /103 min.+ 7 min/], ['because', 'Next'], ['story', 'Next'], ['real-log', 'Next'], ['why', 'Next lab'],
+    ['see', 'Next', /103 min.+ 7 min/], ['because', 'Next'], ['story', 'Next'], ['real-log', 'Next'], ['why', 'Test yourself'],
   ],
   priorities: [
     ['look', 'Next'], ['guess', 'It goes up'], ['act', 'Favor small jobs'], ['see', 'Next', /77 min.+173 min/],
-    ['goal', 'Size: small', /Not met/], ['goal', 'Next', /4.5 h.+7.8 h/], ['why', 'Next lab'],
+    ['goal', 'Size: small', /Not met/], ['goal', 'Next', /4.5 h.+7.8 h/], ['why', 'Test yourself'],
   ],
   'fair-share': [
     ['look', 'Next'], ['guess', 'Two from each team'], ['act', 'Turn on fair share'], ['places', 'Next', /Your answer: Two from each team\sNo/],
-    ['see', 'Next', /30 min.+150 min/], ['why', 'Next lab'],
+    ['see', 'Next', /30 min.+150 min/], ['why', 'Test yourself'],
   ],
   'inside-a-node': [
     ['look', 'Next'], ['guess', 'About 10% slower'], ['compare', 'Next', /27 GB\/s/], ['guess-again', 'It slows down'],
-    ['act', 'Fail NVSwitch 2'], ['see', 'Next', /Job 1 aborted/, CAPTION], ['why', 'Next lab'],
+    ['act', 'Fail NVSwitch 2'], ['see', 'Next', /Job 1 aborted/, CAPTION], ['why', 'Test yourself'],
   ],
   placement: [
     ['look', 'Next'], ['guess', 'Just as fast'], ['act', 'Submit both'], ['see', 'Next', /63% longer/, CAPTION],
-    ['damage', 'Slow down one NIC'], ['slowed', 'Measure pairs of nodes'], ['found', 'Next'], ['why', 'Next lab'],
+    ['damage', 'Slow down one NIC'], ['slowed', 'Measure pairs of nodes'], ['found', 'Next'], ['why', 'Test yourself'],
   ],
   'start-now-or-run-fast': [
     ['look', 'Next'], ['guess', 'Splitting finishes first'], ['act', 'Submit with --segment=8'],
-    ['started', 'Next', /49% longer/, CAPTION], ['see', 'Next', /still finished first/, CAPTION], ['why', 'Next lab'],
+    ['started', 'Next', /49% longer/, CAPTION], ['see', 'Next', /still finished first/, CAPTION], ['why', 'Test yourself'],
   ],
   mig: [
     ['look', 'Next'], ['guess', 'It fits exactly'], ['see', 'Next'], ['act', 'Submit two jobs'],
-    ['result', 'Next', /job 8 is pending/, CAPTION], ['why', 'Next lab'],
+    ['result', 'Next', /job 8 is pending/, CAPTION], ['why', 'Test yourself'],
   ],
   checkpoints: [
     ['look', 'Next'], ['guess', 'Every 5 minutes'], ['act', 'Run 12 hours'], ['see', 'Next', /ETTR 59%/],
-    ['often', 'Next'], ['rarely', 'Next'], ['why', 'Next lab'],
+    ['often', 'Next'], ['rarely', 'Next'], ['why', 'Test yourself'],
   ],
   scale: [
     ['look', 'Next'], ['guess', 'A few months'], ['act', 'Run 24 hours'], ['see', 'Next', /interrupted 11 times/, CAPTION],
-    ['why', 'Next lab'],
+    ['why', 'Test yourself'],
   ],
   'leader-lost': [
     ['look', 'Next'], ['guess', 'They stop'], ['act', 'k'], ['see', 'Next', /No, they keep running/], ['guess-count', 'Skip the question'],
-    ['second', 'Kill the leader'], ['third', 'k'], ['stuck', 'Restart replica C'], ['recovered', 'Next'], ['why', 'Next lab'],
+    ['second', 'Kill the leader'], ['third', 'k'], ['stuck', 'Restart replica C'], ['recovered', 'Next'], ['why', 'Test yourself'],
   ],
   partition: [
     ['look', 'Partition rack R1'], ['guess', 'Immediately'], ['twice', 'Show the solution', /Running copies of job 1, 2/],
-    ['stopped', 'Next'], ['why', 'Next lab'],
+    ['stopped', 'Next'], ['why', 'Test yourself'],
   ],
   durable: [
     ['look', 'Submit a job'], ['accepted', 'Cut the power', /after 2.0 s/, CAPTION], ['dark', 'Restore power'], ['kept', 'Make it faster'],
     ['guess', 'It survives on some'], ['hasty', 'Submit a job'], ['fast', 'Next'], ['started', 'Cut the power'],
-    ['dark-hasty', 'Restore power'], ['lost', 'Next', /0 of 5/], ['counted', 'Next'], ['why', 'Next lab'],
+    ['dark-hasty', 'Restore power'], ['lost', 'Next', /0 of 5/], ['counted', 'Next'], ['why', 'Test yourself'],
   ],
   'figure-8': [
     ['look', 'Partition and submit a job'], ['two', 'k'], ['rival', 'Kill E and restart A'], ['guess', "It can't be lost"],
-    ['silent', 'Kill A and restart E', /4 of 5/], ['gone', 'Replay without the rules'], ['choose', 'Turn off both rules'],
-    ['promised', 'Kill A and restart E'], ['broken', 'Next'], ['counted', 'Next'], ['why', 'Next lab'],
+    ['silent', 'Kill A and restart E', /(Your job, term 1, on disk.+){4}/, 'Diagram'], ['gone', 'Replay without the rules'], ['choose', 'Turn off both rules'],
+    ['promised', 'Kill A and restart E'], ['broken', 'Next'], ['counted', 'Next'], ['why', 'Test yourself'],
   ],
   'accounting-down': [
     ['look', 'Next'], ['guess', 'Everything'], ['act', 'Freeze the database'], ['see', 'Unfreeze the database', /four accounting records are queued/, CAPTION],
-    ['complete', 'Next'], ['guess-storage', 'New submissions'], ['act-storage', 'Make it read-only'], ['refused', 'Next', /Yes\./], ['why', 'Next lab'],
+    ['complete', 'Next'], ['guess-storage', 'New submissions'], ['act-storage', 'Make it read-only'], ['refused', 'Next', /Yes\./], ['why', 'Test yourself'],
   ],
   kubernetes: [
-    ['look', 'Next'], ['guess', 'Much later'], ['act', 'Switch to Kubernetes'], ['see', 'Next', /Job 17's wait/], ['order', 'Next'], ['why', 'Next lab'],
+    ['look', 'Next'], ['guess', 'Much later'], ['act', 'Switch to Kubernetes'], ['see', 'Next', /Job 17's wait/], ['order', 'Next'], ['why', 'Test yourself'],
   ],
   gangs: [
     ['look', 'Next'], ['guess', 'Job 2 holds them and waits'], ['torn', 'Next', /holding 24 GPUs without using them/, CAPTION], ['act', 'Try it with Slurm'],
-    ['see', 'Next', /Stranded GPU-hours/], ['why', 'Next lab'],
+    ['see', 'Next', /Stranded GPU-hours/], ['why', 'Test yourself'],
   ],
   fragmentation: [
-    ['look', 'Next'], ['guess', 'All of them'], ['three', 'Next', /\s0%.+25%.+100%/s], ['act', 'Replay with bin packing'], ['see', 'Next'], ['why', 'Next lab'],
+    ['look', 'Next'], ['guess', 'All of them'], ['three', 'Next', /pending pod: 0%.+25%.+100%/s, 'Diagram'], ['act', 'Replay with bin packing'], ['see', 'Next'], ['why', 'Test yourself'],
   ],
   'broken-database': [
     ['look', 'Next'], ['guess', 'Check slurmdbd'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],
-    ['see', 'Next', /No, a blocked daemon still looks healthy/], ['why', 'Next lab'],
+    ['see', 'Next', /No, a blocked daemon still looks healthy/], ['why', 'Test yourself'],
   ],
-  'broken-storage': [['look', 'Next'], ['guess', 'Submissions fail'], ['act', 'Stall the volume'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Next lab']],
-  'broken-controller': [['look', 'Next'], ['guess', 'They are rejected'], ['act', 'Start the loop'], ['see', 'Next', /waited 28 s/, CAPTION], ['why', 'Next lab']],
-  'broken-limits': [['look', 'Next'], ['guess', 'They are rejected'], ['act', 'Limit climate to one job'], ['see', 'Remove the limit'], ['why', 'Next lab']],
+  'broken-storage': [['look', 'Next'], ['guess', 'Submissions fail'], ['act', 'Stall the volume'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Test yourself']],
+  'broken-controller': [['look', 'Next'], ['guess', 'They are rejected'], ['act', 'Start the loop'], ['see', 'Next', /waited 28 s/, CAPTION], ['why', 'Test yourself']],
+  'broken-limits': [['look', 'Next'], ['guess', 'They are rejected'], ['act', 'Limit climate to one job'], ['see', 'Remove the limit'], ['why', 'Test yourself']],
   'broken-gpu': [
     ['look', 'Next'], ['guess', 'Only job 1'], ['act', 'Break the GPU'], ['see', 'Next'], ['again', 'Break the GPU again'], ['drained', 'Next'],
-    ['driver', 'Hang the driver'], ['hung', 'Next'], ['why', 'Next lab'],
+    ['driver', 'Hang the driver'], ['hung', 'Next'], ['why', 'Test yourself'],
   ],
-  'broken-fabric': [['look', 'Next'], ['guess', 'None of them'], ['act', 'Damage the port'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Next lab']],
-  'key-rotation': [['look', 'Next'], ['guess', 'sinfo'], ['act', 'Rotate the key'], ['inside', 'Next'], ['see', 'Next'], ['why', 'Next lab']],
+  'broken-fabric': [['look', 'Next'], ['guess', 'None of them'], ['act', 'Damage the port'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Test yourself']],
+  'key-rotation': [['look', 'Next'], ['guess', 'sinfo'], ['act', 'Rotate the key'], ['inside', 'Next'], ['see', 'Next'], ['why', 'Test yourself']],
   'absent-evidence': [
     ['look', 'Turn on the reaper'], ['guess', 'Treat the GPUs as idle'], ['act', 'Stop the metrics'], ['see', 'Next', /548 GPU-hours/, CAPTION],
-    ['again', 'Stop the metrics again'], ['why', 'Next lab'],
+    ['again', 'Stop the metrics again'], ['why', 'Test yourself'],
   ],
   sandbox: [
     ['dares', 'Survive 20 faults'], ['faults', 'k'], ['faults', 'Other challenges', /1 so far/], ['dares', 'Lose an accepted job'],
-    ['lose', 'Check the result'], ['survived', 'Show the answer'], ['impossible', 'Other challenges'], ['dares', 'Finish'], ['why', 'All labs'],
+    ['lose', 'Check the result'], ['survived', 'Show the answer'], ['impossible', 'Other challenges'], ['dares', 'Finish'], ['why', 'Test yourself'],
   ],
 };
 

@@ -53,6 +53,7 @@ export interface State {
     body: string;
     /** Rectangles are left, top, right and bottom, in the app's logical pixels. */
     notes: { text: string; rect: number[] }[];
+    subjects: { text: string; rect: number[] }[];
     labels: string[];
     placed_labels: { text: string; rect: number[] }[];
     dimmed: boolean;

@@ -71,6 +71,10 @@ pub(super) fn without_repository_links(
         if path.strip_prefix("web/").is_some_and(&in_site) {
             return Some(format!("<a href=\"../{}</a>", link.strip_prefix("web/")?));
         }
+        // The glossary links to labs, which only a manual next to the page can open.
+        if path == "index.html" {
+            return Some(if in_site(path) { format!("<a href=\"../{link}</a>") } else { text.to_owned() });
+        }
         // mdBook has turned `.md` into `.html`.
         let path =
             [path.to_owned(), path.replace(".html", ".md")].into_iter().find(|path| in_repository(path))?;

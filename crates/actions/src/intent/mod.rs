@@ -45,7 +45,9 @@ pub enum Intent {
     /// Show another course of events; they are counted from 0 in the order in which they began.
     SwitchBranch(usize),
     /// The past of the run may take so much memory.
-    BoundHistory { mb: u32 },
+    BoundHistory {
+        mb: u32,
+    },
     /// Simulated seconds per second.
     SetSpeed(f64),
     /// One step up the speeds.
@@ -67,7 +69,10 @@ pub enum Intent {
     /// The form that creates a reservation opens or closes.
     ShowNewReservation(bool),
     /// The jobs of the default cluster, from the start, on this many nodes.
-    SameJobsOn { seed: u64, nodes: u32 },
+    SameJobsOn {
+        seed: u64,
+        nodes: u32,
+    },
     /// The replica that leads dies.
     KillLeader,
     /// A replica, a node or all nodes of a rack lose power.
@@ -128,7 +133,10 @@ pub enum Intent {
         nodes: Option<u32>,
     },
     /// The current yard or trace from the start, without what was done to it. On a yard another seed draws other jobs.
-    RunAgain { seed: u64, backfill: bool },
+    RunAgain {
+        seed: u64,
+        backfill: bool,
+    },
     /// A run of before is taken up again, from its start to where it stood.
     TakeUp(KeptRun),
     /// The camera shows the whole yard.
@@ -161,6 +169,7 @@ pub enum Intent {
     FilterQueue(QueueFilter),
     /// Details opens or closes.
     ToggleDock,
+    CloseDetails,
     /// The run, or the lab, begins again as it began.
     SameStartAgain,
     /// The run that is shown and its baseline change places.

@@ -46,6 +46,10 @@ pub enum LabIntent {
     Back,
     /// The scene shows this step again.
     Return,
+    /// Opens the lab's further reading with this number in a new tab.
+    Read(usize),
+    /// Forgets which labs were finished.
+    ResetProgress,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -26,7 +26,11 @@ fn numbers(text: &str) -> impl Iterator<Item = &str> {
 fn what_was_measured_is_measured_again() {
     let bytes = |name: &str| std::fs::read(format!("{FOLDER}{name}.json")).unwrap();
     let list = LabList::read(&bytes("index")).unwrap().0;
-    assert_eq!(list.len() + 1, std::fs::read_dir(FOLDER).unwrap().count(), "every lab is listed");
+    assert_eq!(
+        list.len() + 2,
+        std::fs::read_dir(FOLDER).unwrap().count(),
+        "only the index and the glossary are unlisted"
+    );
     for measured in list.iter().filter_map(|entry| Lab::read(&bytes(&entry.name)).unwrap().measured) {
         let printed: String = measured.commands.iter().map(|line| output(line)).collect();
         assert!(!measured.rows.is_empty(), "{printed}");

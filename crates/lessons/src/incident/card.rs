@@ -72,7 +72,7 @@ impl Investigation {
         let report = format!("A colleague needs your help. \"{}\"", incident.symptom);
         let (step, text) = match self.step {
             Step::Look => {
-                view.settings = tools::rows(&self.case);
+                view.settings = tools::rows(&self.case, &self.entered);
                 view.hint = "To investigate, run one of these checks, type in the terminal, or click anything in the cluster.";
                 view.buttons.push(next("Name the cause"));
                 view.note = (world.now() < self.case.reported_at()).then(|| {
@@ -88,6 +88,8 @@ impl Investigation {
             Step::Verdict => ("verdict".to_owned(), self.verdict(library, &mut view)),
             Step::Hop(number) => (format!("hop-{number}"), self.hop(number, world, &mut view)),
             Step::Distractors(chosen) => ("distractors".to_owned(), self.distractors(chosen, &mut view)),
+            Step::Repair(None) => ("repair".to_owned(), self.repair_card(None, world, &mut view)),
+            Step::Repair(chosen) => ("result".to_owned(), self.repair_card(chosen, world, &mut view)),
             Step::Lesson => {
                 let score = library.score;
                 view.rows.push(vec![

@@ -2,6 +2,7 @@
 
 mod card;
 mod library;
+mod repair;
 #[cfg(test)]
 mod tests;
 pub mod tools;
@@ -32,6 +33,8 @@ enum Step {
     Hop(usize),
     /// With the red herring that the visitor is looking at.
     Distractors(Option<usize>),
+    /// With the repair that the visitor has chosen.
+    Repair(Option<usize>),
     Lesson,
 }
 
@@ -52,6 +55,10 @@ pub struct Investigation {
     cause: Option<Component>,
     /// In percent.
     confidence: u8,
+    /// The terminal commands that the visitor has run.
+    entered: Vec<Arc<str>>,
+    /// The repairs that the visitor has tried.
+    tried: Vec<usize>,
     effects: Vec<Effect>,
 }
 
@@ -60,7 +67,23 @@ impl Investigation {
     pub fn new(case: Arc<Case>) -> Self {
         let effects =
             [Intent::Enter("clear".into()), Intent::OpenTab(Tab::Terminal)].map(Effect::Send).into();
-        Investigation { case, step: Step::Look, replay: Replay::There, cause: None, confidence: 75, effects }
+        Investigation {
+            case,
+            step: Step::Look,
+            replay: Replay::There,
+            cause: None,
+            confidence: 75,
+            entered: Vec::new(),
+            tried: Vec::new(),
+            effects,
+        }
+    }
+
+    /// Remembers a terminal command, so that the tool that runs it is marked as used.
+    pub fn note_entered(&mut self, line: &str) {
+        if self.step == Step::Look && !self.entered.iter().any(|known| **known == *line.trim()) {
+            self.entered.push(line.trim().into());
+        }
     }
 
     fn answer(&self) -> Option<Answer> {
@@ -70,6 +93,7 @@ impl Investigation {
     /// Does what a control of the card asks for. An answer is added to `score`.
     pub fn press(&mut self, intent: &LabIntent, score: &mut Score) {
         let incident = &self.case.incident;
+        let repairs = incident.repairs.as_ref().map_or(0, |repairs| repairs.options.len());
         self.step = match (self.step, intent) {
             (Step::Choose, &LabIntent::Set(row, option)) => {
                 match card::CAUSES.get(row) {
@@ -98,7 +122,13 @@ impl Investigation {
                 self.step = Step::Distractors(Some(number));
                 return;
             }
-            (Step::Hop(_) | Step::Distractors(_), LabIntent::Next) => Step::Lesson,
+            (Step::Hop(_) | Step::Distractors(_), LabIntent::Next) if repairs > 0 => Step::Repair(None),
+            (Step::Repair(None), &LabIntent::Answer(number)) if number < repairs => {
+                self.tried.push(number);
+                Step::Repair(Some(number))
+            }
+            (Step::Repair(Some(_)), LabIntent::Back) => Step::Repair(None),
+            (Step::Hop(_) | Step::Distractors(_) | Step::Repair(_), LabIntent::Next) => Step::Lesson,
             _ => return,
         };
         self.replay = if self.moment().is_some() { Replay::Wanted } else { Replay::There };
@@ -108,7 +138,7 @@ impl Investigation {
     fn moment(&self) -> Option<SimTime> {
         match self.step {
             Step::Hop(hop) => Some(self.case.seen_at(&self.case.incident.chain[hop])),
-            Step::Distractors(_) => Some(self.case.reported_at()),
+            Step::Distractors(_) | Step::Repair(_) => Some(self.case.reported_at()),
             _ => None,
         }
     }
@@ -123,6 +153,9 @@ impl Investigation {
         let Some(until) = self.moment().filter(|_| self.replay != Replay::There) else {
             return std::mem::take(&mut self.effects);
         };
+        if let Step::Repair(chosen) = self.step {
+            return self.update_repair(chosen, page);
+        }
         let from = SimTime::ZERO + self.case.fault_at().since(SimTime::ZERO + LEAD_IN);
         if page.has_hidden_faults() {
             return vec![

@@ -22,7 +22,7 @@ fn every_button_s_line_is_understood() {
         .into_iter()
         .chain([Thing::Replica(switchyard_model::ReplicaId(0))])
         .flat_map(|thing| tools::of_thing(&world, thing));
-    let rows = tools::rows(&case);
+    let rows = tools::rows(&case, &[]);
     assert_eq!(rows.len(), 7);
     for intent in rows
         .into_iter()
@@ -52,6 +52,7 @@ fn settle(game: &mut Investigation, world: &mut World, library: &Library) -> (La
                 Effect::Hurry(at) | Effect::Play { until: at, .. } if at < SimTime::MAX => {
                     _ = world.run_until(at, u64::MAX);
                 }
+                Effect::Send(Intent::Do(command)) => world.apply(command).unwrap(),
                 Effect::Send(Intent::Enter(line)) => entered.push(line.to_string()),
                 _ => {}
             }
@@ -89,7 +90,50 @@ fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
     let (checked, entered, _) = press(LabIntent::Answer(3));
     assert_eq!((checked.caption().0, &*entered[0]), ("Why not the control network?", "ping dbd"));
     assert_eq!(checked.news(Some(&red_herrings)).as_ref(), Some(&checked.text));
+    assert_eq!(press(LabIntent::Next).0.step, "repair");
+    assert_eq!(press(LabIntent::Answer(3)).0.step, "repair");
+    let (failed, _, at) = press(LabIntent::Answer(0));
+    assert_eq!((failed.caption().0, at), ("No, sacct still hangs.", 900 + 120));
+    let (again, _, at) = press(LabIntent::Back);
+    assert_eq!((&*again.answers[0].text, at), ("Restart slurmdbd (tried)", 900));
+    let (fixed, entered, _) = press(LabIntent::Answer(1));
+    assert!(fixed.text.starts_with("Yes, ") && entered.last().unwrap().starts_with("sacct"));
     assert_eq!(press(LabIntent::Next).0.rows, [["Your average score over 1 incident", "0.20"]]);
+}
+
+#[test]
+fn a_repair_works_in_the_simulation_exactly_if_its_reply_says_so() {
+    let mut mismatches = Vec::new();
+    for incident in library().catalogue.all() {
+        let case = Case::new(incident, 7).unwrap();
+        let mut broken = case.open_world().unwrap();
+        broken.run_until(case.reported_at(), u64::MAX);
+        let repairs = case.incident.repairs.as_ref().unwrap();
+        for repair in &repairs.options {
+            let mut world = broken.clone();
+            repair.commands.iter().for_each(|command| world.apply(command.clone()).unwrap());
+            world.run_until(world.now() + switchyard_incident::Repairs::WAIT, u64::MAX);
+            let mut terminal = switchyard_terminal::Session::default();
+            terminal.enter(&world, &repairs.check.run);
+            let shown = terminal.view();
+            let output = shown.transcript.split_once('\n').map(|(_, output)| output);
+            if repairs.check.holds(output.filter(|_| !shown.is_waiting)) != repair.works() {
+                mismatches.push(format!("{}, {}: {}", incident.id, repair.text, shown.transcript));
+            }
+        }
+    }
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
+}
+
+#[test]
+fn a_tool_is_marked_once_its_command_has_run() {
+    let library = library();
+    let case = Arc::new(Case::new(&library.catalogue.all()[0], 7).unwrap());
+    let (world, mut game) = (case.healthy_world().unwrap(), Investigation::new(case));
+    game.note_entered(" ssh dbd ps");
+    game.note_entered("hostname");
+    let tools = game.view(&world, &library).settings.into_iter().flat_map(|row| row.1);
+    assert_eq!(tools.filter(|tool| tool.is_used).map(|tool| tool.text).collect::<Vec<_>>(), ["Processes"]);
 }
 
 #[test]
@@ -100,8 +144,13 @@ fn every_step_of_every_incident_fits_the_page() {
         let (world, mut game) = (case.healthy_world().unwrap(), Investigation::new(case));
         let hops = (0..incident.chain.len()).map(Step::Hop);
         let distractors = (0..incident.distractors.len()).map(Some).chain([None]).map(Step::Distractors);
-        for step in
-            [Step::Look, Step::Choose, Step::Verdict, Step::Lesson].into_iter().chain(hops).chain(distractors)
+        let repairs =
+            (0..incident.repairs.as_ref().unwrap().options.len()).map(Some).chain([None]).map(Step::Repair);
+        for step in [Step::Look, Step::Choose, Step::Verdict, Step::Lesson]
+            .into_iter()
+            .chain(hops)
+            .chain(distractors)
+            .chain(repairs)
         {
             for cause in Component::all() {
                 (game.step, game.cause) = (step, Some(cause));

@@ -1,5 +1,7 @@
 //! Lines for the terminal that a button enters, for those who don't know the commands yet. They are the same in every incident.
 
+use std::sync::Arc;
+
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::node_name;
@@ -59,11 +61,15 @@ fn filled(tools: Tools, name: &str) -> Vec<(&'static str, Intent)> {
 }
 
 /// For the card: those of the whole cluster, and those of the node and the job that the symptom names.
-pub(super) fn rows(case: &Case) -> Vec<(String, Vec<Control>)> {
+pub(super) fn rows(case: &Case, entered: &[Arc<str>]) -> Vec<(String, Vec<Control>)> {
     let (node, job, symptom) =
         (&*case.target.node_name, case.target.job.to_string(), case.incident.symptom.to_lowercase());
     let row = |label: &str, tools, name: &str| {
-        let control = |(words, intent)| Control { leads_on: false, ..Control::sending(words, intent) };
+        let control = |(words, intent)| Control {
+            leads_on: false,
+            is_used: matches!(&intent, Intent::Enter(line) if entered.iter().any(|known| **known == **line)),
+            ..Control::sending(words, intent)
+        };
         (label.to_owned(), filled(tools, name).into_iter().take(IN_A_ROW).map(control).collect())
     };
     let all = [

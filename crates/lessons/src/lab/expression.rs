@@ -73,7 +73,7 @@ fn comparison(text: &str) -> Result<Comparison, String> {
 }
 
 /// Words with figures of the run in them: `{waiting} jobs wait.`
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize)]
 #[serde(try_from = "String")]
 pub(super) struct Text {
     /// Each figure with the words before it.
@@ -82,6 +82,10 @@ pub(super) struct Text {
 }
 
 impl Text {
+    pub(super) fn starts_with(&self, prefix: &str) -> bool {
+        self.parts.first().map_or(&self.end, |(before, _)| before).starts_with(prefix)
+    }
+
     pub(super) fn fill(&self, facts: Facts<'_>) -> String {
         let mut text = String::new();
         for (before, figure) in &self.parts {

@@ -15,6 +15,8 @@ use switchyard_sim::{
     Agent, Command, Entry, Event, Invariant, JobRecord, JobState, Op, Replica, Request, World,
 };
 
+use super::fragmentation::{Fragmentation, free_gpus};
+
 /// What figures are read from.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Facts<'a> {
@@ -91,10 +93,10 @@ static FIGURES: [(&str, Argument, Unit, Read); 42] = [
     ("acts", Argument::Command, Unit::Count, |f, word| count(f.world.interventions().iter().filter(|act| begins_with(&act.command, word)))),
     ("stranded", Argument::None, Unit::Count, |f, _| Some(f.world.stranded().units.into())),
     ("stranded_hours", Argument::None, Unit::Count, |f, _| Some(f.world.ledger().stranded.as_hours_f64().round() as u64)),
-    ("free", Argument::None, Unit::Count, |f, _| Some(free_gpus(f).map(|(free, _)| u64::from(free)).sum())),
-    ("fragmentation_a", Argument::None, Unit::Count, |f, _| too_few(f, pod_gpus(f, |job| job.state == JobState::Pending).min())),
-    ("fragmentation_b", Argument::None, Unit::Count, |f, _| too_few(f, pod_gpus(f, |_| true).max())),
-    ("fragmentation_c", Argument::None, Unit::Count, |f, _| share_of_free(f, &|free, all| free < all)),
+    ("free", Argument::None, Unit::Count, |f, _| Some(free_gpus(f.world).map(|(free, _)| u64::from(free)).sum())),
+    ("fragmentation_a", Argument::None, Unit::Count, |f, _| Some(Fragmentation::PendingPod.percent(f.world))),
+    ("fragmentation_b", Argument::None, Unit::Count, |f, _| Some(Fragmentation::LargestPod.percent(f.world))),
+    ("fragmentation_c", Argument::None, Unit::Count, |f, _| Some(Fragmentation::PartlyUsed.percent(f.world))),
     ("failed", Argument::None, Unit::Count, |f, _| Some(f.world.ledger().jobs.failed)),
     ("wasted_hours", Argument::None, Unit::Count, |f, _| Some((f.world.operations().tally().wasted + 1_800) / 3_600)),
     ("drained_nodes", Argument::None, Unit::Count, |f, _| count(f.world.cluster_state().nodes().iter().filter(|node| node.drained))),
@@ -250,32 +252,6 @@ fn is_on_disk(replica: &Replica, job: &str) -> bool {
     let Some(raft) = replica.raft() else { return replica.disk().entries().iter().rev().any(submits) };
     let written = raft.log().first_index()..=replica.disk().durable_index();
     written.rev().filter_map(|index| raft.log().entry(index)).any(submits)
-}
-
-/// Of each node: the GPUs that nobody holds, and all.
-fn free_gpus(Facts { world, .. }: Facts<'_>) -> impl Iterator<Item = (u32, u32)> {
-    world.fleet().nodes().iter().zip(world.cluster_state().nodes()).map(|(node, record)| {
-        let held: u32 =
-            switchyard_actions::kubernetes::held_on(world, node.id).map(|(_, share)| share.gpus.len()).sum();
-        (node.capacity.gpus.saturating_sub(record.used().gpus + held), node.capacity.gpus)
-    })
-}
-
-fn pod_gpus(facts: Facts<'_>, counts: fn(&&JobRecord) -> bool) -> impl Iterator<Item = u32> {
-    records(facts).filter(counts).map(|job| job.spec.shape.parts().1.gpus)
-}
-
-fn too_few(facts: Facts<'_>, needed: Option<u32>) -> Option<u64> {
-    share_of_free(facts, &|free, _| free < needed.unwrap_or(0))
-}
-
-/// Per cent of the free GPUs that are on such nodes.
-fn share_of_free(facts: Facts<'_>, is_such: &dyn Fn(u32, u32) -> bool) -> Option<u64> {
-    let add = |(such, sum): (u64, u64), (free, all): (u32, u32)| {
-        (such + u64::from(free) * u64::from(is_such(free, all)), sum + u64::from(free))
-    };
-    let (such, sum) = free_gpus(facts).fold((0, 0), add);
-    Some((such * 100 + sum / 2).checked_div(sum).unwrap_or(0))
 }
 
 fn faults(Facts { world, .. }: Facts<'_>, _: &str) -> Option<u64> {

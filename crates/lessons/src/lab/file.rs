@@ -4,14 +4,16 @@ use serde::Deserialize;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::pace::{FASTEST, SLOWEST};
 use switchyard_actions::thing::Thing;
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{RackId, SimDuration, SimTime};
 use switchyard_run::input_file::InputFile;
 use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_run::scenario_file::decode;
 use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
 use switchyard_workload::{ReadOptions, read};
 
+use super::diagram::Diagram;
 use super::expression::{Condition, Text};
+use super::question::Question;
 use super::tuning::Tuning;
 
 const VERSION: u32 = 1;
@@ -46,6 +48,13 @@ pub struct Lab {
     jobs: Vec<String>,
     pub(super) steps: Vec<Step>,
     pub measured: Option<Measured>,
+    /// Only while the file is read. It then becomes the last two steps.
+    question: Option<Question>,
+    #[serde(skip)]
+    has_question: bool,
+    /// Further reading, as titles and addresses.
+    #[serde(default)]
+    pub reading: Vec<(String, String)>,
     /// The file as it was read, for links.
     #[serde(skip)]
     pub text: String,
@@ -57,7 +66,7 @@ impl PartialEq for Lab {
     }
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Step {
     pub id: String,
@@ -73,6 +82,9 @@ pub(super) struct Step {
     pub assert: Option<Condition>,
     #[serde(default)]
     pub point: Vec<(Thing, Text)>,
+    pub diagram: Option<Diagram>,
+    /// The first and the last rack that the camera shows.
+    pub frame: Option<(RackId, RackId)>,
     #[serde(default)]
     pub answers: Vec<Button>,
     #[serde(default)]
@@ -157,14 +169,20 @@ impl Lab {
             ));
         }
         let text = decode(bytes);
-        let lab: Lab = serde_json::from_str(&text).map_err(|error| {
+        let mut lab: Lab = serde_json::from_str(&text).map_err(|error| {
             let said = error.to_string();
             let problem = said.rsplit_once(" at line ").map_or(said.as_str(), |(problem, _)| problem);
             format!("line {}, column {}: {problem}", error.line(), error.column())
         })?;
         lab.check_scenario()?;
-        if lab.steps.is_empty() {
-            return Err("steps: a lab needs at least one step".to_owned());
+        let summary = lab.steps.last().ok_or("steps: a lab needs at least one step")?;
+        if let Some(question) = lab.question.take() {
+            let steps = question.into_steps(summary)?;
+            lab.steps.extend(steps);
+            lab.has_question = true;
+        }
+        if let Some((title, _)) = lab.reading.iter().find(|(_, address)| !address.starts_with("https://")) {
+            return Err(format!("reading: the address of \"{title}\" must start with https://"));
         }
         for (index, step) in lab.steps.iter().enumerate() {
             lab.check_step(index, step).map_err(|problem| step.error(&problem))?;
@@ -190,6 +208,16 @@ impl Lab {
 
     pub fn job_lines(&self) -> usize {
         self.jobs.iter().map(|line| line.lines().count()).sum()
+    }
+
+    /// The index of the step that asks the closing question.
+    pub(super) const fn question_index(&self) -> Option<usize> {
+        if self.has_question { Some(self.steps.len() - 2) } else { None }
+    }
+
+    /// The index of the last step that the file lists.
+    pub(super) fn summary_index(&self) -> usize {
+        self.question_index().unwrap_or(self.steps.len()) - 1
     }
 
     pub(super) fn index_of(&self, id: &str) -> Option<usize> {
@@ -278,7 +306,11 @@ impl Step {
             Intent::OpenNode(node) => node.map(Thing::Node),
             _ => None,
         });
-        for thing in self.point.iter().map(|(thing, _)| *thing).chain(shown) {
+        if let Some(diagram) = &self.diagram {
+            diagram.check(world).map_err(|problem| self.error(problem))?;
+        }
+        let framed = self.frame.into_iter().flat_map(|(first, last)| [first, last].map(Thing::Rack));
+        for thing in self.point.iter().map(|(thing, _)| *thing).chain(shown).chain(framed) {
             if let Thing::Part(part) = thing {
                 let fabric = world
                     .fabric()
@@ -324,6 +356,7 @@ const fn is_allowed(intent: &Intent) -> bool {
             | OpenNode(_)
             | Home
             | OpenTab(_)
+            | CloseDetails
             | GanttBy(_)
             | ColourBy(_)
             | TakePen(_)

@@ -1,9 +1,18 @@
-//! The labs that a site offers, as its `labs/index.json` lists them.
+//! The course: the labs that a site lists in `labs/index.json`, their chapters, and which of them are finished.
 
 use serde::Deserialize;
 use switchyard_actions::intent::LabIntent;
 
 use super::view::{Control, LabView};
+
+/// Each chapter's title and subtitle, in the order of the course.
+pub const CHAPTERS: [(&str, &str); 5] = [
+    ("Scheduling", "Which job runs next, and why"),
+    ("Hardware", "How GPUs connect and fail"),
+    ("Raft", "How replicas stay in agreement"),
+    ("Kubernetes", "How pods get their GPUs"),
+    ("Operations", "How to find the real cause"),
+];
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -13,7 +22,9 @@ pub struct ListEntry {
     pub title: String,
     /// The question that it answers.
     pub about: String,
-    /// Whether it was played to its end during this visit.
+    /// The title of one of the [`CHAPTERS`]. A lab without one opens from links, but isn't part of the course.
+    pub chapter: Option<String>,
+    /// Whether the visitor has played it to its end.
     #[serde(skip)]
     pub is_done: bool,
 }
@@ -21,11 +32,31 @@ pub struct ListEntry {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LabList(pub Vec<ListEntry>);
 
+/// The site's `labs/glossary.json`: each term with its meaning and the name of the lab that shows it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Glossary(pub Vec<(String, String, String)>);
+
+impl Glossary {
+    /// # Errors
+    /// With the place of the first mistake.
+    pub fn read(bytes: &[u8]) -> Result<Self, String> {
+        serde_json::from_str(&String::from_utf8_lossy(bytes)).map(Glossary).map_err(|error| error.to_string())
+    }
+}
+
 impl LabList {
     /// # Errors
     /// With the place of the first mistake.
     pub fn read(bytes: &[u8]) -> Result<Self, String> {
-        serde_json::from_str(&String::from_utf8_lossy(bytes)).map(LabList).map_err(|error| error.to_string())
+        let list: Vec<ListEntry> =
+            serde_json::from_str(&String::from_utf8_lossy(bytes)).map_err(|error| error.to_string())?;
+        let titles = CHAPTERS.map(|(title, _)| title);
+        match list.iter().filter_map(|entry| entry.chapter.as_deref()).find(|one| !titles.contains(one)) {
+            Some(chapter) => {
+                Err(format!("unknown chapter \"{chapter}\"; choose one of {}", titles.join(", ")))
+            }
+            None => Ok(LabList(list)),
+        }
     }
 
     /// Where a lab is fetched from. Names come from host pages too, and stay within the folder.
@@ -41,16 +72,34 @@ impl LabList {
         Err("A lab name can contain up to 64 letters, digits, hyphens and underscores. Choose a lab from the list.".to_owned())
     }
 
-    /// Adds the lab's position in the list to its view and, on the last step, the buttons that lead to other labs.
-    pub fn place(&mut self, name: &str, is_loading: bool, view: &mut LabView) {
-        let index = self.0.iter().position(|entry| entry.name == name);
-        if let Some(index) = index {
-            view.position = Some((index + 1, self.0.len()));
-            self.0[index].is_done |= view.is_last;
+    pub fn find(&self, name: &str) -> Option<&ListEntry> {
+        self.0.iter().find(|entry| entry.name == name)
+    }
+
+    pub fn chapter(&self, title: &str) -> Vec<&ListEntry> {
+        self.0.iter().filter(|entry| entry.chapter.as_deref() == Some(title)).collect()
+    }
+
+    /// The labs of all chapters, in order.
+    pub fn course(&self) -> Vec<&ListEntry> {
+        CHAPTERS.iter().flat_map(|(title, _)| self.chapter(title)).collect()
+    }
+
+    /// Marks the labs whose names are among the words of `names`, and no others.
+    pub fn set_done(&mut self, names: &str) {
+        for entry in &mut self.0 {
+            entry.is_done = names.split(' ').any(|name| name == entry.name);
         }
+    }
+
+    /// Adds the lab's position in the course to its view and, on the last step, the buttons that lead to other labs.
+    pub fn place(&self, name: &str, is_loading: bool, view: &mut LabView) {
+        let course = self.course();
+        let index = course.iter().position(|entry| entry.name == name);
+        view.position = index.map(|index| (index + 1, course.len()));
         if view.is_last {
             let words = if is_loading { "Loading\u{2026}" } else { "Next lab" };
-            let next = index.and_then(|index| self.0.get(index + 1));
+            let next = index.and_then(|index| course.get(index + 1));
             view.buttons.extend(next.map(|next| Control {
                 is_main: true,
                 ..Control::new(words, LabIntent::Open(next.name.clone()))

@@ -2,13 +2,16 @@
 //!
 //! A [`Player`] goes through the steps of a [`Lab`] on a world of its own. A [`Session`] has the page's run follow it.
 
+mod diagram;
 mod expression;
 mod figure;
 mod file;
+mod fragmentation;
 mod goal;
 mod list;
 mod lookahead;
 mod player;
+mod question;
 mod retrace;
 mod session;
 #[cfg(test)]
@@ -16,9 +19,11 @@ mod tests;
 mod tuning;
 mod view;
 
+pub use diagram::{Diagram, Gap};
 pub use figure::{Figure, Unit};
 pub use file::{Lab, Measured};
-pub use list::{LabList, ListEntry};
+pub use fragmentation::Fragmentation;
+pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
 pub use player::Player;
 pub use retrace::{Move, Retrace};
 pub use session::{Effect, Session};

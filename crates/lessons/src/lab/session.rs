@@ -152,6 +152,8 @@ impl Session {
             | LabIntent::CloseList
             | LabIntent::Open(_)
             | LabIntent::Incident
+            | LabIntent::Read(_)
+            | LabIntent::ResetProgress
             | LabIntent::Leave => {
                 return Ok(());
             }

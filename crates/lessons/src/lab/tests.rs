@@ -1,6 +1,7 @@
 //! Plays the site's labs against a page of plain data: every way through them, and odd visitors.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+mod course;
 mod wording;
 
 use std::collections::BTreeSet;
@@ -62,7 +63,6 @@ fn explore(name: &str) -> Vec<LabView> {
 #[test]
 fn every_step_is_reached_and_every_answer_gets_its_reply() {
     let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
-    assert_eq!(list.0.len(), 27);
     for ListEntry { name, title, .. } in list.0.iter().filter(|entry| entry.name != "sandbox") {
         let (lab, views) = (lab(name), explore(name));
         assert_eq!(lab.title, *title);
@@ -70,7 +70,9 @@ fn every_step_is_reached_and_every_answer_gets_its_reply() {
         assert_eq!(reached, lab.step_ids().into_iter().collect(), "{name}");
         let replies: BTreeSet<_> = views.iter().filter_map(|view| view.reply.clone()).collect();
         let answers = lab.steps.iter().flat_map(|step| &step.answers).filter(|answer| answer.reply.is_some());
-        assert_eq!(replies.len(), answers.count(), "{name}");
+        let verdicts = views.iter().filter(|view| view.is_last && view.rows[0][0] == "Your answer");
+        let verdicts: BTreeSet<_> = verdicts.map(|view| &view.text).collect();
+        assert_eq!(replies.len() + verdicts.len(), answers.count(), "{name}");
         assert!(replies.iter().all(|(_, reply)| !reply.to_lowercase().contains("wrong")));
         // Exploring is slow, so the wording is checked on the same pass.
         views.iter().for_each(assert_fits);
@@ -251,7 +253,7 @@ fn a_button_that_the_visitor_made_impossible_leaves_a_free_step_as_it_is() {
 
 #[test]
 fn a_step_that_asks_for_the_baseline_opens_the_charts() {
-    let text = text_of("traces/labs/backfill.json").replace(r#""do": [{"open_tab": "charts"}],"#, "");
+    let text = text_of("traces/labs/priorities.json").replace(r#""do": [{"open_tab": "charts"}],"#, "");
     let mut player = Player::new(Arc::new(Lab::read(text.as_bytes()).unwrap()), None).unwrap();
     let charts = Intent::OpenTab(Tab::Charts);
     while player.step().id != "watch" {

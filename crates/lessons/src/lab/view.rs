@@ -3,8 +3,10 @@
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::keymap::key_for;
 use switchyard_actions::thing::Thing;
+use switchyard_model::RackId;
 use switchyard_sim::World;
 
+use super::diagram::Diagram;
 use super::file::{Button, Measured};
 use super::player::Player;
 
@@ -19,6 +21,8 @@ pub struct Control {
     pub is_main: bool,
     /// Whether it ends the step.
     pub leads_on: bool,
+    /// Whether it is a tool that the visitor has already run.
+    pub is_used: bool,
 }
 
 impl Control {
@@ -27,7 +31,7 @@ impl Control {
     }
 
     pub(crate) fn sending(text: &str, intent: Intent) -> Self {
-        Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true }
+        Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true, is_used: false }
     }
 }
 
@@ -52,7 +56,13 @@ pub struct LabView {
     pub goals: Vec<(String, bool)>,
     pub settings: Vec<(String, Vec<Control>)>,
     pub measured: Option<Measured>,
+    /// Further reading, as titles and addresses.
+    pub reading: Vec<(String, String)>,
     pub pointers: Vec<(Thing, String)>,
+    /// A drawing that takes the scene's place.
+    pub diagram: Option<Diagram>,
+    /// The first and the last rack that the camera shows.
+    pub frame: Option<(RackId, RackId)>,
     /// How much of the step's time has passed, from 0 to 1.
     pub progress: Option<f32>,
     /// That the scene doesn't show the step, and the way back.
@@ -120,7 +130,10 @@ impl Player {
                 .and_then(|answer| Some((answer.text.fill(facts), answer.reply.as_ref()?.fill(facts)))),
             rows: step.rows.iter().map(|(label, value)| vec![label.clone(), value.fill(facts)]).collect(),
             goals: self.goals(world),
-            measured: self.lab.measured.as_ref().filter(|_| self.is_last()).cloned(),
+            measured: self.lab.measured.as_ref().filter(|_| self.index == self.lab.summary_index()).cloned(),
+            reading: if self.is_last() { self.lab.reading.clone() } else { Vec::new() },
+            diagram: step.diagram.clone(),
+            frame: step.frame,
             pointers: step.point.iter().map(|(thing, text)| (*thing, text.fill(facts))).collect(),
             is_last: self.is_last(),
             needs_terminal: self.lab.large_terminal,
@@ -132,6 +145,7 @@ impl Player {
                 control.text += " (tried)";
             }
         }
+        self.add_question(facts, &mut view);
         self.add_second_column(&mut view);
         self.add_tuning(&mut view);
         self.add_way_on(&mut view);
@@ -192,6 +206,7 @@ impl Player {
             None if step.tuning.is_some() && view.goals.iter().any(|(_, is_met)| !is_met) => {
                 ("Skip the challenge", false)
             }
+            None if self.index == self.lab.summary_index() => ("Test yourself", true),
             None => ("Next", true),
         };
         view.buttons.push(Control { is_main, ..Control::new(text, LabIntent::Next) });

@@ -1,9 +1,11 @@
-//! Labs and incidents: the list, a step's buttons in the action bar, and its worksheet.
+//! Labs and incidents: the Learn page, a step's buttons in the action bar, its worksheet and its diagram.
 
-mod list;
+mod diagram;
+mod learn;
 mod steps;
 mod worksheet;
 
-pub use list::list_ui;
+pub(crate) use diagram::diagram_ui;
+pub use learn::{LearnView, learn_ui};
 pub(crate) use steps::{exit_ui, has_many_buttons, steps_ui};
 pub(crate) use worksheet::{has_worksheet, worksheet_ui};

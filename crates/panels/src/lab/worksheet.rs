@@ -1,16 +1,18 @@
 //! What a lab's step has besides its caption and its buttons: the reply to a guess, settings, tables and goals.
 
-use egui::{Align, Button, Frame, Label, Layout, RichText, Sense, Stroke, Ui, Vec2, vec2};
+use egui::{Align, Button, Frame, Label, Layout, Rect, RichText, Sense, Stroke, Ui, Vec2, vec2};
+use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_lessons::lab::{Control, LabView, Measured};
 
 use super::steps::answers_fit_in_bar;
 use crate::access::Accessible;
+use crate::control::text_width;
 use crate::focus::scroll_to_if_focused;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{has_keys, muted, small, strong};
+use crate::widgets::{has_keys, muted, small, strong, strong_font};
 
 /// The width of a column of numbers, where there are two.
 const COLUMN: f32 = 70.0;
@@ -23,6 +25,7 @@ pub(crate) fn has_worksheet(view: &LabView) -> bool {
         || !(view.hint.is_empty()
             && view.settings.is_empty()
             && view.rows.is_empty()
+            && view.reading.is_empty()
             && view.goals.is_empty())
 }
 
@@ -51,9 +54,26 @@ pub(crate) fn worksheet_ui(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
     if let Some(measured) = &view.measured {
         measured_ui(ui, measured);
     }
+    reading_ui(ui, &view.reading, out);
     if !view.hint.is_empty() {
         ui.label(small(ui, view.hint));
     }
+}
+
+fn reading_ui(ui: &mut Ui, reading: &[(String, String)], out: &mut Outbox) {
+    if reading.is_empty() {
+        return;
+    }
+    well(ui, &mut |ui| {
+        ui.label(strong("Further reading", 12.0)).heading();
+        for (number, (title, address)) in reading.iter().enumerate() {
+            // Anyone can share a lab, so the reader sees where a link leads.
+            if ui.link(title).explained(address).clicked() {
+                out.push(Intent::Lab(LabIntent::Read(number)));
+            }
+            ui.label(small(ui, address.split('/').nth(2).unwrap_or(address)));
+        }
+    });
 }
 
 fn button(ui: &mut Ui, button: Button<'_>, control: &Control, out: &mut Outbox) {
@@ -91,13 +111,25 @@ fn settings(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
                     for option in options {
                         let (ink, fill) = if option.is_main {
                             (colors.panel, colors.text)
+                        } else if option.is_used {
+                            (colors.muted, colors.panel)
                         } else {
                             (colors.text, colors.raised)
                         };
                         let button = Button::new(RichText::new(&option.text).size(13.0).color(ink));
                         let button =
                             button.selected(option.is_main).fill(fill).wrap_mode(egui::TextWrapMode::Extend);
-                        if ui.add(button).named(|| format!("{label}: {}", option.text)).clicked() {
+                        let used = if option.is_used { " (used)" } else { "" };
+                        let response = ui.add(button).named(|| format!("{label}: {}{used}", option.text));
+                        if option.is_used {
+                            let badge = Rect::from_center_size(
+                                response.rect.right_top() + vec2(-3.0, 3.0),
+                                Vec2::splat(9.0),
+                            );
+                            ui.painter().circle_filled(badge.center(), 6.5, colors.panel);
+                            paint_mark(ui.painter(), badge, Mark::Check, colors);
+                        }
+                        if response.clicked() {
                             out.push(option.intent.clone());
                         }
                     }
@@ -120,7 +152,18 @@ fn table(ui: &mut Ui, columns: &[String], rows: &[Vec<String>]) {
     if rows.is_empty() {
         return;
     }
-    let width = if columns.is_empty() { 1.7 * COLUMN } else { COLUMN };
+    // A single column grows with its values, as long as the labels keep their room.
+    let widest = |column: usize| {
+        rows.iter()
+            .filter_map(|row| row.get(column))
+            .map(|text| text_width(ui, text, strong_font(13.5)))
+            .fold(0.0, f32::max)
+    };
+    let width = if columns.is_empty() {
+        (widest(1) + 2.0).min(ui.available_width() - widest(0) - 8.0).max(1.7 * COLUMN)
+    } else {
+        COLUMN
+    };
     let labels = (ui.available_width() - columns.len().max(1) as f32 * width).max(COLUMN);
     ui.scope(|ui| {
         ui.spacing_mut().item_spacing = vec2(0.0, 2.0);

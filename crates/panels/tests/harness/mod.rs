@@ -121,6 +121,7 @@ pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Ope
         metrics: MetricsView { cost, ..MetricsView::of(world, baseline) },
         tape: TapeView::of(time),
         lab: None,
+        diagram: None,
         legend: SceneBuilder::new(world.jobs()).job_colours().legend(),
         selected: open.selected,
         tab: open.tab.map(tab_view),

@@ -153,8 +153,12 @@ fn pointer_defects(page: &Page) -> Vec<String> {
         ("navigation", is_full),
         // In an embed, a long worksheet takes the room of Details.
         ("details", screen.view.tab.is_some() && (is_full || area("worksheet").is_none())),
-        ("metrics", screen.view.tab.is_none() && area("worksheet").is_none()),
+        (
+            "metrics",
+            screen.view.tab.is_none() && area("worksheet").is_none() && screen.view.diagram.is_none(),
+        ),
         ("worksheet", false),
+        ("diagram", screen.view.diagram.is_some()),
     ];
     for (name, is_required) in required {
         let problem = match area(name) {
@@ -167,7 +171,8 @@ fn pointer_defects(page: &Page) -> Vec<String> {
     }
     // The timeline straddles the edge of the action bar, and the scene's tools reach into its corners.
     let scene = drawn.unwrap().free.shrink2(vec2(3.0, 16.0));
-    if !scene.is_positive() || points(scene).any(is_owned) {
+    let is_replaced = area("diagram").is_some_and(|diagram| diagram.contains_rect(scene));
+    if !is_replaced && (!scene.is_positive() || points(scene).any(is_owned)) {
         defects.push("the scene doesn't get the pointer".to_owned());
     }
     defects

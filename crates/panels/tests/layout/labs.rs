@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::timeline::Timeline;
 use switchyard_lessons::lab::{Effect, Lab, LabList, LabView, Session};
 use switchyard_model::SimTime;
 use switchyard_view::captions::Caption;
+use switchyard_view::diagram::DiagramView;
 use switchyard_view::page::PageState;
 
 use crate::harness::{Open, Screen, screen, yard};
@@ -69,7 +71,7 @@ fn file(name: &str) -> Vec<u8> {
 }
 
 pub(crate) fn screens() -> Vec<(String, Screen)> {
-    let (mut list, mut screens) = (LabList::read(&file("index")).unwrap(), Vec::new());
+    let (list, mut screens) = (LabList::read(&file("index")).unwrap(), Vec::new());
     let before = Timeline::new(yard(0));
     for name in list.0.clone().into_iter().map(|entry| entry.name) {
         let lab = Arc::new(Lab::read(&file(&name)).unwrap());
@@ -88,6 +90,11 @@ pub(crate) fn screens() -> Vec<(String, Screen)> {
                 let name = format!("{name}/{}", view.step);
                 let mut shown =
                     screen(&visit.time, None, Open { tab: visit.state.open_tab(), ..Open::default() });
+                let world = visit.time.world();
+                shown.view.diagram = view
+                    .diagram
+                    .as_ref()
+                    .map(|diagram| DiagramView::of(diagram, world, &Accounts::of(world.jobs())));
                 (shown.caption, shown.view.lab) = (Caption::of_lab(&view), Some(view));
                 screens.push((name, shown));
             }

@@ -96,6 +96,8 @@ pub enum Shot {
     ControlPlane,
     /// One rack of a large cluster, together with the front of the queue.
     Rack(RackId),
+    /// The racks from the first to the last of these, and nothing else.
+    Racks(RackId, RackId),
     /// The inside of the open node.
     Node(NodeId),
     /// The racks with the leaves and spines above them, for this job's traffic.

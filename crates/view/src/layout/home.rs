@@ -81,6 +81,22 @@ pub fn rack_and_queue(scene: &SceneState, rack: RackId, free: Vec2, canvas_heigh
     fit(&points, HOME_YAW_DEG, whole.pitch_deg, free * 0.92, canvas_height)
 }
 
+/// The view of some racks from the front, close enough to count their GPUs.
+pub fn racks(scene: &SceneState, first: RackId, last: RackId, free: Vec2, canvas_height: f32) -> View {
+    let (mut points, mut yaws) = (Vec::new(), Vec::new());
+    for placed in placed_racks(scene).iter().filter(|placed| (first..=last).contains(&placed.rack.id)) {
+        let corners = [(-0.7, -0.1), (0.7, -0.1), (-0.7, 1.15), (0.7, 1.15)];
+        points
+            .extend(corners.map(|(x, y)| placed.place.pose.world(Vec3::new(x, y, 0.5) * placed.shape.size)));
+        yaws.push(placed.place.pose.yaw.to_degrees());
+    }
+    if points.is_empty() {
+        return home(scene, free, canvas_height);
+    }
+    let yaw = yaws.iter().sum::<f32>() / yaws.len() as f32 + HOME_YAW_DEG;
+    fit(&points, yaw, HOME_PITCH_DEG + 3.0, free * 0.96, canvas_height)
+}
+
 /// The view into an open node: from the side on a wide canvas, and along the drawer on an upright one.
 pub fn open_node(drawer: &Drawer, free: Vec2, canvas_height: f32) -> View {
     let (turn, pitch) = if free.x > 1.1 * free.y { (64.0, 43.0) } else { (8.0, 58.0) };

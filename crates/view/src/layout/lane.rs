@@ -8,7 +8,7 @@ use super::measures::{
     SMALLEST_DEPTH,
 };
 use super::pose::Pose;
-use crate::scene_state::Waiting;
+use crate::scene_state::{SceneState, Waiting};
 
 /// A job block in the lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -73,6 +73,17 @@ pub fn lane_blocks(queue: &[Waiting]) -> Vec<Block> {
         from += size.x + LANE_GAP;
     }
     blocks
+}
+
+/// The jobs that the control plane hasn't accepted. They wait on the lane, well behind the queue.
+pub fn unsubmitted_blocks(scene: &SceneState) -> Vec<Block> {
+    let end = lane_blocks(&scene.queue).last().map_or(0.0, |block| block.along + block.size.x / 2.0);
+    let behind = |block: Block| Block { along: block.along + end + 1.5, ..block };
+    lane_blocks(&scene.unsubmitted)
+        .into_iter()
+        .map(behind)
+        .filter(|block| block.along < LANE_LENGTH)
+        .collect()
 }
 
 #[cfg(test)]

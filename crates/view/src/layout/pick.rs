@@ -114,7 +114,9 @@ pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
             Some(replica_bounds(scene, &LogLevels::of(scene), place))
         }
         Thing::Job(id) => {
-            let block = lane_blocks(&scene.queue).into_iter().find(|block| block.job == id)?;
+            let mut blocks =
+                lane_blocks(&scene.queue).into_iter().chain(super::lane::unsubmitted_blocks(scene));
+            let block = blocks.find(|block| block.job == id)?;
             Some(Bounds { pose: block.pose(), size: block.size })
         }
         Thing::Spine(i) => {

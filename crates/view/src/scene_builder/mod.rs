@@ -98,6 +98,7 @@ impl SceneBuilder {
             replica_traffic: if messages { Vec::new() } else { self.replicas.lights().collect() },
             spines: vec![glows, glows * 0.8],
             queue: self.queue(world),
+            unsubmitted: self.unsubmitted(world),
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
                 from: deadline(kept.at, world.now()),
@@ -234,6 +235,23 @@ impl SceneBuilder {
                 jobs.take(QUEUE_SHOWN).map(waiting).collect()
             }
         }
+    }
+
+    /// A healthy cluster accepts a job within milliseconds, so only those that have waited a second are shown.
+    fn unsubmitted(&self, world: &World) -> Vec<Waiting> {
+        let waiting = |op: &switchyard_sim::Op| {
+            let switchyard_sim::Op::Submit(spec) = op else { return None };
+            if world.now().since(spec.submit).as_secs_f64() < 1.0
+                || world.cluster_state().job(spec.id).is_some()
+            {
+                return None;
+            }
+            let (nodes, slots_per_node) = footprint(world, spec);
+            let limit_min = u32::try_from(spec.limit.as_micros() / 60_000_000).unwrap_or(u32::MAX);
+            let colour = self.accounts().number(&spec.account);
+            Some(Waiting { job: spec.id, colour, nodes, slots_per_node, limit_min })
+        };
+        world.login().asked().take(QUEUE_SHOWN).filter_map(waiting).collect()
     }
 
     fn messages(&self, world: &World) -> Vec<Message> {

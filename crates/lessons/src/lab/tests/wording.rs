@@ -34,11 +34,11 @@ fn the_headline_is_the_first_sentence() {
 
 #[test]
 fn the_position_in_the_list_is_not_part_of_the_title() {
-    let mut list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
+    let list = LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap();
     let mut view = Page::open("time-limits").view();
     assert_eq!(view.position, None);
     list.place("time-limits", false, &mut view);
-    assert_eq!((&*view.title, view.position), ("Time limits", Some((2, 27))));
+    assert_eq!((&*view.title, view.position), ("Time limits", Some((2, list.course().len()))));
 }
 
 #[test]

@@ -1,0 +1,67 @@
+//! The question that closes a lab. It is played as two ordinary steps, so links and the player know nothing of it.
+
+use serde::Deserialize;
+
+use super::expression::Text;
+use super::figure::Facts;
+use super::file::{Button, Step};
+use super::player::Player;
+use super::view::LabView;
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Question {
+    text: Text,
+    answers: Vec<Button>,
+}
+
+impl Question {
+    /// The steps that ask and answer it. They keep the picture of the lab's `summary`.
+    pub(super) fn into_steps(self, summary: &Step) -> Result<[Step; 2], &'static str> {
+        let is_plain = |answer: &Button| {
+            answer.reply.is_some() && answer.intents.is_empty() && answer.then.is_none() && !answer.stay
+        };
+        if self.answers.len() < 2 || !self.answers.iter().all(is_plain) {
+            return Err("question: it needs two or more answers, each with only \"text\" and \"reply\"");
+        }
+        if self.answers.iter().filter(|answer| answer.is_correct()).count() != 1 {
+            return Err("question: exactly one reply must start with \"Yes\"");
+        }
+        let step = |id: &str| Step {
+            id: id.to_owned(),
+            text: self.text.clone(),
+            diagram: summary.diagram.clone(),
+            frame: summary.frame,
+            ..Step::default()
+        };
+        let (question, answer) = (step("question"), step("answer"));
+        Ok([Step { answers: self.answers, ..question }, answer])
+    }
+}
+
+impl Button {
+    pub(super) fn is_correct(&self) -> bool {
+        self.reply.as_ref().is_some_and(|reply| reply.starts_with("Yes"))
+    }
+}
+
+impl Player {
+    /// On the last step, replaces the question by the reply to the visitor's answer.
+    pub(super) fn add_question(&self, facts: Facts<'_>, view: &mut LabView) {
+        if self.lab.question_index() == Some(self.index) {
+            view.hint = "This question is about a new case, not the one in the picture.";
+        }
+        let Some(question) = self.lab.question_index().filter(|_| self.is_last()) else { return };
+        let answers = &self.lab.steps[question].answers;
+        let Some(correct) = answers.iter().find(|answer| answer.is_correct()) else { return };
+        let given = self.guess.filter(|(step, _)| *step == question).map(|(_, number)| &answers[number]);
+        // Someone who skipped the question still sees it, above its answer.
+        if let Some((answer, reply)) = given.and_then(|answer| Some((answer, answer.reply.as_ref()?))) {
+            view.text = reply.fill(facts);
+            view.rows.push(vec!["Your answer".to_owned(), answer.text.fill(facts)]);
+        }
+        if !given.is_some_and(Button::is_correct) {
+            view.rows.push(vec!["Correct answer".to_owned(), correct.text.fill(facts)]);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! The course: its chapters, the closing questions, and the glossary that the page and the manual share.
+
+use std::fmt::Write;
+
+use super::*;
+
+fn list() -> LabList {
+    LabList::read(text_of("traces/labs/index.json").as_bytes()).unwrap()
+}
+
+#[test]
+fn the_next_lab_follows_the_chapters_and_skips_labs_outside_them() {
+    let entry =
+        |name, chapter| format!(r#"{{"name": "{name}", "title": "", "about": "", "chapter": {chapter}}}"#);
+    let entries = [entry("a", "\"Raft\""), entry("b", "\"Scheduling\""), entry("c", "null")].join(",");
+    let mut list = LabList::read(format!("[{entries}]").as_bytes()).unwrap();
+    let placed = |name| {
+        let mut view = LabView { is_last: true, ..LabView::default() };
+        list.place(name, false, &mut view);
+        (view.position, view.buttons[0].intent.clone())
+    };
+    assert_eq!(placed("b"), (Some((1, 2)), Intent::Lab(LabIntent::Open("a".into()))));
+    assert_eq!(placed("c"), (None, Intent::Lab(LabIntent::ShowList)));
+    list.set_done("a removed bb");
+    assert_eq!(list.0.iter().map(|entry| entry.is_done).collect::<Vec<_>>(), [true, false, false]);
+    let unknown = LabList::read(format!("[{}]", entry("a", "\"raft\"")).as_bytes());
+    assert!(unknown.unwrap_err().contains("choose one of Scheduling, "));
+}
+
+#[test]
+fn every_lab_has_a_closing_question_and_further_reading() {
+    for entry in list().0 {
+        let lab = lab(&entry.name);
+        assert!(lab.question_index().is_some() && !lab.reading.is_empty(), "{}", entry.name);
+    }
+}
+
+#[test]
+fn the_closing_question_replies_to_right_wrong_and_skipped_answers() {
+    let mut page = Page::of(Arc::new(Lab::read(documented_lab().as_bytes()).unwrap()));
+    page.press("Immediately").press("Kill the node").watch(15.0).press("Test yourself").is_at("question");
+    let question = page.view().text;
+    let mut after = |label: &str| {
+        let view = page.press(label).is_at("answer").view();
+        page.send(&LabIntent::Back);
+        assert!(view.is_last && view.reading.len() == 1);
+        (view.text, view.rows.concat().join(": "))
+    };
+    let (right, wrong) = (after("Later"), after("Sooner"));
+    assert!(right.0.starts_with("Yes") && wrong.0.starts_with("No"));
+    assert_eq!((&*right.1, &*wrong.1), ("Your answer: Later", "Your answer: Sooner: Correct answer: Later"));
+    assert_eq!(after("Skip the question"), (question, "Correct answer: Later".to_owned()));
+}
+
+#[test]
+fn mistakes_in_a_question_a_diagram_or_an_address_are_explained() {
+    for (old, new, message) in [
+        ("\"No. The scheduler", "\"Yes. The scheduler", "exactly one reply"),
+        ("{\"text\": \"Later\",", "{\"text\": \"Later\", \"then\": \"act\",", "only \"text\" and \"reply\""),
+        ("\"id\": \"act\"", "\"id\": \"answer\"", "must be unique"),
+        ("https://", "javascript:", "must start with https://"),
+        ("\"id\": \"act\"", "\"id\": \"act\", \"frame\": [0, 2]", "no rack 2"),
+        ("\"id\": \"act\"", r#""id": "act", "diagram": {"gap": {"before": 1, "span": "0 s"}}"#, "above zero"),
+    ] {
+        let lab = Lab::read(documented_lab().replace(old, new).as_bytes());
+        let error = lab.and_then(|lab| Player::new(Arc::new(lab), None)).unwrap_err();
+        assert!(error.contains(message), "{new}: {error}");
+    }
+}
+
+/// `UPDATE_DOCS=1` rewrites the manual's table.
+#[test]
+fn the_manual_has_the_glossary_of_the_page() {
+    let (list, glossary) = (list(), Glossary::read(text_of("traces/labs/glossary.json").as_bytes()).unwrap());
+    assert!(glossary.0.is_sorted_by_key(|(term, ..)| term.to_lowercase()));
+    let (manual, header) = (text_of("docs/glossary.md"), "|---|---|---|\n");
+    let mut expected = manual.split_once(header).unwrap().0.to_owned() + header;
+    for (term, meaning, name) in &glossary.0 {
+        let title = &list.find(name).unwrap_or_else(|| panic!("{term}: no lab {name}")).title;
+        writeln!(expected, "| {term} | {meaning} | [{title}](../index.html#v=1&lab={name}) |").unwrap();
+    }
+    if std::env::var_os("UPDATE_DOCS").is_some() {
+        return std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/glossary.md"), expected)
+            .unwrap();
+    }
+    assert!(manual == expected, "run UPDATE_DOCS=1 cargo test -p switchyard-lessons glossary");
+}

@@ -1,0 +1,77 @@
+//! Draws the diagram that a lab's step shows in place of the scene.
+
+mod gap;
+mod gpus;
+mod log;
+
+use egui::{Align2, Color32, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
+use switchyard_view::diagram::DiagramView;
+
+use crate::access::Accessible;
+use crate::control::SMALLEST_TEXT;
+use crate::outbox::Outbox;
+use crate::widgets::medium_font;
+
+pub(crate) fn diagram_ui(ui: &mut Ui, view: &DiagramView, out: &mut Outbox) {
+    let room = ui.max_rect();
+    // The timeline reaches into the bottom of the room.
+    let rect = room
+        .shrink2(vec2(if room.width() < 600.0 { 10.0 } else { 24.0 }, 4.0))
+        .with_max_y(room.bottom() - 12.0);
+    ui.interact(rect, ui.id().with("picture"), Sense::hover()).picture(|| match view {
+        DiagramView::Gap(view) => view.description(),
+        DiagramView::Gpus(view) => view.description(),
+        DiagramView::Log(view) => view.description(),
+    });
+    match view {
+        DiagramView::Gap(view) => gap::gap_ui(ui, rect, view, out),
+        DiagramView::Gpus(view) => gpus::gpus_ui(ui, rect, view),
+        DiagramView::Log(view) => log::log_ui(ui, rect, view),
+    }
+}
+
+/// Paints the first of `texts` that fits into `room`, as large as fits up to `size`, and returns where.
+fn label(
+    painter: &Painter,
+    room: Rect,
+    align: Align2,
+    texts: &[&str],
+    size: f32,
+    color: Color32,
+) -> Option<Rect> {
+    for text in texts {
+        for size in [size, SMALLEST_TEXT] {
+            let galley = painter.layout_no_wrap((*text).to_owned(), medium_font(size), color);
+            // A line of text is higher than its letters.
+            if galley.size().x <= room.width() && size <= room.height() {
+                let place = align.align_size_within_rect(galley.size(), room);
+                painter.galley(place.min.round(), galley, color);
+                return Some(place);
+            }
+        }
+    }
+    None
+}
+
+fn hatch(painter: &Painter, rect: Rect, color: Color32) {
+    let painter = painter.with_clip_rect(rect);
+    for step in 0..=((rect.width() + rect.height()) / 7.0) as u32 {
+        let x = rect.left() + 7.0 * step as f32;
+        painter.line_segment(
+            [pos2(x, rect.top()), pos2(x - rect.height(), rect.bottom())],
+            Stroke::new(1.3, color),
+        );
+    }
+}
+
+fn dashed(painter: &Painter, points: &[Pos2], color: Color32) {
+    painter.extend(Shape::dashed_line(points, Stroke::new(1.5, color), 4.0, 3.0));
+}
+
+fn dashed_rect(painter: &Painter, rect: Rect, color: Color32) {
+    dashed(
+        painter,
+        &[rect.left_top(), rect.right_top(), rect.right_bottom(), rect.left_bottom(), rect.left_top()],
+        color,
+    );
+}

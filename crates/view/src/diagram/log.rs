@@ -1,0 +1,82 @@
+//! The few log entries that a lab is about: the latest job's, the one before it, and those after it.
+
+use switchyard_actions::mark::Mark;
+use switchyard_sim::World;
+
+use crate::raft::{Cell, RaftView, Safety};
+
+pub const ENTRIES: usize = 4;
+/// What [`switchyard_actions::entry::word`] calls a submission.
+const SUBMISSION: &str = "job";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LogEntry {
+    pub term: u64,
+    pub label: &'static str,
+    pub is_job: bool,
+    pub safety: Safety,
+}
+
+impl LogEntry {
+    pub const fn safety_name(&self) -> &'static str {
+        match self.safety {
+            Safety::Volatile => "in memory",
+            Safety::Durable => "on disk",
+            Safety::Committed => "committed",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogRow {
+    pub letter: char,
+    pub role: &'static str,
+    pub mark: Option<Mark>,
+    pub entries: [Option<LogEntry>; ENTRIES],
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogView {
+    /// The log index of the first column.
+    pub first: u64,
+    pub rows: Vec<LogRow>,
+}
+
+impl LogView {
+    pub(super) fn of(world: &World) -> Self {
+        let raft = RaftView::of(world, None);
+        let is_job = |cell: &Cell| matches!(cell, Cell::Entry { word: SUBMISSION, .. });
+        let job = raft.rows.iter().filter_map(|row| row.cells.iter().rposition(is_job)).max();
+        // Without a job, the second column is where the next entry will go.
+        let first = job.unwrap_or(raft.columns).saturating_sub(1);
+        let entry = |cell: Option<&Cell>| {
+            let Cell::Entry { term, word, safety } = *cell? else { return None };
+            let label = match word {
+                SUBMISSION => "Your job",
+                "no-op" => "New leader",
+                "start" => "Job starts",
+                _ => "Other entry",
+            };
+            Some(LogEntry { term, label, is_job: word == SUBMISSION, safety })
+        };
+        let rows = raft.rows.iter().map(|row| LogRow {
+            letter: row.letter,
+            role: row.role,
+            mark: row.mark,
+            entries: std::array::from_fn(|column| entry(row.cells.get(first + column))),
+        });
+        LogView { first: raft.first + first as u64, rows: rows.collect() }
+    }
+
+    /// For screen readers.
+    pub fn description(&self) -> String {
+        let mut text = format!("Each replica's log from index {}.", self.first);
+        for row in &self.rows {
+            text += &format!(" {} ({}):", row.letter, row.role);
+            for entry in row.entries.iter().flatten() {
+                text += &format!(" {}, term {}, {}.", entry.label, entry.term, entry.safety_name());
+            }
+        }
+        text
+    }
+}
