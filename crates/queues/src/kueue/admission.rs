@@ -9,7 +9,7 @@ use super::admitted::{Holder, Seat, VictimOrder};
 use super::claim::FlavorId;
 use super::demand::{Demand, live_pods};
 use super::engine::Kueue;
-use super::notes::{job_name, node_names, note, pods};
+use super::notes::{job_name, node_names, note, pods, unbound_pods};
 use super::plan::Plan;
 use crate::cluster::{Cluster, JobEntry};
 use crate::decision::Log;
@@ -164,8 +164,7 @@ impl Kueue {
         (status.timed_out_at, status.requeue_at) = (Some(now), Some(now + backoff));
         log.truncate(id, 0);
         note(log, StepKind::Check, id, &|| {
-            let (unbound, all) = (holder.unbound(job).count(), pods(holder.seats.len()));
-            let detail = format!("After {}, {unbound} of its {all} still had no node.", ready.timeout);
+            let detail = format!("After {}, {} still had no node.", ready.timeout, unbound_pods(job, holder));
             (format!("{} wasn't ready in time.", job.name), detail)
         });
         note(log, StepKind::Evict, id, &|| match job.kueue.is_deactivated {

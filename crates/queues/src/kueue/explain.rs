@@ -1,15 +1,15 @@
 //! Says why each job that isn't running is waiting.
 
-use switchyard_model::SimTime;
+use switchyard_model::{JobId, SimTime};
 
 use super::admitted::Holder;
 use super::engine::Kueue;
-use super::notes::{Notes, job_name, note, pods};
+use super::notes::{Notes, job_name, note, pods, unbound_pods};
 use super::pending::Entry;
 use super::plan::{Outcome, Plan};
 use crate::cluster::Cluster;
 use crate::decision::Log;
-use crate::{Job, StepKind};
+use crate::{Job, Step, StepKind};
 
 impl Kueue {
     /// This runs on a copy of the scheduler.
@@ -17,7 +17,7 @@ impl Kueue {
         for job in cluster.waiting.iter().filter_map(|id| Some(&cluster.jobs.get(id)?.job)) {
             if let Some(holder) = self.admitted.get(job.id) {
                 self.explain_admitted(job, holder, now, log);
-            } else if let Some(mut plan) = self.plan(job.id, None, cluster, true) {
+            } else if let Some(mut plan) = self.plan_through_flavors(job.id, cluster) {
                 if let Some(entry) = self.pending.get(job.id).filter(|_| plan.is_viable()) {
                     self.explain_delay(entry, &mut plan, cluster);
                 }
@@ -30,8 +30,26 @@ impl Kueue {
         if self.blocked.is_empty() {
             let mut trial = Log { explains: true, ..Log::default() };
             self.run_cycle(cluster, now, &mut trial);
-            log.steps.extend(trial.steps.into_iter().filter(|(_, steps)| !steps.is_empty()));
+            let has_lost = |steps: &[Step]| steps.last().is_some_and(|step| step.kind == StepKind::Wait);
+            log.steps.extend(trial.steps.into_iter().filter(|(_, steps)| has_lost(steps)));
         }
+    }
+
+    /// A search that stops at a flavor without room goes on with the next flavor in the next cycle. This follows all of them.
+    fn plan_through_flavors(&mut self, id: JobId, cluster: &Cluster) -> Option<Plan> {
+        self.pending.set_next_flavor(id, 0);
+        let mut plan = self.plan(id, None, cluster, true)?;
+        while !plan.is_viable() && plan.next_flavor > 0 {
+            self.pending.set_next_flavor(id, plan.next_flavor);
+            let later = self.plan(id, None, cluster, true)?;
+            // A flavor that only lacks room now says more than one that can't be used.
+            if later.outcome == Outcome::NoFlavor && plan.outcome == Outcome::NoVictims {
+                break;
+            }
+            plan.notes.continue_with(later.notes);
+            plan = Plan { notes: plan.notes, ..later };
+        }
+        Some(plan)
     }
 
     /// Why a job waits although it fits, or has victims.
@@ -82,10 +100,7 @@ impl Kueue {
                 };
                 (format!("{name} has quota."), detail)
             });
-            let text = match (holder.unbound(job).count(), holder.seats.len()) {
-                (1, 1) => "No node has room for its pod.".to_owned(),
-                (unbound, _) => format!("No node has room for {unbound} of its {all}."),
-            };
+            let text = format!("No node has room for {}.", unbound_pods(job, holder));
             match self.placer.kube.why_not(&self.confined(job, holder, seat)) {
                 Some(message) => notes.add(StepKind::NoRoom, job.id, &|| (text.clone(), message.clone())),
                 None => notes.add(StepKind::Wait, job.id, &|| {

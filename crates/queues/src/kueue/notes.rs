@@ -2,9 +2,10 @@
 
 use switchyard_model::JobId;
 
+use super::admitted::Holder;
 use crate::cluster::Cluster;
 use crate::decision::{Log, sentence};
-use crate::{Step, StepKind};
+use crate::{Job, Step, StepKind};
 
 /// Writes a step's text and detail. It is only called when explaining.
 pub(super) type Words<'a> = &'a dyn Fn() -> (String, String);
@@ -42,6 +43,12 @@ impl Notes {
         self.steps.iter().position(|step| step.kind == StepKind::Evict && step.job == victim)
     }
 
+    /// Continues with a later attempt, so this one's conclusion becomes an ordinary step.
+    pub(super) fn continue_with(&mut self, later: Notes) {
+        self.steps.iter_mut().for_each(|step| step.kind = StepKind::Check);
+        self.steps.extend(later.steps);
+    }
+
     pub(super) const fn len(&self) -> usize {
         self.steps.len()
     }
@@ -77,6 +84,15 @@ pub(super) fn job_name(cluster: &Cluster, id: JobId) -> &str {
 /// "1 pod" or "3 pods".
 pub(super) fn pods(count: usize) -> String {
     if count == 1 { "1 pod".to_owned() } else { format!("{count} pods") }
+}
+
+/// The admitted pods that have no node: "its pod", "its 3 pods" or "1 of its 3 pods".
+pub(super) fn unbound_pods(job: &Job, holder: &Holder) -> String {
+    match (holder.unbound(job).count(), holder.seats.len()) {
+        (_, 1) => "its pod".to_owned(),
+        (unbound, all) if unbound == all => format!("its {all} pods"),
+        (unbound, all) => format!("{unbound} of its {all} pods"),
+    }
 }
 
 /// "n0", "n0 and n1" or "n0, n1 and 3 more".

@@ -95,13 +95,17 @@ impl<'a> Planner<'a> {
             notes.add(StepKind::Check, job.id, &|| {
                 let detail =
                     format!("All {} don't fit, and it accepts as few as {}.", whole.pods, job.min_pods);
-                (format!("Shrink {} to {}.", job.name, pods(part.pods as usize)), detail)
+                (format!("Try {} with only {}.", job.name, pods(part.pods as usize)), detail)
             });
             let trial = self.plan_for(&part, notes);
             if trial.is_viable() {
                 (high, plan) = (middle, trial);
             } else {
                 low = middle + 1;
+                // If no size is viable, the smallest explains best what is missing.
+                if !plan.is_viable() {
+                    plan.notes = trial.notes;
+                }
             }
         }
         Some(plan)

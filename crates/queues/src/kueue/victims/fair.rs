@@ -15,16 +15,11 @@ type Pool<'a> = Vec<VecDeque<&'a Holder>>;
 
 impl<'a> Search<'a, '_> {
     pub(super) fn fair(&mut self) -> Result<Victims<'a>, Failure> {
-        let mut pool: Pool<'a> = vec![VecDeque::new(); self.rules.queues.len()];
-        for queue in self.borrowers().chain([self.queue]) {
-            pool[queue].extend(self.candidates(queue));
-        }
-        if pool.iter().all(VecDeque::is_empty) {
-            return Err(Failure::NoCandidates);
-        }
-        let (mut victims, first_note) = (Victims::new(), self.notes.len());
         // Shares are compared as if the job were already admitted.
         self.ledger.book(self.queue, &self.claim, 1);
+        let (mut pool, is_any_protected) = self.pool();
+        let has_candidates = pool.iter().any(|candidates| !candidates.is_empty());
+        let (mut victims, first_note) = (Victims::new(), self.notes.len());
         let rules = self.rules;
         let mut strategies = rules.settings.strategies.iter().enumerate();
         let is_enough =
@@ -38,7 +33,29 @@ impl<'a> Search<'a, '_> {
             return Ok(victims);
         }
         self.notes.truncate(first_note);
-        Err(if pool.iter().all(VecDeque::is_empty) { Failure::NotEnough } else { Failure::Shares })
+        Err(match has_candidates {
+            _ if is_any_protected || pool.iter().any(|refused| !refused.is_empty()) => Failure::Shares,
+            true => Failure::NotEnough,
+            false => Failure::NoCandidates,
+        })
+    }
+
+    /// The candidates, and whether some were left out because their queue's share is too low for any strategy.
+    fn pool(&self) -> (Pool<'a>, bool) {
+        let mut pool: Pool<'a> = vec![VecDeque::new(); self.rules.queues.len()];
+        pool[self.queue].extend(self.candidates(self.queue));
+        // Without victims of its own, the queue's share stays as it is, while the other shares can only fall.
+        let is_fixed = pool[self.queue].is_empty() && self.ledger.is_borrowing(self.queue, &self.short);
+        let (my_share, mut is_any_protected) = (self.ledger.share(self.queue), false);
+        for queue in self.borrowers() {
+            let (mine, theirs) = self.rules.tree.branches(self.queue, queue);
+            if is_fixed && mine == self.queue && my_share > self.ledger.share(theirs) {
+                is_any_protected = is_any_protected || self.candidates(queue).next().is_some();
+            } else {
+                pool[queue].extend(self.candidates(queue));
+            }
+        }
+        (pool, is_any_protected)
     }
 
     /// Takes victims until the job fits, and returns whether it does. The pool is left with those that the strategy refused.
@@ -67,7 +84,7 @@ impl<'a> Search<'a, '_> {
                     let reason =
                         || format!("Among borrowers, {their_name} has the highest share: {their_share}.");
                     self.take(victims, holder, Cause::Reclaim, &reason);
-                } else if self.allows(strategy, my_share, theirs, holder) {
+                } else if my_share <= their_share && self.allows(strategy, my_share, theirs, holder) {
                     let reason = || {
                         format!(
                             "The share of {their_name} is {their_share}, and {my_name}'s will be {my_share}."
