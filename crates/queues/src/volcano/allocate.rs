@@ -5,12 +5,13 @@ use std::sync::Arc;
 
 use switchyard_model::JobId;
 
+use super::config::Pass;
 use super::hypernodes::HyperNodeId;
 use super::nodes::{Choice, Vacancies, are_alike};
-use super::session::{Session, Tally, is_best_effort};
+use super::session::{Session, Tally};
 use crate::transaction::Operation;
 use crate::tree::QueueId;
-use crate::{PodKey, Usage};
+use crate::{Pod, PodKey, Usage};
 
 impl Session<'_> {
     pub(super) fn allocate(&mut self) {
@@ -45,20 +46,22 @@ impl Session<'_> {
     /// Whether a job of identical pods is sure to end its turn with nothing. Counting is much faster than placing pods
     /// and undoing it, and most turns in a busy cluster end this way.
     fn is_hopeless(&mut self, id: JobId, queue: QueueId, vacancies: &mut Vacancies) -> bool {
-        let job = self.job(id);
-        let mut specs = job.pods.iter().filter(|pod| pod.is_pending()).map(|pod| &pod.spec);
-        let Some(spec) = specs.next().filter(|spec| !is_best_effort(spec)) else { return false };
-        // An attempt that fails still affects nominations.
-        let has_nominations = !job.volcano.nominated_nodes.is_empty()
+        let entry = self.entry(id);
+        let job = &entry.job;
+        let Some(Pod { spec, .. }) = job.pods.first().filter(|_| job.volcano.is_uniform) else {
+            return false;
+        };
+        // An attempt that fails still stops a nominated pod from preempting, and cancels this cycle's nomination.
+        let has_nominations = (!job.volcano.nominated_nodes.is_empty() && self.config.has(Pass::Preempt))
             || self
                 .nominations
                 .range(PodKey { job: id, index: 0 }..)
                 .next()
                 .is_some_and(|(pod, _)| pod.job == id);
-        if has_nominations || !specs.all(|other| are_alike(spec, other)) {
+        if has_nominations {
             return false;
         }
-        let tally = Tally::of(job);
+        let tally = Tally::of(entry);
         let needed = if self.can_start(tally) || self.may_hold(job, tally) { 1 } else { tally.missing() };
         let request = Usage::of_pod(spec.requests) * needed.into();
         if let Some(refusal) = self.refusal(queue, request) {
@@ -83,7 +86,7 @@ impl Session<'_> {
         } else {
             self.place(job, pods, None, vacancies)
         };
-        let can_start = !choices.is_empty() && self.can_start(Tally::of(self.job(job)));
+        let can_start = !choices.is_empty() && self.can_start(Tally::of(self.entry(job)));
         if can_start && choices.iter().any(|choice| choice.operation == Operation::Place) {
             self.note_choices(job, &choices);
             self.bind(job, checkpoint);
@@ -108,7 +111,7 @@ impl Session<'_> {
         let checkpoint = self.cluster.checkpoint();
         let entry = self.entry(job);
         let (queue, is_elastic) = (entry.queue, entry.job.pods.len() > entry.job.min_pods as usize);
-        let mut tally = Tally::of(&entry.job);
+        let mut tally = Tally::of(entry);
         let needed = tally.missing().max(1);
         let within = within.zip(self.engine.hypernodes.as_ref());
         let mut near = within.and_then(|_| self.hypernode_of(job));

@@ -142,7 +142,7 @@ impl Session<'_> {
     fn accept(&mut self, job: JobId, reason: &str) {
         self.enqueued.insert(job);
         // A job that was added with running pods and no phase only needs its phase set.
-        let tally = Tally::of(self.job(job));
+        let tally = Tally::of(self.entry(job));
         if tally.ready < tally.minimum {
             self.note(job, StepKind::Check, job, &|_, name| {
                 (format!("{name} is enqueued."), reason.to_owned())

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_kube::PodSpec;
 use switchyard_model::JobId;
 
-use super::config::Tiers;
+use super::config::{Plugin, Tiers};
 use super::heap::{Heap, shuffle};
 use super::nodes::are_alike;
 use super::resources::{REQUESTABLE, Resources, TOLERANCE, fits};
@@ -45,8 +45,8 @@ struct Prospects {
     /// The scope, queue and priority that it was computed for. Reclaim's is the same for all queues and priorities.
     computed_for: Option<(Scope, QueueId, i32)>,
     freeable: Vec<Usage>,
-    /// Pods for which no node has enough.
-    hopeless: Vec<Arc<PodSpec>>,
+    /// The nodes that could have enough for each kind of pod that has been looked at.
+    promising: Vec<(Arc<PodSpec>, Vec<u32>)>,
 }
 
 impl Session<'_> {
@@ -118,7 +118,7 @@ impl Session<'_> {
     /// Makes room for pods until the job reaches its minimum, and undoes everything if it doesn't.
     fn evict_for_minimum(&mut self, job: JobId, scope: Scope, prospects: &mut Prospects) {
         let (checkpoint, steps) = (self.cluster.checkpoint(), self.log.step_count(job));
-        let mut tally = Tally::of(self.job(job));
+        let mut tally = Tally::of(self.entry(job));
         let (mut failure, mut is_untouched) = (None, true);
         self.note_search(job, scope);
         for pod in self.pending_pods(job, false) {
@@ -127,7 +127,16 @@ impl Session<'_> {
             }
             match self.make_room(pod, scope, prospects, is_untouched) {
                 Ok(()) => (tally.pipelined, is_untouched) = (tally.pipelined + 1, false),
-                Err(reason) => failure = Some(reason),
+                Err(reason) => {
+                    failure = Some(reason);
+                    // A failed reclaim changes nothing, so identical pods would fail too, unless the draws decided it.
+                    if scope == Scope::OtherQueues
+                        && self.job(job).volcano.is_uniform
+                        && !self.was_unlucky.get()
+                    {
+                        break;
+                    }
+                }
             }
         }
         if !is_untouched && self.may_hold(self.job(job), tally) {
@@ -173,15 +182,12 @@ impl Session<'_> {
             self.check_nomination(pod)?;
         }
         self.update_prospects(pod.job, scope, prospects);
-        if is_untouched
-            && scope != Scope::OwnJob
-            && prospects.hopeless.iter().any(|other| are_alike(&spec, other))
-        {
-            return Err(Failure::NoVictims);
-        }
-        let mut nodes = self.promising_nodes(&spec, prospects);
-        if nodes.is_empty() && is_untouched {
-            prospects.hopeless.push(spec);
+        let known = prospects.promising.iter().find(|(other, _)| are_alike(&spec, other));
+        let is_known = known.is_some();
+        let mut nodes =
+            known.map_or_else(|| self.promising_nodes(&spec, prospects), |(_, nodes)| nodes.clone());
+        if is_untouched && !is_known {
+            prospects.promising.push((spec, nodes.clone()));
         }
 
         // Preempt goes from the best score down. Reclaim doesn't score, so all nodes tie.
@@ -263,7 +269,7 @@ impl Session<'_> {
         if prospects.computed_for.replace(key) == Some(key) && scope != Scope::OwnJob {
             return;
         }
-        prospects.hopeless.clear();
+        prospects.promising.clear();
         prospects.freeable.clear();
         prospects.freeable.resize(self.cluster.nodes.len(), Usage::default());
         let mut add = |entry: &JobEntry| {
@@ -312,11 +318,17 @@ impl Session<'_> {
         shuffle(&mut candidates, self.draws, |pods| Subject::Victim(pod, pods));
         let verdict = self.verdict(self.voters(scope), pod, &candidates);
         if !fits(&request, &verdict.victims.iter().fold(free, |free, &victim| free + self.request(victim))) {
+            let depends_on_order = |(_, plugin): &(PodKey, Plugin)| {
+                matches!(plugin, Plugin::Gang | Plugin::Drf | Plugin::Proportion)
+            };
+            if verdict.spared.iter().any(depends_on_order) {
+                self.was_unlucky.set(true);
+            }
             return false;
         }
 
         let (checkpoint, steps) = (self.cluster.checkpoint(), self.log.step_count(pod.job));
-        self.note_verdict(pod, node, scope, &verdict);
+        self.note_node(pod, node, scope, verdict.victims.len());
         let mut victims = Heap::new(verdict.victims, &|one, other| self.victim_before(one, other, queue));
         while !self.has_room(node, pod, scope) {
             let Some(victim) = victims.pop(&|one, other| self.victim_before(one, other, queue)) else {
@@ -331,6 +343,7 @@ impl Session<'_> {
         self.assign(pod, node, Operation::Pipeline);
         if has_evicted {
             self.nominations.insert(pod, node);
+            self.note_spared(pod, &verdict.spared, victims.items());
         } else {
             self.log.truncate(pod.job, steps);
         }

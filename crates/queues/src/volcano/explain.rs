@@ -8,7 +8,7 @@ use super::evict::{Failure, Scope};
 use super::nodes::Choice;
 use super::resources::{CPU, GPUS, MEMORY, Resources, fits};
 use super::session::{Refusal, Session, Tally};
-use super::victims::Verdict;
+
 use crate::cluster::NodeFilter;
 use crate::decision::{gpus, sentence};
 use crate::transaction::Operation;
@@ -183,7 +183,7 @@ impl<'s> Session<'s> {
     /// The job keeps places that it can't use yet.
     pub(super) fn block_holding(&mut self, job: JobId) {
         self.block(job, StepKind::Wait, &|session, name| {
-            let tally = Tally::of(session.job(job));
+            let tally = Tally::of(session.entry(job));
             if tally.missing() == 0 {
                 let detail =
                     "It holds their resources for this cycle only, so another job may still take them.";
@@ -218,7 +218,7 @@ impl<'s> Session<'s> {
 
     fn why_skipped(&self, job: JobId) -> String {
         let job = self.job(job);
-        let tally = Tally::of(job);
+        let tally = Tally::of(self.entry(job.id));
         if job.volcano.awaits_pods {
             "Its pods are created once it has been enqueued.".to_owned()
         } else if tally.valid() < tally.minimum {
@@ -300,7 +300,7 @@ impl<'s> Session<'s> {
 
     pub(super) fn note_start(&mut self, job: JobId, pods: usize) {
         self.note(job, StepKind::Start, job, &|session, name| {
-            let tally = Tally::of(session.job(job));
+            let tally = Tally::of(session.entry(job));
             let text = if tally.ready as usize == pods {
                 format!("Start {name}.")
             } else {
@@ -320,7 +320,7 @@ impl<'s> Session<'s> {
     pub(super) fn note_search(&mut self, job: JobId, scope: Scope) {
         self.note(job, StepKind::Check, job, &|session, name| {
             let entry = session.entry(job);
-            let missing = count(Tally::of(&entry.job).missing().max(1) as usize, "more pod");
+            let missing = count(Tally::of(entry).missing().max(1) as usize, "more pod");
             if scope == Scope::OtherQueues {
                 let standing = session.standing(entry.queue);
                 (format!("{name} tries to reclaim."), format!("It needs room for {missing}. {standing}"))
@@ -356,18 +356,30 @@ impl<'s> Session<'s> {
         });
     }
 
-    pub(super) fn note_verdict(&mut self, pod: PodKey, node: u32, scope: Scope, verdict: &Verdict) {
+    pub(super) fn note_node(&mut self, pod: PodKey, node: u32, scope: Scope, named: usize) {
         self.note(pod.job, StepKind::Check, pod.job, &|session, _| {
             let order = if scope == Scope::OtherQueues {
                 "Reclaim takes any"
             } else {
                 "Preempt takes the best-scoring"
             };
-            let victims = count(verdict.victims.len(), "pod");
+            let victims = count(named, "pod");
             let detail = format!("{order} node where evictions make room. The plugins name {victims} here.");
             (format!("Look for victims on {}.", session.node_name(node)), detail)
         });
-        for &(spared, plugin) in verdict.spared.iter().take(PODS_SHOWN) {
+    }
+
+    /// The pods that were named but aren't needed, then those that a plugin left out.
+    pub(super) fn note_spared(&mut self, pod: PodKey, left_out: &[(PodKey, Plugin)], unneeded: &[PodKey]) {
+        for &spared in unneeded.iter().take(PODS_SHOWN) {
+            self.note(pod.job, StepKind::Spare, spared.job, &|session, _| {
+                (
+                    format!("Spare {}.", session.pod_name(spared)),
+                    "The node already has enough room.".to_owned(),
+                )
+            });
+        }
+        for &(spared, plugin) in left_out.iter().take(PODS_SHOWN) {
             self.note(pod.job, StepKind::Spare, spared.job, &|session, _| {
                 let entry = session.entry(spared.job);
                 let detail = match plugin {

@@ -21,6 +21,10 @@ impl<T: Copy> Heap<T> {
         self.0.is_empty()
     }
 
+    pub(super) fn items(&self) -> &[T] {
+        &self.0
+    }
+
     pub(super) fn push(&mut self, item: T, before: Before<'_, T>) {
         self.0.push(item);
         self.sift_up(self.0.len() - 1, before);

@@ -24,23 +24,30 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_kube::Amounts;
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, SimDuration, SimTime};
 
 use self::config::{Config, Pass, Plugin};
 use self::hypernodes::HyperNodes;
+use self::nodes::are_alike;
 pub use self::options::{JobOptions, NetworkTopology, Phase};
 use self::queue_specs::{QueueSpec, QueueSpecs};
 use self::resources::Resources;
-use self::session::{Outcome, Session};
+use self::session::{Outcome, Session, is_best_effort};
 use self::shares::Entitlement;
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, QueueLoad};
 use crate::decision::Log;
 use crate::engine::{Built, Engine, Event, Quota, Setup};
 use crate::manifest::Field;
-use crate::{Draws, Job, PodKey, QueueError, Usage};
+use crate::tree::QueueId;
+use crate::{Draws, Job, Pod, PodKey, QueueError, Usage};
 
 pub(crate) const API_GROUP: &str = "volcano.sh";
 const GPU: &str = "nvidia.com/gpu";
+
+/// Volcano starts a cycle every second. Here one runs only if it could decide something.
+const PERIOD: SimDuration = SimDuration::from_secs(1);
+/// How often a cycle is repeated if other draws might have let a job go on.
+const MAX_RETRIES: u32 = 8;
 
 pub(crate) fn build(setup: &Setup<'_>, packs_gpus: bool) -> Result<Built, QueueError> {
     let mut unmodeled = Vec::new();
@@ -55,6 +62,8 @@ pub(crate) fn build(setup: &Setup<'_>, packs_gpus: bool) -> Result<Built, QueueE
         total: None,
         unsettled: BTreeSet::new(),
         has_more_to_do: false,
+        retries: 0,
+        retry_at: None,
     };
     Ok(Built { engine: Box::new(engine), tree, default_queue: is_default.then_some(0), unmodeled })
 }
@@ -72,6 +81,9 @@ struct Volcano {
     /// The jobs whose phase is Pending or may be out of date. A cycle leaves the phases of the others alone.
     unsettled: BTreeSet<JobId>,
     has_more_to_do: bool,
+    /// The number of unlucky cycles in a row, and when the next attempt is due.
+    retries: u32,
+    retry_at: Option<SimTime>,
 }
 
 impl Volcano {
@@ -80,7 +92,12 @@ impl Volcano {
         self.total.unwrap_or_else(sum)
     }
 
-    fn entitlements(&self, cluster: &Cluster) -> Vec<Entitlement> {
+    fn queues_with_jobs(&self) -> Vec<QueueId> {
+        (0..self.specs.len()).filter(|&queue| self.job_counts[queue] > 0).collect()
+    }
+
+    /// `order` has the queues with jobs.
+    fn entitlements(&self, cluster: &Cluster, order: &[QueueId]) -> Vec<Entitlement> {
         let mut requests: Vec<Usage> =
             cluster.queues.iter().map(|queue| queue.held + queue.pending).collect();
         let entries = self.unsettled.iter().map(|id| &cluster.jobs[id]);
@@ -89,9 +106,8 @@ impl Volcano {
                 requests[entry.queue] -= Usage::of_pod(pod.spec.requests);
             }
         }
-        let requests = requests.into_iter().zip(&self.job_counts);
-        let requests: Vec<_> = requests.map(|(request, &jobs)| (jobs > 0).then(|| request.into())).collect();
-        shares::entitlements(&self.config, &cluster.tree, &self.specs, self.total(cluster), &requests)
+        let requests = order.iter().map(|&queue| (queue, requests[queue].into())).collect();
+        shares::entitlements(&self.config, &cluster.tree, &self.specs, self.total(cluster), requests)
     }
 
     /// When the sla plugin starts to treat a job as overdue.
@@ -135,6 +151,8 @@ impl Volcano {
         for pod in outcome.unbound {
             cluster.update_pod(pod, |pod| pod.bound = None);
         }
+        self.retries = if self.has_more_to_do { 0 } else { self.retries.saturating_add(1) };
+        self.retry_at = (outcome.was_unlucky && self.retries < MAX_RETRIES).then(|| now + PERIOD);
         self.has_more_to_do = false;
         self.unsettled.clear();
         let enqueues_first = self.config.passes.first() == Some(&Pass::Enqueue);
@@ -181,6 +199,9 @@ impl Engine for Volcano {
                 self.job_counts[entry.queue] += 1;
                 self.unsettled.insert(id);
                 let job = &mut entry.job;
+                let is_like_first =
+                    |pod: &Pod| !is_best_effort(&pod.spec) && are_alike(&pod.spec, &job.pods[0].spec);
+                job.volcano.is_uniform = job.pods.iter().all(is_like_first);
                 if job.volcano.awaits_pods {
                     let minimum = job.pods.iter().take(job.min_pods as usize);
                     let minimum = minimum.fold(Amounts::default(), |sum, pod| sum.plus(pod.spec.requests));
@@ -222,22 +243,23 @@ impl Engine for Volcano {
             return Some(now);
         }
         let mut voters = self.config.enqueue_voters.iter().chain(&self.config.holding_voters).flatten();
-        voters.find(|&&plugin| plugin == Plugin::Sla)?;
-        let deadlines = cluster.waiting.iter().filter_map(|id| self.deadline(&cluster.jobs[id].job));
-        deadlines.filter(|&deadline| deadline > now).min()
+        let has_sla = voters.any(|&plugin| plugin == Plugin::Sla);
+        let waiting = cluster.waiting.iter().take_while(|_| has_sla);
+        let deadlines = waiting.filter_map(|id| self.deadline(&cluster.jobs[id].job));
+        deadlines.filter(|&deadline| deadline > now).chain(self.retry_at.map(|time| time.max(now))).min()
     }
 
     fn quotas(&self, cluster: &Cluster) -> Vec<Quota> {
         // Proportion gives nothing to a queue without jobs. An empty cluster shows what each would get if all were busy.
         let entitlements = if cluster.jobs.is_empty() {
-            let requests = vec![Some(Resources::UNLIMITED); self.specs.len()];
-            shares::entitlements(&self.config, &cluster.tree, &self.specs, self.total(cluster), &requests)
+            let requests = (0..self.specs.len()).map(|queue| (queue, Resources::UNLIMITED)).collect();
+            shares::entitlements(&self.config, &cluster.tree, &self.specs, self.total(cluster), requests)
         } else {
-            self.entitlements(cluster)
+            self.entitlements(cluster, &self.queues_with_jobs())
         };
         let total = self.total(cluster).gpus();
         let has_quotas = self.config.queue_plugin.is_some();
-        let quota = |(entitlement, load): (Entitlement, &crate::cluster::QueueLoad)| Quota {
+        let quota = |(entitlement, load): (Entitlement, &QueueLoad)| Quota {
             quota: has_quotas.then(|| entitlement.deserved.gpus()),
             limit: Some(entitlement.limit.gpus()).filter(|&limit| has_quotas && limit < total),
             used: load.held.gpus(),

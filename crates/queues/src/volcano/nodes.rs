@@ -79,7 +79,7 @@ pub(super) fn has_same_filters(one: &PodSpec, other: &PodSpec) -> bool {
         && one.required_nodes == other.required_nodes
         && one.only_nodes == other.only_nodes
         && one.tolerations == other.tolerations
-        && one.extended() == other.extended()
+        && (one.labels == other.labels || one.extended() == other.extended())
 }
 
 /// Whether two pods fit in exactly the same places.

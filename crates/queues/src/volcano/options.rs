@@ -45,6 +45,9 @@ pub struct JobOptions {
     pub(super) pods_created: BTreeMap<u32, SimTime>,
     /// The pods that are terminating because the scheduler evicted them.
     pub(super) evicted_pods: Vec<u32>,
+    /// Whether all of its pods request something, and fit in the same places. It is set when the job is added.
+    #[serde(skip)]
+    pub(super) is_uniform: bool,
 }
 
 /// The phase of a PodGroup.

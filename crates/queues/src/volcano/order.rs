@@ -53,7 +53,7 @@ impl Session<'_> {
         for (key, plugin) in keys.iter_mut().zip(&self.config.job_order) {
             *key = match plugin {
                 Plugin::Priority => i32::MAX.abs_diff(entry.job.priority).into(),
-                Plugin::Gang => Tally::of(&entry.job).is_ready().into(),
+                Plugin::Gang => Tally::of(entry).is_ready().into(),
                 // Floats that aren't negative sort like their bits.
                 Plugin::Drf if entry.held.pods > 0 => {
                     Resources::from(entry.held).dominant_share(self.total).to_bits()

@@ -1,5 +1,6 @@
 //! The state of one cycle, and the operations that all actions share.
 
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -7,8 +8,9 @@ use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{JobId, SimTime};
 
 use super::config::{Config, Plugin, Tiers};
+use super::heap::shuffle;
 use super::hypernodes::HyperNodeId;
-use super::resources::Resources;
+use super::resources::{Resources, TOLERANCE};
 use super::shares::Entitlement;
 use super::topology::Network;
 use super::{Phase, Volcano};
@@ -16,7 +18,7 @@ use crate::cluster::{Cluster, JobEntry};
 use crate::decision::Log;
 use crate::transaction::{Checkpoint, Operation, Transaction};
 use crate::tree::QueueId;
-use crate::{Action, Binding, Draws, Job, Pod, PodKey, Step, Usage};
+use crate::{Action, Binding, Draws, Job, Pod, PodKey, Step, Subject, Usage};
 
 /// One cycle.
 pub(super) struct Session<'a> {
@@ -49,6 +51,8 @@ pub(super) struct Session<'a> {
     pub(super) hypernodes: BTreeMap<JobId, HyperNodeId>,
     /// Why each job is still pending, if that was asked for.
     pub(super) reasons: Option<BTreeMap<JobId, Step>>,
+    /// Whether a job was stopped by something that depends on the draws.
+    pub(super) was_unlucky: Cell<bool>,
 }
 
 /// What a cycle leaves to be written to jobs and pods.
@@ -57,6 +61,7 @@ pub(super) struct Outcome {
     /// The pods that held idle resources for a job that couldn't start.
     pub(super) unbound: Vec<PodKey>,
     pub(super) evicted: Vec<PodKey>,
+    pub(super) was_unlucky: bool,
     pub(super) nominations: BTreeMap<PodKey, u32>,
 }
 
@@ -83,9 +88,16 @@ pub(super) struct Tally {
 }
 
 impl Tally {
-    pub(super) fn of(job: &Job) -> Tally {
+    pub(super) fn of(JobEntry { job, pending_pods, .. }: &JobEntry) -> Tally {
         let mut tally = Tally { minimum: job.min_pods, ..Tally::default() };
-        for pod in job.pods.iter().filter(|_| !job.volcano.awaits_pods) {
+        if job.volcano.awaits_pods {
+            return tally;
+        }
+        // Every cycle counts all pending jobs, so the usual kind is counted without looking at its pods.
+        if job.volcano.is_uniform && *pending_pods as usize == job.pods.len() {
+            return Tally { pending: *pending_pods, ..tally };
+        }
+        for pod in &job.pods {
             if pod.is_pending() {
                 *(if is_best_effort(&pod.spec) { &mut tally.best_effort } else { &mut tally.pending }) += 1;
             } else if pod.pipelined.is_some() {
@@ -152,6 +164,8 @@ impl<'a> Session<'a> {
         let is_parent_with_jobs =
             |&queue: &QueueId| engine.job_counts[queue] > 0 && !cluster.tree[queue].children.is_empty();
         let network = engine.hypernodes.as_ref().zip(config.topology);
+        let mut order = engine.queues_with_jobs();
+        shuffle(&mut order, draws, |queues| Subject::Queue(queues));
         let mut session = Session {
             engine,
             config,
@@ -159,7 +173,7 @@ impl<'a> Session<'a> {
             draws,
             log,
             total: engine.total(cluster),
-            entitlements: engine.entitlements(cluster),
+            entitlements: engine.entitlements(cluster, &order),
             shares: Vec::new(),
             parent_with_jobs: (0..cluster.tree.len()).find(is_parent_with_jobs),
             network: network.map(|(tree, scoring)| Network::new(tree, scoring, &cluster.nodes)),
@@ -171,6 +185,7 @@ impl<'a> Session<'a> {
             examined: BTreeSet::new(),
             hypernodes: BTreeMap::new(),
             reasons: explains_pending.then(BTreeMap::new),
+            was_unlucky: Cell::new(false),
             cluster: Transaction::new(cluster),
         };
         session.shares = (0..engine.specs.len()).map(|queue| session.current_share(queue)).collect();
@@ -214,7 +229,7 @@ impl<'a> Session<'a> {
     pub(super) fn active_jobs(&self, include: fn(&Self, &Job, Tally) -> bool) -> Vec<Vec<JobId>> {
         let mut queues = vec![Vec::new(); self.shares.len()];
         for entry in self.cluster.waiting.iter().map(|&job| self.entry(job)) {
-            let tally = Tally::of(&entry.job);
+            let tally = Tally::of(entry);
             let has_enough_pods = tally.valid() >= tally.minimum || !self.config.has_gangs;
             if self.is_enqueued(&entry.job) && has_enough_pods && include(self, &entry.job, tally) {
                 queues[entry.queue].push(entry.job.id);
@@ -262,7 +277,12 @@ impl<'a> Session<'a> {
         let request = Resources::from(request);
         let exceeded = |queue: QueueId| {
             let cap = self.cap(queue);
-            let resource = (self.held(queue) + request).excess(cap, request)?;
+            let after = self.held(queue) + request;
+            let resource = after.excess(cap, request)?;
+            // A share of 2 GPUs can come out as 1.9999999, depending on the order in which the queues were visited.
+            if after[resource] < cap[resource] + TOLERANCE {
+                self.was_unlucky.set(true);
+            }
             Some(Refusal::Limit(queue, resource, cap[resource]))
         };
         self.blockage(queue).or_else(|| self.cluster.tree.path(queue).find_map(exceeded))
@@ -370,14 +390,14 @@ impl<'a> Session<'a> {
         let jobs = jobs.into_iter().map(update).collect();
         let unbound = placed(false).collect();
         self.cluster.commit();
-        Outcome { jobs, unbound, evicted, nominations: self.nominations }
+        Outcome { jobs, unbound, evicted, was_unlucky: self.was_unlucky.get(), nominations: self.nominations }
     }
 
     fn final_phase(&self, job: &Job) -> Phase {
         let was_running = |(key, pod): &(PodKey, &Pod)| pod.is_running() && !self.placed.contains_key(key);
         let running = job.keyed_pods().filter(was_running).count();
         let succeeded = job.pods.iter().filter(|pod| pod.has_ended).count();
-        if running > 0 && !Tally::of(job).is_ready() {
+        if running > 0 && !Tally::of(self.entry(job.id)).is_ready() {
             Phase::Unknown
         } else if running + succeeded >= job.min_pods as usize {
             Phase::Running

@@ -16,13 +16,13 @@ pub(super) struct Entitlement {
     pub(super) deserved: Resources,
 }
 
-/// `requests` has what the running and pending pods of each queue request, or `None` for a queue without jobs.
+/// `requests` has the queues with jobs, and what their running and pending pods request. Its order affects the rounding.
 pub(super) fn entitlements(
     config: &Config,
     tree: &QueueTree,
     specs: &[QueueSpec],
     total: Resources,
-    requests: &[Option<Resources>],
+    requests: Vec<(QueueId, Resources)>,
 ) -> Vec<Entitlement> {
     let mut queues = vec![Entitlement::default(); specs.len()];
     let roots: Vec<QueueId> = tree.roots().collect();
@@ -53,11 +53,8 @@ fn divide_by_weight(
     queues: &mut [Entitlement],
     specs: &[QueueSpec],
     total: Resources,
-    requests: &[Option<Resources>],
+    mut unfinished: Vec<(QueueId, Resources)>,
 ) {
-    let requests = requests.iter().enumerate();
-    let mut unfinished: Vec<(QueueId, Resources)> =
-        requests.filter_map(|(queue, request)| Some((queue, (*request)?))).collect();
     let mut remaining = total;
     for _ in 0..MAX_ROUNDS {
         let weights: f64 = unfinished.iter().map(|&(queue, _)| specs[queue].weight).sum();

@@ -57,15 +57,16 @@ impl Session<'_> {
 
     /// Whether any tier could name a pod of this job for another job of this priority, whatever else is on its node.
     pub(super) fn could_name(&self, tiers: &Tiers, victim: &JobEntry, priority: i32) -> bool {
+        let kinds = if victim.job.volcano.is_uniform { 1 } else { usize::MAX };
         let could = |plugin: &Plugin| match plugin {
             Plugin::Priority => victim.job.priority < priority,
             Plugin::Gang => {
                 victim.job.pods.len() > victim.job.min_pods as usize
-                    && Tally::of(&victim.job).ready > victim.job.min_pods
+                    && Tally::of(victim).ready > victim.job.min_pods
             }
             Plugin::Conformance => !victim.job.volcano.is_critical,
             Plugin::Proportion => !self.held(victim.queue).fits_in(self.entitlements[victim.queue].deserved),
-            Plugin::Capacity => victim.job.pods.iter().any(|pod| {
+            Plugin::Capacity => victim.job.pods.iter().take(kinds).any(|pod| {
                 self.is_borrowing(
                     victim.queue,
                     self.held(victim.queue),
@@ -109,7 +110,7 @@ impl Session<'_> {
                 }
             }),
             Plugin::Gang => named.retain(|&pod| {
-                let tally = Tally::of(self.job(pod.job));
+                let tally = Tally::of(self.entry(pod.job));
                 i64::from(tally.ready) - lose(pod).pods >= tally.minimum.into()
             }),
             Plugin::Drf => {

@@ -232,7 +232,6 @@ impl Driver {
         self.scheduler.add_job(job, self.now).unwrap();
     }
 
-    /// Moves all jobs to a new scheduler that has the changed object.
     fn apply(&mut self, object: &Value) {
         let is_same = |old: &&mut Value| {
             old["kind"] == object["kind"] && old["metadata"]["name"] == object["metadata"]["name"]
@@ -241,10 +240,7 @@ impl Driver {
             Some(old) => old.clone_from(object),
             None => self.queues.objects.push(object.clone()),
         }
-        let mut scheduler =
-            QueueScheduler::new(Kind::Volcano, &self.queues, self.nodes.clone(), self.now).unwrap();
-        self.scheduler.jobs().for_each(|job| scheduler.add_job(job.clone(), self.now).unwrap());
-        self.scheduler = scheduler;
+        self.scheduler.set_queues(&self.queues, self.now).unwrap();
     }
 
     fn recreate(&mut self, pods: Vec<PodKey>) {
