@@ -7,6 +7,7 @@ use switchyard_model::{JobId, SimTime};
 
 use super::admitted::{Holder, Seat, VictimOrder};
 use super::claim::FlavorId;
+use super::config::Flavor;
 use super::demand::{Demand, live_pods};
 use super::engine::Kueue;
 use super::notes::{job_name, node_names, note, pods, unbound_pods};
@@ -95,8 +96,7 @@ impl Kueue {
             Admission::new("", job.min_pods.max(last_bound as u32), since)
         });
         admission.flavor = flavors.get(flavor).map_or(admission.flavor, |flavor| Arc::clone(&flavor.name));
-        let seats =
-            seats_of(job, &admission, flavors.get(flavor).is_some_and(|flavor| flavor.has_topology()));
+        let seats = seats_of(job, &admission, flavors.get(flavor).is_some_and(Flavor::has_topology));
         self.admissions = self.admissions.max(job.kueue.admission_number);
         if let Some(entry) = cluster.jobs.get_mut(&id) {
             entry.job.admission = Some(admission);

@@ -180,7 +180,7 @@ impl Planner<'_> {
         let job = demand.job;
         match shortage {
             Some((key, amount)) => {
-                notes.add(StepKind::NoQuota, job.id, &|| (self.needs_more(demand, key, amount), detail()))
+                notes.add(StepKind::NoQuota, job.id, &|| (self.needs_more(demand, key, amount), detail()));
             }
             None => notes.add(StepKind::NoRoom, job.id, &|| {
                 (format!("{} waits for room, without quota.", job.name), detail())
