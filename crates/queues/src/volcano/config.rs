@@ -232,7 +232,7 @@ impl Config {
     ) -> Result<(), QueueError> {
         use Plugin::{Capacity, Conformance, Drf, Gang, Overcommit, Priority, Proportion, Sla};
         let is_on = |switch: &str| Ok::<_, QueueError>(entry.key(switch).flag()?.unwrap_or(true));
-        let questions: [(&str, &[Plugin], Option<&mut Vec<Plugin>>); 5] = [
+        let questions: [(&str, &[Plugin], _); 5] = [
             ("enableJobOrder", &[Priority, Gang, Drf, Sla], Some(&mut self.job_order)),
             ("enableJobEnqueued", &[Overcommit, Proportion, Capacity, Sla], self.enqueue_voters.last_mut()),
             ("enableJobPipelined", &[Gang, Sla], self.holding_voters.last_mut()),

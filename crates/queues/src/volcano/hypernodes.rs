@@ -85,7 +85,7 @@ impl HyperNodes {
                         }
                     }
                     None if is_node && labels.is_set() => {
-                        all[id].node_selectors.push(label_selector(&labels)?)
+                        all[id].node_selectors.push(label_selector(&labels)?);
                     }
                     None if member.get("selector.regexMatch").is_set() => {
                         unmodeled.push(setting(&member.get("selector.regexMatch")));

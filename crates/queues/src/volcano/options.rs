@@ -127,8 +127,8 @@ impl JobOptions {
         // With a single task, its minimum is the job's.
         let minimums = group.get("spec.minTaskMember");
         let counts = minimums.value.as_object().into_iter().flat_map(|tasks| tasks.values());
-        let is_elastic = counts.clone().filter_map(Value::as_f64).sum::<f64>()
-            != group.get("spec.minMember").value.as_f64().unwrap_or(0.0);
+        let is_elastic = counts.clone().filter_map(Value::as_u64).fold(0, u64::saturating_add)
+            != group.get("spec.minMember").value.as_u64().unwrap_or(0);
         if counts.count() > 1 && is_elastic {
             fields.push(minimums);
         }

@@ -11,7 +11,7 @@ use switchyard_kube::{Amounts, Node};
 use switchyard_model::{JobId, SimDuration, SimTime, Stream, stream};
 use switchyard_queues::volcano::{JobOptions, Phase};
 use switchyard_queues::{
-    Action, Cause, Decision, Draws, Kind, PodKey, QueueScheduler, Queues, StepKind, Subject,
+    Action, Cause, Decision, Draws, Job, Kind, PodKey, QueueScheduler, Queues, StepKind, Subject,
 };
 
 use crate::case::{self, items};
@@ -179,7 +179,7 @@ impl Driver {
             }
             "remove_node" => {
                 let index = self.node(argument);
-                let pods = self.scheduler.jobs().flat_map(|job| job.keyed_pods());
+                let pods = self.scheduler.jobs().flat_map(Job::keyed_pods);
                 let lost =
                     pods.filter(|(_, pod)| pod.bound.as_ref().is_some_and(|binding| binding.node == index));
                 self.recreate(lost.map(|(key, _)| key).collect());
@@ -385,7 +385,7 @@ impl Driver {
                     choice.unwrap().clone()
                 })),
                 Action::Evict(pods, cause) => {
-                    cycle.evicted.extend(pods.iter().map(|&pod| (pod, *cause, decision.job)))
+                    cycle.evicted.extend(pods.iter().map(|&pod| (pod, *cause, decision.job)));
                 }
                 _ => {}
             }

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{JobId, SimDuration, SimTime, Stream, stream};
 use switchyard_queues::volcano::NetworkTopology;
-use switchyard_queues::{Action, Job, PodKey, QueueScheduler, StepKind};
+use switchyard_queues::{Action, Job, Pod, PodKey, QueueScheduler, StepKind};
 
 use crate::{config, job, nodes, queue, settle, with_objects};
 
@@ -143,7 +143,7 @@ fn check_nodes(scheduler: &QueueScheduler) {
 
 fn check_pending_jobs(scheduler: &QueueScheduler, now: SimTime) {
     let steps = scheduler.explain_pending(now, &mut stream(0, "explain"));
-    for job in scheduler.jobs().filter(|job| job.pods.iter().any(|pod| pod.is_pending())) {
+    for job in scheduler.jobs().filter(|job| job.pods.iter().any(Pod::is_pending)) {
         let last = steps[&job.id].last().unwrap();
         // Other draws may start the job.
         assert!(
