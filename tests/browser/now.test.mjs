@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { useBrowser } from './harness/browser.mjs';
@@ -46,5 +47,27 @@ test('page and command give the same times for the example, with a drain from th
   await visited.press('Pending jobs', PANEL);
   await visited.press('Job 4661', PANEL);
   await visited.until('the job is selected', (state) => JSON.stringify(state.selected).includes('4661'));
+  assertNoErrors(visited);
+});
+
+test('a dropped Kueue dump says why a job is pending, and what reclaim would cost each team', async (t) => {
+  const dump = 'traces/snapshots/kueue.yaml';
+  const printed = now(dump, '--job=ocean', '--reclaim=on', '--no-remedies', '--json');
+  const visited = await visitReady(t);
+  await visited.drop(join(CHECKOUT, dump));
+  await visited.untilText(/3 jobs running, 2 pending/);
+  await visited.press('Open the snapshot');
+  await visited.untilText(/This Kueue cluster has 2 pending jobs/, PANEL);
+
+  const { sentence, what_ifs: [reclaim] } = JSON.parse(await printed);
+  await visited.fill('Find a job or queue', 'ocean');
+  await visited.untilText(exactly(sentence), PANEL);
+  await visited.untilText(/How Kueue decided/, PANEL);
+
+  await visited.press('Turn on reclaim', PANEL);
+  await visited.untilText(exactly(reclaim.summary), PANEL);
+  await visited.untilText(/genomics: 0 started, 1 preempted, 12\.0 GPU-hours lost/, PANEL);
+  await visited.press('Quotas', PANEL);
+  await visited.untilText(/The queues right after your changes/, PANEL);
   assertNoErrors(visited);
 });

@@ -23,7 +23,7 @@ use crate::{builtin, conf, open};
 pub(crate) struct NowArgs {
     /// Snapshot, or output of squeue, scontrol or kubectl [default: standard input]
     ///
-    /// You can also add sacct output and a site file (JSON). Use `-` for standard input.
+    /// You can also add sacct output and a site file (JSON), or Kubernetes manifests and a scheduler's ConfigMap. Use `-` for standard input.
     #[arg(value_name = "FILE")]
     pub(crate) files: Vec<PathBuf>,
 
@@ -35,8 +35,8 @@ pub(crate) struct NowArgs {
     #[arg(long, short, value_name = "ID")]
     pub(crate) job: Option<String>,
 
-    /// Show one user's jobs
-    #[arg(long, short, value_name = "NAME", conflicts_with = "job")]
+    /// Show one user's jobs, or one queue's under Kueue, Volcano or KAI
+    #[arg(long, short, visible_alias = "queue", value_name = "NAME", conflicts_with = "job")]
     pub(crate) user: Option<String>,
 
     /// List all pending jobs instead of the first 20
@@ -126,7 +126,11 @@ pub(crate) struct WhatIfArgs {
     #[arg(long = "move", value_name = "IDS=PARTITION")]
     moved: Vec<String>,
 
-    /// Try another policy, such as easy or slurm-conf+bf_window=2880
+    /// Turn reclaim on or off in every queue of Kueue, Volcano or KAI, and show what that costs each team
+    #[arg(long, value_name = "on|off")]
+    reclaim: Vec<String>,
+
+    /// Try another policy, such as easy, kai or slurm-conf+bf_window=2880
     ///
     /// Each policy is simulated separately, together with all other changes.
     #[arg(long, value_name = "POLICY", value_delimiter = ',')]
@@ -145,6 +149,7 @@ impl WhatIfArgs {
             (ChangeKind::Top, &self.top),
             (ChangeKind::Limit, &self.time_limit),
             (ChangeKind::Move, &self.moved),
+            (ChangeKind::Reclaim, &self.reclaim),
         ];
         let changes: Vec<Change> = given
             .iter()

@@ -1,7 +1,10 @@
 //! A forecast as JSON.
 
 use serde_json::{Value, json};
-use switchyard_experiment::now::{Answer, Change, Line, LiveCluster, Question, Range, Row, Start};
+use switchyard_experiment::now::{
+    Answer, Change, Line, LiveCluster, Question, QueueChart, Range, Row, Start,
+};
+use switchyard_queues::{QueueStatus, Step};
 
 pub(crate) fn page(live: &LiveCluster, question: &Question, answer: &Answer) -> String {
     let option = |Change(kind, text): &Change| format!("{}={text}", kind.flag());
@@ -20,11 +23,11 @@ pub(crate) fn page(live: &LiveCluster, question: &Question, answer: &Answer) -> 
         .iter()
         .filter(|line| line.change.is_some())
         .map(|line| changed(line, line.change.as_slice()));
-    super::json(&json!({
+    let mut page = json!({
         "version": switchyard_experiment::VERSION,
         "at": live.clock.iso(live.initial.at),
         "utc_offset_secs": live.clock.utc_offset,
-        "policy": live.policy.name,
+        "policy": live.policy_name(),
         "seed": question.seed,
         "draws": answer.draws,
         "stopped_at": answer.reached.map(|at| live.clock.iso(at)),
@@ -38,7 +41,38 @@ pub(crate) fn page(live: &LiveCluster, question: &Question, answer: &Answer) -> 
         "starved": answer.starved.iter().map(starved).collect::<Value>(),
         "remedies": remedies.collect::<Value>(),
         "assumptions": live.assumptions,
-    }))
+    });
+    add_queues(live, answer, &mut page);
+    super::json(&page)
+}
+
+/// The keys that only a dump of Kueue, Volcano or KAI has.
+fn add_queues(live: &LiveCluster, answer: &Answer, page: &mut Value) {
+    let Some(QueueChart { queues, steps, .. }) = answer.queues.as_ref().map(|report| &report.now) else {
+        return;
+    };
+    let queue = |queue: &QueueStatus| {
+        json!({
+            "name": queue.name,
+            "parent": queue.parent.map(|parent| &queues[parent].name),
+            "quota_gpus": queue.quota,
+            "limit_gpus": queue.limit,
+            "used_gpus": queue.used,
+            "reclaims": queue.reclaims,
+            "jobs": queue.jobs.iter().map(|job| &*job.name).collect::<Value>(),
+        })
+    };
+    page["queues"] = queues.iter().map(queue).collect();
+    for (place, row) in answer.rows.iter().enumerate() {
+        let step = |step: &Step| json!({ "job": live.label(step.job), "sentence": step.text, "detail": step.detail });
+        page["jobs"][place]["steps"] = steps.get(&row.job).into_iter().flatten().map(step).collect();
+    }
+    for place in 0..answer.what_ifs.len() {
+        if let Some(costs) = answer.team_costs(place) {
+            page["what_ifs"][place]["summary"] = json!(costs.summary);
+            page["what_ifs"][place]["teams"] = json!(costs.teams);
+        }
+    }
 }
 
 fn job(live: &LiveCluster, row: &Row) -> Value {

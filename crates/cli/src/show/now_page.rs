@@ -1,6 +1,7 @@
 //! A forecast as text.
 
-use switchyard_experiment::now::{Answer, Line, LiveCluster, Row};
+use switchyard_experiment::now::{Answer, Line, LiveCluster, Row, TeamCost};
+use switchyard_queues::{JobState, QueueStatus};
 
 use super::{WIDTH, lines, wrapped};
 
@@ -20,15 +21,20 @@ pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
         wrapped(&format!("{} {further}", answer.cautions.join(" "))),
         section("Why it is pending", std::slice::from_ref(&answer.why)),
     ];
-    parts.extend(
-        told(&answer.what_ifs)
-            .into_iter()
-            .enumerate()
-            .map(|(place, text)| section(&what_if(answer, place), &[text])),
-    );
+    parts.extend(steps(answer));
+    for (place, text) in told(&answer.what_ifs).into_iter().enumerate() {
+        let costs = answer.team_costs(place);
+        let summary = costs.map(|costs| costs.summary.clone()).unwrap_or_default();
+        parts.push(section(&what_if(answer, place), &[text, summary]));
+        parts.extend(costs.map(|costs| {
+            let rows = costs.teams.iter().map(|team| team.cells().to_vec());
+            aligned(&TeamCost::COLUMNS.map(|(name, _)| name), rows.collect())
+        }));
+    }
     if answer.found > usize::from(answer.job.is_some()) {
         parts.push(table(live, answer));
     }
+    parts.extend(answer.queues.as_ref().map(|report| queue_table(&report.now.queues)));
     if answer.job.is_none() && answer.found > 0 {
         parts.push(section("Longest waits", &told(&answer.starved)));
     }
@@ -50,8 +56,35 @@ fn section(title: &str, items: &[String]) -> String {
     if items.is_empty() { items } else { format!("{title}{items}") }
 }
 
+/// The queue manager's reasoning about the job in focus.
+fn steps(answer: &Answer) -> Option<String> {
+    let chart = &answer.queues.as_ref()?.now;
+    let steps = chart.steps.get(&answer.job?)?.iter().map(|step| format!("{} {}", step.text, step.detail));
+    Some(section(&format!("How {} decided", chart.scheduler.project()), &steps.collect::<Vec<_>>()))
+}
+
+fn queue_table(queues: &[QueueStatus]) -> String {
+    let number = |gpus: f64| ((gpus * 100.0).round() / 100.0).to_string();
+    let cells = |queue: &QueueStatus| {
+        let of_leaf = |text: String| if queue.is_leaf { text } else { String::new() };
+        let running = queue.jobs.iter().filter(|job| job.state == JobState::Running).count();
+        vec![
+            queue.name.to_string(),
+            queue.parent.map(|parent| queues[parent].name.to_string()).unwrap_or_default(),
+            queue.quota.map_or_else(|| "unlimited".to_owned(), number),
+            number(queue.used),
+            of_leaf(running.to_string()),
+            of_leaf((queue.jobs.len() - running).to_string()),
+            of_leaf(if queue.reclaims { "on" } else { "off" }.to_owned()),
+        ]
+    };
+    let head = ["queue", "parent", "GPU quota", "GPUs used", "running", "pending", "reclaim"];
+    aligned(&head, queues.iter().map(cells).collect())
+}
+
 fn table(live: &LiveCluster, answer: &Answer) -> String {
-    let mut head = ["job", "user", "request", "expected", "latest"].map(str::to_owned).to_vec();
+    let owner = if answer.queues.is_some() { "queue" } else { "user" };
+    let mut head = ["job", owner, "request", "expected", "latest"].map(str::to_owned).to_vec();
     head.extend((0..answer.what_ifs.len()).map(|place| what_if(answer, place).to_lowercase()));
     head.extend(answer.what_ifs.is_empty().then(|| "reported reason".to_owned()));
     let cells = |Row { job, user, asks, start, beside, .. }: &Row| {
@@ -70,7 +103,16 @@ fn table(live: &LiveCluster, answer: &Answer) -> String {
         );
         cells
     };
-    let rows: Vec<Vec<String>> = [head].into_iter().chain(answer.rows.iter().map(cells)).collect();
+    let head: Vec<&str> = head.iter().map(String::as_str).collect();
+    let table = aligned(&head, answer.rows.iter().map(cells).collect());
+    match answer.found - answer.rows.len() {
+        0 => table,
+        more => format!("{table}\nand {more} more (use --all to list them)"),
+    }
+}
+
+fn aligned(head: &[&str], mut rows: Vec<Vec<String>>) -> String {
+    rows.insert(0, head.iter().map(|name| (*name).to_owned()).collect());
     let width = |column: usize| {
         rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.chars().count().min(WIDTH)).max()
     };
@@ -83,10 +125,5 @@ fn table(live: &LiveCluster, answer: &Answer) -> String {
             .trim_end()
             .to_owned()
     };
-    let more = answer.found - answer.rows.len();
-    rows.iter()
-        .map(line)
-        .chain((more > 0).then(|| format!("and {more} more (use --all to list them)")))
-        .collect::<Vec<_>>()
-        .join("\n")
+    rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }

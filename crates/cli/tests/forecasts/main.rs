@@ -8,4 +8,5 @@ mod comparisons;
 mod dumps;
 mod gpu_traces;
 mod kubernetes;
+mod queues;
 mod simulated;

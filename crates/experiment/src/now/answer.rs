@@ -7,6 +7,7 @@ use switchyard_model::{JobId, SimTime};
 
 use super::budget::HORIZON;
 use super::forecaster::Queued;
+use super::kubernetes::{QueueReport, QueuedCluster, TeamCosts, with_warnings};
 use super::play::{Played, starts};
 use super::range::{mean, shifts};
 use super::runtimes::UNLIMITED;
@@ -40,9 +41,16 @@ pub struct Answer {
     pub approximate_after: Option<SimTime>,
     /// Whether some remedies were skipped to save work.
     pub has_untried_remedies: bool,
+    /// For a dump with the queues of Kueue, Volcano or KAI.
+    pub queues: Option<QueueReport>,
 }
 
 impl Answer {
+    /// What a what-if costs each team, under Kueue, Volcano or KAI.
+    pub fn team_costs(&self, what_if: usize) -> Option<&TeamCosts> {
+        self.queues.as_ref()?.what_ifs.get(what_if)?.as_ref()
+    }
+
     /// Whether a higher effort would change the answer.
     pub const fn is_limited(&self) -> bool {
         self.reached.is_some() || self.approximate_after.is_some() || self.has_untried_remedies
@@ -188,15 +196,15 @@ impl<'a> Findings<'a> {
     }
 
     pub(super) fn answer(&self, what_ifs: &[(&[Change], &[Played])]) -> Answer {
+        let cluster = QueuedCluster::of(self.live);
         let row = |&(place, Queued { spec, reason }): &(usize, &Queued)| Row {
             job: spec.id,
             place,
             user: spec.user.to_string(),
-            asks: format!(
-                "{}, {}",
-                size(spec),
-                if spec.limit < UNLIMITED { span(spec.limit) } else { "no limit".to_owned() }
-            ),
+            asks: cluster.and_then(|cluster| cluster.request(spec)).unwrap_or_else(|| {
+                let limit = if spec.limit < UNLIMITED { span(spec.limit) } else { "no limit".to_owned() };
+                format!("{}, {limit}", size(spec))
+            }),
             why: match self.unknowns_of(spec.id) {
                 [first, ..] if first.kind == UnknownKind::Reason => first.sentence.clone(),
                 _ => why(self.live, spec.id, reason.as_ref(), false),
@@ -211,7 +219,7 @@ impl<'a> Findings<'a> {
             all_runs.filter_map(|run| run.stopped).min().filter(|at| *at < self.live.initial.at + HORIZON);
         Answer {
             job: self.focus.map(|one| one.spec.id),
-            headline: super::kubernetes::with_other_schedulers(self.live, sentences::headline(self)),
+            headline: with_warnings(self, sentences::headline(self)),
             unknowns: self.all_unknowns(),
             why: sentences::reason(self),
             spread: sentences::spread(self),
@@ -228,6 +236,7 @@ impl<'a> Findings<'a> {
             reached,
             approximate_after,
             has_untried_remedies: false,
+            queues: cluster.and_then(|cluster| cluster.report(self, what_ifs)),
         }
     }
 }

@@ -12,6 +12,7 @@ use switchyard_model::{
 use switchyard_scheduler::Policy;
 use switchyard_workload::slurm_conf::expand_hosts;
 
+use super::kubernetes::QueuedCluster;
 use super::{LiveCluster, NowError};
 use crate::site_files::OF_CONF;
 
@@ -37,6 +38,8 @@ pub enum ChangeKind {
     Move,
     /// Takes `NAME[+KEY=VALUE]...`; without a name it is the site's own.
     Policy,
+    /// Takes `on` or `off`, for all queues of Kueue, Volcano or KAI.
+    Reclaim,
 }
 
 impl ChangeKind {
@@ -52,6 +55,7 @@ impl ChangeKind {
             ChangeKind::Limit => "--time-limit",
             ChangeKind::Move => "--move",
             ChangeKind::Policy => "--policy",
+            ChangeKind::Reclaim => "--reclaim",
         }
     }
 }
@@ -87,6 +91,7 @@ impl fmt::Display for Change {
             ChangeKind::Move => write!(f, "{job} in partition {value}"),
             ChangeKind::Policy if job.is_empty() || job.contains('+') => write!(f, "the policy {text}"),
             ChangeKind::Policy => f.write_str(&text),
+            ChangeKind::Reclaim => write!(f, "reclaim {}", text.to_ascii_lowercase()),
         }
     }
 }
@@ -98,6 +103,8 @@ pub(super) struct Case {
     pub(super) cancelled: BTreeSet<JobId>,
     pub(super) initial: InitialState,
     pub(super) policy: Policy,
+    /// Overrides whether queues take back their quota.
+    pub(super) reclaim: Option<bool>,
 }
 
 impl Case {
@@ -107,9 +114,17 @@ impl Case {
             cancelled: BTreeSet::new(),
             initial: InitialState::clone(&live.initial),
             policy: live.policy.clone(),
+            reclaim: None,
         };
         for Change(kind, text) in changes {
             case.apply(live, *kind, text.trim()).map_err(NowError)?;
+        }
+        if case.reclaim.is_some()
+            && QueuedCluster::of(live).and_then(|cluster| cluster.kind_in(&case)).is_none()
+        {
+            return Err(NowError::of(
+                "only Kueue, Volcano and KAI reclaim quota; use a dump that has their queues, and one of their policies",
+            ));
         }
         let Case { specs, cancelled, initial, .. } = &mut case;
         initial.running.retain(|one| !cancelled.contains(&one.job));
@@ -122,6 +137,11 @@ impl Case {
             after.retain(|on| on.kind == DependencyKind::AfterOk || !cancelled.contains(&on.job));
         }
         Ok(case)
+    }
+
+    /// The jobs that were given top priority.
+    pub(super) fn top_jobs(&self) -> BTreeSet<JobId> {
+        self.specs.iter().filter(|spec| spec.terms.nice == -i32::MAX).map(|spec| spec.id).collect()
     }
 
     /// The jobs of one run. Each needs the same time in every case, so that cases can be compared run by run; one that
@@ -189,6 +209,9 @@ impl Case {
                 });
             }
             ChangeKind::Policy => self.set_policy(live, text).map_err(|error| error.0)?,
+            ChangeKind::Reclaim if text.eq_ignore_ascii_case("on") => self.reclaim = Some(true),
+            ChangeKind::Reclaim if text.eq_ignore_ascii_case("off") => self.reclaim = Some(false),
+            ChangeKind::Reclaim => return Err(format!("expected on or off; found \"{text}\"")),
         }
         Ok(())
     }
@@ -203,7 +226,7 @@ impl Case {
         for part in text.split('+').map(str::trim) {
             let mut policy = self.policy.clone();
             self.policy = match part.split_once('=') {
-                None if part == OF_CONF || part == &*live.policy.name => live.policy.clone(),
+                None if part == OF_CONF || part == live.policy_name() => live.policy.clone(),
                 None => {
                     // It orders the queue by its own rules.
                     for spec in self.specs.iter_mut().filter(|spec| spec.terms.nice != -i32::MAX) {
@@ -252,6 +275,12 @@ fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
             jobs.insert(one.job);
         }
     }
+    // A pod can also be named without its namespace, and stands for its job under a queue manager.
+    unseen.retain(|id| {
+        let named = if live.evidence.is_kubernetes { live.find(id) } else { Vec::new() };
+        jobs.extend(named.first().filter(|_| named.len() == 1));
+        named.len() != 1
+    });
     match unseen.first().copied().or(jobs.is_empty().then_some(ids)) {
         Some(id) => Err(format!(
             "job \"{id}\" is not in the snapshot; use the job IDs that {} shows",

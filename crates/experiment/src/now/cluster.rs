@@ -5,12 +5,13 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{Fleet, FleetSpec, InitialState, Job, JobId, JobSpec, SimDuration, SimTime, Site};
+use switchyard_queues::Kind;
 use switchyard_scheduler::{Charge, Order, Policy, ReplayOptions, StepwiseReplay};
 use thiserror::Error;
 
 use super::LocalClock;
 use super::evidence::Evidence;
-use super::kubernetes::Pods;
+use super::kubernetes::{Pods, QueuedCluster};
 use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::{counted, grouped};
 
@@ -84,12 +85,33 @@ impl LiveCluster {
             one.id.strip_prefix(id).is_some_and(|rest| rest.is_empty() || rest.starts_with(['_', '+']))
         };
         let is_pod_name = |one: &&Reported| self.evidence.is_kubernetes && *one.name == *id;
-        self.reported.iter().filter(|one| is_meant(one) || is_pod_name(one)).map(|one| one.job).collect()
+        let mut found: Vec<JobId> =
+            self.reported.iter().filter(|one| is_meant(one) || is_pod_name(one)).map(|one| one.job).collect();
+        if found.is_empty() {
+            found.extend(QueuedCluster::of(self).and_then(|cluster| cluster.job_of_pod(id)));
+        }
+        found
+    }
+
+    /// Kueue, Volcano or KAI, if the files have its queues and jobs.
+    pub fn queue_manager(&self) -> Option<Kind> {
+        QueuedCluster::of(self).map(QueuedCluster::kind)
+    }
+
+    /// The name of the policy that forecasts use. Under a queue manager, `policy` only moves the scene.
+    pub fn policy_name(&self) -> &str {
+        self.queue_manager().map_or(&self.policy.name, |kind| kind.policy_name())
     }
 
     /// The command that lists the IDs of its jobs.
-    pub const fn list_command(&self) -> &'static str {
-        if self.evidence.is_kubernetes { "kubectl get pods -A" } else { "squeue" }
+    pub fn list_command(&self) -> &'static str {
+        match self.queue_manager() {
+            Some(Kind::Kueue) => "kubectl get jobs,pods -A",
+            Some(Kind::Volcano) => "kubectl get vcjob,podgroups,pods -A",
+            Some(_) => "kubectl get podgroups,pods -A",
+            None if self.evidence.is_kubernetes => "kubectl get pods -A",
+            None => "squeue",
+        }
     }
 
     /// `Mon 5 Jan 2026, 13:20: 64 nodes, 40 jobs running, 85 waiting`.

@@ -21,6 +21,10 @@ pub(super) struct Played {
     /// The work of the whole run, and up to each job's start.
     spent: u64,
     spent_until: BTreeMap<JobId, u64>,
+    /// The waits and losses of the jobs of Kueue, Volcano or KAI.
+    pub(super) records: BTreeMap<JobId, kubernetes::JobRecord>,
+    /// Jobs that evicted each other over and over.
+    pub(super) eviction_loop: BTreeSet<JobId>,
 }
 
 impl Played {
@@ -45,8 +49,8 @@ pub(super) fn starts(runs: &[Played], job: JobId) -> Vec<Start> {
 
 /// The jobs that can't start whatever ends, with those that depend on them.
 pub(super) fn never_starting(live: &LiveCluster, case: &Case) -> Result<BTreeSet<JobId>, NowError> {
-    if live.pods.as_ref().is_some_and(|pods| kubernetes::profile_for(live, pods, case).is_some()) {
-        // kube-scheduler finds the others by running out of pods that could end.
+    if kubernetes::simulates(live, case) {
+        // Such a run finds the others by running out of pods that could end.
         return Ok(case.cancelled.clone());
     }
     let jobs = case.jobs(live, 0, 0);
@@ -85,12 +89,18 @@ pub(super) fn play(
     target: Option<JobId>,
 ) -> Result<Played, NowError> {
     if let Some(pods) = &live.pods
-        && let Some(profile) = kubernetes::profile_for(live, pods, case)
+        && kubernetes::simulates(live, case)
     {
         let outcome =
-            kubernetes::play(live, pods, (case, profile), &case.jobs(live, seed, run), budget.effort, target);
-        let (starts, stopped) = (outcome.starts, outcome.stopped);
-        return Ok(Played { starts, never: never.clone(), stopped, ..Played::default() });
+            kubernetes::play((live, pods), case, &case.jobs(live, seed, run), budget.effort, target)?;
+        return Ok(Played {
+            starts: outcome.starts,
+            never: never.clone(),
+            stopped: outcome.stopped,
+            records: outcome.records,
+            eviction_loop: outcome.eviction_loop,
+            ..Played::default()
+        });
     }
     let mut replay = live.resume(&case.jobs(live, seed, run), &case.policy, &case.initial)?;
     let is_awaited = |job: &JobId| !never.contains(job) && target.is_none_or(|target| target == *job);

@@ -121,7 +121,7 @@ impl LiveCluster {
             |job: &Job| Job { spec: Arc::clone(&job.spec), truth: Truth::new(live.runtime(&job.spec, 0, 1)) };
         live.jobs = live.jobs.iter().map(drawn).collect();
         if let Some(state) = snapshot.pods {
-            kubernetes::attach(&mut live, state);
+            kubernetes::attach(&mut live, state)?;
         }
         Ok(live)
     }

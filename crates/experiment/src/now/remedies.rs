@@ -20,6 +20,8 @@ const WORTHWHILE: i64 = 120;
 const PARTITIONS: usize = 2;
 const BY_OPERATOR: &str = "This requires an operator.";
 const BY_PRIORITY_CLASS: &str = "Create the pod again with a higher PriorityClass.";
+const BY_JOB_PRIORITY: &str = "Submit the job again with a higher priority class.";
+const BY_RECLAIM: &str = "This preempts jobs of other teams, and requires an operator.";
 const BY_CONF: &str = "Set this in SchedulerParameters.";
 
 pub(super) struct Candidate {
@@ -37,7 +39,8 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
     if found.is_empty() && focus.is_none() {
         return Vec::new();
     }
-    if focus.is_some_and(|one| one.reason == Some(Reason::Held) && !live.is_releasable(one.spec.id)) {
+    let is_releasable = |job| live.is_releasable(job) && live.queue_manager().is_none();
+    if focus.is_some_and(|one| one.reason == Some(Reason::Held) && !is_releasable(one.spec.id)) {
         return Vec::new();
     }
     // Nothing that is simulated can be trusted to help against an unknown obstacle.
@@ -84,6 +87,7 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
     }
     if &*live.policy.name == KUBERNETES {
         all.retain(|one| matches!(one.change.0, ChangeKind::Resume | ChangeKind::Top));
+        all.push(candidate(ChangeKind::Reclaim, "on".to_owned(), BY_RECLAIM));
     }
     all.retain(|one| one.change.check(live).is_ok());
     all
@@ -163,7 +167,11 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
         );
         all.push(candidate(ChangeKind::Move, format!("{id}={}", other.name), &how));
     }
-    let how = if findings.live.evidence.is_kubernetes { BY_PRIORITY_CLASS } else { BY_OPERATOR };
+    let how = match findings.live.queue_manager() {
+        Some(_) => BY_JOB_PRIORITY,
+        None if findings.live.evidence.is_kubernetes => BY_PRIORITY_CLASS,
+        None => BY_OPERATOR,
+    };
     all.push(candidate(ChangeKind::Top, id, how));
     all
 }

@@ -10,6 +10,7 @@ use super::answer::Findings;
 use super::budget::HORIZON;
 use super::change::Case;
 use super::forecaster::Queued;
+use super::kubernetes::QueuedCluster;
 use super::play::Played;
 use super::range::{AT_ONCE, mean};
 use super::runtimes::UNLIMITED;
@@ -28,6 +29,9 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
 
 fn times(findings: &Findings<'_>) -> String {
     let Findings { live, question, queue, .. } = findings;
+    if let Some(headline) = QueuedCluster::of(live).and_then(|cluster| cluster.headline(findings)) {
+        return headline;
+    }
     let text = question.find.trim();
     if let Some(Queued { spec, .. }) = findings.focus {
         let id = live.label(spec.id);
@@ -87,7 +91,7 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
     format!("{subject} has no reliable start time. {unknowns}{}", bound.unwrap_or_default())
 }
 
-fn of_queue(findings: &Findings<'_>) -> String {
+pub(super) fn of_queue(findings: &Findings<'_>) -> String {
     let Findings { live, queue, .. } = findings;
     let abouts: Vec<Start> = queue.iter().map(|one| findings.range(one.spec.id).about).collect();
     let mut known: Vec<SimTime> = abouts.iter().filter_map(|about| about.at()).collect();
@@ -114,7 +118,7 @@ fn of_queue(findings: &Findings<'_>) -> String {
 }
 
 /// When a running job ends.
-fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Option<String> {
+pub(super) fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Option<String> {
     let (start, spec) = (live.started(job)?, &live.jobs.iter().find(|one| one.spec.id == job)?.spec);
     if let Some(problem) = super::kubernetes::container_problem(live, job) {
         return Some(problem);
@@ -140,6 +144,9 @@ fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Opt
 pub(super) fn reason(findings: &Findings<'_>) -> String {
     let Some(Queued { spec, reason }) = findings.focus else { return String::new() };
     let live = findings.live;
+    if let Some(comparison) = QueuedCluster::of(live).and_then(|cluster| cluster.comparison(spec)) {
+        return comparison;
+    }
     let ahead = findings.queue.iter().take_while(|one| one.spec.id != spec.id);
     let ahead = ahead.filter(|one| one.spec.terms.partition == spec.terms.partition).count();
     let is_at_odds = findings.is_unexplained(spec.id) && *reason != Some(Reason::Held);
@@ -163,6 +170,9 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
 }
 
 pub(super) fn spread(findings: &Findings<'_>) -> String {
+    if let Some(guessed) = QueuedCluster::spread(findings) {
+        return guessed;
+    }
     let source = match findings.runs.len() {
         _ if findings.queue.is_empty() => return String::new(),
         0 | 1 => "Every job is assumed to run until its time limit".to_owned(),

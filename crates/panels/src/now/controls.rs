@@ -3,7 +3,9 @@
 use egui::{Align, Button, Id, Key, Response, RichText, Stroke, TextEdit, TextWrapMode, Ui, vec2};
 use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_actions::thing::Thing;
-use switchyard_view::now::{CHANGES, Change, ChangeKind, NowView, POLICIES, host_list_example};
+use switchyard_view::now::{
+    CHANGES, Change, ChangeKind, NowView, POLICIES, QUEUE_POLICIES, host_list_example,
+};
 
 use crate::access::Accessible;
 use crate::compare::controls::{choice, dropdown};
@@ -17,7 +19,9 @@ pub(super) fn find_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
     let is_typing = ui.memory(|memory| memory.has_focus(id));
     let mut text =
         ui.data(|data| data.get_temp(id)).filter(|_| is_typing).unwrap_or_else(|| view.find.clone());
-    let field = field_ui(ui, id, &mut text, ("Find a job or user", "Find a job or user"));
+    let has_queues = view.live.as_ref().is_some_and(|live| live.queue_manager().is_some());
+    let name = if has_queues { "Find a job or queue" } else { "Find a job or user" };
+    let field = field_ui(ui, id, &mut text, (name, name));
     if text != view.find {
         out.push(Intent::Now(NowIntent::Find(text.clone())));
     }
@@ -61,7 +65,8 @@ pub(super) fn what_if_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
         data.insert_temp(id, text);
     });
     dropdown(ui, "now policy", "Try another policy", &mut |ui| {
-        for (name, text) in POLICIES {
+        let policies = if view.queues.is_some() { &QUEUE_POLICIES[..] } else { &POLICIES };
+        for &(name, text) in policies {
             let change = Change(ChangeKind::Policy, text.to_owned());
             if choice(ui, view.changes.contains(&change), name) {
                 out.push(Intent::Now(NowIntent::Try(change)));

@@ -2,7 +2,8 @@
 
 use egui::{Id, Label, RichText, Ui};
 use switchyard_actions::intent::{Intent, NowIntent};
-use switchyard_view::now::ONE_LINE;
+use switchyard_queues::Kind;
+use switchyard_view::now::{ONE_LINE, dump_command};
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;
@@ -42,8 +43,12 @@ pub(super) fn steps_ui(ui: &mut Ui, out: &mut Outbox) {
     ui.label(small(
         ui,
         "You can also use the output of squeue --json and scontrol show node, ideally with \
-         slurm.conf and a sacct dump. For Kubernetes, use kubectl get nodes,pods -A -o json.",
+         slurm.conf and a sacct dump. For Kubernetes, use kubectl get nodes,pods -A -o json. With \
+         Kueue, Volcano or KAI, use one of these commands, and add the scheduler's ConfigMap:",
     ));
+    for kind in [Kind::Kueue, Kind::Volcano, Kind::Kai] {
+        command_ui(ui, &format!("Copy for {}", kind.project()), dump_command(kind));
+    }
 }
 
 pub(super) fn command_ui(ui: &mut Ui, words: &str, command: &str) {

@@ -94,7 +94,12 @@ impl<'a> List<'a> {
         let (row, colours) = (ui.allocate_space(vec2(ui.available_width(), 20.0)).1, UiColours::of(ui));
         let font = FontId::proportional(12.0);
         for (place, cell) in self.cells(row) {
-            let (column, _, _, name, about) = COLUMNS[place];
+            let (column, name, about) = match COLUMNS[place] {
+                (Column::User, ..) if self.answer.queues.is_some() => {
+                    (Column::User, "queue", "The job's queue, or the namespace of a pod that has none")
+                }
+                (column, _, _, name, about) => (column, name, about),
+            };
             paint_text(ui, cell, name.to_owned(), font.clone(), colours.muted);
             ui.interact(cell, Id::new(about), Sense::hover()).on_hover_text(about);
             if column == Column::Bar {

@@ -3,6 +3,7 @@
 mod controls;
 mod intro;
 mod list;
+mod queues;
 #[cfg(test)]
 mod tests;
 
@@ -24,15 +25,17 @@ const WIDE: f32 = 960.0;
 #[derive(Clone, Copy, PartialEq)]
 enum Section {
     Jobs,
+    Queues,
     WhatIf,
     Remedies,
     Starved,
     Assumed,
 }
 
-/// With their names, in full and short. A wide page shows the first two all the time.
-const SECTIONS: [(Section, &str, &str); 5] = [
+/// With their names, in full and short. A wide page shows the jobs and the what-if all the time.
+const SECTIONS: [(Section, &str, &str); 6] = [
     (Section::Jobs, "Pending jobs", "Jobs"),
+    (Section::Queues, "Quotas", "Quotas"),
     (Section::WhatIf, "What if", "What if"),
     (Section::Remedies, "What would help", "Fixes"),
     (Section::Starved, "Longest waits", "Waits"),
@@ -64,9 +67,13 @@ pub(crate) fn now_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
     let middle = rest.left() + (rest.width() * 0.42).min(640.0);
     let mut column = |name: &str, rect: Rect| ui.new_child(UiBuilder::new().id_salt(name).max_rect(rect));
     scrolling(&mut column("answer", rest.with_max_x(middle)), &mut |ui| answer_ui(ui, view, live, true, out));
-    if let Some(answer) = view.answer.as_ref().filter(|answer| answer.found > 0) {
+    if let Some(answer) = view.answer.as_ref().filter(|answer| answer.found > 0 || view.queues.is_some()) {
         let ui = &mut column("jobs", rest.with_min_x(middle + 14.0));
         let list = list::List::new(ui, view, live, answer);
+        let is_here = |section| matches!(section, Section::Jobs | Section::Queues);
+        if view.queues.is_some() && section_ui(ui, "now column", true, &is_here) == Section::Queues {
+            return queues::chart_ui(ui, view);
+        }
         list.head_ui(ui);
         scrolling(ui, &mut |ui| list.rows_ui(ui, out));
     }
@@ -94,9 +101,17 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
     if told != answer.job {
         headline.scroll_to_me(None);
     }
+    // Under a queue manager, the effect of a change follows the button that makes the most common one.
+    let has_queues = answer.queues.is_some();
+    if has_queues {
+        queues::reclaim_ui(ui, view, answer, out);
+        queues::costs_ui(ui, answer);
+        effect_ui(ui, view, answer);
+    }
     if !answer.why.is_empty() {
         ui.label(&answer.why);
     }
+    queues::steps_ui(ui, answer);
     ui.label(small(ui, format!("{} {}", answer.spread, view.scene_note)));
     for caution in &answer.cautions {
         ui.label(small(ui, caution).color(colours.warn));
@@ -106,10 +121,16 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
         intent_button(ui, label, Intent::Now(NowIntent::LookFurther), out)
             .explained("This takes about four times as long");
     }
-    if wide {
+    if wide && !has_queues {
         effect_ui(ui, view, answer);
     }
-    match section_ui(ui, wide) {
+    let is_here = |section| match section {
+        Section::Jobs | Section::WhatIf => !wide,
+        Section::Queues => !wide && has_queues,
+        _ => true,
+    };
+    match section_ui(ui, "now section", wide, &is_here) {
+        Section::Queues => queues::chart_ui(ui, view),
         Section::Jobs => {
             let list = list::List::new(ui, view, live, answer);
             list.head_ui(ui);
@@ -118,7 +139,9 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
         Section::WhatIf => {
             ui.horizontal_wrapped(|ui| controls::what_if_ui(ui, view, out));
             view.problem.iter().for_each(|problem| drop(ui.colored_label(colours.bad, problem)));
-            effect_ui(ui, view, answer);
+            if !has_queues {
+                effect_ui(ui, view, answer);
+            }
         }
         Section::Remedies => {
             let none = if view.progress.is_some() {
@@ -155,14 +178,17 @@ fn effect_ui(ui: &mut Ui, view: &NowView, answer: &Answer) {
     ui.painter().vline(rect.left() + 1.0, rect.y_range(), Stroke::new(2.0, colour));
 }
 
-fn section_ui(ui: &mut Ui, wide: bool) -> Section {
-    let (id, first) = (Id::new("now section"), if wide { 2 } else { 0 });
-    let mut open = ui.data(|data| data.get_temp(id)).unwrap_or(0_usize).max(first);
+/// A row of tabs for the sections that `is_here` accepts. Returns the open one.
+fn section_ui(ui: &mut Ui, id: &str, wide: bool, is_here: &dyn Fn(Section) -> bool) -> Section {
+    let id = Id::new(id);
+    let offered = || SECTIONS.iter().enumerate().filter(|(_, (section, ..))| is_here(*section));
+    let chosen: usize = ui.data(|data| data.get_temp(id)).unwrap_or(0);
+    let mut open = offered().map(|(place, _)| place).min_by_key(|place| *place != chosen).unwrap_or(0);
     let is_tight = !wide && ui.available_width() < 520.0;
     ui.add_space(2.0);
     ui.horizontal_wrapped(|ui| {
         (ui.spacing_mut().item_spacing.x, ui.spacing_mut().button_padding.x) = (4.0, 8.0);
-        for (place, (_, name, short)) in SECTIONS.iter().enumerate().skip(first) {
+        for (place, (_, name, short)) in offered() {
             let colours = UiColours::of(ui);
             let words = RichText::new(if is_tight { *short } else { *name });
             let words = words.color(if place == open { colours.text } else { colours.muted });

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_actions::intent::NowIntent;
 use switchyard_view::now::{Change, ChangeKind, Forecaster, LiveCluster, NowState, NowView};
 
-use super::{SECTIONS, now_ui};
+use super::{SECTIONS, Section, now_ui};
 use crate::compare::tests::{TALL, WIDTHS, panel, press, text_within};
 use egui_kittest::kittest::Queryable;
 
@@ -35,7 +35,7 @@ fn every_section_stays_within_a_narrow_panel() {
         let mut harness = panel(widths, TALL, |ui, out| now_ui(ui, &view, out));
         let text = text_within(&harness, widths.0);
         assert!(["job", "est. start", "what if"].iter().all(|heading| text.contains(&(*heading).to_owned())));
-        for (_, name, short) in SECTIONS {
+        for (_, name, short) in SECTIONS.into_iter().filter(|(section, ..)| *section != Section::Queues) {
             let label = if harness.query_by_label(name).is_some() { name } else { short };
             press(&mut harness, label);
             text_within(&harness, widths.0);

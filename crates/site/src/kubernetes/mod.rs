@@ -2,6 +2,7 @@
 
 mod configuration;
 mod devices;
+mod groups;
 mod inventory;
 mod object;
 mod queue_objects;
@@ -12,8 +13,11 @@ pub mod yaml;
 
 pub(crate) use configuration::find_configuration;
 pub use configuration::read_scheduler_configuration;
+pub(crate) use groups::{Assembly, Group, Groups};
+pub use groups::{QueueState, QueuedJob, dump_command};
 pub use inventory::Inventory;
 pub use object::{Caveat, ListedNode, ListedPod, Object, last_condition};
+pub(crate) use queue_objects::has_tiers;
 pub use queue_objects::{has_queues, read_queues};
 pub use resources::{Scarce, add_to_class, add_to_job};
 pub use spec::{gpu_model, node, pod_spec};

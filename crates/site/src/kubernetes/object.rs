@@ -9,6 +9,7 @@ use switchyard_model::{NamedResources, SimTime};
 
 use super::KubernetesError;
 use super::devices::{Claim, claims_of};
+use super::groups::Membership;
 use super::resources::{allocatable, is_gpu_share, requests};
 use super::spec::{self, equal_to, namespace, selector};
 use crate::parse::json::{at, list, text};
@@ -122,6 +123,9 @@ pub struct ListedPod {
     pub(super) volumes: Vec<String>,
     pub(super) caveats: Vec<Caveat>,
     pub(super) is_gang: bool,
+    pub(super) membership: Membership,
+    /// Whether another pod or a job already accounts for it, so that it must not be counted.
+    pub(crate) is_superseded: bool,
     /// Its priority class, as long as the value of that is unknown. Only a manifest lacks the value.
     pub(super) priority_class: Option<String>,
     /// The node that it is bound to; empty if there is none.
@@ -222,7 +226,7 @@ fn latest(object: &Value, list_path: &str, time_path: &str) -> Option<SimTime> {
     list(object, list_path).iter().filter_map(|entry| stamp(&text(entry, time_path))).max()
 }
 
-fn condition<'a>(object: &'a Value, kind: &str) -> Option<&'a Value> {
+pub(super) fn condition<'a>(object: &'a Value, kind: &str) -> Option<&'a Value> {
     list(object, "status.conditions").iter().find(|condition| condition["type"] == kind)
 }
 
@@ -285,6 +289,8 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
         volumes,
         caveats,
         is_gang: gang_of(pod).is_some(),
+        membership: Membership::of(pod),
+        is_superseded: false,
         priority_class: spec["priorityClassName"]
             .as_str()
             .filter(|_| spec["priority"].is_null())
@@ -315,7 +321,7 @@ fn host_ports(spec: &Value) -> NamedResources {
     names.into_iter().map(|name| (name, 1)).collect()
 }
 
-fn queue_manager(pod: &Value) -> Option<&'static str> {
+pub(super) fn queue_manager(pod: &Value) -> Option<&'static str> {
     let scheduler = text(pod, "spec.schedulerName");
     let keys =
         ["metadata.labels", "metadata.annotations"].into_iter().filter_map(|path| at(pod, path).as_object());
@@ -331,11 +337,11 @@ fn queue_manager(pod: &Value) -> Option<&'static str> {
 }
 
 /// The value of a label, or else of an annotation.
-fn label<'a>(pod: &'a Value, key: &str) -> Option<&'a str> {
+pub(super) fn label<'a>(pod: &'a Value, key: &str) -> Option<&'a str> {
     at(pod, "metadata.labels")[key].as_str().or(at(pod, "metadata.annotations")[key].as_str())
 }
 
-fn gang_of(pod: &Value) -> Option<&str> {
+pub(super) fn gang_of(pod: &Value) -> Option<&str> {
     let native = || {
         ["spec.schedulingGroup.podGroupName", "spec.workloadRef.name"]
             .iter()

@@ -162,6 +162,12 @@ impl QueueObjects {
         [Kind::Kai, Kind::Volcano, Kind::Kueue].into_iter().filter(|kind| total(kind) > 0).max_by_key(total)
     }
 
+    /// Whether there is a queue of this scheduler.
+    pub(crate) fn has_queues_of(&self, kind: Kind) -> bool {
+        let is_queue = |object: &&Value| matches!(object["kind"].as_str(), Some("Queue" | "ClusterQueue"));
+        self.objects.iter().filter(is_queue).any(|queue| scheduler_of(queue) == Some(kind))
+    }
+
     /// The objects that one scheduler reads, with its own ones first.
     pub(crate) fn queues(&self, kind: Kind) -> Queues {
         let own = self.objects.iter().filter(|object| scheduler_of(object) == Some(kind));

@@ -7,9 +7,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use switchyard_kube::{DisruptionBudget, Labels, Node, PodSpec, Profile, Selector};
 use switchyard_model::{NamedResources, SimTime};
+use switchyard_queues::kai::DRA_LABEL;
 
 use super::configuration::{has_profile, profile_of};
-use super::{Caveat, DEFAULT_SCHEDULER, Inventory, KubernetesError, ListedNode, ListedPod};
+use super::{
+    Assembly, Caveat, DEFAULT_SCHEDULER, Inventory, KubernetesError, ListedNode, ListedPod, QueueState,
+};
 use crate::parse::shown;
 
 /// The one resource that `Amounts::gpus` counts here. All other accelerators keep their own names.
@@ -34,12 +37,14 @@ pub struct ClusterState {
     pub profile: Option<Profile>,
     /// What the configuration says that isn't modeled, a sentence each.
     pub notes: Vec<String>,
-    /// The queue managers and other schedulers that pods name. They affect every pod.
+    /// The queue managers and other schedulers that pods name, but that aren't simulated. They affect every pod.
     pub other_schedulers: Vec<String>,
     /// Nodes that have pods but aren't listed.
     pub unlisted_nodes: Vec<String>,
     /// Whether an autoscaler manages some of the nodes.
     pub has_autoscaler: bool,
+    /// The queues and jobs of Kueue, Volcano or KAI, if the files have both.
+    pub queued: Option<QueueState>,
 }
 
 /// A node.
@@ -60,6 +65,10 @@ pub struct PodState {
     pub label: String,
     /// An index into [`ClusterState::specs`].
     pub spec: usize,
+    /// An index into [`QueueState::jobs`], if a queue manages it.
+    pub job: Option<usize>,
+    /// Whether it uses the simulated queue manager, but its job isn't in the files.
+    pub is_stray: bool,
     /// The index of the node that it is bound to.
     pub node: Option<u32>,
     /// The index of the node on which it has preempted others.
@@ -88,22 +97,37 @@ impl ClusterState {
     /// `configuration` is a file's name and the `KubeSchedulerConfiguration` in it.
     pub(crate) fn of(
         nodes: &BTreeMap<Arc<str>, ListedNode>,
-        pods: &[&ListedPod],
+        listed: &[ListedPod],
+        assembly: Option<&Assembly>,
         budgets: Vec<DisruptionBudget>,
         inventory: &Inventory,
         configuration: Option<&(Arc<str>, Value)>,
     ) -> Result<ClusterState, KubernetesError> {
-        let mut pods: Vec<&ListedPod> = pods.to_vec();
-        pods.retain(|pod| pod.ended.is_none() && !(pod.is_terminating && pod.node.is_empty()));
+        let is_present = |pod: &ListedPod| {
+            pod.ended.is_none() && !pod.is_superseded && !(pod.is_terminating && pod.node.is_empty())
+        };
+        let mut indexes: Vec<usize> = (0..listed.len()).filter(|&pod| is_present(&listed[pod])).collect();
         let mut seen = BTreeSet::new();
-        pods.retain(|pod| seen.insert((&pod.namespace, &pod.name)));
+        indexes.retain(|&pod| seen.insert((&listed[pod].namespace, &listed[pod].name)));
         // A manifest that hasn't been applied has no creation time, and comes last.
-        pods.sort_by_key(|pod| pod.created.unwrap_or(SimTime::MAX));
+        indexes.sort_by_key(|&pod| listed[pod].created.unwrap_or(SimTime::MAX));
+        let pods: Vec<&ListedPod> = indexes.iter().map(|&pod| &listed[pod]).collect();
         let mut state = ClusterState { budgets, ..ClusterState::default() };
         state.find_schedulers(&pods, inventory, configuration)?;
 
-        let (node_keys, pod_keys) = selected_keys(&pods, &state.budgets);
-        let requested: NamedResources = pods.iter().flat_map(|pod| pod.named.iter()).collect();
+        let (mut node_keys, pod_keys) = selected_keys(&pods, &state.budgets);
+        if let Some(assembly) = assembly {
+            state.other_schedulers.retain(|name| name != assembly.project());
+            let keys = nodes.values().flat_map(|listed| &listed.node.labels.0).map(|(key, _)| key);
+            node_keys.extend(assembly.used_labels(keys.collect()));
+        }
+        let claimed =
+            |named: &NamedResources| assembly.map(|one| one.claimed_gpus(named)).unwrap_or_default();
+        let gpus = |named: &NamedResources| {
+            claimed(named).iter().fold(named.get(GPU), |sum, (_, count)| sum.saturating_add(count))
+        };
+        let mut requested: NamedResources = pods.iter().flat_map(|pod| pod.named.iter()).collect();
+        requested.remove_all(&claimed(&requested));
         let is_scarce = |(name, total): &(&Arc<str>, u64)| {
             ***name != *GPU && nodes.values().any(|node| node.named.get(name) < *total)
         };
@@ -115,7 +139,10 @@ impl ClusterState {
             let is_managed = |key: &str| AUTOSCALER_LABELS.iter().any(|prefix| key.starts_with(prefix));
             state.has_autoscaler |= node.labels.0.iter().any(|(key, _)| is_managed(key));
             keep(&mut node.labels, &node_keys);
-            node.allocatable.gpus = listed.named.get(GPU);
+            node.allocatable.gpus = gpus(&listed.named);
+            if node.allocatable.gpus > listed.named.get(GPU) {
+                node.labels.0.push((DRA_LABEL.into(), "true".into()));
+            }
             node.add_extended(&extended(&listed.named));
             state.nodes.push(NodeState { node, is_ready: listed.is_ready });
         }
@@ -123,7 +150,8 @@ impl ClusterState {
         let places: BTreeMap<&str, u32> = nodes.keys().map(|name| &**name).zip(0..).collect();
         let lowest_priority = pods.iter().map(|pod| pod.spec.priority).min().unwrap_or(0);
         let (mut specs, mut unlisted) = (BTreeMap::new(), BTreeSet::new());
-        for pod in &pods {
+        let mut pod_places = BTreeMap::new();
+        for (pod, &index) in pods.iter().zip(&indexes) {
             let node = places.get(&*pod.node).copied();
             if node.is_none() && !pod.node.is_empty() {
                 unlisted.insert(shown(&pod.node));
@@ -131,10 +159,10 @@ impl ClusterState {
             }
             let mut spec = pod.spec.clone();
             keep(&mut spec.labels, &pod_keys);
-            (spec.requests.gpus, spec.scored_requests.gpus) = (pod.named.get(GPU), pod.named.get(GPU));
+            (spec.requests.gpus, spec.scored_requests.gpus) = (gpus(&pod.named), gpus(&pod.named));
             spec.add_extended(&extended(&pod.named));
-            // This spares the search for victims that can't exist.
-            spec.preempts &= spec.priority > lowest_priority;
+            // This spares the search for victims that can't exist. A queue also reclaims from equal priorities.
+            spec.preempts &= assembly.is_some() || spec.priority > lowest_priority;
             let spec = *specs.entry(format!("{spec:?}")).or_insert_with(|| {
                 state.specs.push(Arc::new(spec));
                 state.specs.len() - 1
@@ -143,9 +171,13 @@ impl ClusterState {
             if pod.is_gang && pod.queue_manager.is_none() {
                 caveats.push(Caveat::unmodeled("gang scheduling"));
             }
+            pod_places.insert(index, state.pods.len());
             state.pods.push(PodState {
                 label: pod.label(),
                 spec,
+                job: None,
+                is_stray: !pod.is_terminating
+                    && assembly.is_some_and(|one| pod.queue_manager == Some(one.project())),
                 node,
                 nominated: places.get(&*pod.nominated).copied(),
                 deleted: pod.deleted,
@@ -160,6 +192,8 @@ impl ClusterState {
             });
         }
         state.unlisted_nodes = unlisted.into_iter().collect();
+        state.queued =
+            assembly.map(|assembly| assembly.finish(&mut state, listed, &pod_places)).transpose()?;
         Ok(state)
     }
 

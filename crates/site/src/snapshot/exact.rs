@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use switchyard_kube::Amounts;
 use switchyard_model::{Fleet, GpuSet, NamedResources, Shape};
 
 use super::ClusterSnapshot;
@@ -22,6 +23,8 @@ const PODS: &str = "pods";
 pub(super) struct Exact {
     nodes: BTreeMap<Arc<str>, NamedResources>,
     pods: BTreeMap<String, NamedResources>,
+    /// What each job of Kueue, Volcano or KAI holds on each node.
+    gangs: BTreeMap<String, BTreeMap<String, Amounts>>,
     scarce: Scarce,
 }
 
@@ -29,6 +32,7 @@ impl Exact {
     pub(super) fn of<'a>(
         nodes: impl Iterator<Item = &'a ListedNode>,
         pods: impl Iterator<Item = &'a ListedPod>,
+        gangs: BTreeMap<String, BTreeMap<String, Amounts>>,
     ) -> Exact {
         let with = |named: &NamedResources, cpu_milli, pods| {
             named
@@ -37,7 +41,7 @@ impl Exact {
                 .chain([(MILLICORES, cpu_milli), (PODS, pods)])
                 .collect()
         };
-        let mut exact = Exact::default();
+        let mut exact = Exact { gangs, ..Exact::default() };
         for ListedNode { node, named, .. } in nodes {
             exact.nodes.insert(
                 Arc::clone(&node.name),
@@ -63,19 +67,48 @@ impl Exact {
         }
     }
 
+    /// Rounds the CPUs of running gangs down, so that they fit their nodes' real sizes, and notes what they take.
+    fn apply_to_gangs(
+        &self,
+        snapshot: &mut ClusterSnapshot,
+        fleet: &Fleet,
+        free: &mut BTreeMap<Arc<str>, NamedResources>,
+        taken_gpus: &mut [GpuSet],
+    ) {
+        let mut specs: BTreeMap<_, _> =
+            snapshot.jobs.iter_mut().map(|job| (job.spec.id, &mut job.spec)).collect();
+        for running in &mut snapshot.initial.running {
+            let gang = snapshot.reported.get(&running.job).and_then(|reported| self.gangs.get(&*reported.id));
+            let Some((gang, spec)) = gang.zip(specs.get_mut(&running.job)) else { continue };
+            for share in &mut running.placement.0 {
+                let name = &fleet.nodes()[share.node.index()].name;
+                if let Some((held, free)) = gang.get(&**name).zip(free.get_mut(name)) {
+                    let cpus = held.cpu_milli.min(free.get(MILLICORES)) / 1000;
+                    free.remove_all(&[(MILLICORES, cpus * 1000)].into_iter().collect());
+                    share.cpus = narrow(cpus);
+                }
+                taken_gpus[share.node.index()] = taken_gpus[share.node.index()].union(share.gpus);
+            }
+            if let Shape::Nodes { nodes, per_node } = &mut Arc::make_mut(spec).shape {
+                per_node.cpus = running.placement.total().cpus / (*nodes).max(1);
+            }
+        }
+    }
+
     pub(super) fn apply_to_jobs(
         &self,
         snapshot: &mut ClusterSnapshot,
         fleet: &Fleet,
         assumptions: &mut Assumptions,
     ) {
+        let (mut free, mut taken_gpus) = (self.nodes.clone(), vec![GpuSet::default(); fleet.nodes().len()]);
+        self.apply_to_gangs(snapshot, fleet, &mut free, &mut taken_gpus);
         let mut shares: BTreeMap<_, _> = snapshot
             .initial
             .running
             .iter_mut()
             .filter_map(|one| Some((one.job, one.placement.0.first_mut()?)))
             .collect();
-        let (mut free, mut taken_gpus) = (self.nodes.clone(), vec![GpuSet::default(); fleet.nodes().len()]);
         let offered: NamedResources = self.nodes.values().flat_map(NamedResources::iter).collect();
         for job in &mut snapshot.jobs {
             let Some(label) = snapshot.reported.get(&job.spec.id).map(|reported| &reported.id) else {

@@ -12,11 +12,15 @@ use std::sync::Arc;
 use switchyard_model::{SimDuration, SimTime};
 
 pub use switchyard_experiment::now::{
-    Answer, Change, ChangeKind, Forecaster, Line, LiveCluster, Question, Range, Row, Start, Step, shift,
+    Answer, Change, ChangeKind, Forecaster, Line, LiveCluster, Question, Range, Row, Start, Step, TeamCost,
+    shift,
 };
+pub use switchyard_workload::kubernetes::dump_command;
 pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
 
 pub use state::NowState;
+
+use crate::queues::QueuesView;
 
 /// Where the site has the example.
 pub const EXAMPLE: &str = "snapshots/example.txt";
@@ -45,6 +49,14 @@ pub const POLICIES: [(&str, &str); 7] = [
     ("Oldest first, no backfill", "fcfs"),
 ];
 
+/// The same for a dump with queues.
+pub const QUEUE_POLICIES: [(&str, &str); 4] = [
+    ("Kueue", "kueue"),
+    ("Volcano", "volcano"),
+    ("Volcano with bin packing", "volcano-binpack"),
+    ("KAI", "kai"),
+];
+
 #[derive(Clone, Debug, Default)]
 pub struct NowView {
     /// None without a snapshot.
@@ -57,6 +69,8 @@ pub struct NowView {
     /// How the tab relates to a scene that has moved on.
     pub scene_note: &'static str,
     pub answer: Option<Arc<Answer>>,
+    /// The answer's queues, with a caption that says which moment they show.
+    pub queues: Option<Arc<(&'static str, QueuesView)>>,
     /// Whether the answer is to an earlier question.
     pub is_stale: bool,
     /// The share of the runs that is done, while some are missing.
@@ -80,7 +94,8 @@ pub fn spoken(live: &LiveCluster, row: &Row) -> String {
     let beside =
         row.beside.first().map(|(range, _)| format!(" With your changes, it {}.", range.sentence(live)));
     format!(
-        "User {}, {}: {}. {}{}",
+        "{} {}, {}: {}. {}{}",
+        if live.queue_manager().is_some() { "Queue" } else { "User" },
         row.user,
         row.asks,
         row.start.sentence(live),

@@ -2,12 +2,14 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::NowIntent;
 use switchyard_experiment::text::{capital, quoted};
 use switchyard_model::{JobId, SimDuration};
 use switchyard_sim::Intervention;
 
 use super::{Answer, Change, ChangeKind, LiveCluster, NowView, Question, Step, acts};
+use crate::queues::QueuesView;
 
 /// So many jobs are listed; a search finds the others.
 const ROWS: usize = 500;
@@ -44,9 +46,8 @@ impl NowState {
             NowIntent::Find(text) => (view.find, self.job) = (text.clone(), None),
             NowIntent::Try(change) => match change.check(view.live.as_ref()?) {
                 Ok(()) => {
-                    view.changes.retain(|old| {
-                        old != change && (old.0, change.0) != (ChangeKind::Policy, ChangeKind::Policy)
-                    });
+                    let is_setting = matches!(change.0, ChangeKind::Policy | ChangeKind::Reclaim);
+                    view.changes.retain(|old| old != change && !(is_setting && old.0 == change.0));
                     view.changes.push(change.clone());
                 }
                 Err(error) => view.problem = Some(capital(&error.0) + "."),
@@ -68,6 +69,9 @@ impl NowState {
         let Some(live) = self.live() else { return };
         let (changes, left_out) = acts::changes(live, acts);
         self.view.scene_note = match (changes.is_empty(), left_out) {
+            _ if has_moved && live.queue_manager().is_some() => {
+                "These times are based on the dump. The scene starts jobs in priority order and ignores quotas."
+            }
             (false, false) => {
                 "Your actions in the scene and terminal are included as a what-if, applied at the time of the snapshot."
             }
@@ -126,7 +130,10 @@ impl NowState {
             }
             Ok(Step::Done(answer)) => {
                 let what_if = answer.what_ifs.first().map_or("", |line| &line.words);
-                let news = (!asked.remedies).then(|| format!("{} {what_if}", answer.headline));
+                let costs =
+                    answer.team_costs(0).map(|costs| format!(" {}", costs.summary)).unwrap_or_default();
+                let news = (!asked.remedies).then(|| format!("{} {what_if}{costs}", answer.headline));
+                self.view.queues = queues(&answer).map(Arc::new);
                 self.view.axis = axis(self.live()?, &answer);
                 (self.view.answer, self.answered) = (Some(answer.into()), Some(asked));
                 news
@@ -165,6 +172,15 @@ impl NowState {
         words.extend((self.effort > 1).then(|| format!("--effort {}", self.effort)));
         Some(words.join(" "))
     }
+}
+
+fn queues(answer: &Answer) -> Option<(&'static str, QueuesView)> {
+    let (caption, chart) = match answer.team_costs(0) {
+        Some(costs) => ("The queues right after your changes, before any job ends.", &costs.after),
+        None => ("The queues at the time of the dump.", &answer.queues.as_ref()?.now),
+    };
+    let (accounts, steps) = (Accounts::default(), chart.steps.clone());
+    Some((caption, QueuesView::new(chart.scheduler, &chart.queues, chart.total_gpus, &accounts, steps)))
 }
 
 /// A round length that holds the likely starts of most listed jobs.

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{JobId, NamedResources, SimDuration};
-use switchyard_workload::kubernetes::{Caveat, PodState};
+use switchyard_queues::Kind;
+use switchyard_workload::kubernetes::{Caveat, PodState, dump_command};
 
 use super::Pods;
 use super::play::{Outcome, removal};
@@ -22,10 +23,10 @@ const QUOTED_CHARS: usize = 120;
 
 /// What is unknown, and for which pending pods.
 #[derive(Default)]
-struct Found(BTreeMap<(UnknownKind, String, String), Vec<JobId>>);
+pub(super) struct Found(BTreeMap<(UnknownKind, String, String), Vec<JobId>>);
 
 impl Found {
-    fn add(
+    pub(super) fn add(
         &mut self,
         kind: UnknownKind,
         sentence: String,
@@ -34,6 +35,20 @@ impl Found {
     ) {
         self.0.entry((kind, sentence, command.to_owned())).or_default().extend(jobs);
     }
+
+    /// `subject` is what has the caveat: a pod or a job.
+    pub(super) fn add_caveat(&mut self, subject: &str, Caveat { what, command, .. }: &Caveat, job: JobId) {
+        let (kind, sentence) = match command {
+            Some(_) => {
+                (UnknownKind::Missing, format!("The {subject} uses {what} that the dump doesn't describe."))
+            }
+            None => (
+                UnknownKind::Unmodeled,
+                format!("The {subject} uses {what}, which the forecast doesn't model."),
+            ),
+        };
+        self.add(kind, sentence, command.as_deref().unwrap_or_default(), [job]);
+    }
 }
 
 /// `outcome` is the run by deadlines, if the dump has nodes.
@@ -41,8 +56,8 @@ pub(super) fn unknowns(
     live: &LiveCluster,
     pods: &Pods,
     outcome: Option<&Outcome>,
+    mut found: Found,
 ) -> Vec<(Unknown, Vec<JobId>)> {
-    let mut found = Found::default();
     about_cluster(live, pods, &mut found);
     for (pod, job) in pods.pending() {
         about_pod(pod, job, &mut found);
@@ -60,16 +75,23 @@ pub(super) fn describe_command(label: &str) -> String {
     format!("kubectl describe pod -n {namespace} {name}")
 }
 
-pub(super) fn other_schedulers(pods: &Pods) -> Option<String> {
-    let names = pods.state.other_schedulers.iter().take(3).cloned().collect::<Vec<_>>().join(" and ");
-    (!names.is_empty())
-        .then(|| format!("This cluster uses {names}, whose queues, quotas and gangs are not modeled."))
+pub(super) fn other_schedulers(pods: &Pods) -> Option<Unknown> {
+    let others = &pods.state.other_schedulers;
+    let names = others.iter().take(3).cloned().collect::<Vec<_>>().join(" and ");
+    let is_named = |kind: &Kind| pods.state.queued.is_none() && others[..] == [kind.project()];
+    let (sentence, command) = match [Kind::Kueue, Kind::Volcano, Kind::Kai].into_iter().find(is_named) {
+        Some(kind) => {
+            (format!("This cluster uses {names}, but the dump lacks its queues or jobs."), dump_command(kind))
+        }
+        None => (format!("This cluster uses {names}, whose queues, quotas and gangs are not modeled."), ""),
+    };
+    (!others.is_empty()).then(|| Unknown::new(UnknownKind::Unmodeled, sentence, command))
 }
 
 fn about_cluster(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     let (state, all) = (&pods.state, || live.waiting().map(|spec| spec.id));
-    if let Some(sentence) = other_schedulers(pods) {
-        found.add(UnknownKind::Unmodeled, sentence, "", all());
+    if let Some(Unknown { kind, sentence, command }) = other_schedulers(pods) {
+        found.add(kind, sentence, &command.unwrap_or_default(), all());
     }
     for note in &state.notes {
         found.add(UnknownKind::Unmodeled, format!("In {note}"), "", all());
@@ -85,15 +107,7 @@ fn about_cluster(live: &LiveCluster, pods: &Pods, found: &mut Found) {
 }
 
 fn about_pod(pod: &PodState, job: JobId, found: &mut Found) {
-    for Caveat { what, command, .. } in &pod.caveats {
-        let (kind, sentence) = match command {
-            Some(_) => (UnknownKind::Missing, format!("The pod uses {what} that the dump doesn't describe.")),
-            None => {
-                (UnknownKind::Unmodeled, format!("The pod uses {what}, which the forecast doesn't model."))
-            }
-        };
-        found.add(kind, sentence, command.as_deref().unwrap_or_default(), [job]);
-    }
+    pod.caveats.iter().for_each(|caveat| found.add_caveat("pod", caveat, job));
     if let Some(gate) = pod.gates.first() {
         let sentence = format!(
             "The pod has the scheduling gate {}, and the dump doesn't say when its controller will remove it.",
@@ -306,7 +320,7 @@ fn command_for(kind: &str) -> &'static str {
     }
 }
 
-fn quoted(text: &str) -> String {
+pub(super) fn quoted(text: &str) -> String {
     let short: String = text.chars().filter(|letter| !letter.is_control()).take(QUOTED_CHARS).collect();
     if text.chars().count() > QUOTED_CHARS { short + "…" } else { short }
 }

@@ -1,35 +1,43 @@
-//! Forecasts for a Kubernetes dump, with the model of kube-scheduler.
+//! Forecasts for a Kubernetes dump, with the model of kube-scheduler or of a queue manager.
 //!
 //! The snapshot also has each pod as a job, which gives it an ID, a time limit and a place in the scene. Where and when
 //! a pod runs is decided here, from the pod's own spec.
 
 mod evidence;
 mod play;
+mod queued;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_kube::{KubeScheduler, PodSpec, Profile};
-use switchyard_model::{JobId, Resources};
+use switchyard_model::{Job, JobId, Resources};
 use switchyard_scheduler::Reason;
 use switchyard_workload::kubernetes::{ClusterState, PodState};
 
-use super::LiveCluster;
+use super::answer::Findings;
 use super::change::Case;
 use super::forecaster::Queued;
 use super::read::KUBERNETES;
+use super::{LiveCluster, NowError};
 
-pub(super) use play::{play, profile_for};
+use play::{Outcome, profile_for};
+
+pub(super) use queued::{JobRecord, QueuedCluster};
+pub use queued::{QueueChart, QueueReport, TeamCost, TeamCosts};
 
 /// The pods and nodes of a dump.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Pods {
     state: ClusterState,
-    /// The job of each pod. Small services and terminating pods have none.
+    /// The job of each pod. Small services, terminating pods and the pods of a queue manager have none.
     jobs: Vec<Option<JobId>>,
     /// The pending pods that make room for themselves by preemption.
     preemptors: BTreeSet<JobId>,
+    /// The index of each of the queue manager's jobs in `state`.
+    queued_jobs: BTreeMap<JobId, usize>,
+    assessment: queued::Assessment,
 }
 
 impl Pods {
@@ -70,11 +78,39 @@ impl Pods {
     }
 }
 
-/// Makes `live` forecast with kube-scheduler, and checks that model against what the dump reports.
-pub(super) fn attach(live: &mut LiveCluster, state: ClusterState) {
+/// Whether a case is played pod by pod. Other policies get the snapshot's jobs.
+pub(super) fn simulates(live: &LiveCluster, case: &Case) -> bool {
+    QueuedCluster::of(live).is_some_and(|cluster| cluster.kind_in(case).is_some())
+        || live.pods.as_ref().is_some_and(|pods| profile_for(live, pods, case).is_some())
+}
+
+/// Plays a case that this module [`simulates`]. `jobs` have the runtimes of this run.
+pub(super) fn play(
+    (live, pods): (&LiveCluster, &Pods),
+    case: &Case,
+    jobs: &[Job],
+    effort: u64,
+    target: Option<JobId>,
+) -> Result<Outcome, NowError> {
+    match QueuedCluster::with(live, pods) {
+        Some(cluster) => {
+            cluster.play((case, cluster.kind_in(case).unwrap_or(cluster.kind())), jobs, effort, target)
+        }
+        None => {
+            let profile = profile_for(live, pods, case).or(pods.state.profile).unwrap_or_default();
+            Ok(play::play(live, pods, (case, profile), jobs, effort, target))
+        }
+    }
+}
+
+/// Makes `live` forecast with the dump's scheduler, and checks that model against what the dump reports.
+pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<(), NowError> {
     let ids: BTreeMap<&str, JobId> = live.reported.iter().map(|one| (&*one.id, one.job)).collect();
-    let jobs = state.pods.iter().map(|pod| ids.get(&*pod.label).copied()).collect();
-    let mut pods = Pods { state, jobs, preemptors: BTreeSet::new() };
+    let jobs =
+        state.pods.iter().map(|pod| ids.get(&*pod.label).copied().filter(|_| pod.job.is_none())).collect();
+    let queued_jobs = state.queued.as_mut().map(|queued| queued::identify(queued, &ids)).unwrap_or_default();
+    let (preemptors, assessment) = Default::default();
+    let mut pods = Pods { state, jobs, preemptors, queued_jobs, assessment };
     let has_nodes = !pods.state.nodes.is_empty();
 
     // The rest of the snapshot's reader has Slurm's commands in mind, and approximates what is exact here.
@@ -84,29 +120,43 @@ pub(super) fn attach(live: &mut LiveCluster, state: ClusterState) {
             .any(|word| sentence.contains(word))
     };
     live.assumptions.retain(|sentence| !is_for_slurm(sentence));
-    live.assume("Each pod is equally likely to end at any time between now and its activeDeadlineSeconds.");
-    live.assume(match (has_nodes, pods.state.profile) {
-        (false, _) => {
-            "Without a list of nodes, pods start in priority order on the nodes that running pods name."
-        }
-        (true, None) => {
-            "kube-scheduler has its default settings. Add its KubeSchedulerConfiguration if it has one."
-        }
-        (true, Some(_)) => "kube-scheduler has the settings of the KubeSchedulerConfiguration.",
-    });
+    let assumptions = match QueuedCluster::with(live, &pods) {
+        Some(cluster) => cluster.assumptions().to_vec(),
+        None => assumptions(&pods.state).map(str::to_owned).to_vec(),
+    };
+    live.assumptions.extend(assumptions);
     live.evidence.clear();
-    let outcome = Case::of(live, &[]).ok().filter(|_| has_nodes).map(|case| {
-        let profile = pods.state.profile.unwrap_or_default();
-        play(live, &pods, (&case, profile), &case.jobs(live, 0, 0), 1, None)
-    });
-    for (unknown, jobs) in evidence::unknowns(live, &pods, outcome.as_ref()) {
+    let (mut outcome, mut found) = (None, evidence::Found::default());
+    if let Some(case) = Case::of(live, &[]).ok().filter(|_| has_nodes) {
+        let by_deadlines = play((live, &pods), &case, &case.jobs(live, 0, 0), 1, None)?;
+        let assessed = QueuedCluster::with(live, &pods).map(|cluster| cluster.assess(&case)).transpose()?;
+        let (assessment, at_once) = assessed.unwrap_or_default();
+        pods.assessment = assessment;
+        if let Some(cluster) = QueuedCluster::with(live, &pods) {
+            cluster.add_unknowns(&at_once, &by_deadlines, &mut found);
+        }
+        outcome = Some(by_deadlines);
+    }
+    for (unknown, jobs) in evidence::unknowns(live, &pods, outcome.as_ref(), found) {
         live.evidence.add(unknown, jobs);
     }
     pods.preemptors = outcome.map(|outcome| outcome.preemptors).unwrap_or_default();
     live.pods = (has_nodes && *live.policy.name == *KUBERNETES).then(|| Arc::new(pods));
+    Ok(())
 }
 
-/// The pending pods in the scheduler's order, with gated ones last.
+fn assumptions(state: &ClusterState) -> [&'static str; 2] {
+    let settings = match state.profile {
+        _ if state.nodes.is_empty() => {
+            "Without a list of nodes, pods start in priority order on the nodes that running pods name."
+        }
+        None => "kube-scheduler has its default settings. Add its KubeSchedulerConfiguration if it has one.",
+        Some(_) => "kube-scheduler has the settings of the KubeSchedulerConfiguration.",
+    };
+    ["Each pod is equally likely to end at any time between now and its activeDeadlineSeconds.", settings]
+}
+
+/// The queue manager's pending jobs, and then the other pending pods in the scheduler's order, with gated ones last.
 pub(super) fn queue(live: &LiveCluster, pods: &Pods) -> Vec<Queued> {
     let specs: BTreeMap<JobId, _> = live.waiting().map(|spec| (spec.id, spec)).collect();
     let messages = pods.messages(live);
@@ -129,14 +179,21 @@ pub(super) fn queue(live: &LiveCluster, pods: &Pods) -> Vec<Queued> {
         };
         Some(Queued { spec: Arc::clone(specs.get(&job)?), reason })
     };
-    pending.into_iter().filter_map(queued).collect()
+    let of_queues = QueuedCluster::with(live, pods).map(QueuedCluster::queue).unwrap_or_default();
+    of_queues.into_iter().chain(pending.into_iter().filter_map(queued)).collect()
 }
 
 /// Why a pod is pending, where the scheduler's own words say it best.
 pub(super) fn why(live: &LiveCluster, job: JobId, reason: &Reason, with_evidence: bool) -> Option<String> {
     let pods = live.pods.as_ref()?;
+    let cluster = QueuedCluster::with(live, pods);
+    if let Some(blocked) = cluster.and_then(|cluster| cluster.blocked_reason(job)) {
+        return Some(blocked);
+    }
     match reason {
-        Reason::PodsPending { message: Some(message), .. } if pods.preemptors.contains(&job) => {
+        Reason::PodsPending { message: Some(message), .. }
+            if cluster.is_none() && pods.preemptors.contains(&job) =>
+        {
             Some(format!("{message} It will preempt pods of lower priority to make room."))
         }
         Reason::PodsPending { message, .. } => message.as_deref().map(str::to_owned),
@@ -166,10 +223,15 @@ pub(super) fn container_problem(live: &LiveCluster, job: JobId) -> Option<String
     ))
 }
 
-/// Makes sure that a headline names the schedulers that aren't simulated, even if other doubts come first or no pod is pending.
-pub(super) fn with_other_schedulers(live: &LiveCluster, headline: String) -> String {
-    match live.pods.as_deref().and_then(evidence::other_schedulers) {
-        Some(sentence) if !headline.contains(&sentence) => format!("{headline} {sentence}"),
-        _ => headline,
+/// Makes sure that a headline names what isn't simulated and any eviction loop, even if other doubts come first or no pod
+/// is pending.
+pub(super) fn with_warnings(findings: &Findings<'_>, mut headline: String) -> String {
+    let of_queues = QueuedCluster::of(findings.live).map(|cluster| cluster.warnings(findings));
+    let other_schedulers = findings.live.pods.as_deref().and_then(evidence::other_schedulers);
+    for sentence in of_queues.into_iter().flatten().chain(other_schedulers.map(|unknown| unknown.words())) {
+        if !headline.contains(&sentence) {
+            headline = format!("{headline} {sentence}");
+        }
     }
+    headline
 }

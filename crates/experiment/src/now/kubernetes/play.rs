@@ -1,4 +1,5 @@
-//! One run of a dump under kube-scheduler. This loop plays the kubelets and controllers: it ends pods and replaces preempted ones.
+//! One run of a dump: the loop that every Kubernetes scheduler shares, and the kubelets and controllers around kube-scheduler,
+//! which end pods and replace preempted ones.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
@@ -10,6 +11,7 @@ use switchyard_scheduler::Discipline;
 use switchyard_workload::kubernetes::PodState;
 
 use super::Pods;
+use super::queued::JobRecord;
 use crate::now::LiveCluster;
 use crate::now::budget::HORIZON;
 use crate::now::change::Case;
@@ -20,8 +22,8 @@ const ATTEMPTS: u64 = 1_000_000;
 /// A pod that is still there this long after its grace period is stuck, and nothing says when it will go.
 const STUCK: SimDuration = SimDuration::from_secs(300);
 
-/// When the pending pods started.
-#[derive(Default)]
+/// When the pending pods, or the jobs of a queue manager, started.
+#[derive(Clone, Default)]
 pub(in crate::now) struct Outcome {
     pub(in crate::now) starts: BTreeMap<JobId, SimTime>,
     /// Where the run was stopped, if more pods might have started.
@@ -30,11 +32,46 @@ pub(in crate::now) struct Outcome {
     pub(super) preemptors: BTreeSet<JobId>,
     /// The pods whose start followed the assumed end of a pod without a deadline, with that pod's index.
     pub(super) guessed: BTreeMap<JobId, usize>,
+    /// The waits and losses of a queue manager's jobs.
+    pub(in crate::now) records: BTreeMap<JobId, JobRecord>,
+    /// The first jobs that were seen to evict each other over and over.
+    pub(in crate::now) eviction_loop: BTreeSet<JobId>,
+}
+
+/// A scheduler, and the pods that are going to end.
+pub(super) trait Simulation {
+    /// Whether everything that the run was waiting for has started.
+    fn is_done(&self) -> bool;
+    fn next_end(&self) -> Option<SimTime>;
+    fn end_next(&mut self);
+    /// Lets the scheduler act once, if it does so before `limit`. Returns when it did, and how many attempts that counts as.
+    fn schedule_before(&mut self, limit: SimTime) -> Option<(SimTime, u64)>;
+}
+
+/// Plays a run, and returns where it was stopped if more might have started.
+pub(super) fn drive(run: &mut dyn Simulation, live: &LiveCluster, effort: u64) -> Option<SimTime> {
+    let (horizon, mut attempts) = (live.initial.at + HORIZON, 0);
+    while !run.is_done() {
+        let next_end = run.next_end();
+        match run.schedule_before(next_end.unwrap_or(horizon).min(horizon)) {
+            Some((at, count)) => {
+                attempts += count;
+                if attempts > ATTEMPTS * effort {
+                    return Some(at);
+                }
+            }
+            None if next_end? <= horizon => run.end_next(),
+            None => return Some(horizon),
+        }
+    }
+    None
 }
 
 /// The scheduler's settings in a case, or `None` if the case tries a policy other than kube-scheduler.
-pub(in crate::now) fn profile_for(live: &LiveCluster, pods: &Pods, case: &Case) -> Option<Profile> {
+pub(super) fn profile_for(live: &LiveCluster, pods: &Pods, case: &Case) -> Option<Profile> {
     match case.policy.discipline {
+        // The jobs are gangs then, which only a whole-job policy can place.
+        _ if pods.state.queued.is_some() => None,
         _ if case.policy == live.policy => Some(pods.state.profile.unwrap_or_default()),
         Discipline::Kubernetes(profile) | Discipline::KubeScheduler(profile) => Some(profile),
         _ => None,
@@ -84,10 +121,14 @@ struct Run<'a> {
     known: BTreeMap<PodId, Known>,
     /// An entry counts only while it agrees with its pod's `end`.
     ends: BinaryHeap<Reverse<(SimTime, PodId)>>,
+    awaited: BTreeSet<JobId>,
+    /// The pod without a deadline on whose assumed end the present moment depends.
+    guess: Option<usize>,
+    outcome: Outcome,
 }
 
 /// Plays until all pods have started that can, or the `target` has. `jobs` have the runtimes of this run.
-pub(in crate::now) fn play(
+pub(super) fn play(
     live: &LiveCluster,
     pods: &Pods,
     (case, profile): (&Case, Profile),
@@ -98,48 +139,50 @@ pub(in crate::now) fn play(
     // Every change that could help a pod is an event here, so the timed retries would only repeat failures.
     let profile = Profile { max_unschedulable_secs: u32::MAX, ..profile };
     let scheduler = KubeScheduler::new(profile, nodes(live, pods, &case.initial));
-    let mut run = Run { pods, scheduler, known: BTreeMap::new(), ends: BinaryHeap::new() };
-    let mut awaited = run.load(live, case, jobs);
-    awaited.retain(|job| target.is_none_or(|target| target == *job));
+    let (known, ends, awaited, outcome) = Default::default();
+    let mut run = Run { pods, scheduler, known, ends, awaited, guess: None, outcome };
+    run.awaited = run.load(live, case, jobs);
+    run.awaited.retain(|job| target.is_none_or(|target| target == *job));
+    let stopped = drive(&mut run, live, effort);
+    Outcome { stopped, ..run.outcome }
+}
 
-    let (mut outcome, mut attempts, mut guess) = (Outcome::default(), 0, None);
-    let horizon = live.initial.at + HORIZON;
-    while !awaited.is_empty() {
-        let next_end = run.ends.peek().map(|Reverse((at, _))| *at);
-        let Some(attempt) = run.scheduler.attempt_before(next_end.unwrap_or(horizon).min(horizon)) else {
-            match run.ends.pop() {
-                Some(Reverse((at, id))) if at <= horizon => guess = run.end(id, at).unwrap_or(guess),
-                beyond => {
-                    outcome.stopped = beyond.map(|_| horizon);
-                    break;
-                }
-            }
-            continue;
-        };
-        let job = run.known.get(&attempt.pod).and_then(|pod| pods.jobs[pod.index]);
+impl Simulation for Run<'_> {
+    fn is_done(&self) -> bool {
+        self.awaited.is_empty()
+    }
+
+    fn next_end(&self) -> Option<SimTime> {
+        self.ends.peek().map(|Reverse((at, _))| *at)
+    }
+
+    fn end_next(&mut self) {
+        if let Some(Reverse((at, id))) = self.ends.pop() {
+            self.guess = self.end(id, at).unwrap_or(self.guess);
+        }
+    }
+
+    fn schedule_before(&mut self, limit: SimTime) -> Option<(SimTime, u64)> {
+        let attempt = self.scheduler.attempt_before(limit)?;
+        let job = self.known.get(&attempt.pod).and_then(|pod| self.pods.jobs[pod.index]);
         match attempt.decision {
             Decision::Bound { .. } => {
                 // Attempts take milliseconds, but a dump has whole seconds.
                 let at = SimTime::from_secs(attempt.at.as_micros() / 1_000_000);
-                run.start(attempt.pod, attempt.at, guess);
-                if let Some(job) = job.filter(|job| awaited.remove(job)) {
-                    outcome.starts.insert(job, at);
-                    outcome.guessed.extend(guess.map(|pod| (job, pod)));
+                self.start(attempt.pod, attempt.at, self.guess);
+                if let Some(job) = job.filter(|job| self.awaited.remove(job)) {
+                    self.outcome.starts.insert(job, at);
+                    self.outcome.guessed.extend(self.guess.map(|pod| (job, pod)));
                 }
             }
             Decision::Preempts { victims, .. } => {
-                outcome.preemptors.extend(job);
-                victims.into_iter().for_each(|victim| run.evict(victim, attempt.at));
+                self.outcome.preemptors.extend(job);
+                victims.into_iter().for_each(|victim| self.evict(victim, attempt.at));
             }
             Decision::Unschedulable => {}
         }
-        attempts += 1;
-        if attempts > ATTEMPTS * effort {
-            outcome.stopped = Some(attempt.at);
-            break;
-        }
+        Some((attempt.at, 1))
     }
-    outcome
 }
 
 impl Run<'_> {

@@ -1,6 +1,8 @@
 //! Kubernetes nodes and pods as records: a pod is a job on one node, and its namespace is the user.
+//!
+//! Under Kueue, Volcano or KAI, a Workload or PodGroup is one job instead, and its queue is the user.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -9,8 +11,8 @@ use switchyard_model::SimTime;
 
 use super::{Input, Kind};
 use crate::kubernetes::{
-    ClusterState, Inventory, KubernetesError, ListedNode, ListedPod, Object, find_configuration, gpu_model,
-    last_condition,
+    ClusterState, Group, Groups, Inventory, KubernetesError, ListedNode, ListedPod, Object,
+    find_configuration, gpu_model, last_condition,
 };
 use crate::parse::json::text;
 use crate::snapshot::assumptions::Assumptions;
@@ -26,6 +28,9 @@ const CPUS_MAX: u64 = u32::MAX as u64;
 pub(super) struct Objects {
     nodes: Vec<(Record, ListedNode)>,
     pods: Vec<(Record, ListedPod)>,
+    groups: Groups,
+    /// The first object that `groups` took, to which the records of its jobs point.
+    first_of_groups: Option<Record>,
     budgets: Vec<DisruptionBudget>,
     inventory: Inventory,
     /// A `KubeSchedulerConfiguration`, with the name of its file.
@@ -41,7 +46,11 @@ impl Objects {
         assumptions: &mut Assumptions,
     ) -> std::result::Result<(), KubernetesError> {
         input.kubernetes = true;
-        let is_noted = self.inventory.add(entry);
+        let is_of_groups = self.groups.add(entry)?;
+        if is_of_groups && self.first_of_groups.is_none() {
+            self.first_of_groups = Some(record.clone());
+        }
+        let is_noted = self.inventory.add(entry) || is_of_groups;
         let mut moment = record.clone();
         moment.add("NotBefore", &unix_secs(last_condition(entry).max(self.inventory.latest)));
         input.add(Kind::Moment, moment);
@@ -52,7 +61,10 @@ impl Objects {
         match Object::read(entry)? {
             Object::Node(node) => self.nodes.push((record, node)),
             Object::Budget(_, budget) => self.budgets.push(budget),
-            Object::Pod(pod) => self.pods.push((record, *pod)),
+            Object::Pod(pod) => {
+                self.groups.add_pod(&pod, entry);
+                self.pods.push((record, *pod));
+            }
             Object::List => {}
             _ if is_noted => {}
             _ => assumptions.about("Objects of some kinds are ignored", &text(entry, "kind")),
@@ -68,8 +80,23 @@ impl Objects {
             return Err(other.error("this file is from Slurm, but another is from Kubernetes; provide files from a single cluster"));
         }
         assumptions.say("Resource quotas and autoscaling are not modeled");
-        self.inventory.resolve(self.pods.iter_mut().map(|(_, pod)| pod));
-        let mut namespaces = self.pods.iter().map(|(_, pod)| &pod.namespace);
+        let (pod_records, mut pods): (Vec<Record>, Vec<ListedPod>) =
+            std::mem::take(&mut self.pods).into_iter().unzip();
+        let origin = self.first_of_groups.take().unwrap_or_default();
+        if self.nodes.is_empty() && pods.is_empty() && self.groups.has_objects() {
+            return Err(SnapshotError(format!(
+                "{}: there are queues or jobs, but no nodes; add the output of kubectl get nodes -o yaml",
+                origin.file
+            )));
+        }
+        let refuse = |error: KubernetesError| SnapshotError(error.to_string());
+        let assembly =
+            if self.nodes.is_empty() { None } else { self.groups.assemble(&mut pods).map_err(refuse)? };
+        if assembly.is_none() && self.groups.has_objects() {
+            assumptions.say("Queues are only simulated if the files have both the queues and their jobs");
+        }
+        self.inventory.resolve(pods.iter_mut().filter(|pod| !pod.is_superseded));
+        let mut namespaces = pods.iter().map(|pod| &pod.namespace);
         if namespaces.next().is_some_and(|first| namespaces.all(|other| other == first)) {
             assumptions.say(
                 "All pods are in one namespace, so resources used by other namespaces appear free. Add -A to include them",
@@ -80,11 +107,30 @@ impl Objects {
             records.entry(Arc::clone(&node.node.name)).or_insert(record);
             nodes.entry(Arc::clone(&node.node.name)).or_insert(node);
         }
-        let all: Vec<&ListedPod> = self.pods.iter().map(|(_, pod)| pod).collect();
-        self.inventory.complete(&mut nodes, all.iter().copied());
+        self.inventory.complete(&mut nodes, pods.iter());
+        let (inventory, configuration) = (&self.inventory, self.configuration.as_ref());
         let state =
-            ClusterState::of(&nodes, &all, self.budgets, &self.inventory, self.configuration.as_ref());
-        input.pods = Some(state.map_err(|error| SnapshotError(error.to_string()))?);
+            ClusterState::of(&nodes, &pods, assembly.as_ref(), self.budgets, inventory, configuration);
+        input.pods = Some(state.map_err(refuse)?);
+
+        let groups = assembly.map(|assembly| assembly.groups).unwrap_or_default();
+        let (mut rounded_cpus, mut shared_gpus) = (BTreeMap::<String, u64>::new(), BTreeSet::new());
+        let mut gangs = BTreeMap::new();
+        for group in &groups {
+            let mut record = origin.clone();
+            let shares = describe_group(group, &pods, &mut shared_gpus, &mut record);
+            for (node, share) in &shares {
+                *rounded_cpus.entry(node.clone()).or_default() += whole_cpus(*share).min(CPUS_MAX);
+            }
+            gangs.insert(group.job.name.to_string(), shares);
+            input.add(Kind::Job, record);
+        }
+        let grouped: BTreeSet<usize> = groups.iter().flat_map(|group| &group.pods).copied().collect();
+        let own = pod_records.into_iter().zip(pods).enumerate();
+        self.pods = own
+            .filter(|(index, (_, pod))| !grouped.contains(index) && !pod.is_superseded)
+            .map(|(_, one)| one)
+            .collect();
 
         let mut nodes: BTreeMap<String, _> = nodes
             .into_iter()
@@ -114,12 +160,12 @@ impl Objects {
             }
         }
         let live = self.pods.iter().map(|(_, pod)| pod).filter(|pod| !has_ended(pod));
-        input.exact = Exact::of(nodes.values().map(|(_, node)| node), live);
+        input.exact = Exact::of(nodes.values().map(|(_, node)| node), live, gangs);
         let lowest = self.pods.iter().map(|(_, pod)| i64::from(pod.spec.priority)).min().unwrap_or(0).min(0);
         if lowest < 0 {
             assumptions.say("Priorities are shifted so that the lowest is 0");
         }
-        let (mut selectors, mut rounded_cpus) = (BTreeMap::new(), BTreeMap::<String, u64>::new());
+        let mut selectors = BTreeMap::new();
         for (mut record, pod) in self.pods {
             let (spec, cpus) = (&pod.spec, add_size(pod.spec.requests, &mut record));
             *rounded_cpus.entry(pod.node.clone()).or_default() +=
@@ -185,9 +231,13 @@ fn is_small_service(pod: &ListedPod) -> bool {
     is_small && pod.is_service && pod.deadline_secs.is_none() && !has_ended(pod) && !pod.node.is_empty()
 }
 
+fn whole_cpus(requests: Amounts) -> u64 {
+    (requests.cpu_milli.saturating_add(500) / 1000).max(1)
+}
+
 /// Returns the CPUs, rounded.
 fn add_size(requests: Amounts, record: &mut Record) -> u64 {
-    let cpus = (requests.cpu_milli.saturating_add(500) / 1000).max(1);
+    let cpus = whole_cpus(requests);
     record.add("NumNodes", "1-1");
     record.add("NumCPUs", &cpus.to_string());
     record.add("MinMemoryNode", &(requests.memory_bytes >> 20).to_string());
@@ -203,11 +253,62 @@ fn describe_pod(pod: &ListedPod, record: &mut Record) {
     record.add("NodeList", &pod.node);
     record.add("SubmitTime", &unix_secs(pod.created));
     record.add("StartTime", &unix_secs(pod.started));
-    match pod.deadline_secs {
-        Some(secs) => record.add("TimeLimit", &format!("{}:{}", secs / 60, secs % 60)),
-        None => record.add("TimeLimit", if pod.is_service { "UNLIMITED" } else { "" }),
-    }
+    add_time_limit(pod.deadline_secs, pod.is_service, record);
     record.add("Hold", if pod.gates.is_empty() { "0" } else { "1" });
+}
+
+/// Returns what a running job holds on each node. A shared GPU goes to the first job on it, and is added to `shared_gpus`.
+fn describe_group<'a>(
+    group: &Group,
+    all: &'a [ListedPod],
+    shared_gpus: &mut BTreeSet<&'a String>,
+    record: &mut Record,
+) -> BTreeMap<String, Amounts> {
+    let (job, pods) = (&group.job, || group.pods.iter().map(|&pod| &all[pod]));
+    record.add("Label", &job.name);
+    record.add("JobName", job.name.split_once('/').map_or("", |(_, name)| name));
+    record.add("UserId", &job.queue);
+    record.add("Account", &job.queue);
+    record.add("Priority", &job.priority.max(0).to_string());
+    record.add("SubmitTime", &unix_secs(group.created));
+    add_time_limit(group.deadline_secs(all), group.is_service(all), record);
+    let mut shares: BTreeMap<String, Amounts> = BTreeMap::new();
+    if !group.is_running(all) {
+        let largest = pods().fold(Amounts::default(), |most, pod| most.max(pod.spec.requests));
+        // A launcher without GPUs would otherwise count as one more worker.
+        let workers = pods().filter(|pod| pod.spec.requests.gpus > 0 || largest.gpus == 0).count() as u64;
+        record.add("JobState", "PENDING");
+        record.add("Reason", &group.reason);
+        record.add("Hold", if group.blocked.is_some() { "1" } else { "0" });
+        record.add("NumNodes", "1");
+        record.add("NumTasks", &workers.to_string());
+        record.add("CPUs/Task", &whole_cpus(largest).min(CPUS_MAX).to_string());
+        record.add("TresPerTask", &format!("gpu:{}", largest.gpus));
+        return shares;
+    }
+    for pod in pods().filter(|pod| !pod.node.is_empty() && !pod.is_terminating) {
+        let mut requests = pod.spec.requests;
+        requests.gpus += pod.gpu_groups().iter().filter(|&gpu| shared_gpus.insert(gpu)).count() as u64;
+        let share = shares.entry(pod.node.clone()).or_default();
+        *share = share.plus(requests);
+    }
+    let started = pods().filter_map(|pod| pod.started).min().or(group.started).or(group.created);
+    record.add("JobState", "RUNNING");
+    record.add("StartTime", &unix_secs(started));
+    record.add("NumNodes", &shares.len().to_string());
+    record.add("NodeList", &shares.keys().cloned().collect::<Vec<_>>().join(","));
+    for (node, share) in &shares {
+        let (cpus, mib) = (whole_cpus(*share), share.memory_bytes >> 20);
+        record.add("Share", &format!("{node} {cpus} {mib} gpu:{}", share.gpus));
+    }
+    shares
+}
+
+fn add_time_limit(deadline_secs: Option<u64>, is_service: bool, record: &mut Record) {
+    match deadline_secs {
+        Some(secs) => record.add("TimeLimit", &format!("{}:{}", secs / 60, secs % 60)),
+        None => record.add("TimeLimit", if is_service { "UNLIMITED" } else { "" }),
+    }
 }
 
 fn describe_node(ListedNode { node, is_ready, is_cordoned, .. }: &ListedNode, record: &mut Record) {

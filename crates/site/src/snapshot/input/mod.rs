@@ -15,7 +15,7 @@ use super::assumptions::Assumptions;
 use super::exact::Exact;
 use super::record::Record;
 use super::{Part, Result, SnapshotError};
-use crate::kubernetes::{ClusterState, yaml};
+use crate::kubernetes::{ClusterState, has_tiers, yaml};
 use crate::parse::entries;
 use crate::parse::json::{failure, has_member, is_json};
 use crate::slurm_conf::SlurmConf;
@@ -88,7 +88,7 @@ impl Input {
                 );
             };
             input.has_queue |= matches!(part, Part::Queue | Part::Bundle);
-            if part == Part::Kubernetes && yaml::is_yaml(text) {
+            if part == Part::Kubernetes && (yaml::is_yaml(text) || !is_json(text)) {
                 let read = yaml::each(name, text, &mut |entry, line| {
                     objects
                         .add(entry, Record::new(&file, line), &mut input, assumptions)
@@ -182,7 +182,7 @@ impl Input {
 pub fn part_of(head: &str) -> Option<Part> {
     let end = (0..=head.len().min(HEAD_BYTES)).rev().find(|&end| head.is_char_boundary(end))?;
     let head = head[..end].trim_start_matches('\u{feff}');
-    if yaml::is_yaml(head) {
+    if yaml::is_yaml(head) || has_tiers(head) {
         return Some(Part::Kubernetes);
     }
     if !is_json(head) {

@@ -1,0 +1,195 @@
+//! `switchyard now` on dumps and manifests of Kueue, Volcano and KAI.
+
+use serde_json::{Value, json};
+use switchyard_test_data::{recording, recordings_in};
+
+use crate::common::{figures, switchyard};
+use crate::dumps::{dump, gpus, node, pending, running, saved, with};
+
+/// Genomics has borrowed climate's 8 GPUs. Its newest job, `dock`, has run on 4 GPUs for 3 hours.
+const KUEUE: &str = include_str!("../../../../traces/snapshots/kueue.yaml");
+
+fn answer(args: &[&str]) -> Value {
+    figures(&[&["now", "--draws", "1", "--no-remedies"], args].concat())
+}
+
+#[track_caller]
+fn assert_says(args: &[&str], words: &[&str]) {
+    let headline = answer(args)["sentence"].as_str().unwrap().to_owned();
+    assert!(words.iter().all(|word| headline.contains(word)), "{headline}");
+}
+
+#[track_caller]
+fn assert_refuses(args: &[&str], words: &str) {
+    let said = switchyard(&[&["now"], args].concat());
+    assert!(
+        said.code != 0 && said.err.split_whitespace().collect::<Vec<_>>().join(" ").contains(words),
+        "{}",
+        said.err
+    );
+}
+
+fn recorded(folder: &str, name: &str) -> String {
+    saved(&recording(&format!("schedulers/{folder}/{name}")))
+}
+
+/// A Job for Kueue that hasn't been applied.
+fn manifest(queue: &str, count: u32) -> Value {
+    json!({
+        "apiVersion": "batch/v1", "kind": "Job",
+        "metadata": {"name": "new", "namespace": "climate", "labels": {"kueue.x-k8s.io/queue-name": queue}},
+        "spec": {"parallelism": count, "template": {"spec": {"containers": [{"resources": {"limits": gpus(4)}}]}}},
+    })
+}
+
+#[test]
+fn the_headline_leads_with_the_reason_and_what_must_end() {
+    let dump = saved(KUEUE);
+    assert_says(&[&dump], &["This Kueue cluster has 2 pending jobs: all are waiting for quota."]);
+    assert_says(
+        &[&dump, "--job", "ocean"],
+        &[
+            "Job climate/ocean is waiting for quota.",
+            "as soon as genomics/align, genomics/fold or genomics/dock ends.",
+        ],
+    );
+    // The older job takes half of one node, so the other node has to become free as well.
+    assert_says(
+        &[&dump, "--job", "screen"],
+        &["once genomics/align, genomics/fold and genomics/dock have ended."],
+    );
+    assert_says(&[&dump, "--job", "dock-0"], &["Job genomics/dock has been running since 09:00"]);
+    assert!(switchyard(&["now", &dump, "--job", "ocean"]).out.contains("reports the same obstacle"));
+}
+
+#[test]
+fn reclaim_starts_the_lenders_job_and_costs_the_borrower_its_newest() {
+    let old = KUEUE.replace("v1beta2", "v1beta1").replace("cohortName", "cohort");
+    for text in [KUEUE, &old] {
+        let answer = answer(&[&saved(text), "--reclaim", "on"]);
+        let teams = &answer["what_ifs"][0]["teams"];
+        let row =
+            |team: &Value| json!(["team", "started", "preempted", "lost_gpu_hours"].map(|key| &team[key]));
+        assert_eq!(answer["policy"], "kueue");
+        assert_eq!(row(&teams[0]), json!(["climate", [0, 1], [0, 0], [0.0, 0.0]]));
+        assert_eq!(row(&teams[1]), json!(["genomics", [0, 0], [0, 1], [0.0, 12.0]]));
+        // Climate only waits for the victim's grace period.
+        assert!((30..=31).contains(&teams[0]["mean_wait_secs"][1].as_u64().unwrap()), "{teams}");
+    }
+    assert_refuses(&["--example", "--reclaim", "on"], "only Kueue, Volcano and KAI reclaim quota");
+    assert_refuses(&[&saved(KUEUE), "--reclaim", "maybe"], "expected on or off");
+}
+
+#[test]
+fn errors_name_the_object_and_the_field() {
+    let whole = saved(KUEUE);
+    assert_refuses(
+        &[&whole, &dump(&[manifest("typo", 1)])],
+        "Job \"climate/new\", metadata.labels.kueue.x-k8s.io/queue-name: there is no LocalQueue named \"climate/typo\"",
+    );
+    let renamed = KUEUE.replace("spec: {clusterQueue: climate}", "spec: {clusterQueue: weather}");
+    assert_refuses(
+        &[&saved(&renamed)],
+        "LocalQueue \"climate/main\", spec.clusterQueue: there is no ClusterQueue",
+    );
+    assert_refuses(
+        &[&saved(&KUEUE.replace("metadata: {name: h100}", "metadata: {name: a100}"))],
+        "ResourceFlavor named \"h100\"",
+    );
+    let cohort = |name, parent| json!({"apiVersion": "kueue.x-k8s.io/v1beta2", "kind": "Cohort", "metadata": {"name": name}, "spec": {"parentName": parent}});
+    assert_refuses(&[&whole, &dump(&[cohort("lab", "all"), cohort("all", "lab")])], "spec.parentName");
+    assert_refuses(&[&whole, &dump(&[manifest("main", u32::MAX)])], "more than 200,000 pods");
+    assert_refuses(&[&dump(&[manifest("main", 1)])], "kubectl get nodes");
+}
+
+#[test]
+fn a_job_whose_queue_the_cluster_lacks_is_a_finding_and_not_an_error() {
+    let text = KUEUE.replace("{name: main, namespace: climate}", "{name: other, namespace: climate}");
+    let text = text.replacen("couldn't assign flavors", "LocalQueue main doesn't exist", 1);
+    assert_says(
+        &[&saved(&text), "--job", "ocean"],
+        &["can't start. There is no LocalQueue named climate/main."],
+    );
+}
+
+#[test]
+fn a_manifest_joins_the_queue_as_its_newest_job() {
+    let files = [saved(KUEUE), dump(&[manifest("main", 5)])];
+    assert_says(&[&files[0], &files[1], "--job", "new"], &["waiting for quota", "will not start unless"]);
+}
+
+#[test]
+fn a_message_that_the_model_does_not_explain_is_in_the_headline() {
+    let roomy = KUEUE
+        .replace("nominalQuota: 8", "nominalQuota: 16")
+        .replace("nvidia.com/gpu: 8, pods", "nvidia.com/gpu: 16, pods");
+    assert_says(&[&saved(&roomy), "--job", "ocean"], &["unknown reason", "which this dump doesn't explain"]);
+}
+
+fn volcano(configuration: &str, more: &[Value]) -> [String; 2] {
+    let queue = json!({"apiVersion": "scheduling.volcano.sh/v1beta1", "kind": "Queue", "metadata": {"name": "default"}});
+    [dump(&[&[node("n1", gpus(2)), queue], more].concat()), saved(configuration)]
+}
+
+#[test]
+fn pods_that_no_queue_manages_take_room_until_they_end() {
+    let next = with(pending("next", gpus(2)), json!({"spec": {"schedulerName": "volcano"}}));
+    let configuration =
+        "actions: enqueue, allocate\ntiers:\n- plugins:\n  - name: gang\n  - name: predicates\n";
+    let [dump, bare] = volcano(configuration, &[running("notebook", "n1", 15, gpus(1)), next]);
+    assert_says(&[&dump, &bare, "--job", "next"], &["as soon as ml/notebook ends", "by 15:00 at the latest"]);
+    assert_says(&[&dump, "--job", "next"], &["volcano-scheduler-configmap"]);
+    let unknown = saved(&format!("{configuration}  - name: numa-aware\n"));
+    assert_says(&[&dump, &unknown], &["doesn't model", "numa-aware"]);
+}
+
+#[test]
+fn volcano_jobs_that_were_never_applied_get_their_pods() {
+    let folder = "volcano/dumps/volcano_jobs";
+    let nodes: Vec<Value> = (0..2)
+        .map(|index| node(&format!("n{index}"), json!({"cpu": 96, "memory": "1Ti", "nvidia.com/gpu": 8})))
+        .collect();
+    let queue = |name| json!({"apiVersion": "scheduling.volcano.sh/v1beta1", "kind": "Queue", "metadata": {"name": name}});
+    let queues = dump(&["research", "trading", "infra"].map(queue));
+    let answer = answer(&[
+        &dump(&nodes),
+        &queues,
+        &recorded(folder, "submitted.yaml"),
+        &recorded(folder, "configmap.yaml"),
+    ]);
+    let jobs = answer["jobs"].as_array().unwrap();
+    assert_eq!(jobs.len(), 10);
+    assert!(jobs.iter().any(|job| job["start"]["about"] == answer["at"]), "{answer}");
+}
+
+#[test]
+fn every_recorded_dump_is_explained_and_works_under_every_scheduler() {
+    for scheduler in ["kueue", "volcano", "kai"] {
+        for folder in recordings_in(&format!("schedulers/{scheduler}/dumps")) {
+            let files = recordings_in(&folder);
+            let file = |name: &str| saved(&recording(files.iter().find(|file| file.contains(name)).unwrap()));
+            let answer = answer(&[
+                &file("/cluster."),
+                &file("/configmap."),
+                "--policy",
+                "kueue,volcano,kai",
+                "--reclaim",
+                "on",
+            ]);
+            assert_eq!(answer["policy"], scheduler);
+            let unknowns = answer["unknowns"].as_array().unwrap();
+            assert!(
+                unknowns.iter().all(|unknown| unknown["sentence"].as_str().unwrap().contains("is a guess")),
+                "{folder}: {unknowns:?}"
+            );
+            assert!(
+                answer["jobs"].as_array().unwrap().iter().all(|job| job["steps"][0].is_object()),
+                "{folder}"
+            );
+            assert!(
+                answer["what_ifs"].as_array().unwrap().iter().all(|what_if| what_if["teams"][0].is_object()),
+                "{folder}"
+            );
+        }
+    }
+}

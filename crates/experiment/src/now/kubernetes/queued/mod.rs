@@ -1,0 +1,163 @@
+//! Forecasts for a dump of Kueue, Volcano or KAI, where a job is a Workload or a PodGroup.
+//!
+//! Such a dump rarely says when its jobs end. So besides the runs with sampled runtimes, there are runs in which no job
+//! ends by itself. They tell what happens right away, and which jobs have to end before another can start.
+
+mod evidence;
+mod prerequisites;
+mod report;
+mod run;
+mod sentences;
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{Job, JobId, Resources};
+use switchyard_queues::{Kind, Step, StepKind};
+use switchyard_scheduler::Reason;
+use switchyard_workload::kubernetes::{QueueState, QueuedJob};
+
+use super::Pods;
+use super::play::{Outcome, drive};
+use crate::now::change::Case;
+use crate::now::forecaster::Queued;
+use crate::now::{LiveCluster, NowError};
+use run::Run;
+
+pub use report::{QueueChart, QueueReport, TeamCost, TeamCosts};
+pub(in crate::now) use run::JobRecord;
+
+/// What the scheduler makes of the dump as it is.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(super) struct Assessment {
+    /// Why each job with pending pods is waiting.
+    steps: BTreeMap<JobId, Vec<Step>>,
+    /// Settings that could change decisions but aren't modeled.
+    unmodeled: Vec<String>,
+    /// The jobs that evict each other even if none ends.
+    eviction_loop: BTreeSet<JobId>,
+}
+
+/// A dump with queues.
+#[derive(Clone, Copy)]
+pub(in crate::now) struct QueuedCluster<'a> {
+    live: &'a LiveCluster,
+    pods: &'a Pods,
+    state: &'a QueueState,
+}
+
+impl<'a> QueuedCluster<'a> {
+    /// `None` unless the files have the queues of Kueue, Volcano or KAI.
+    pub(in crate::now) fn of(live: &'a LiveCluster) -> Option<Self> {
+        Self::with(live, live.pods.as_deref()?)
+    }
+
+    pub(super) fn with(live: &'a LiveCluster, pods: &'a Pods) -> Option<Self> {
+        Some(QueuedCluster { live, pods, state: pods.state.queued.as_ref()? })
+    }
+
+    pub(in crate::now) const fn kind(self) -> Kind {
+        self.state.kind
+    }
+
+    /// The scheduler in a case, or `None` if the case tries a policy without queues.
+    pub(in crate::now) fn kind_in(self, case: &Case) -> Option<Kind> {
+        if case.policy == self.live.policy { Some(self.kind()) } else { case.policy.discipline.queue_kind() }
+    }
+
+    fn job(self, id: JobId) -> Option<&'a QueuedJob> {
+        self.state.jobs.get(*self.pods.queued_jobs.get(&id)?)
+    }
+
+    /// The job that has a pod of this name, with or without its namespace.
+    pub(in crate::now) fn job_of_pod(self, name: &str) -> Option<JobId> {
+        let is_named =
+            |label: &str| label == name || label.split_once('/').is_some_and(|(_, own)| own == name);
+        let pod = self.pods.state.pods.iter().find(|pod| pod.job.is_some() && is_named(&pod.label))?;
+        Some(self.state.jobs[pod.job?].job.id)
+    }
+
+    fn steps(self, job: JobId) -> &'a [Step] {
+        self.pods.assessment.steps.get(&job).map_or(&[], Vec::as_slice)
+    }
+
+    /// A run that hasn't begun. `drawn` has its runtimes; without them, no job ends by itself.
+    fn run(
+        self,
+        case: (&Case, Kind),
+        drawn: Option<&[Job]>,
+        target: Option<JobId>,
+    ) -> Result<Run<'a>, NowError> {
+        Run::new((self.live, self.pods, self.state), case, drawn, target)
+    }
+
+    /// The cluster once the scheduler has done all it can without any job ending.
+    fn settled(self, case: (&Case, Kind)) -> Result<Run<'a>, NowError> {
+        let mut run = self.run(case, None, None)?;
+        drive(&mut run, self.live, 1);
+        Ok(run)
+    }
+
+    /// Plays until all jobs have started that can, or the `target` has.
+    pub(super) fn play(
+        self,
+        case: (&Case, Kind),
+        drawn: &[Job],
+        effort: u64,
+        target: Option<JobId>,
+    ) -> Result<Outcome, NowError> {
+        let mut run = self.run(case, Some(drawn), target)?;
+        let stopped = drive(&mut run, self.live, effort);
+        Ok(Outcome { stopped, ..run.outcome })
+    }
+
+    /// Also returns what happens before any job ends.
+    pub(super) fn assess(self, case: &Case) -> Result<(Assessment, Outcome), NowError> {
+        let mut run = self.run((case, self.kind()), None, None)?;
+        let steps = run.scheduler.explain_pending(run.now, &mut run.draws.clone());
+        drive(&mut run, self.live, 1);
+        let (unmodeled, eviction_loop) =
+            (run.scheduler.unmodeled().to_vec(), run.outcome.eviction_loop.clone());
+        Ok((Assessment { steps, unmodeled, eviction_loop }, run.outcome))
+    }
+
+    /// The pending jobs by priority and age, with blocked ones last. Queues take turns, so they may start in another order.
+    pub(super) fn queue(self) -> Vec<Queued> {
+        let mut pending: Vec<_> =
+            self.live.waiting().filter_map(|spec| Some((spec, self.job(spec.id)?))).collect();
+        pending
+            .sort_by_key(|(spec, queued)| (queued.blocked.is_some(), Reverse(queued.job.priority), spec.id));
+        let queued = |(spec, queued): (&Arc<_>, &QueuedJob)| {
+            let message = Some(self.obstacle(queued).into());
+            let reason = Reason::PodsPending {
+                pods: queued.job.min_pods,
+                bound: 0,
+                held: Resources::default(),
+                message,
+            };
+            Queued {
+                spec: Arc::clone(spec),
+                reason: Some(if queued.blocked.is_some() { Reason::Held } else { reason }),
+            }
+        };
+        pending.into_iter().map(queued).collect()
+    }
+
+    /// The kind of the last step of the scheduler's reasoning about a pending job.
+    fn verdict(self, job: JobId) -> StepKind {
+        self.steps(job).last().map_or(StepKind::Wait, |step| step.kind)
+    }
+}
+
+/// Gives the jobs the IDs that they have in the snapshot, and returns the index of each.
+pub(super) fn identify(state: &mut QueueState, ids: &BTreeMap<&str, JobId>) -> BTreeMap<JobId, usize> {
+    // The snapshot leaves out a running job whose nodes have no CPU left for it.
+    let mut unused = ids.values().max().map_or(0, |id| id.0) + 1..;
+    let identify = |(index, queued): (usize, &mut QueuedJob)| {
+        queued.job.id = ids.get(&*queued.job.name).copied().or_else(|| unused.next().map(JobId))?;
+        Some((queued.job.id, index))
+    };
+    state.jobs.iter_mut().enumerate().filter_map(identify).collect()
+}

@@ -1,0 +1,214 @@
+//! The queues in a forecast's answer, and what a change costs each team.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::JobId;
+use switchyard_queues::{Kind, QueueStatus, Step};
+
+use super::super::play::Outcome;
+use super::QueuedCluster;
+use super::run::Run;
+use crate::now::Change;
+use crate::now::answer::Findings;
+use crate::now::change::Case;
+use crate::now::play::Played;
+use crate::now::words::{counted, shift, span};
+
+/// The queues of a dump from Kueue, Volcano or KAI.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct QueueReport {
+    /// At the moment of the dump.
+    pub now: QueueChart,
+    /// One for each what-if, unless it tries a scheduler without queues.
+    pub what_ifs: Vec<Option<TeamCosts>>,
+}
+
+/// The state of all queues at one moment.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct QueueChart {
+    pub scheduler: Kind,
+    pub total_gpus: f64,
+    pub queues: Vec<QueueStatus>,
+    /// The scheduler's reasoning about each job with pending pods.
+    pub steps: BTreeMap<JobId, Vec<Step>>,
+}
+
+impl QueueChart {
+    fn of(run: &Run<'_>, steps: BTreeMap<JobId, Vec<Step>>) -> Self {
+        let nodes = (0..).map_while(|index| run.scheduler.node(index));
+        let total_gpus = nodes.map(|node| node.allocatable.gpus as f64).sum();
+        QueueChart { scheduler: run.scheduler.kind(), total_gpus, queues: run.scheduler.status(), steps }
+    }
+
+    /// Whether every queue that has jobs takes its quota back from other queues.
+    pub fn reclaims(&self) -> bool {
+        self.queues.iter().all(|queue| queue.reclaims || queue.jobs.is_empty())
+    }
+}
+
+/// What a change does to each team.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct TeamCosts {
+    /// What happens right away, in a sentence or two.
+    pub summary: String,
+    /// In the order of the queues' names.
+    pub teams: Vec<TeamCost>,
+    /// Once the scheduler has done all it can without any job ending.
+    pub after: QueueChart,
+}
+
+/// Each pair has the value without the change, then with it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct TeamCost {
+    /// The name of its queue.
+    pub team: Arc<str>,
+    /// Pending jobs that start before any job ends.
+    pub started: [usize; 2],
+    /// Running jobs that lose pods before any job ends.
+    pub preempted: [usize; 2],
+    /// The work that those pods had done.
+    pub lost_gpu_hours: [f64; 2],
+    /// Preemptions in the whole forecast, as a mean over its runs.
+    pub mean_preemptions: [f64; 2],
+    /// The mean of how much longer its jobs wait, including running ones that are preempted.
+    pub mean_wait_secs: [u64; 2],
+}
+
+impl TeamCost {
+    /// The headings for [`cells`](Self::cells), each with its meaning.
+    pub const COLUMNS: [(&'static str, &'static str); 6] = [
+        ("team", "The name of its queue"),
+        ("started", "Pending jobs that start right away, before any job ends"),
+        ("preempted", "Running jobs that are preempted right away"),
+        ("GPU-hours lost", "The work that the preempted jobs have done so far"),
+        ("mean wait", "How much longer its running and pending jobs wait on average, with sampled runtimes"),
+        ("change in wait", "Compared with the same runtimes on the cluster as it is"),
+    ];
+
+    /// A row of a table. A value is followed by the one without the change, unless that is zero or the same.
+    pub fn cells(&self) -> [String; 6] {
+        let pair = |[before, after]: [String; 2]| {
+            if before == after || before == "0" { after } else { format!("{after} (was {before})") }
+        };
+        let [before, after] = self.mean_wait_secs;
+        [
+            self.team.to_string(),
+            pair(self.started.map(|count| count.to_string())),
+            pair(self.preempted.map(|count| count.to_string())),
+            pair(self.lost_gpu_hours.map(hours)),
+            span(switchyard_model::SimDuration::from_secs(after)),
+            shift(after as i64 - before as i64).replace("earlier", "shorter").replace("later", "longer"),
+        ]
+    }
+
+    /// The same row as a line of text.
+    pub fn sentence(&self) -> String {
+        let [team, started, preempted, lost, wait, change] = self.cells();
+        format!(
+            "{team}: {started} started, {preempted} preempted, {lost} GPU-hours lost, mean wait {wait} ({change})."
+        )
+    }
+}
+
+fn hours(hours: f64) -> String {
+    match hours {
+        ..=0.0 => "0".to_owned(),
+        ..0.1 => "<0.1".to_owned(),
+        _ => format!("{hours:.1}"),
+    }
+}
+
+impl QueuedCluster<'_> {
+    pub(in crate::now) fn report(
+        self,
+        findings: &Findings<'_>,
+        what_ifs: &[(&[Change], &[Played])],
+    ) -> Option<QueueReport> {
+        let case = Case::of(self.live, &[]).ok()?;
+        let now = QueueChart::of(
+            &self.run((&case, self.kind()), None, None).ok()?,
+            self.pods.assessment.steps.clone(),
+        );
+        let costs = |(changes, runs): &(&[Change], &[Played])| {
+            let before = self.settled((&case, self.kind())).ok()?.outcome;
+            let changed = Case::of(self.live, changes).ok()?;
+            let after = self.settled((&changed, self.kind_in(&changed)?)).ok()?;
+            let teams = self.team_costs([&before, &after.outcome], [findings.runs, runs]);
+            let summary = self.summary(&teams, &after.outcome, runs);
+            let steps = after.scheduler.explain_pending(after.now, &mut after.draws.clone());
+            Some(TeamCosts { summary, teams, after: QueueChart::of(&after, steps) })
+        };
+        Some(QueueReport { now, what_ifs: what_ifs.iter().map(costs).collect() })
+    }
+
+    /// `at_once` is what happens before any job ends, and `runs` have sampled runtimes.
+    fn team_costs(self, at_once: [&Outcome; 2], runs: [&[Played]; 2]) -> Vec<TeamCost> {
+        // The first run has every job use its whole deadline, and only counts if it is the only one.
+        let runs = runs.map(|runs| &runs[usize::from(runs.len() > 1)..]);
+        let mut teams: BTreeMap<&Arc<str>, (TeamCost, u64)> = BTreeMap::new();
+        for job in self.state.jobs.iter().map(|queued| &queued.job) {
+            let (cost, waits) = teams.entry(&job.queue).or_default();
+            for side in 0..2 {
+                let record = at_once[side].records.get(&job.id).copied().unwrap_or_default();
+                let is_new =
+                    self.live.started(job.id).is_none() && at_once[side].starts.contains_key(&job.id);
+                cost.started[side] += usize::from(is_new);
+                cost.preempted[side] += usize::from(record.preemptions > 0);
+                cost.lost_gpu_hours[side] += record.lost_gpu_secs / 3600.0;
+                let all = runs[side].iter().filter_map(|run| run.records.get(&job.id));
+                cost.mean_preemptions[side] += all.map(|record| f64::from(record.preemptions)).sum::<f64>()
+                    / runs[side].len().max(1) as f64;
+            }
+            // A job that starts in only one of the two cases has no wait to compare. The what-if's sentence names it.
+            let wait = |run: &Played| Some(run.records.get(&job.id)?.wait?.as_micros() / 1_000_000);
+            for (before, after) in
+                runs[0].iter().zip(runs[1]).filter_map(|(one, other)| wait(one).zip(wait(other)))
+            {
+                cost.mean_wait_secs = [cost.mean_wait_secs[0] + before, cost.mean_wait_secs[1] + after];
+                *waits += 1;
+            }
+        }
+        let finish = |(team, (cost, waits)): (&Arc<str>, (TeamCost, u64))| TeamCost {
+            team: Arc::clone(team),
+            mean_wait_secs: cost.mean_wait_secs.map(|total| total / waits.max(1)),
+            ..cost
+        };
+        teams.into_iter().map(finish).collect()
+    }
+
+    fn summary(self, teams: &[TeamCost], at_once: &Outcome, runs: &[Played]) -> String {
+        let started: usize = teams.iter().map(|team| team.started[1]).sum();
+        let preempted: usize = teams.iter().map(|team| team.preempted[1]).sum();
+        let lost = hours(teams.iter().map(|team| team.lost_gpu_hours[1]).sum()).replace('<', "less than ");
+        let starts = match started {
+            0 => "no pending job starts".to_owned(),
+            1 => "1 job starts".to_owned(),
+            _ => format!("{} start", counted(started, "job")),
+        };
+        let mut text = match preempted {
+            0 => format!("Right away, {starts} and no job is preempted."),
+            1 => format!("Right away, {starts} and 1 job is preempted, losing {lost} GPU-hours of work."),
+            _ => format!(
+                "Right away, {starts} and {} are preempted, losing {lost} GPU-hours of work.",
+                counted(preempted, "job")
+            ),
+        };
+        let [before, after] =
+            [0, 1].map(|side| teams.iter().map(|team| team.mean_preemptions[side]).sum::<f64>());
+        if after > preempted as f64 || before > 0.0 {
+            text += &format!(
+                " The whole forecast has {after:.1} preemptions on average, compared with {before:.1} without the change."
+            );
+        }
+        let loops = [&at_once.eviction_loop].into_iter().chain(runs.iter().map(|run| &run.eviction_loop));
+        text.extend(
+            loops
+                .filter_map(|jobs| self.loop_clause(jobs))
+                .take(1)
+                .map(|clause| format!(" With this change, {clause}.")),
+        );
+        text
+    }
+}

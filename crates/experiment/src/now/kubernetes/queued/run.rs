@@ -1,0 +1,394 @@
+//! One run of a dump under Kueue, Volcano or KAI. This plays the controllers: it ends jobs and replaces evicted pods.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
+use std::sync::Arc;
+
+use switchyard_kube::{Amounts, PodSpec};
+use switchyard_model::{Job, JobId, Oracle, SimDuration, SimTime, Stream, stream};
+use switchyard_queues::{Action, Cause, Kind, PodKey, QueueScheduler};
+use switchyard_workload::kubernetes::{QueueState, QueuedJob};
+
+use super::super::Pods;
+use super::super::play::{Outcome, Simulation, nodes, removal};
+use crate::now::change::Case;
+use crate::now::runtimes::UNLIMITED;
+use crate::now::{LiveCluster, NowError};
+
+/// A pod that is evicted this often while no job ends is taken to be in a loop.
+const LOOP_EVICTIONS: u32 = 4;
+/// A scheduler that has done nothing for this long is waiting for a job to end, or for a timeout.
+const SETTLED: SimDuration = SimDuration::from_secs(90);
+/// A cycle looks at about this many pending jobs in the time that kube-scheduler needs for one attempt.
+const JOBS_PER_ATTEMPT: u64 = 8;
+
+/// What happened to one job in a run.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::now) struct JobRecord {
+    /// How long it waited after the moment of the dump, including after evictions. `None` if it is still waiting.
+    pub(super) wait: Option<SimDuration>,
+    pub(super) preemptions: u32,
+    pub(super) lost_gpu_secs: f64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum End {
+    Job(JobId),
+    /// A terminating pod of a job is gone.
+    Pod(PodKey),
+    /// A pod that no queue manages, by its index in the dump.
+    OtherPod(usize),
+}
+
+#[derive(Clone)]
+struct Tracked {
+    /// The index of its first pod in the dump.
+    first_pod: usize,
+    runtime: Option<SimDuration>,
+    /// When it got all the pods that it needs, if it still has them.
+    started: Option<SimTime>,
+    waiting_since: SimTime,
+    waited: SimDuration,
+    /// The pod without a deadline on whose assumed end its own end depends.
+    guess: Option<usize>,
+}
+
+#[derive(Clone)]
+pub(super) struct Run<'a> {
+    pods: &'a Pods,
+    pub(super) scheduler: QueueScheduler,
+    pub(super) draws: Stream,
+    pub(super) now: SimTime,
+    /// When something last changed.
+    changed: SimTime,
+    needs_cycle: bool,
+    /// Whether jobs never end by themselves, so that the run shows what happens right away.
+    is_frozen: bool,
+    jobs: BTreeMap<JobId, Tracked>,
+    /// The jobs that the run is waiting for.
+    awaited: BTreeSet<JobId>,
+    target: Option<JobId>,
+    ends: BinaryHeap<Reverse<(SimTime, End)>>,
+    /// The node of each running pod that no queue manages.
+    other_pods: BTreeMap<usize, u32>,
+    /// The same pods, sorted by node.
+    other_pods_by_node: BTreeSet<(u32, usize)>,
+    /// The pending pods that no queue manages, with their runtimes.
+    pending_pods: Vec<(usize, Option<SimDuration>)>,
+    /// How often each pod was evicted since a job last ended, and for which job it was last.
+    evictions: BTreeMap<PodKey, (u32, JobId)>,
+    is_paused: bool,
+    guess: Option<usize>,
+    pub(super) outcome: Outcome,
+}
+
+impl<'a> Run<'a> {
+    /// `drawn` has the runtimes of this run, and is `None` if no job is to end.
+    pub(super) fn new(
+        (live, pods, state): (&LiveCluster, &'a Pods, &QueueState),
+        (case, kind): (&Case, Kind),
+        drawn: Option<&[Job]>,
+        target: Option<JobId>,
+    ) -> Result<Self, NowError> {
+        let now = live.initial.at;
+        let mut queues = state.queues.clone();
+        queues.reclaim = case.reclaim;
+        let scheduler = pods.state.queue_scheduler(kind, &queues, nodes(live, pods, &case.initial), now);
+        let mut run = Run {
+            pods,
+            scheduler: scheduler
+                .map_err(|error| NowError(error.to_string().trim_end_matches('.').to_owned()))?,
+            draws: stream(0, "queue scheduler"),
+            now,
+            changed: now,
+            needs_cycle: true,
+            is_frozen: drawn.is_none(),
+            jobs: BTreeMap::new(),
+            awaited: BTreeSet::new(),
+            target,
+            ends: BinaryHeap::new(),
+            other_pods: BTreeMap::new(),
+            other_pods_by_node: BTreeSet::new(),
+            pending_pods: Vec::new(),
+            evictions: BTreeMap::new(),
+            is_paused: false,
+            guess: None,
+            outcome: Outcome::default(),
+        };
+        let runtime = |job: &Job| (job.spec.id, Oracle::new().runtime(&job.truth));
+        let runtimes: BTreeMap<JobId, SimDuration> =
+            drawn.unwrap_or_default().iter().filter(|job| job.spec.limit < UNLIMITED).map(runtime).collect();
+        run.add_other_pods(live, case, &runtimes);
+        let (held, top): (BTreeSet<_>, _) = (case.initial.held.iter().collect(), case.top_jobs());
+        let highest = state.jobs.iter().map(|queued| queued.job.priority).max().unwrap_or(0);
+        for queued in &state.jobs {
+            let mut job = queued.job_at(SimTime::from_secs(live.clock.unix_start), now);
+            if top.contains(&job.id) {
+                job.priority = highest.saturating_add(1);
+            }
+            if kind.project() != state.kind.project() {
+                translate(&mut job);
+            }
+            let id = job.id;
+            // A job whose queue is missing stays pending, and the reader has said why.
+            if !case.cancelled.contains(&id) && !held.contains(&id) && run.scheduler.add_job(job, now).is_ok()
+            {
+                run.track(live, queued, runtimes.get(&id).copied());
+            }
+        }
+        run.awaited.retain(|job| target.is_none_or(|target| target == *job));
+        Ok(run)
+    }
+
+    fn add_other_pods(&mut self, live: &LiveCluster, case: &Case, runtimes: &BTreeMap<JobId, SimDuration>) {
+        let mut canceled = Vec::new();
+        for (index, (pod, id)) in self.pods.all().enumerate().filter(|(_, (pod, _))| pod.job.is_none()) {
+            let runtime = id.and_then(|id| runtimes.get(&id).copied());
+            let is_canceled = id.is_some_and(|id| case.cancelled.contains(&id));
+            if let Some(node) = pod.node {
+                self.bind_other_pod(index, node);
+                let since = id.and_then(|id| live.started(id)).unwrap_or(self.now);
+                let end = pod
+                    .deleted
+                    .map_or(runtime.map(|runtime| (since + runtime).max(self.now)), |at| removal(live, at));
+                self.ends.extend(end.map(|end| Reverse((end, End::OtherPod(index)))));
+                canceled.extend(is_canceled.then_some(index));
+            } else if !is_canceled && id.is_some_and(|id| !case.initial.held.contains(&id)) {
+                self.pending_pods.push((index, runtime));
+                self.awaited.extend(id);
+            }
+        }
+        self.pending_pods
+            .sort_by_key(|&(index, _)| Reverse(self.pods.spec(&self.pods.state.pods[index]).priority));
+        canceled.into_iter().for_each(|index| self.remove_other_pod(index));
+    }
+
+    fn track(&mut self, live: &LiveCluster, queued: &QueuedJob, runtime: Option<SimDuration>) {
+        let (id, first_pod, all) = (queued.job.id, queued.pods[0], &self.pods.state.pods);
+        let guess = queued.lacks_deadline.then_some(first_pod);
+        let (waiting_since, waited) = (self.now, SimDuration::ZERO);
+        self.jobs.insert(id, Tracked { first_pod, runtime, started: None, waiting_since, waited, guess });
+        for ((key, _), &index) in queued.job.keyed_pods().zip(&queued.pods) {
+            let end = all[index].deleted.and_then(|deleted| removal(live, deleted));
+            self.ends.extend(end.map(|end| Reverse((end, End::Pod(key)))));
+        }
+        self.outcome.records.insert(id, JobRecord::default());
+        if self.has_enough_pods(id) {
+            self.start(id, live.started(id).unwrap_or(self.now));
+        } else {
+            self.awaited.insert(id);
+        }
+    }
+
+    fn has_enough_pods(&self, id: JobId) -> bool {
+        self.scheduler.job(id).is_some_and(|job| {
+            let needed = job.admission.as_ref().map_or(job.min_pods, |admission| admission.pods);
+            job.pods.iter().filter(|pod| pod.is_running()).count() >= needed as usize
+        })
+    }
+
+    fn start(&mut self, id: JobId, since: SimTime) {
+        let Some(job) = self.jobs.get_mut(&id).filter(|job| job.started.is_none()) else { return };
+        job.waited = job.waited + self.now.since(job.waiting_since);
+        (job.started, job.guess) = (Some(since), job.guess.or(self.guess));
+        self.ends.extend(job.runtime.map(|runtime| Reverse(((since + runtime).max(self.now), End::Job(id)))));
+        self.outcome.records.entry(id).or_default().wait = Some(job.waited);
+        self.note_start(id);
+    }
+
+    fn note_start(&mut self, id: JobId) {
+        if self.awaited.remove(&id) && !self.outcome.starts.contains_key(&id) {
+            // Kueue's binds take milliseconds, but a dump has whole seconds.
+            self.outcome.starts.insert(id, SimTime::from_secs(self.now.as_micros() / 1_000_000));
+            self.outcome.guessed.extend(self.guess.map(|pod| (id, pod)));
+        }
+    }
+
+    /// The scheduler has evicted these pods of one job to make room for `preemptor`.
+    fn evict(&mut self, victims: &[PodKey], preemptor: JobId, cause: Cause) {
+        let (id, now) = (victims[0].job, self.now);
+        let is_interrupted = !self.has_enough_pods(id);
+        let Some((job, tracked)) = self.scheduler.job(id).zip(self.jobs.get_mut(&id)) else { return };
+        let grace = SimDuration::from_secs(self.pods.state.pods[tracked.first_pod].grace_secs.min(1 << 32));
+        let record = self.outcome.records.entry(id).or_default();
+        if let Some(started) = tracked.started {
+            // A job that is left with too few pods starts over. An elastic one only loses the work of those pods.
+            for (key, pod) in job.keyed_pods().filter(|(key, _)| is_interrupted || victims.contains(key)) {
+                let Some(binding) = &pod.bound else { continue };
+                let gpus = pod.spec.requests.gpus as f64 + f64::from(binding.shared_gpu_milli) / 1000.0;
+                if victims.contains(&key) || !pod.is_terminating {
+                    record.lost_gpu_secs += gpus * now.since(binding.since.max(started)).as_secs_f64();
+                }
+            }
+            record.preemptions += 1;
+            if is_interrupted {
+                (tracked.started, tracked.waiting_since, record.wait) = (None, now, None);
+                self.awaited.extend(self.target.is_none().then_some(id));
+            }
+        }
+        for &key in victims {
+            let is_bound = job.pods[key.index as usize].bound.is_some();
+            self.ends.push(Reverse((if is_bound { now + grace } else { now }, End::Pod(key))));
+            let (count, last) = self.evictions.entry(key).or_insert((0, preemptor));
+            (*count, *last) = (*count + 1, preemptor);
+        }
+        if cause != Cause::Timeout {
+            self.outcome.preemptors.insert(preemptor);
+        }
+    }
+
+    /// Stops scheduling until the next job ends, if evictions have started to repeat. A job that keeps timing out is
+    /// left to the scheduler for as long as some other job can end.
+    fn pause_loop(&mut self) {
+        if self.evictions.values().all(|&(count, _)| count < LOOP_EVICTIONS) {
+            return;
+        }
+        let repeated = self.evictions.iter().filter(|(_, (count, _))| *count > 1);
+        let is_timeout = repeated.clone().all(|(victim, (_, preemptor))| victim.job == *preemptor);
+        if self.outcome.eviction_loop.is_empty() {
+            self.outcome.eviction_loop = repeated.flat_map(|(victim, (_, by))| [victim.job, *by]).collect();
+        }
+        self.is_paused = !is_timeout || self.ends.iter().all(|Reverse((_, end))| matches!(end, End::Pod(_)));
+    }
+
+    /// Ends a job or a pod that no queue manages, as if it had finished.
+    pub(super) fn finish(&mut self, id: JobId) {
+        if self.jobs.remove(&id).is_some() {
+            self.scheduler.remove_job(id, self.now);
+        } else if let Some(index) = self.pods.jobs.iter().position(|own| *own == Some(id)) {
+            self.remove_other_pod(index);
+        }
+        self.resume();
+    }
+
+    fn resume(&mut self) {
+        (self.needs_cycle, self.is_paused, self.changed) = (true, false, self.now);
+        self.evictions.clear();
+    }
+
+    fn bind_other_pod(&mut self, index: usize, node: u32) {
+        self.other_pods.insert(index, node);
+        self.other_pods_by_node.insert((node, index));
+    }
+
+    fn remove_other_pod(&mut self, index: usize) {
+        if let Some(node) = self.other_pods.remove(&index) {
+            self.other_pods_by_node.remove(&(node, index));
+            self.update_other_pods(node);
+        }
+    }
+
+    fn update_other_pods(&mut self, node: u32) {
+        let on_node = self.other_pods_by_node.range((node, 0)..=(node, usize::MAX));
+        let specs = on_node.map(|&(_, index)| Arc::clone(self.pods.spec(&self.pods.state.pods[index])));
+        self.scheduler.set_other_pods(node, specs.collect(), self.now);
+    }
+
+    /// Starts each pending pod that no queue manages on the first node with room for it.
+    fn place_other_pods(&mut self) {
+        let (pods, mut used) = (self.pods, vec![Amounts::default(); self.pods.state.nodes.len()]);
+        let spec = |index: usize| pods.spec(&pods.state.pods[index]);
+        let of_jobs = self.scheduler.jobs().flat_map(|job| &job.pods);
+        let of_jobs = of_jobs.filter_map(|pod| Some((&pod.spec, pod.bound.as_ref()?.node)));
+        for (spec, node) in of_jobs.chain(self.other_pods.iter().map(|(&index, &node)| (spec(index), node))) {
+            used[node as usize] = used[node as usize].plus(spec.requests);
+        }
+        for (index, runtime) in std::mem::take(&mut self.pending_pods) {
+            let spec: &PodSpec = spec(index);
+            let fits = |place: &u32| {
+                self.scheduler.node(*place).is_some_and(|node| {
+                    !node.unschedulable
+                        && node.allocatable.covers(&used[*place as usize].plus(spec.requests))
+                        && spec.accepts(*place, node)
+                        && node.extended().covers(&spec.extended())
+                })
+            };
+            let Some(node) = (0..used.len() as u32).find(fits) else {
+                self.pending_pods.push((index, runtime));
+                continue;
+            };
+            used[node as usize] = used[node as usize].plus(spec.requests);
+            self.bind_other_pod(index, node);
+            self.update_other_pods(node);
+            self.ends.extend(runtime.map(|runtime| Reverse((self.now + runtime, End::OtherPod(index)))));
+            pods.jobs[index].into_iter().for_each(|id| self.note_start(id));
+        }
+    }
+}
+
+impl Simulation for Run<'_> {
+    fn is_done(&self) -> bool {
+        self.awaited.is_empty() && (!self.is_frozen || self.target.is_some())
+    }
+
+    fn next_end(&self) -> Option<SimTime> {
+        self.ends.peek().map(|Reverse((at, _))| *at)
+    }
+
+    fn end_next(&mut self) {
+        let Some(Reverse((at, end))) = self.ends.pop() else { return };
+        match end {
+            End::Job(id) => {
+                // The job may have been evicted since this end was planned.
+                let is_due = |job: &&Tracked| {
+                    job.started.zip(job.runtime).is_some_and(|(start, runtime)| start + runtime <= at)
+                };
+                if let Some(job) = self.jobs.get(&id).filter(is_due) {
+                    (self.now, self.guess) = (at, job.guess);
+                    self.finish(id);
+                }
+            }
+            End::Pod(key) => {
+                (self.now, self.changed, self.needs_cycle) = (at, at, true);
+                self.scheduler.replace_pod(key, at);
+            }
+            End::OtherPod(index) => {
+                (self.now, self.guess) = (at, self.pods.state.pods[index].lacks_deadline.then_some(index));
+                self.remove_other_pod(index);
+                self.resume();
+            }
+        }
+    }
+
+    fn schedule_before(&mut self, limit: SimTime) -> Option<(SimTime, u64)> {
+        let at = if self.needs_cycle { self.now } else { self.scheduler.wake_at(self.now)?.max(self.now) };
+        let has_settled = self.is_frozen && self.ends.is_empty() && at > self.changed + SETTLED;
+        if self.is_paused || at >= limit || has_settled {
+            return None;
+        }
+        (self.now, self.needs_cycle) = (at, false);
+        if !self.pending_pods.is_empty() {
+            self.place_other_pods();
+        }
+        let mut has_evicted = false;
+        for decision in self.scheduler.cycle(at, &mut self.draws) {
+            self.changed = at;
+            match decision.action {
+                Action::Bind(_) if self.has_enough_pods(decision.job) => self.start(decision.job, at),
+                Action::Evict(mut pods, cause) => {
+                    pods.sort();
+                    for victims in pods.chunk_by(|one, other| one.job == other.job) {
+                        self.evict(victims, decision.job, cause);
+                    }
+                    has_evicted = true;
+                }
+                _ => {}
+            }
+        }
+        if has_evicted {
+            self.pause_loop();
+        }
+        Some((at, 1 + self.awaited.len() as u64 / JOBS_PER_ATTEMPT))
+    }
+}
+
+/// Prepares a job for a scheduler other than its own, which has other flavors and doesn't share GPUs.
+fn translate(job: &mut switchyard_queues::Job) {
+    job.admission = None;
+    job.kueue.topology = None;
+    let Some(shared) = job.kai.shared_gpus.take() else { return };
+    for pod in job.pods.iter_mut().filter(|pod| pod.bound.is_none()) {
+        let spec = Arc::make_mut(&mut pod.spec);
+        (spec.requests.gpus, spec.scored_requests.gpus) = (shared.devices.into(), shared.devices.into());
+    }
+}

@@ -1,0 +1,267 @@
+//! Says why jobs are pending under Kueue, Volcano or KAI. The reason comes first, because the times are often guesses.
+
+use std::collections::BTreeSet;
+
+use switchyard_model::{JobId, JobSpec};
+use switchyard_queues::StepKind;
+use switchyard_queues::kai::Portion;
+use switchyard_workload::kubernetes::QueuedJob;
+
+use super::QueuedCluster;
+use super::evidence::{GUESSED, reported_obstacle};
+use super::prerequisites::Prerequisites;
+use crate::now::answer::Findings;
+use crate::now::runtimes::UNLIMITED;
+use crate::now::words::{counted, grouped, span};
+use crate::now::{Start, sentences};
+
+/// A list names this many jobs or settings, and counts the rest.
+const NAMED: usize = 3;
+/// The scheduler's own message is cut to this length.
+const MESSAGE_CHARS: usize = 400;
+
+/// `a, b and c`, or `a, b, c or 2 more`.
+fn listed(mut names: Vec<String>, conjunction: &str) -> String {
+    if names.len() > NAMED + 1 {
+        let more = names.drain(NAMED..).count();
+        names.push(format!("{} more", grouped(more)));
+    }
+    match names.split_last() {
+        Some((last, others @ [_, ..])) => format!("{} {conjunction} {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}
+
+impl QueuedCluster<'_> {
+    fn names<'j>(self, jobs: impl IntoIterator<Item = &'j JobId>, conjunction: &str) -> String {
+        listed(jobs.into_iter().map(|job| self.live.label(*job)).collect(), conjunction)
+    }
+
+    /// Why a job is pending, from the last step of the scheduler's reasoning.
+    pub(super) fn obstacle(self, queued: &QueuedJob) -> String {
+        match (&queued.blocked, self.steps(queued.job.id).last()) {
+            (Some(reason), _) => reason.clone(),
+            (None, Some(step)) if step.kind == StepKind::Start => "It can start now.".to_owned(),
+            (None, Some(step)) if step.kind == StepKind::Evict => {
+                "It can preempt other jobs to make room.".to_owned()
+            }
+            (None, Some(step)) => format!("{} {}", step.text, step.detail).trim_end().to_owned(),
+            (None, None) => "It is waiting for pods to terminate.".to_owned(),
+        }
+    }
+
+    pub(in crate::now) fn blocked_reason(self, job: JobId) -> Option<String> {
+        self.job(job)?.blocked.clone()
+    }
+
+    /// `2 × 8 GPUs`, `0.5 GPUs, 4 h`.
+    pub(in crate::now) fn request(self, spec: &JobSpec) -> Option<String> {
+        let QueuedJob { job, lacks_deadline, .. } = self.job(spec.id)?;
+        let gpus: Vec<u64> =
+            job.pods.iter().map(|pod| pod.spec.requests.gpus).filter(|gpus| *gpus > 0).collect();
+        let times = |pods: usize| if pods > 1 { format!("{pods} × ") } else { String::new() };
+        let size =
+            match (job.kai.shared_gpus.map(|shared| (shared.portion, shared.devices as usize)), &gpus[..]) {
+                (Some((Portion::Fraction(part), devices)), _) => {
+                    format!("{}{part} GPUs", times(job.pods.len() * devices))
+                }
+                (Some((Portion::MemoryMib(mib), devices)), _) => {
+                    format!("{}{mib} MiB of a GPU", times(job.pods.len() * devices))
+                }
+                (_, [first, others @ ..]) if others.iter().all(|other| other == first) => {
+                    times(gpus.len()) + &counted(*first as usize, "GPU")
+                }
+                (_, [_, ..]) => {
+                    counted(gpus.iter().fold(0, |sum: u64, gpus| sum.saturating_add(*gpus)) as usize, "GPU")
+                }
+                (_, []) => {
+                    let millicores: f64 = job.pods.iter().map(|pod| pod.spec.requests.cpu_milli as f64).sum();
+                    crate::text::counted(millicores / 1000.0, "CPU")
+                }
+            };
+        Some(if *lacks_deadline || spec.limit >= UNLIMITED {
+            size
+        } else {
+            format!("{size}, {}", span(spec.limit))
+        })
+    }
+
+    pub(super) fn unmodeled(self) -> Option<String> {
+        let settings = &self.pods.assessment.unmodeled;
+        (!settings.is_empty())
+            .then(|| format!("The forecast doesn't model {}.", listed(settings.clone(), "or")))
+    }
+
+    /// Goes on from "With this change," or starts a sentence once it is capitalized.
+    pub(super) fn loop_clause(self, jobs: &BTreeSet<JobId>) -> Option<String> {
+        match jobs.len() {
+            0 => None,
+            1 => Some(format!("job {} is evicted over and over in a loop", self.names(jobs, "and"))),
+            _ => Some(format!("jobs {} evict each other in a loop", self.names(jobs, "and"))),
+        }
+    }
+
+    /// The headline, or `None` if it is about something that no queue manages.
+    pub(in crate::now) fn headline(self, findings: &Findings<'_>) -> Option<String> {
+        let text = findings.question.find.trim();
+        match (findings.focus, findings.question.job.or(self.live.find(text).first().copied())) {
+            (Some(one), _) => Some(self.of_job(findings, self.job(one.spec.id)?)),
+            (None, Some(job)) => self.of_running_job(findings, self.job(job)?),
+            (None, None) => (text.is_empty() && !findings.queue.is_empty()).then(|| self.of_queue(findings)),
+        }
+    }
+
+    /// What every headline must say: eviction loops, and settings that aren't modeled.
+    pub(in crate::now) fn warnings(self, findings: &Findings<'_>) -> Vec<String> {
+        let at_once = self.loop_clause(&self.pods.assessment.eviction_loop);
+        let later = || findings.runs.iter().find_map(|run| self.loop_clause(&run.eviction_loop));
+        let looping = match at_once {
+            Some(clause) => Some(crate::text::capital(&clause) + "."),
+            None => later().map(|clause| format!("Later in the forecast, {clause}.")),
+        };
+        looping.into_iter().chain(self.unmodeled()).collect()
+    }
+
+    fn is_guessed(findings: &Findings<'_>, job: JobId) -> bool {
+        findings.unknowns_of(job).iter().any(|unknown| unknown.sentence == GUESSED)
+    }
+
+    fn of_job(self, findings: &Findings<'_>, queued: &QueuedJob) -> String {
+        let (id, name, range) = (queued.job.id, &queued.job.name, findings.range(queued.job.id));
+        let mut sentences = match self.verdict(id) {
+            _ if findings.is_unexplained(id) => vec![format!("Job {name} is pending for an unknown reason.")],
+            _ if queued.blocked.is_some() => vec![format!("Job {name} can't start."), self.obstacle(queued)],
+            StepKind::Start => vec![format!("Job {name} should start immediately.")],
+            StepKind::Evict => vec![format!("Job {name} should preempt other jobs.")],
+            StepKind::NoQuota => vec![format!("Job {name} is waiting for quota."), self.obstacle(queued)],
+            StepKind::NoRoom => {
+                vec![format!("Job {name} is waiting for room on the nodes."), self.obstacle(queued)]
+            }
+            _ => vec![format!("Job {name} is pending."), self.obstacle(queued)],
+        };
+        if !findings.is_unexplained(id) && queued.blocked.is_none() && self.verdict(id) != StepKind::Start {
+            sentences.extend(self.what_must_end(findings, id, "It"));
+            if range.about != Start::Never && !Self::is_guessed(findings, id) {
+                sentences.push(format!("It {}.", range.sentence(self.live)));
+            }
+        }
+        let unknowns =
+            findings.unknowns_of(id).iter().take(NAMED).filter(|unknown| unknown.sentence != GUESSED);
+        sentences.extend(unknowns.map(crate::now::Unknown::words));
+        sentences.join(" ")
+    }
+
+    /// An elastic job that runs with fewer pods than it has, or a job whose end is unknown.
+    fn of_running_job(self, findings: &Findings<'_>, queued: &QueuedJob) -> Option<String> {
+        let job = &queued.job;
+        let running = job.pods.iter().filter(|pod| pod.is_running()).count();
+        let mut text = if queued.lacks_deadline {
+            let since = self.live.time(self.live.started(job.id)?);
+            format!("Job {} has been running since {since} and has no deadline.", job.name)
+        } else {
+            sentences::runs(findings, job.id)?
+        };
+        if !self.steps(job.id).is_empty() {
+            text += &format!(
+                " Only {running} of its {} pods have a node. {}",
+                job.pods.len(),
+                self.obstacle(queued)
+            );
+        }
+        Some(text)
+    }
+
+    fn what_must_end(self, findings: &Findings<'_>, job: JobId, subject: &str) -> Option<String> {
+        let rest = match self.prerequisites(job)? {
+            Prerequisites::None => "doesn't have to wait for any job to end".to_owned(),
+            Prerequisites::Any(jobs) => format!("can start as soon as {} ends", self.names(&jobs, "or")),
+            Prerequisites::All(jobs) => format!("can start once {} have ended", self.names(&jobs, "and")),
+            Prerequisites::Many => "has to wait for many running jobs to end".to_owned(),
+            Prerequisites::NotEnough if findings.range(job).about == Start::Never => {
+                "will not start unless something changes, even after the other jobs have ended".to_owned()
+            }
+            Prerequisites::NotEnough => {
+                "also has to wait for other pending jobs, which would start first".to_owned()
+            }
+        };
+        Some(format!("{subject} {rest}."))
+    }
+
+    fn of_queue(self, findings: &Findings<'_>) -> String {
+        let jobs = || findings.queue.iter().map(|one| one.spec.id);
+        let state = |job: JobId| match self.verdict(job) {
+            _ if findings.is_unexplained(job) => 4,
+            StepKind::NoQuota => 0,
+            StepKind::NoRoom => 1,
+            StepKind::Start | StepKind::Evict => 2,
+            _ => 3,
+        };
+        let states = [
+            "waiting for quota",
+            "waiting for room on the nodes",
+            "about to start",
+            "waiting for another reason",
+            "pending for an unknown reason",
+        ];
+        let counts = states
+            .iter()
+            .enumerate()
+            .map(|(index, words)| (jobs().filter(|job| state(*job) == index).count(), words));
+        let clause = |(count, words): (usize, &&str)| match count {
+            1 if findings.queue.len() == 1 => format!("it is {words}"),
+            1 => format!("1 is {words}"),
+            _ if count == findings.queue.len() => format!("all are {words}"),
+            _ => format!("{} are {words}", grouped(count)),
+        };
+        let clauses = listed(counts.filter(|(count, _)| *count > 0).map(clause).collect(), "and");
+        let pending = counted(findings.queue.len(), "pending job");
+        let mut parts = vec![format!("This {} cluster has {pending}: {clauses}.", self.kind().project())];
+        if !jobs().any(|job| Self::is_guessed(findings, job)) {
+            parts.push(sentences::of_queue(findings));
+        } else if let Some(job) = jobs().find(|job| state(*job) < 2) {
+            parts.extend(self.what_must_end(findings, job, &format!("Job {}", self.live.label(job))));
+        }
+        let unknowns =
+            jobs().flat_map(|job| findings.unknowns_of(job).iter().map(move |unknown| (job, unknown)));
+        let worst = unknowns
+            .filter(|(_, unknown)| unknown.sentence != GUESSED)
+            .min_by_key(|(_, unknown)| unknown.kind);
+        parts.extend(worst.map(|(job, unknown)| {
+            if jobs().all(|other| findings.unknowns_of(other).contains(unknown)) {
+                unknown.words()
+            } else {
+                format!("The forecast for job {} is uncertain. {}", self.live.label(job), unknown.words())
+            }
+        }));
+        parts.join(" ")
+    }
+
+    /// How long a job has been pending, and whether the real scheduler gives the same reason as the model.
+    pub(in crate::now) fn comparison(self, spec: &JobSpec) -> Option<String> {
+        let (queued, name) = (self.job(spec.id)?, self.kind().project());
+        let waited = span(self.live.initial.at.since(spec.submit));
+        let own = self.verdict(spec.id);
+        let verb = match reported_obstacle(&queued.message) {
+            Some(reported) if reported == own => "reports the same obstacle",
+            Some(_) if matches!(own, StepKind::NoQuota | StepKind::NoRoom) => "reports a different obstacle",
+            _ => "reports",
+        };
+        let mut message: String =
+            queued.message.chars().filter(|letter| !letter.is_control()).take(MESSAGE_CHARS).collect();
+        message.push_str(if queued.message.chars().count() > MESSAGE_CHARS { "…" } else { "" });
+        let reported = match message.trim_end_matches('.') {
+            "" => format!("The dump has no message from {name} about it."),
+            message => format!("{name} {verb}: \"{message}\"."),
+        };
+        Some(format!("It has been pending in the queue {} for {waited}. {reported}", queued.job.queue))
+    }
+
+    /// Where the spread of times comes from, if that is a guess.
+    pub(in crate::now) fn spread(findings: &Findings<'_>) -> Option<String> {
+        findings.queue.iter().any(|one| Self::is_guessed(findings, one.spec.id)).then(|| {
+            "Start times and waits are guesses, because the dump doesn't say when jobs end. A job without a deadline \
+             is assumed to run for up to one day, or twice its runtime so far."
+                .to_owned()
+        })
+    }
+}

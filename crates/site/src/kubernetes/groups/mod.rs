@@ -1,0 +1,377 @@
+//! The jobs in a dump of Kueue, Volcano or KAI: Workloads and PodGroups, each with its pods.
+//!
+//! A job that is waiting for quota often has no pods yet, and a manifest has neither pods nor a group. Both are created
+//! here as the controllers would create them, so that the rest of the reader only sees pods.
+
+mod membership;
+mod pod_groups;
+mod state;
+mod topology;
+mod workloads;
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+use switchyard_model::{JobId, SimTime};
+use switchyard_queues::{Job, Kind, QueueError, Queues};
+
+use super::queue_objects::{QueueObjects, scheduler_of};
+use super::spec::namespace;
+use super::{Caveat, KubernetesError, ListedPod, Object};
+use crate::parse::json::{at, list, text};
+use crate::parse::{shown, stamp};
+
+pub(super) use membership::Membership;
+pub use state::{QueueState, QueuedJob};
+
+/// How many pods may be created from templates.
+const TEMPLATE_PODS_MAX: u64 = 200_000;
+
+/// A namespace and a name.
+type Key = (String, String);
+
+/// The command that lists everything that a forecast under this scheduler reads.
+pub const fn dump_command(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Kueue => {
+            "kubectl get nodes,pods,jobs,workloads,clusterqueues,localqueues,resourceflavors,cohorts,topologies,\
+             workloadpriorityclasses -A -o json"
+        }
+        Kind::Kai => {
+            "kubectl get nodes,pods,priorityclasses,queues.scheduling.run.ai,podgroups.scheduling.run.ai -A -o json"
+        }
+        _ => {
+            "kubectl get nodes,pods,priorityclasses,queues.scheduling.volcano.sh,podgroups.scheduling.volcano.sh,\
+             jobs.batch.volcano.sh -A -o json"
+        }
+    }
+}
+
+/// Collects queues, and the objects that describe their jobs.
+#[derive(Debug, Default)]
+pub(crate) struct Groups {
+    queues: QueueObjects,
+    /// Workloads and PodGroups, by the name of their project.
+    groups: BTreeMap<(&'static str, Key), Value>,
+    /// Kubernetes Jobs that are meant for one of the schedulers.
+    batch_jobs: BTreeMap<Key, Value>,
+    volcano_jobs: BTreeMap<Key, Value>,
+    /// One pod of each group, for the settings that are on pods. A pod without a group has its own name.
+    samples: BTreeMap<Key, Value>,
+    /// The value of each priority class, also where only a pod shows it.
+    priorities: BTreeMap<String, i32>,
+}
+
+/// The jobs of one scheduler. Their pods are in the list that [`Groups::assemble`] was given.
+pub(crate) struct Assembly {
+    kind: Kind,
+    pub(super) queues: Queues,
+    /// Oldest first.
+    pub(crate) groups: Vec<Group>,
+}
+
+/// A job, before its pods have their final specs.
+pub(crate) struct Group {
+    /// It has neither an ID nor pods yet. Its name is `namespace/name`.
+    pub(crate) job: Job,
+    /// The indexes of its pods, in the scheduler's order.
+    pub(crate) pods: Vec<usize>,
+    /// `None` for a manifest.
+    pub(crate) created: Option<SimTime>,
+    /// When the scheduler last started it.
+    pub(crate) started: Option<SimTime>,
+    deadline_secs: Option<u64>,
+    /// The scheduler's reason code and explanation, if it is pending.
+    pub(crate) reason: String,
+    message: String,
+    /// Why the scheduler doesn't consider it at all.
+    pub(crate) blocked: Option<String>,
+    /// The hostname that a topology has assigned to each pod.
+    hosts: Vec<String>,
+    caveats: Vec<Caveat>,
+    /// The name of its Workload or PodGroup, which is unique.
+    key: Key,
+}
+
+impl Groups {
+    /// Takes note of an object, and returns whether it was of a kind that only matters here.
+    pub(crate) fn add(&mut self, object: &Value) -> Result<bool, KubernetesError> {
+        let key = || (namespace(object), text(object, "metadata.name"));
+        match (object["kind"].as_str(), scheduler_of(object)) {
+            (Some("Workload" | "PodGroup"), Some(kind)) => {
+                self.groups.insert((kind.project(), key()), object.clone());
+            }
+            (Some("Job"), Some(Kind::Volcano)) => _ = self.volcano_jobs.insert(key(), object.clone()),
+            (Some("Job"), None) => {
+                let is_managed = workloads::queue_name(object).is_some()
+                    || super::object::queue_manager(at(object, "spec.template")).is_some();
+                self.batch_jobs.extend(is_managed.then(|| (key(), object.clone())));
+                return Ok(is_managed);
+            }
+            (Some("BindRequest"), Some(Kind::Kai)) => {}
+            (Some("PriorityClass"), _) => {
+                self.priorities.insert(key().1, priority(&object["value"]).unwrap_or(0));
+                return self.queues.add(object);
+            }
+            _ => return self.queues.add(object),
+        }
+        Ok(true)
+    }
+
+    /// Takes note of a pod and the object that it was read from.
+    pub(crate) fn add_pod(&mut self, pod: &ListedPod, object: &Value) {
+        let class = at(object, "spec.priorityClassName").as_str();
+        if let Some((class, value)) = class.zip(priority(at(object, "spec.priority"))) {
+            self.priorities.entry(class.to_owned()).or_insert(value);
+        }
+        if pod.queue_manager.is_some() {
+            let sample = || json!({"kind": "Pod", "metadata": object["metadata"], "spec": object["spec"]});
+            self.samples.entry(pod.group_key()).or_insert_with(sample);
+        }
+    }
+
+    /// Groups the pods into jobs, and adds the pods that don't exist yet. Returns `None`, and changes nothing, unless the
+    /// files have both the queues and the jobs of one scheduler.
+    pub(crate) fn assemble(
+        &mut self,
+        pods: &mut Vec<ListedPod>,
+    ) -> Result<Option<Assembly>, KubernetesError> {
+        let Some(kind) = self.scheduler(pods) else { return Ok(None) };
+        let mut queues = self.queues.queues(kind);
+        let mut builder = Builder { kind, queues: &queues, source: self, pods, created_pods: 0 };
+        let mut groups = if kind == Kind::Kueue { builder.workloads()? } else { builder.pod_groups()? };
+        groups.retain(|group| !group.pods.is_empty());
+        groups.sort_by(|one, other| one.age().cmp(&other.age()));
+        make_names_unique(&mut groups);
+        // Volcano creates its default queue itself, so manifests needn't have it.
+        let is_default =
+            |object: &Value| object["kind"] == "Queue" && at(object, "metadata.name") == "default";
+        if kind == Kind::Volcano
+            && groups.iter().any(|group| &*group.job.queue == "default")
+            && !queues.objects.iter().any(is_default)
+        {
+            let api_version = "scheduling.volcano.sh/v1beta1";
+            queues
+                .objects
+                .push(json!({"apiVersion": api_version, "kind": "Queue", "metadata": {"name": "default"}}));
+        }
+        Ok(Some(Assembly { kind, queues, groups }))
+    }
+
+    /// Of the schedulers that have queues here, the one with the most jobs and pods.
+    fn scheduler(&self, pods: &[ListedPod]) -> Option<Kind> {
+        let uses = |kind: Kind| {
+            let groups = self.groups.keys().filter(|(project, _)| *project == kind.project()).count();
+            let own =
+                || pods.iter().filter(|pod| pod.ended.is_none() && pod.queue_manager == Some(kind.project()));
+            let is_for_it = |job: &&Value| match kind {
+                Kind::Kueue => workloads::queue_name(job).is_some(),
+                _ => super::object::queue_manager(at(job, "spec.template")) == Some(kind.project()),
+            };
+            let volcano_jobs = if kind == Kind::Volcano { self.volcano_jobs.len() } else { 0 };
+            let jobs = self.batch_jobs.values().filter(is_for_it).count() + volcano_jobs;
+            // Nothing else says which queue and flavor a running pod counts against.
+            let lacks_groups = groups == 0 && own().any(|pod| !pod.node.is_empty());
+            if lacks_groups || !self.queues.has_queues_of(kind) { 0 } else { groups + jobs + own().count() }
+        };
+        let counted = [Kind::Kai, Kind::Volcano, Kind::Kueue].map(|kind| (uses(kind), kind));
+        counted
+            .into_iter()
+            .filter(|(count, _)| *count > 0)
+            .max_by_key(|(count, _)| *count)
+            .map(|(_, kind)| kind)
+    }
+
+    /// Whether there are queues or jobs, which are of no use without nodes.
+    pub(crate) fn has_objects(&self) -> bool {
+        self.queues.scheduler().is_some() || !self.volcano_jobs.is_empty() || !self.batch_jobs.is_empty()
+    }
+}
+
+impl Group {
+    /// `name` is what its users call it.
+    fn new(object: &Value, name: &str, queue: &str) -> Group {
+        let key = (namespace(object), text(object, "metadata.name"));
+        let created = stamp(&text(object, "metadata.creationTimestamp"));
+        let label = format!("{}/{name}", key.0);
+        Group {
+            job: Job::new(JobId(0), &label, queue, created.unwrap_or(SimTime::MAX), Vec::new()),
+            pods: Vec::new(),
+            created,
+            started: None,
+            deadline_secs: None,
+            reason: String::new(),
+            message: String::new(),
+            blocked: None,
+            hosts: Vec::new(),
+            caveats: Vec::new(),
+            key,
+        }
+    }
+
+    fn age(&self) -> (SimTime, &Key) {
+        (self.job.created, &self.key)
+    }
+
+    /// How long it may run. A gang ends when its first pod does.
+    pub(crate) fn deadline_secs(&self, pods: &[ListedPod]) -> Option<u64> {
+        self.pods.iter().filter_map(|&pod| pods[pod].deadline_secs).chain(self.deadline_secs).min()
+    }
+
+    /// Whether it is meant to run indefinitely.
+    pub(crate) fn is_service(&self, pods: &[ListedPod]) -> bool {
+        self.pods.iter().all(|&pod| pods[pod].is_service)
+    }
+
+    /// Whether enough of its pods are bound and not terminating.
+    pub(crate) fn is_running(&self, pods: &[ListedPod]) -> bool {
+        let needed = self.job.admission.as_ref().map_or(self.job.min_pods, |admission| admission.pods);
+        let running =
+            self.pods.iter().filter(|&&pod| !pods[pod].node.is_empty() && !pods[pod].is_terminating);
+        running.count() >= needed.max(1) as usize
+    }
+
+    /// A job whose queue is missing is an error in the files, unless the scheduler has said that the cluster lacks it too.
+    fn lacks_queue(
+        &mut self,
+        object: &Value,
+        field: &str,
+        kind: &str,
+        name: &str,
+    ) -> Result<(), KubernetesError> {
+        let problem = format!("there is no {kind} named \"{}\"", shown(name));
+        if !["doesn't exist", "does not exist", "not found"].iter().any(|words| self.message.contains(words))
+        {
+            return Err(in_field(object, field, &problem));
+        }
+        self.blocked = Some(format!("There is no {kind} named {}.", shown(name)));
+        Ok(())
+    }
+}
+
+/// Several groups can have one owner, as the pods of a Deployment do. They keep the names of their own objects.
+fn make_names_unique(groups: &mut [Group]) {
+    let mut counts = BTreeMap::new();
+    for group in &*groups {
+        *counts.entry(group.job.name.clone()).or_insert(0) += 1;
+    }
+    for group in groups.iter_mut().filter(|group| counts[&group.job.name] > 1) {
+        group.job.name = format!("{}/{}", group.key.0, group.key.1).into();
+    }
+}
+
+/// Builds the groups of one scheduler.
+struct Builder<'a> {
+    kind: Kind,
+    queues: &'a Queues,
+    source: &'a mut Groups,
+    pods: &'a mut Vec<ListedPod>,
+    created_pods: u64,
+}
+
+impl<'a> Builder<'a> {
+    /// The queue objects of one kind.
+    fn objects(&self, kind: &'a str) -> impl Iterator<Item = &'a Value> + use<'a> {
+        self.queues.objects.iter().filter(move |object| object["kind"] == kind)
+    }
+
+    /// Removes this scheduler's Workloads or PodGroups from the source.
+    fn take_groups(&mut self) -> BTreeMap<Key, Value> {
+        let all = std::mem::take(&mut self.source.groups).into_iter();
+        all.filter(|((project, _), _)| *project == self.kind.project())
+            .map(|((_, key), group)| (key, group))
+            .collect()
+    }
+
+    /// Creates pods from a template of `owner`, and returns their indexes. They are named `prefix-0`, `prefix-1` and so on.
+    fn create_pods(
+        &mut self,
+        owner: &Value,
+        template: &Value,
+        prefix: &str,
+        count: u64,
+    ) -> Result<std::ops::Range<usize>, KubernetesError> {
+        self.created_pods = self.created_pods.saturating_add(count);
+        if self.created_pods > TEMPLATE_PODS_MAX {
+            return Err(in_field(
+                owner,
+                "spec",
+                "the jobs in these files have more than 200,000 pods in total",
+            ));
+        }
+        let object = json!({
+            "kind": "Pod",
+            "metadata": {
+                "namespace": namespace(owner),
+                "creationTimestamp": at(owner, "metadata.creationTimestamp"),
+                "labels": at(template, "metadata.labels"),
+                "annotations": at(template, "metadata.annotations"),
+            },
+            "spec": template["spec"],
+        });
+        let mut pod = match Object::read(&object) {
+            Ok(Object::Pod(pod)) => *pod,
+            Ok(_) => {
+                return Err(in_field(owner, "template.spec.containers", "expected a list of containers"));
+            }
+            Err(error) => return Err(in_field(owner, "template", &error.0)),
+        };
+        pod.owner = (text(owner, "kind"), text(owner, "metadata.name"));
+        pod.queue_manager = Some(self.kind.project());
+        pod.node.clear();
+        pod.gates.clear();
+        if let Some(&value) = pod.priority_class.as_ref().and_then(|class| self.source.priorities.get(class))
+        {
+            pod.spec.priority = value;
+        }
+        let first = self.pods.len();
+        self.pods
+            .extend((0..count).map(|index| ListedPod { name: format!("{prefix}-{index}"), ..pod.clone() }));
+        Ok(first..self.pods.len())
+    }
+}
+
+/// The name of the only owner of a group, which is what users know it by, or else its own name.
+fn owner_name(group: &Value) -> String {
+    match list(group, "metadata.ownerReferences") {
+        [owner] if at(group, "metadata.annotations")["kueue.x-k8s.io/is-group-workload"].is_null() => {
+            text(owner, "name")
+        }
+        _ => text(group, "metadata.name"),
+    }
+}
+
+/// How many pods a Kubernetes Job runs at once.
+fn parallelism(job: &Value) -> Result<u64, KubernetesError> {
+    let parallelism = count(job, at(job, "spec.parallelism"), "spec.parallelism")?.unwrap_or(1);
+    Ok(parallelism.min(count(job, at(job, "spec.completions"), "spec.completions")?.unwrap_or(u64::MAX)))
+}
+
+/// A number of pods in a field of `object`.
+fn count(object: &Value, value: &Value, field: &str) -> Result<Option<u64>, KubernetesError> {
+    match value.as_u64().or_else(|| value.as_str()?.trim().parse().ok()) {
+        None if !value.is_null() => Err(in_field(
+            object,
+            field,
+            &format!("expected a whole number, found {}", shown(&value.to_string())),
+        )),
+        count => Ok(count.map(|count| count.min(u32::MAX.into()))),
+    }
+}
+
+fn priority(value: &Value) -> Option<i32> {
+    let number = value.as_i64().or_else(|| value.as_str()?.trim().parse().ok())?;
+    Some(number.clamp(i32::MIN.into(), i32::MAX.into()) as i32)
+}
+
+fn in_field(object: &Value, field: &str, problem: &str) -> KubernetesError {
+    let name = shown(&format!("{}/{}", namespace(object), text(object, "metadata.name")));
+    QueueError::in_field(&text(object, "kind"), &name, field, problem).into()
+}
+
+impl From<QueueError> for KubernetesError {
+    fn from(error: QueueError) -> Self {
+        // These errors end a sentence, and so do the callers that show them.
+        KubernetesError(error.to_string().trim_end_matches('.').to_owned())
+    }
+}

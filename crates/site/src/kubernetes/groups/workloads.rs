@@ -1,0 +1,315 @@
+//! Kueue's jobs. Their pods come from the Workload's templates, because Kueue adds the node selectors of a flavor to the
+//! real pods, and an evicted job may get another flavor.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::{Value, json};
+use switchyard_model::SimTime;
+use switchyard_queues::{Admission, kueue};
+
+use super::topology::assigned_domains;
+use super::{Builder, Group, Key, count, in_field, owner_name, parallelism, priority};
+use crate::kubernetes::object::{condition, label};
+use crate::kubernetes::spec::namespace;
+use crate::kubernetes::{Caveat, KubernetesError, ListedPod};
+use crate::parse::json::{at, list, text};
+use crate::parse::{shown, stamp};
+
+const QUEUE_LABEL: &str = "kueue.x-k8s.io/queue-name";
+const PRIORITY_LABEL: &str = "kueue.x-k8s.io/priority-class";
+
+/// The LocalQueue that a Job or a pod names.
+pub(super) fn queue_name(object: &Value) -> Option<&str> {
+    label(object, QUEUE_LABEL)
+}
+
+fn holds<'a>(object: &'a Value, kind: &str) -> Option<&'a Value> {
+    condition(object, kind).filter(|condition| condition["status"] == "True" || condition["status"] == true)
+}
+
+fn since(condition: &Value) -> Option<SimTime> {
+    stamp(&text(condition, "lastTransitionTime"))
+}
+
+impl Builder<'_> {
+    pub(super) fn workloads(&mut self) -> Result<Vec<Group>, KubernetesError> {
+        let mut workloads = self.take_groups();
+        let mut members = self.members(&workloads);
+        self.add_missing_workloads(&mut workloads, &mut members)?;
+        let mut groups = Vec::new();
+        for (key, workload) in workloads.iter().filter(|(_, workload)| holds(workload, "Finished").is_none())
+        {
+            groups.push(self.workload(workload, members.remove(key).unwrap_or_default())?);
+        }
+        Ok(groups)
+    }
+
+    /// The pods of each Workload, by their index. The key is that of the pod or its group if there is no such Workload.
+    fn members(&self, workloads: &BTreeMap<Key, Value>) -> BTreeMap<Key, Vec<usize>> {
+        let mut by_owner: BTreeMap<Key, &Key> = BTreeMap::new();
+        for (key, workload) in workloads.iter().filter(|(_, workload)| holds(workload, "Finished").is_none())
+        {
+            let owners = list(workload, "metadata.ownerReferences").iter();
+            by_owner.extend(owners.map(|owner| ((key.0.clone(), text(owner, "name")), key)));
+        }
+        let mut members: BTreeMap<Key, Vec<usize>> = BTreeMap::new();
+        for (index, pod) in self.pods.iter().enumerate().filter(|(_, pod)| pod.ended.is_none()) {
+            let own = pod.group_key();
+            // Older releases don't mark the pods of a Job, JobSet or Kubeflow job.
+            let job = pod.group.as_deref().and_then(|group| Some(group.split_once('/')?.1));
+            let mut owners = [Some(&*pod.name), Some(&*pod.owner.1), job].into_iter().flatten();
+            let key = match owners.find_map(|name| by_owner.get(&(pod.namespace.clone(), name.to_owned()))) {
+                _ if pod.membership.group.is_some() && workloads.contains_key(&own) => own,
+                Some(&key) => key.clone(),
+                None if pod.queue_manager == Some("Kueue") && pod.node.is_empty() => own,
+                None => continue,
+            };
+            members.entry(key).or_default().push(index);
+        }
+        for pods in members.values_mut() {
+            pods.sort_by_key(|&pod| (self.pods[pod].is_terminating, self.pods[pod].membership.index));
+        }
+        members
+    }
+
+    /// Creates the Workloads of Jobs and pods that Kueue hasn't seen.
+    fn add_missing_workloads(
+        &self,
+        workloads: &mut BTreeMap<Key, Value>,
+        members: &mut BTreeMap<Key, Vec<usize>>,
+    ) -> Result<(), KubernetesError> {
+        let owners = workloads.iter().flat_map(|(key, workload)| {
+            list(workload, "metadata.ownerReferences")
+                .iter()
+                .map(|owner| (key.0.clone(), text(owner, "name")))
+        });
+        let owners: BTreeSet<Key> = owners.collect();
+        for (key, job) in self.source.batch_jobs.iter().filter(|(key, _)| !owners.contains(*key)) {
+            let is_new = at(job, "metadata.creationTimestamp").is_null() || at(job, "spec.suspend") == true;
+            if is_new && queue_name(job).is_some() {
+                let field = "kueue.x-k8s.io/job-min-parallelism";
+                let least = count(job, &at(job, "metadata.annotations")[field], field)?;
+                let pod_set = json!({"count": parallelism(job)?, "minCount": least, "template": job["spec"]["template"]});
+                workloads.insert(key.clone(), self.new_workload(job, &key.1, pod_set)?);
+            }
+        }
+        members.retain(|key, _| workloads.contains_key(key) || self.source.samples.contains_key(key));
+        for (key, pods) in members {
+            let Some(pod) = self.source.samples.get(key).filter(|pod| queue_name(pod).is_some()) else {
+                continue;
+            };
+            if !workloads.contains_key(key) {
+                let field = "kueue.x-k8s.io/pod-group-total-count";
+                let total = count(pod, &at(pod, "metadata.annotations")[field], field)?;
+                let pod_set = json!({"count": total.unwrap_or(pods.len() as u64), "template": pod});
+                workloads.insert(key.clone(), self.new_workload(pod, &key.1, pod_set)?);
+            }
+        }
+        Ok(())
+    }
+
+    /// The Workload that Kueue would create for a Job or a pod. It keeps the owner's kind, for error messages.
+    fn new_workload(&self, owner: &Value, name: &str, pod_set: Value) -> Result<Value, KubernetesError> {
+        let value =
+            match (label(owner, PRIORITY_LABEL), at(&pod_set, "template.spec.priorityClassName").as_str()) {
+                (Some(class), _) => {
+                    let mut classes = self.objects("WorkloadPriorityClass");
+                    let found =
+                        classes.find(|object| at(object, "metadata.name") == class).ok_or_else(|| {
+                            let problem =
+                                format!("there is no WorkloadPriorityClass named \"{}\"", shown(class));
+                            in_field(owner, &format!("metadata.labels.{PRIORITY_LABEL}"), &problem)
+                        })?;
+                    priority(&found["value"])
+                }
+                (None, class) => class.and_then(|class| self.source.priorities.get(class).copied()),
+            };
+        let deadline =
+            label(owner, "kueue.x-k8s.io/max-exec-time-seconds").and_then(|secs| secs.parse::<u64>().ok());
+        Ok(json!({
+            "kind": owner["kind"],
+            "metadata": {
+                "name": name,
+                "namespace": namespace(owner),
+                "creationTimestamp": at(owner, "metadata.creationTimestamp"),
+            },
+            "spec": {
+                "queueName": queue_name(owner),
+                "priority": value,
+                "podSets": [pod_set],
+                "maximumExecutionTimeSeconds": deadline,
+            },
+        }))
+    }
+
+    fn workload(&mut self, workload: &Value, mut members: Vec<usize>) -> Result<Group, KubernetesError> {
+        let name = owner_name(workload);
+        let mut group = Group::new(workload, &name, "");
+        let pod_sets = list(workload, "spec.podSets");
+        group.job.priority = priority(at(workload, "spec.priority")).unwrap_or(0);
+        group.job.kueue = kueue::JobOptions::read(workload, &at(workload, "spec.podSets")[0]["template"])?;
+        group.job.kueue.requeue_at = stamp(&text(workload, "status.requeueState.requeueAt"));
+        let evicted = holds(workload, "Evicted");
+        group.job.kueue.timed_out_at =
+            evicted.filter(|evicted| evicted["reason"] == "PodsReadyTimeout").and_then(since);
+        group.caveats.extend(kueue::JobOptions::unmodeled(workload).into_iter().map(Caveat::unmodeled));
+        let of_job = self.source.batch_jobs.get(&(group.key.0.clone(), name.clone()));
+        let deadlines = [at(workload, "spec.maximumExecutionTimeSeconds")].into_iter();
+        let deadlines = deadlines.chain(of_job.map(|job| at(job, "spec.activeDeadlineSeconds")));
+        group.deadline_secs = deadlines.filter_map(Value::as_u64).min();
+        if let Some(reserved) =
+            condition(workload, "QuotaReserved").filter(|_| holds(workload, "QuotaReserved").is_none())
+        {
+            (group.reason, group.message) = (text(reserved, "reason"), text(reserved, "message"));
+        }
+        self.find_cluster_queue(workload, &mut group)?;
+
+        let assignments = list(workload, "status.admission.podSetAssignments");
+        let mut admitted_pods = 0;
+        for (place, pod_set) in pod_sets.iter().enumerate() {
+            let number = |holder: &Value, key: &str| {
+                count(workload, &holder[key], &format!("spec.podSets[{place}].{key}"))
+            };
+            let named =
+                |entries: &'_ [Value]| entries.iter().position(|entry| entry["name"] == pod_set["name"]);
+            let reclaimable = list(workload, "status.reclaimablePods");
+            let finished =
+                named(reclaimable).and_then(|entry| reclaimable[entry]["count"].as_u64()).unwrap_or(0);
+            let assignment = named(assignments).map_or(&Value::Null, |entry| &assignments[entry]);
+            let wanted = number(pod_set, "count")?.unwrap_or(1).saturating_sub(finished);
+            let admitted = number(assignment, "count")?
+                .map_or(wanted, |count| count.saturating_sub(finished).min(wanted));
+            let prefix = format!("{}/{}", group.key.1, text(pod_set, "name"));
+            let created = self.create_pods(workload, &pod_set["template"], &prefix, wanted)?;
+            group.job.min_pods += number(pod_set, "minCount")?.unwrap_or(wanted).min(wanted) as u32;
+            admitted_pods += admitted as u32;
+
+            let mut hosts = assigned_domains(&assignment["topologyAssignment"], admitted as usize);
+            for slot in created.clone().take(admitted as usize) {
+                let fits = |&member: &usize| self.has_role(member, slot, pod_set, pod_sets.len());
+                if let Some(member) = members.iter().position(fits).map(|place| members.remove(place)) {
+                    self.stand_in(slot, member);
+                    // The assignment doesn't say which pod has which host, so a bound pod takes its own.
+                    if let Some(own) = hosts.iter().position(|host| *host == self.pods[slot].node) {
+                        hosts.swap(own, slot - created.start);
+                    }
+                }
+            }
+            group.hosts.append(&mut hosts);
+            group.pods.extend(created);
+        }
+        // A gated pod that is left over has no effect on anything.
+        for &member in members.iter() {
+            self.pods[member].is_superseded |= self.pods[member].node.is_empty();
+        }
+        self.admit(workload, &mut group, admitted_pods)?;
+        Ok(group)
+    }
+
+    fn find_cluster_queue(&self, workload: &Value, group: &mut Group) -> Result<(), KubernetesError> {
+        let local = text(workload, "spec.queueName");
+        let is_named =
+            |queue: &&Value| at(queue, "metadata.name") == &*local && namespace(queue) == group.key.0;
+        let local_queue = self.objects("LocalQueue").find(is_named);
+        let (name, object, field) =
+            match (at(workload, "status.admission.clusterQueue").as_str(), local_queue) {
+                (Some(name), _) => (name.to_owned(), workload, "status.admission.clusterQueue"),
+                (None, Some(queue)) => {
+                    if matches!(at(queue, "spec.stopPolicy").as_str(), Some("Hold" | "HoldAndDrain")) {
+                        group.blocked = Some(format!("Its LocalQueue {} is stopped.", shown(&local)));
+                    }
+                    (text(queue, "spec.clusterQueue"), queue, "spec.clusterQueue")
+                }
+                (None, None) => {
+                    let label = format!("metadata.labels.{QUEUE_LABEL}");
+                    let field = if workload["kind"] == "Workload" { "spec.queueName" } else { &label };
+                    group.job.queue = local.as_str().into();
+                    return group.lacks_queue(
+                        workload,
+                        field,
+                        "LocalQueue",
+                        &format!("{}/{local}", group.key.0),
+                    );
+                }
+            };
+        group.job.queue = name.as_str().into();
+        if !self.objects("ClusterQueue").any(|queue| at(queue, "metadata.name") == &*name) {
+            group.lacks_queue(object, field, "ClusterQueue", &name)?;
+        }
+        Ok(())
+    }
+
+    /// Whether a real pod belongs to the pod set from which the pod in `slot` was created.
+    fn has_role(&self, member: usize, slot: usize, pod_set: &Value, pod_sets: usize) -> bool {
+        match &self.pods[member].membership.role {
+            _ if pod_sets == 1 => true,
+            Some(role) => pod_set["name"] == **role,
+            None => self.pods[member].spec.requests == self.pods[slot].spec.requests,
+        }
+    }
+
+    /// Gives the pod in `slot` the identity and state of a real pod, which it replaces.
+    fn stand_in(&mut self, slot: usize, member: usize) {
+        let real = self.pods[member].clone();
+        self.pods[member].is_superseded = true;
+        let template = &self.pods[slot];
+        let mut spec = template.spec.clone();
+        // Webhooks and LimitRanges may have added to the template's requests.
+        (spec.requests, spec.scored_requests) = (real.spec.requests, real.spec.scored_requests);
+        (spec.priority, spec.labels) = (real.spec.priority, real.spec.labels.clone());
+        self.pods[slot] = ListedPod { spec, gates: Vec::new(), owner: template.owner.clone(), ..real };
+    }
+
+    fn admit(&mut self, workload: &Value, group: &mut Group, pods: u32) -> Result<(), KubernetesError> {
+        let assignments = list(workload, "status.admission.podSetAssignments");
+        let flavors = assignments.iter().flat_map(|assignment| assignment["flavors"].as_object()).flatten();
+        let flavors: Vec<(&String, &str)> =
+            flavors.filter_map(|(name, flavor)| Some((name, flavor.as_str()?))).collect();
+        if !at(workload, "status.admission").is_object() {
+            // The pods of an evicted job may outlive its admission. They only take room until they are gone.
+            self.release_bound_pods(group);
+            return Ok(());
+        }
+        let of_gpus = flavors.iter().find(|(resource, _)| resource.ends_with("/gpu"));
+        let flavor = of_gpus.or(flavors.first()).map_or("", |(_, flavor)| flavor);
+        let is_known =
+            |name: &str| self.objects("ResourceFlavor").any(|object| at(object, "metadata.name") == name);
+        if let Some((resource, unknown)) = flavors.iter().find(|(_, flavor)| !is_known(flavor)) {
+            let field = format!("status.admission.podSetAssignments.flavors.{resource}");
+            return Err(in_field(
+                workload,
+                &field,
+                &format!("there is no ResourceFlavor named \"{}\"", shown(unknown)),
+            ));
+        }
+        if flavors.iter().any(|(_, other)| *other != flavor) {
+            group.caveats.push(Caveat::unmodeled("several flavors at once"));
+        }
+        if holds(workload, "Admitted").is_none() && !list(workload, "status.admissionChecks").is_empty() {
+            group.caveats.push(Caveat::unmodeled("admission checks"));
+        }
+        let reserved = holds(workload, "QuotaReserved").and_then(since).or(group.created);
+        group.job.admission = Some(Admission::new(flavor, pods, reserved.unwrap_or(SimTime::MAX)));
+        group.started = holds(workload, "Admitted").and_then(since);
+        Ok(())
+    }
+
+    /// Splits each bound pod of a job into one that no queue manages and a pending one.
+    fn release_bound_pods(&mut self, group: &mut Group) {
+        for index in &mut group.pods {
+            let pod = &self.pods[*index];
+            if !pod.node.is_empty() {
+                let name = format!("{}/next", pod.name);
+                let pending = ListedPod {
+                    name,
+                    node: String::new(),
+                    is_terminating: false,
+                    deleted: None,
+                    ..pod.clone()
+                };
+                *index = self.pods.len();
+                self.pods.push(pending);
+            }
+        }
+    }
+}
