@@ -237,6 +237,10 @@ impl State {
         }
         for key in &changes.arrived {
             self.watched.insert(key.job);
+            // A victim that returns to the queue is part of a loop, so only a new job ends one.
+            if cluster.pending_job(key.job).is_some_and(|job| job.attempt == 1) {
+                self.loops.reset();
+            }
         }
         if changes.nodes {
             self.follow_nodes(pass);
@@ -296,10 +300,7 @@ impl State {
             let is_held = gate(job, pass).is_some() || !self.scheduler.has_queue(&job.spec.account);
             match self.scheduler.job(id) {
                 Some(_) if is_held => self.remove(id, pass.now),
-                None if !is_held => {
-                    self.add(job, None, Vec::new(), pass);
-                    self.loops.reset();
-                }
+                None if !is_held => self.add(job, None, Vec::new(), pass),
                 Some(known) if !self.bound.contains_key(&id) && jobs::has_other_nodes(known, job, pass) => {
                     self.add(job, known.admission.clone(), Vec::new(), pass);
                 }
