@@ -16,7 +16,7 @@ test('all labs can be played in a figure, and nothing has to be scrolled', async
   const problems = [];
   for (const [place, { name }] of LABS.entries()) {
     await visited.page.setViewportSize(SIZES[place % 2]);
-    problems.push(...(await playLab(visited, name, { mayScroll: false })));
+    problems.push(...(await playLab(visited, name, { isFigure: true })));
   }
   assert.deepEqual(problems, []);
   assertNoErrors(visited);

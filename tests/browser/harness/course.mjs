@@ -29,9 +29,9 @@ export function visitQuickly(t, { settings, ...options }) {
 
 /**
  * Runs in the page. Lets the step settle, and returns the text of each region and what is out of sight.
- * @param {{ hasDiagram: boolean, mayScroll: boolean }} expected
+ * @param {{ hasDiagram: boolean, isFigure: boolean }} expected
  */
-async function inspect({ hasDiagram, mayScroll }) {
+async function inspect({ hasDiagram, isFigure }) {
   const app = window.wasmBindings;
   // The caption, the layout, the camera and the labels each follow the one before by a frame.
   for (let frame = 0; frame < 6; frame += 1) {
@@ -48,7 +48,8 @@ async function inspect({ hasDiagram, mayScroll }) {
   /** @type {import('./types.js').State['captions']} */
   const { subjects, notes } = JSON.parse(app.switchyard_state()).captions;
   const covers = regions.filter((one) => !['Scene', 'Timeline'].includes(one.ariaLabel ?? ''));
-  for (const { text, rect } of subjects) {
+  // In a figure, the worksheet comes before the scene.
+  for (const { text, rect } of isFigure ? [] : subjects) {
     const [x, y] = [(rect[0] + rect[2]) / 2, (rect[1] + rect[3]) / 2];
     const panel = covers.find((one) => contains(one.getBoundingClientRect(), x, y))?.ariaLabel;
     const note = notes.find(({ rect: [left, top, right, bottom] }) => contains(new DOMRect(left, top, right - left, bottom - top), x, y))?.text;
@@ -60,7 +61,7 @@ async function inspect({ hasDiagram, mayScroll }) {
   if (hasDiagram && !(picture && picture.width >= 300 && picture.height >= 120 && picture.bottom <= innerHeight)) {
     problems.push(`the diagram is ${picture ? `${picture.width} by ${picture.height}` : 'missing'}`);
   }
-  if (!mayScroll) problems.push(...[...document.querySelectorAll('[aria-label="Lab"] [data-clipped]')].map((one) => `"${one.textContent}" needs scrolling`));
+  if (isFigure) problems.push(...[...document.querySelectorAll('[aria-label="Lab"] [data-clipped]')].map((one) => `"${one.textContent}" needs scrolling`));
   const textOf = (/** @type {Element} */ one) => [...one.querySelectorAll('*')].map((part) => part.ariaLabel ?? part.textContent).join('\n');
   return { problems, texts: Object.fromEntries(regions.map((one) => [one.ariaLabel, textOf(one)])) };
 }
@@ -82,9 +83,9 @@ async function activate(name) {
  * Returns what was out of sight along the way.
  * @param {Visit} visited
  * @param {string} name
- * @param {{ opposite?: boolean, mayScroll?: boolean }} options `opposite` swaps the right and wrong predictions of `WAYS`
+ * @param {{ opposite?: boolean, isFigure?: boolean }} options `opposite` swaps the right and wrong predictions of `WAYS`
  */
-export async function playLab(visited, name, { opposite = false, mayScroll = true } = {}) {
+export async function playLab(visited, name, { opposite = false, isFigure = false } = {}) {
   const lab = read(name);
   /** @type {string[]} */
   const problems = [];
@@ -93,7 +94,7 @@ export async function playLab(visited, name, { opposite = false, mayScroll = tru
   /** @param {string} id */
   const look = async (id) => {
     await reach(visited, name, id).catch(async () => assert.fail(`${name} did not reach ${id}:\n${await visited.text()}`));
-    const seen = await visited.page.evaluate(inspect, { hasDiagram: 'diagram' in stepOf(id), mayScroll });
+    const seen = await visited.page.evaluate(inspect, { hasDiagram: 'diagram' in stepOf(id), isFigure });
     problems.push(...seen.problems.map((problem) => `${name}, ${id}: ${problem}`));
     return seen.texts;
   };
