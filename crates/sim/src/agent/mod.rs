@@ -409,7 +409,8 @@ mod tests {
         let fleet = Arc::new(FleetSpec::yard().build().unwrap());
         let truths = BTreeMap::from([(JobId(1), Truth::new(SimDuration::from_secs(5)))]);
         let policies = Policies::new(&[], &"fcfs".into()).unwrap();
-        let mut context = SimContext::new(1, Roster::new(3, 0), Timing::default(), fleet, policies, truths);
+        let (roster, queues) = (Roster::new(3, 0), Arc::default());
+        let mut context = SimContext::new(1, roster, Timing::default(), fleet, policies, queues, truths);
         let mut agent = Agent::new(NodeId(0), 3);
         let granted = ReportHeard {
             incarnation: 1,

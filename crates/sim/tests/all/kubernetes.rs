@@ -1,5 +1,7 @@
 //! The world under Kubernetes: half-started jobs hold GPUs, the log keeps them, and Slurm takes over in the middle of a run.
 
+mod queues;
+
 use crate::harness::{assert_sound, job, pass, scenario};
 use switchyard_model::{JobId, NodeId};
 use switchyard_scheduler::{Policy, Reason};
