@@ -25,6 +25,13 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
         }
     };
     let world = context.world;
+    if let ["kubectl", "get" | "describe", rest @ ..] = &words[..] {
+        match rest.first().map(|word| kubectl::Resource::named(context, word)) {
+            None => kubectl::Resource::plurals(context).for_each(&mut offer),
+            Some(Some((kind, resource))) => resource.names(context, kind).iter().for_each(|name| offer(name)),
+            Some(None) => {}
+        }
+    }
     match if typed.starts_with('-') { "OPTIONS" } else { expected(&words, known) } {
         "COMMANDS" => {
             let fitting = PROGRAMS
@@ -116,6 +123,7 @@ fn expected(words: &[&str], options: &'static str) -> &'static str {
         (["kubectl", "cordon" | "uncordon" | "drain", ..], _) => "NODES",
         (["kubectl", "describe"], _) => "node pod",
         (["kubectl", "describe" | "delete", "pod"], _) => "PODS",
+        (["kubectl", "get" | "describe", kind, ..], _) if *kind != "node" => "",
         (["scontrol"], _) => scontrol::KEYWORDS,
         (["scontrol", "show"], _) => show::ENTITIES,
         (["scontrol", "show", "partition"], _) => "PARTITIONS",

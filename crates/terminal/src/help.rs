@@ -19,7 +19,7 @@ const fn tool(usage: &'static str, about: &'static str) -> Tool {
 }
 
 /// All commands, in the order of `help`.
-pub const TOOLS: [Tool; 55] = [
+pub const TOOLS: [Tool; 57] = [
     tool(
         "sinfo [-N] [-l] [-s] [-R] [-o FORMAT]",
         "List nodes by partition and state (-R shows drain reasons)",
@@ -98,6 +98,11 @@ pub const TOOLS: [Tool; 55] = [
     tool("daemon [reaper|validator|ports MODE]", "Set an automation daemon to off, observe or enforce"),
     tool("kubectl get nodes|pods|events [-A] [-o wide]", "List nodes, pods or events"),
     tool("kubectl describe node|pod NAME", "Show details of a node or pod"),
+    tool(
+        "kubectl get|describe workloads|cq|lq [NAME]",
+        "Show Kueue's workloads, cluster queues or local queues",
+    ),
+    tool("kubectl get|describe podgroups|queues [NAME]", "Show the pod groups or queues of Volcano or KAI"),
     tool("kubectl top nodes|pods", "Show resource usage, including GPUs that are held but unused"),
     tool(
         "kubectl cordon|uncordon|drain NODE",

@@ -45,6 +45,10 @@ const TERMS: [(&str, &str); 6] = [
 const SLURM_SUGGESTIONS: &[&str] = &["sinfo", "squeue", "help", "sacct", "sdiag"];
 const KUBERNETES_SUGGESTIONS: &[&str] =
     &["kubectl get pods", "help", "kubectl get nodes", "kubectl get events"];
+const KUEUE_SUGGESTIONS: &[&str] =
+    &["kubectl get workloads", "help", "kubectl get clusterqueues", "kubectl get pods"];
+const POD_GROUP_SUGGESTIONS: &[&str] =
+    &["kubectl get podgroups", "help", "kubectl get queues", "kubectl get pods"];
 
 /// More entered lines than this are forgotten.
 const ENTERED_KEPT: usize = 100;
@@ -67,7 +71,8 @@ pub struct Session {
     user: Option<Arc<str>>,
     live: Option<Arc<LiveCluster>>,
     /// Whether Kubernetes was scheduling the cluster at the last call of [`Session::wait`].
-    is_kubernetes: bool,
+    /// Those for the current scheduler; `None` for Slurm.
+    suggestions: Option<&'static [&'static str]>,
 }
 
 /// What the tab shows.
@@ -140,8 +145,13 @@ impl Session {
     /// Follows the world, once per frame: notices a change of scheduler, and prints the output of a hung command as soon as it
     /// finishes.
     pub fn wait(&mut self, world: &World) {
-        if self.is_kubernetes != switchyard_actions::kubernetes::is_in_force(world) {
-            self.is_kubernetes = !self.is_kubernetes;
+        let suggestions = match switchyard_actions::kubernetes::scheduler_name(&world.policy()) {
+            "Kubernetes" => Some(KUBERNETES_SUGGESTIONS),
+            "Kueue" => Some(KUEUE_SUGGESTIONS),
+            "Volcano" | "KAI" => Some(POD_GROUP_SUGGESTIONS),
+            _ => None,
+        };
+        if std::mem::replace(&mut self.suggestions, suggestions) != suggestions {
             self.changes += 1;
         }
         let state = (second(world.now()), world.interventions().len());
@@ -184,7 +194,7 @@ impl Session {
             entered: self.entered.clone(),
             completed: self.completed.clone(),
             is_waiting: self.hanging.is_some(),
-            suggestions: if self.is_kubernetes { KUBERNETES_SUGGESTIONS } else { SLURM_SUGGESTIONS },
+            suggestions: self.suggestions.unwrap_or(SLURM_SUGGESTIONS),
         }
     }
 

@@ -3,6 +3,10 @@
 mod nodes;
 mod orders;
 mod pods;
+#[cfg(test)]
+mod queue_tests;
+mod queues;
+mod workloads;
 
 use switchyard_model::{Resources, SimDuration};
 
@@ -11,6 +15,7 @@ use super::options::Options;
 use super::{Complaint, Printed};
 
 pub(super) use pods::pod_name;
+pub(super) use queues::Resource;
 
 pub(super) const OPTIONS: &str = "-A --all-namespaces, --delete-emptydir-data, --force, --ignore-daemonsets, --no-headers, -o --output=wide";
 /// What the API server's absence looks like.
@@ -19,6 +24,8 @@ const REFUSED: &str =
 const USAGE: &str = "kubectl: this terminal supports the following commands:
   kubectl get nodes|pods|events [-A] [-o wide] [--no-headers]
   kubectl describe node|pod NAME
+  kubectl get|describe workloads|clusterqueues|localqueues [NAME]   (Kueue)
+  kubectl get|describe podgroups|queues [NAME]                      (Volcano and KAI)
   kubectl top nodes|pods
   kubectl cordon|uncordon|drain NODE
   kubectl delete pod|job NAME
@@ -30,17 +37,24 @@ pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
         options.operands.split_first().filter(|_| options.admits("-o", "wide")).ok_or_else(usage)?;
     context.controller("").map_err(|_| Complaint(REFUSED.to_owned()))?;
     let world = context.world;
-    let (kind, names) = objects(verb, rest).ok_or_else(usage)?;
     let node = |name: &str| {
         let mut nodes = world.fleet().nodes().iter().zip(world.cluster_state().nodes());
         nodes.find(|(node, _)| *node.name == *name).ok_or_else(|| missing("nodes", name))
     };
     let pod = |name: &str| pods::named(context, name).ok_or_else(|| missing("pods", name));
-    let each = |answer: &dyn Fn(&str) -> Printed| names.iter().map(|name| answer(name)).collect::<Printed>();
     let listed = |table: String| match table.split_once('\n') {
         Some((_, rows)) if options.has("--no-headers") => Ok(rows.to_owned()),
         _ => Ok(table),
     };
+    if let ("get" | "describe", Some((word, names))) = (*verb, kind_and_names(rest)) {
+        if let Some(resource) = Resource::named(context, word) {
+            let text = queues::answer(context, options, resource, verb, &names)?;
+            return if *verb == "get" { listed(text) } else { Ok(text) };
+        }
+        queues::not_installed(word).map_or(Ok(()), Err)?;
+    }
+    let (kind, names) = objects(verb, rest).ok_or_else(usage)?;
+    let each = |answer: &dyn Fn(&str) -> Printed| names.iter().map(|name| answer(name)).collect::<Printed>();
     match (*verb, kind, names.is_empty()) {
         ("get" | "top", "node", _) => {
             each(&|name| node(name).map(|_| String::new()))?;
@@ -75,13 +89,15 @@ fn objects<'a>(verb: &str, words: &[&'a str]) -> Option<(&'static str, Vec<&'a s
     if matches!(verb, "cordon" | "uncordon" | "drain") {
         return Some(("node", words.iter().map(|name| name.strip_prefix("node/").unwrap_or(name)).collect()));
     }
+    let (kind, names) = kind_and_names(words)?;
+    let is_it = |known: &&str| kind == &known[..2] || kind.strip_suffix('s').unwrap_or(kind) == *known;
+    Some((["node", "pod", "job", "event"].into_iter().find(is_it)?, names))
+}
+
+fn kind_and_names<'a>(words: &[&'a str]) -> Option<(&'a str, Vec<&'a str>)> {
     let (first, rest) = words.split_first()?;
     let (kind, name) = first.split_once('/').map_or((*first, None), |(kind, name)| (kind, Some(name)));
-    let is_it = |known: &&str| kind == &known[..2] || kind.strip_suffix('s').unwrap_or(kind) == *known;
-    Some((
-        ["node", "pod", "job", "event"].into_iter().find(is_it)?,
-        name.into_iter().chain(rest.iter().copied()).collect(),
-    ))
+    Some((kind, name.into_iter().chain(rest.iter().copied()).collect()))
 }
 
 fn missing(kind: &str, name: &str) -> Complaint {
