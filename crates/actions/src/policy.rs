@@ -27,7 +27,7 @@ pub const EASY: &str =
 
 /// What the page calls the published policies, and what they do in plain words.
 #[rustfmt::skip]
-const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len() + Policy::TOPOLOGY_NAMES.len()] = [
+const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len() + Policy::TOPOLOGY_NAMES.len() + Policy::QUEUE_NAMES.len()] = [
     ("fcfs", "Strict FIFO", None),
     ("sjf", "Shortest job first", None),
     ("easy", "EASY (aggregate)", Some("Backfill that reserves a total amount of resources for the first job, rather than specific nodes.")),
@@ -46,6 +46,10 @@ const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNE
     ("kubernetes-pack", "Kubernetes, bin packing", Some("Each pod goes to the fullest node that has room, based mainly on GPU allocation. Nothing is reserved.")),
     ("slurm-block", "Slurm, block topology", None),
     ("slurm-tree", "Slurm, tree topology", None),
+    ("kueue", "Kueue", Some("A job waits until its queue has enough quota. Then kube-scheduler places its pods one at a time.")),
+    ("volcano", "Volcano", Some("All pods of a job start together or not at all, and are spread across nodes.")),
+    ("volcano-binpack", "Volcano, bin packing", Some("Like Volcano, but each pod goes to the node with the most GPUs in use.")),
+    ("kai", "KAI", Some("All pods of a job start together and are packed tightly. Running jobs may be moved or evicted to make room.")),
 ];
 
 /// The row for a policy, by any of its names.

@@ -62,10 +62,14 @@ impl Policy {
     /// The Kubernetes schedulers that share a cluster among queues.
     pub const QUEUE_NAMES: [&str; 4] = ["kueue", "volcano", "volcano-binpack", "kai"];
 
-    /// The policies that a [`Scheduler`](crate::Scheduler) can run: [`Policy::NAMES`], [`Policy::KUBERNETES_NAMES`] and
-    /// [`Policy::TOPOLOGY_NAMES`].
+    /// The policies that a [`Scheduler`](crate::Scheduler) can run: [`Policy::NAMES`], [`Policy::KUBERNETES_NAMES`],
+    /// [`Policy::TOPOLOGY_NAMES`] and [`Policy::QUEUE_NAMES`].
     pub fn all_names() -> impl Iterator<Item = &'static str> + Clone {
-        Policy::NAMES.into_iter().chain(Policy::KUBERNETES_NAMES).chain(Policy::TOPOLOGY_NAMES)
+        Policy::NAMES
+            .into_iter()
+            .chain(Policy::KUBERNETES_NAMES)
+            .chain(Policy::TOPOLOGY_NAMES)
+            .chain(Policy::QUEUE_NAMES)
     }
 
     /// The [named policy](NamedPolicy) with this name or alias. It keeps the name that was given.
