@@ -8,9 +8,11 @@ mod draw;
 mod fault_patterns;
 mod hardware;
 mod injections;
+mod queues;
 mod shrink;
 
 use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
+use switchyard_scheduler::Policy;
 
 pub use self::shrink::{Shrunk, shrink};
 use crate::check::{Invariant, Violation};
@@ -32,6 +34,8 @@ const PATIENCE_WITH_JOBS: u64 = 4;
 const SILENT_FAULTS_EVERY: u64 = 5;
 /// One seed in so many runs on modeled hardware.
 const HARDWARE_EVERY: u64 = 7;
+/// One seed in so many runs under Kueue, Volcano or KAI.
+const QUEUES_EVERY: u64 = 13;
 
 /// What went wrong in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,11 +86,22 @@ pub fn explore(seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
 pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
     let mut chance = stream(seed, "search");
     let mut plan = draw::Plan::new(seed, &mut chance);
+    let has_queues = match (policy, broken) {
+        (Some(name), _) => Policy::QUEUE_NAMES.contains(&name),
+        (None, Some(rule)) => rule.caught_by() == Invariant::QuotaLimits,
+        (None, None) => seed % QUEUES_EVERY == 5,
+    };
+    let mut teams = has_queues.then(|| stream(seed, "queues"));
+    if let Some(chance) = &mut teams {
+        plan.scenario = queues::scenario(&plan.scenario, chance);
+        plan.scenario.policy = queues::policy(chance).into();
+    }
     if let Some(name) = policy {
         plan.scenario.policy = name.into();
     }
-    // Not where a broken rule is looked for, since aborted jobs would only hide it.
-    let mut parts = (broken.is_none() && seed % HARDWARE_EVERY == 3).then(|| stream(seed, "hardware"));
+    // Not where a broken rule is looked for, since aborted jobs would only hide it. Quotas are drawn for the plain nodes.
+    let mut parts =
+        (broken.is_none() && !has_queues && seed % HARDWARE_EVERY == 3).then(|| stream(seed, "hardware"));
     if let Some(scenario) = parts.as_mut().and_then(|chance| hardware::scenario(&plan.scenario, chance)) {
         plan.scenario = scenario;
     }
@@ -110,7 +125,10 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         (broken.is_none() && seed % SILENT_FAULTS_EVERY == 1).then(|| stream(seed, "silent faults"));
     while let Some(at) = plan.next_at() {
         world.run_until(at.max(world.now()), steps.saturating_sub(world.steps()));
-        if let Some(intervention) = plan.intervention(&world, &mut chance) {
+        if let Some(mut intervention) = plan.intervention(&world, &mut chance) {
+            if let Some(chance) = &mut teams {
+                intervention = queues::adapt(intervention, chance);
+            }
             // What can't be done now is left out.
             drop(world.apply(intervention));
         }

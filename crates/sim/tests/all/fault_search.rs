@@ -33,6 +33,16 @@ fn under_kubernetes() {
     }
 }
 
+#[test]
+fn under_kueue_volcano_and_kai() {
+    for seed in 0..300 {
+        let policy = ["kueue", "volcano", "kai"][seed as usize % 3];
+        let explored = explore_under(Some(policy), seed, None, STEPS);
+        assert!(explored.steps > 0, "seed {seed} draws an invalid scenario");
+        assert_eq!(explored.failure.map(|(failure, _)| failure.line()), None, "{policy}, seed {seed}");
+    }
+}
+
 fn first_to_notice(rule: Sabotage) -> Scenario {
     let found = (0..1_000).find_map(|seed| explore(seed, Some(rule), STEPS).failure);
     found.unwrap_or_else(|| panic!("{} went unnoticed", rule.word())).1
@@ -47,6 +57,7 @@ fn a_broken_rule_is_missed() {
         Sabotage::TimelyTransfers,
         Sabotage::WatchDisk,
         Sabotage::LeasesCountFromSending,
+        Sabotage::BorrowingLimitsHold,
     ];
     for rule in sample {
         assert_eq!(first_to_notice(rule).broken, [rule]);
