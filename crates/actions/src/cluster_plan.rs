@@ -8,10 +8,12 @@ use switchyard_experiment::what_if::words::{self, compact};
 use switchyard_experiment::what_if::{Mix, MixKind};
 use switchyard_fabric::Hardware;
 use switchyard_model::{Reliability, Repair, SimDuration};
+use switchyard_queues::Team;
 use switchyard_scheduler::Policy;
 
 /// The largest cluster that the form generates.
 pub const MOST_NODES: u32 = 2_048;
+pub const MOST_TEAMS: usize = 50;
 /// The size and the policy of a cluster that no file describes.
 pub const DEFAULT_NODES: u32 = 32;
 pub const DEFAULT_POLICY: &str = "easy-machine";
@@ -37,11 +39,13 @@ pub enum Field {
     Repair,
     Spares,
     Seed,
+    Teams,
+    Reclaim,
 }
 
 impl Field {
     /// All fields with their keys. The workload comes before the load, because it sets the load's default.
-    pub const KEYS: [(Field, &'static str); 17] = [
+    pub const KEYS: [(Field, &'static str); 19] = [
         (Field::Hardware, "hardware"),
         (Field::Nodes, "nodes"),
         (Field::Policy, "policy"),
@@ -59,6 +63,8 @@ impl Field {
         (Field::Repair, "repair"),
         (Field::Spares, "spares"),
         (Field::Seed, "seed"),
+        (Field::Teams, "teams"),
+        (Field::Reclaim, "reclaim"),
     ];
     pub const WEIGHTS: [Field; 3] = [Field::AgeWeight, Field::FairShareWeight, Field::SizeWeight];
 
@@ -84,6 +90,9 @@ pub struct ClusterPlan {
     pub mix: Mix,
     pub reliability: Reliability,
     pub seed: u64,
+    /// The queues of Kueue, Volcano and KAI, unless files give them.
+    pub teams: Vec<Team>,
+    pub reclaim: Option<bool>,
 }
 
 /// Links and kept runs leave these values out, so they belong to those formats and must never change.
@@ -100,6 +109,8 @@ impl Default for ClusterPlan {
             mix: Mix::new(MixKind::Research),
             reliability,
             seed: 56,
+            teams: Vec::new(),
+            reclaim: None,
         }
     }
 }
@@ -143,6 +154,8 @@ impl ClusterPlan {
             },
             Field::Spares => reliability.spares.to_string(),
             Field::Seed => self.seed.to_string(),
+            Field::Teams => self.teams.iter().map(Team::to_string).collect::<Vec<_>>().join(","),
+            Field::Reclaim => self.reclaim.map_or("", |on| if on { "on" } else { "off" }).to_owned(),
         }
     }
 
@@ -183,6 +196,15 @@ impl ClusterPlan {
             }
             Field::Spares => reliability.spares = words::whole(text, 0, MOST_NODES)?,
             Field::Seed => self.seed = text.parse().map_err(|_| "enter a whole number, such as 56")?,
+            Field::Teams => self.teams = teams(text)?,
+            Field::Reclaim => {
+                self.reclaim = match &*text.to_ascii_lowercase() {
+                    "" => None,
+                    "on" => Some(true),
+                    "off" => Some(false),
+                    _ => return Err("enter on or off".to_owned()),
+                }
+            }
         }
         Ok(())
     }
@@ -196,8 +218,16 @@ impl ClusterPlan {
                 Field::Workload => self.mix.kind == Self::default().mix.kind,
                 _ => self.get(field) == default.get(field),
             };
-            (!is_default).then(|| (key, self.get(field)))
+            (!is_default).then(|| (key, self.stored(field)))
         })
+    }
+
+    /// A field as links store it. Teams use colons there, unless a name has one.
+    fn stored(&self, field: Field) -> String {
+        let text = self.get(field);
+        let is_plain =
+            field == Field::Teams && self.teams.iter().all(|team| !team.name.contains([':', '=', '+']));
+        if is_plain { text.replace(['=', '+'], ":") } else { text }
     }
 
     /// Reads the fields that `text_of` finds by their keys.
@@ -214,6 +244,28 @@ impl ClusterPlan {
         }
         Ok(plan)
     }
+}
+
+/// Reads teams separated by commas. A colon may stand for the `=` and the `+`, which need escaping in a link.
+fn teams(text: &str) -> Result<Vec<Team>, String> {
+    let mut teams: Vec<Team> = Vec::new();
+    for part in text.split(',').filter(|part| !part.trim().is_empty()) {
+        let part =
+            if part.contains('=') { part.to_owned() } else { part.replacen(':', "=", 1).replace(':', "+") };
+        let new = part.parse::<Team>().map_err(|_| {
+            format!(
+                "team {} needs a name, and whole numbers of GPUs as its quota and borrowing limit",
+                teams.len() + 1
+            )
+        })?;
+        if teams.iter().any(|other| other.name == new.name) {
+            return Err(format!("two teams are named \"{}\"", new.name));
+        } else if teams.len() == MOST_TEAMS {
+            return Err(format!("there can be at most {MOST_TEAMS} teams; use manifests for more"));
+        }
+        teams.push(new);
+    }
+    Ok(teams)
 }
 
 impl From<ClusterPlan> for BTreeMap<String, String> {
@@ -243,7 +295,7 @@ mod tests {
             texts.join(" "),
             "hardware=none nodes= policy= weight_age= weight_fairshare= weight_size= workload=research load=104 \
              run_nodes= run_days=30 failure_rate=0 checkpoint=off checkpoint_write=1min restart=10min repair=typical \
-             spares=0 seed=56"
+             spares=0 seed=56 teams= reclaim="
         );
     }
 
@@ -267,6 +319,8 @@ mod tests {
             "1.5 days",
             "2",
             "7",
+            "a=8, b:16:4",
+            "On",
         ];
         let mut plan = ClusterPlan::default();
         for ((field, _), text) in Field::KEYS.into_iter().zip(values) {
@@ -290,6 +344,9 @@ mod tests {
             (Field::Checkpoint, "60"),
             (Field::Restart, "-5 min"),
             (Field::Repair, "1e9 days"),
+            (Field::Teams, "a=8,a=4"),
+            (Field::Teams, "a=-1"),
+            (Field::Reclaim, "maybe"),
         ];
         for (field, text) in invalid {
             let mut plan = ClusterPlan::first();

@@ -7,7 +7,7 @@ use switchyard_lessons::incident::Ticket;
 use switchyard_lessons::lab::Lab;
 use switchyard_model::SimTime;
 use switchyard_run::compare::Subject;
-use switchyard_run::import::Import;
+use switchyard_run::import::{Import, QueueFiles};
 use switchyard_run::input_file::{InputFile, joint_checksum};
 use switchyard_run::planner::Planned;
 use switchyard_run::run_source::{BrowserClock, JobSource, RunSource};
@@ -104,6 +104,8 @@ pub struct Origin {
     pub instant: bool,
     /// The sender's, for a snapshot.
     pub clock: Option<BrowserClock>,
+    /// The checksum of the queue manifests that a trace runs with.
+    pub queues: Option<u32>,
     pub seed: Option<u64>,
     pub policy: Option<Arc<str>>,
     pub lease_secs: Option<u64>,
@@ -251,6 +253,12 @@ impl Origin {
                 RunSource { instant: self.instant, ..trace_source(trace, machines, files)? }
             }
         };
+        if let Some(wanted) = self.queues {
+            let queues = files.import.and_then(Import::queues).filter(|queues| queues.checksum() == wanted);
+            source = queues
+                .ok_or("The trace matches. Now drop the queue manifests that the sender used.")?
+                .applied_to(source);
+        }
         if source.clock != self.clock {
             (source.clock, source.prepared) = (self.clock, None);
         }
@@ -308,8 +316,12 @@ impl Origin {
     }
 
     fn varied(base: Base, source: &RunSource, files: Files<'_>) -> Option<Origin> {
+        let has_manifests = source.scenario.queues().is_some()
+            && matches!(base, Base::Trace(_, Machines::Derived | Machines::Yard | Machines::Site(_)));
+        let queues = files.import.and_then(Import::queues).filter(|_| has_manifests);
         let (mut origin, own) = (
             Origin {
+                queues: queues.map(QueueFiles::checksum),
                 base,
                 instant: source.instant,
                 clock: source.clock,

@@ -59,3 +59,30 @@ fn a_link_to_a_slurm_conf_has_only_its_checksum_and_asks_for_the_file() {
     assert!(origin.source(Files::default()).unwrap_err().contains("slurm.conf"));
     assert_eq!(origin.source(Files::of(&import, None)).unwrap().scenario, source.scenario);
 }
+
+#[test]
+fn a_link_carries_teams_and_reclaim() {
+    let text = "v=1&hardware=none&nodes=4&policy=volcano&teams=a:16,b:8:4&reclaim=on";
+    let opened = open(text).unwrap();
+    assert_eq!(link_to(&opened.source, Files::default()), text);
+    let queues = opened.time.world().queues();
+    assert_eq!((queues.teams[1].borrow, queues.reclaim), (Some(4), Some(true)));
+}
+
+#[test]
+fn a_link_to_queue_manifests_has_only_their_checksum() {
+    let manifest = "apiVersion: scheduling.volcano.sh/v1beta1\nkind: Queue\nmetadata:\n  name: secret\nspec:\n  weight: 1\n";
+    let trace = "job_id,submit,runtime,limit,gpus,account\n1,0,60,120,1,secret\n";
+    let (traces, mut import) = (vec![InputFile::new("jobs.csv", trace.as_bytes())], Import::default());
+    import.add([traces.clone(), vec![InputFile::new("queues.yaml", manifest.as_bytes())]].concat());
+    import.read_at_once();
+    let plain = import.source(switchyard_actions::intent::FleetChoice::Derived, 56).unwrap();
+    for source in [plain, Planner::new(&RunSource::first(), 32, &import).source().unwrap()] {
+        assert_eq!(&*source.world().unwrap().policy().name, "volcano");
+        let text = link_to(&source, Files::of(&import, None));
+        assert!(text.contains("trace_queues=") && !text.contains("secret"), "{text}");
+        let origin = Link::read(&text).unwrap().origin;
+        assert!(origin.source(Files { traces: &traces, ..Files::default() }).is_err());
+        assert_eq!(origin.source(Files::of(&import, None)).unwrap().scenario, source.scenario);
+    }
+}

@@ -79,6 +79,7 @@ impl Keys {
             site: self.checksum("trace_conf")?,
             snapshot: self.checksum("trace_snapshot")?,
             trace: self.checksum("trace")?,
+            queues: self.checksum("trace_queues")?,
         };
         if files.is_empty() {
             RunSource::planned(&plan, &Given::default()).map_err(|(field, problem)| {
@@ -133,6 +134,7 @@ impl Keys {
                 Some((time.parse::<u32>().ok()?.into(), offset.parse::<i32>().ok()?.clamp(-86_399, 86_399)))
             })?,
             instant: matches!(base, Base::Trace(..)) && self.flag("trace_instant")? == Some(true),
+            queues: self.checksum("trace_queues")?.filter(|_| matches!(base, Base::Trace(..))),
             base,
             seed: self.get("seed", WHOLE, whole)?.filter(|_| !is_plan),
             policy: policy.map(Arc::from),

@@ -12,7 +12,7 @@ const MOST_LISTED: usize = 50;
 impl Origin {
     /// What the link carries, for whoever is about to send it.
     pub fn about(&self) -> &'static str {
-        match self.base {
+        match &self.base {
             Base::Yard(_) | Base::Plan(_) if !self.base.needs_files() => {
                 "The link opens this run as it was when you pressed Share, including all your changes."
             }
@@ -26,7 +26,11 @@ impl Origin {
                 "The link contains your entire lab file, including its jobs, and your answers and changes."
             }
             Base::Scenario(_) => "The link contains your entire scenario file and all your changes.",
-            Base::Trace(_, Machines::Derived | Machines::Yard) => {
+            Base::Plan(planned) if !planned.plan.teams.is_empty() => {
+                "Your files stay private. The link contains only their checksums, the names and quotas of your teams, \
+                 and your changes, including any drain reasons you typed. The recipient needs the same files."
+            }
+            Base::Trace(_, Machines::Derived | Machines::Yard) if self.queues.is_none() => {
                 "Your trace stays private. The link contains only its checksum and your changes, including any drain \
                  reasons you typed. It has no file names, users or accounts. The recipient needs the same file."
             }

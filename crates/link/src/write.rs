@@ -52,6 +52,7 @@ impl Parts {
                 self.put("trace", planned.files.trace.as_ref().and_then(hex));
                 self.put("trace_conf", planned.files.site.as_ref().and_then(hex));
                 self.put("trace_snapshot", planned.files.snapshot.as_ref().and_then(hex));
+                self.put("trace_queues", planned.files.queues.as_ref().and_then(hex));
             }
             Base::Lab(name) => self.put("lab", Some(name.to_string())),
             Base::Incident(ticket) => self.put("incident", Some(ticket.to_string())),
@@ -73,6 +74,7 @@ impl Parts {
     fn of(link: &Link) -> Parts {
         let (Link { origin, moment, display, .. }, mut parts) = (link, Parts::default());
         parts.base(&origin.base);
+        parts.put("trace_queues", origin.queues.map(|checksum| format!("{checksum:08x}")));
         parts.put("trace_clock", origin.clock.map(|(time, offset)| format!("{time},{offset}")));
         parts.number("trace_instant", origin.instant.then_some(1));
         let is_lab = matches!(origin.base, Base::Lab(_) | Base::LabFile(_));

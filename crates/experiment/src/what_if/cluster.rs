@@ -32,7 +32,8 @@ impl Cluster {
 
     /// The nodes that generated jobs are made for.
     pub fn pool(&self) -> Result<Pool, String> {
-        Ok(Pool::of(&self.build()?, &self.site))
+        let queues = quotas::team_names(&self.conditions.queues).into_iter().map(Into::into).collect();
+        Ok(Pool { queues, ..Pool::of(&self.build()?, &self.site) })
     }
 
     /// The teams' queues on the idle cluster. Empty if its scheduler has no queues, or one queue takes all jobs.

@@ -25,6 +25,8 @@ pub struct Pool {
     pub units: u32,
     pub partition: Option<Arc<str>>,
     pub max_time: Option<SimDuration>,
+    /// The queues that jobs are dealt out to. Without any, jobs keep the generator's accounts.
+    pub queues: Vec<Arc<str>>,
 }
 
 /// The most common GPU node, or the most common node if none has GPUs. The first wins a tie.
@@ -63,6 +65,7 @@ impl Pool {
             units: if node.gpus > 0 { gpus(&all) } else { nodes * UNITS_WITHOUT_GPUS },
             partition: partition.map(|partition| Arc::clone(&partition.name)),
             max_time: partition.and_then(|partition| partition.max_time),
+            queues: Vec::new(),
         }
     }
 

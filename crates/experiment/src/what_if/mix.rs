@@ -115,6 +115,10 @@ impl Mix {
 
     /// Whether its jobs are exactly those of the `yard` generator, which a scenario can name.
     pub fn is_yard(&self, pool: &Pool) -> bool {
+        self.has_yard_sizes(pool) && pool.queues.is_empty()
+    }
+
+    fn has_yard_sizes(&self, pool: &Pool) -> bool {
         (self.kind, self.load) == (MixKind::Research, Self::YARD_LOAD) && pool.holds_yard()
     }
 
@@ -163,8 +167,16 @@ impl Mix {
     /// When the [check](Self::check) fails.
     pub fn generate(&self, pool: &Pool, seed: u64) -> Result<Workload, String> {
         self.check(pool).map_err(|refusal| refusal.problem)?;
-        if self.is_yard(pool) {
-            return Ok(Workload::new(self.kind.name(), yard(YARD_JOBS, seed)));
+        let mut jobs = self.jobs(pool, seed);
+        for (job, queue) in jobs.iter_mut().zip(pool.queues.iter().cycle()) {
+            Arc::make_mut(&mut job.spec).account = Arc::clone(queue);
+        }
+        Ok(Workload::new(self.kind.name(), jobs))
+    }
+
+    fn jobs(&self, pool: &Pool, seed: u64) -> Vec<Job> {
+        if self.has_yard_sizes(pool) {
+            return yard(YARD_JOBS, seed);
         }
         let mut jobs: Vec<Job> = self.training_run(pool).into_iter().collect();
         let first_id = jobs.len() as u64 + 1;
@@ -173,7 +185,7 @@ impl Mix {
             spec.terms.partition.clone_from(&pool.partition);
             jobs.push(Job { spec: Arc::new(spec), truth: job.truth });
         }
-        Ok(Workload::new(self.kind.name(), jobs))
+        jobs
     }
 
     fn training_run(&self, pool: &Pool) -> Option<Job> {

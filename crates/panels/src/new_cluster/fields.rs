@@ -11,6 +11,7 @@ use switchyard_actions::intent::{Intent, PlannerIntent};
 use switchyard_run::planner::{Choice, Input, PlannerView, Row};
 
 use super::line;
+use super::teams::teams_ui;
 use crate::access::{self, Accessible};
 use crate::control::{Control, Look, paint_frame, take_left, take_right, text_width, wrapped};
 use crate::focus::KeyboardScroll;
@@ -94,6 +95,7 @@ fn row_ui(ui: &mut Ui, row: &Row, out: &mut Outbox) {
             note_ui(ui, rect, after);
             entered
         }
+        Input::Teams(table) => teams_ui(ui, id, rect, table),
         Input::Fixed => {
             note_ui(ui, rect, &row.text).reads(|| format!("{}: {}", row.label, row.text));
             None
@@ -107,7 +109,7 @@ fn row_ui(ui: &mut Ui, row: &Row, out: &mut Outbox) {
     ui.add_space(GAP);
 }
 
-fn note_ui(ui: &mut Ui, rect: Rect, text: &str) -> Response {
+pub(super) fn note_ui(ui: &mut Ui, rect: Rect, text: &str) -> Response {
     let text = wrapped(
         ui,
         text,

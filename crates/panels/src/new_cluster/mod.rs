@@ -3,6 +3,7 @@
 mod answer;
 mod fields;
 mod preview;
+mod teams;
 mod what_if;
 
 use egui::{

@@ -27,6 +27,10 @@ fn views() -> Vec<PlannerView> {
     }
     planner.set("restart", "soon").unwrap();
     views.push(planner.view());
+    planner.set("policy", "kueue").unwrap();
+    views.push(planner.view());
+    planner.set("teams", "climate=128,genomics=64+32,vision=64").unwrap();
+    views.push(planner.view());
     views
 }
 

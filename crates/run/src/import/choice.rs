@@ -67,6 +67,9 @@ impl Import {
             }
             parts.push(entry);
         }
+        if scope(newest) == Scope::Kubernetes {
+            parts.extend(self.by_age(|kind| *kind == Kind::Queues));
+        }
         parts.into_iter().map(|entry| entry.file.clone()).collect()
     }
 }

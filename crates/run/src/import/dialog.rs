@@ -102,12 +102,18 @@ impl Import {
             _ if self.site().is_some() => {
                 "Add a job trace or a queue snapshot, or generate jobs for this cluster."
             }
+            _ if self.queues().is_some() => {
+                "Add a job trace or a kubectl dump, or generate jobs for these queues."
+            }
             _ => {
                 "Add a trace (sacct, SWF, CSV or JSON), a slurm.conf with its folder, a queue snapshot, a \
                  scenario or a lab. Your files never leave the browser."
             }
         };
-        let can_plan = !offers.is_empty() || self.site().is_some() || self.hardware().is_some();
+        let can_plan = !offers.is_empty()
+            || self.site().is_some()
+            || self.hardware().is_some()
+            || self.queues().is_some();
         FilesView { problems, rows, sections: self.sections(&offers), offers, hint, can_plan }
     }
 
@@ -152,6 +158,13 @@ impl Import {
             },
             Some(Kind::Lab) if Incident::is_incident(&file.bytes) => unused("An incident.", Some("Play")),
             Some(Kind::Lab) => unused("A lab.", Some("Play")),
+            Some(Kind::Queues) => match &self.queues {
+                Some(Ok(queues)) => {
+                    (Standing::Used, format!("Scheduler and queues: {}.", queues.summary()), None)
+                }
+                Some(Err(why)) => (Standing::Refused, for_page(why), None),
+                None => unused("Loaded.", None),
+            },
             Some(Kind::Hardware(title)) => {
                 (Standing::Used, format!("Hardware for a new cluster: {title}."), None)
             }

@@ -7,10 +7,12 @@ use serde::{Deserialize, Serialize};
 use switchyard_experiment::site_files::is_site_file;
 use switchyard_fabric::Hardware;
 use switchyard_incident::Incident;
+use switchyard_workload::kubernetes::has_queues;
 use switchyard_workload::snapshot::{Part, part_of};
 use switchyard_workload::{FileKind, kind_of, text_of};
 
 use super::TraceReport;
+use super::queues::has_only_queues;
 use crate::input_file::{InputFile, MOST_IN_PAGE};
 use crate::scenario_file;
 use crate::slurm_conf::fleet_of;
@@ -27,6 +29,8 @@ pub enum Kind {
     Fleet,
     /// With its title.
     Hardware(String),
+    /// Manifests or the configuration of Kueue, Volcano or KAI, without nodes or pods.
+    Queues,
     /// With what it holds.
     Snapshot(Scope, String),
     Scenario,
@@ -86,6 +90,9 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String>
     }
     if is_hardware(&head) {
         return hardware_of(file).map(|hardware| Some(Kind::Hardware(hardware.title.to_string())));
+    }
+    if has_queues(&head) && bytes.len() <= MOST_IN_PAGE && has_only_queues(&file.text()?) {
+        return Ok(Some(Kind::Queues));
     }
     if let Some(part) = part_of(&head) {
         let scope = match part {

@@ -6,6 +6,7 @@ mod choice;
 mod dialog;
 mod kind;
 mod moments;
+mod queues;
 mod reader;
 mod remedy;
 mod report;
@@ -29,6 +30,7 @@ use kind::Kind;
 pub use dialog::{Dialog, FileRow, FilesView, Section, Standing};
 pub use kind::is_lab;
 pub use moments::Moments;
+pub use queues::QueueFiles;
 pub use reader::{Answer, Output, Reader, Reply, Request, Task};
 pub use remedy::for_page;
 pub use report::{FleetOffer, ImportView, ReportLine, TraceReport};
@@ -75,12 +77,13 @@ pub struct Import {
     batch: u32,
     /// The last batch that the visitor was told of.
     told: u32,
-    /// Whether the next six follow from the entries as they are now.
+    /// Whether the next seven follow from the entries as they are now.
     is_combined: bool,
     /// The chosen one comes last.
     traces: Vec<InputFile>,
     site_files: Vec<InputFile>,
     site: Option<Result<SiteImport, String>>,
+    queues: Option<Result<QueueFiles, String>>,
     scenario: Option<(InputFile, Scenario)>,
     described: Option<Combined>,
     snapshot: Option<Combined>,
@@ -248,6 +251,9 @@ impl Import {
             .collect();
         self.site_files = self.site_files();
         self.site = (!self.site_files.is_empty()).then(|| SiteImport::read(&self.site_files));
+        let manifests = self.by_age(|kind| *kind == Kind::Queues);
+        let manifests: Vec<InputFile> = manifests.into_iter().map(|entry| entry.file.clone()).collect();
+        self.queues = (!manifests.is_empty()).then(|| QueueFiles::read(manifests));
         self.scenario =
             self.by_age(|kind| *kind == Kind::Scenario).last().and_then(|Entry { file, .. }| {
                 Some((file.clone(), scenario_file::read(&file.name, &file.bytes)?.ok()?))
@@ -351,7 +357,10 @@ impl Import {
                 source
             }),
             (FleetChoice::Described, Some(Err(_))) => None,
-            _ => Some(RunSource::imported(self.traces.last()?.clone(), fleet, self.site(), seed)),
+            _ => {
+                let source = RunSource::imported(self.traces.last()?.clone(), fleet, self.site(), seed);
+                Some(self.queues().into_iter().fold(source, |source, queues| queues.applied_to(source)))
+            }
         }
     }
 
@@ -359,7 +368,18 @@ impl Import {
     pub fn given(&self) -> Given {
         let trace =
             self.traces.last().zip(self.trace()).map(|(file, report)| (file.clone(), report.cluster.clone()));
-        Given { site: self.site().cloned(), snapshot: self.read_snapshot().cloned(), trace }
+        Given {
+            site: self.site().cloned(),
+            snapshot: self.read_snapshot().cloned(),
+            trace,
+            accounts: self.trace().map(|report| report.accounts.clone()).unwrap_or_default(),
+            queues: self.queues().cloned(),
+        }
+    }
+
+    /// The dropped queue manifests, if they can be read.
+    pub fn queues(&self) -> Option<&QueueFiles> {
+        self.queues.as_ref()?.as_ref().ok()
     }
 
     /// That of the newest hardware file.

@@ -1,5 +1,8 @@
 //! What was read of a trace, what was skipped or changed and why, and on which machines it can run.
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 use switchyard_actions::intent::FleetChoice;
 use switchyard_actions::words::{counted, grouped, listed, span};
@@ -57,6 +60,8 @@ pub struct TraceReport {
     pub is_history: bool,
     /// The cluster that fits it.
     pub cluster: FleetSpec,
+    /// In alphabetical order.
+    pub accounts: Vec<Arc<str>>,
 }
 
 /// What a script is told of the files that came last.
@@ -80,6 +85,7 @@ impl TraceReport {
             ))
         });
         let unused: Vec<String> = report.unmodelled.iter().map(|field| field.field.clone()).collect();
+        let accounts: BTreeSet<&Arc<str>> = workload.jobs.iter().map(|job| &job.spec.account).collect();
         TraceReport {
             file: file.to_owned(),
             headline: headline(workload, report),
@@ -94,6 +100,7 @@ impl TraceReport {
             notes: report.notes.clone(),
             fleets,
             cluster: fleet_for(workload),
+            accounts: accounts.into_iter().cloned().collect(),
             is_history: matches!(report.format, Some(Format::Sacct | Format::Csv)),
         }
     }

@@ -58,6 +58,12 @@ pub(super) fn line(plan: &ClusterPlan, given: &Given, cluster: &Cluster, questio
             weight.iter().for_each(|weight| add("--param", &format!("{name}={weight}")));
         }
     }
+    for file in given.queues.iter().flat_map(|queues| &queues.files) {
+        add("--queues", &path(file));
+    }
+    let queues = &cluster.conditions.queues;
+    queues.teams.iter().for_each(|team| add("--team", &team.to_string()));
+    queues.reclaim.iter().for_each(|_| add("--reclaim", &plan.get(Field::Reclaim)));
     let default = ClusterPlan::default();
     for field in [
         Field::FailureRate,

@@ -1,8 +1,11 @@
 //! What the visitor's files contribute to a planned cluster.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 use switchyard_model::FleetSpec;
 
+use crate::import::QueueFiles;
 use crate::input_file::{InputFile, joint_checksum};
 use crate::run_source::RunSource;
 use crate::slurm_conf::SiteImport;
@@ -16,6 +19,9 @@ pub struct Given {
     pub snapshot: Option<RunSource>,
     /// A trace, with the cluster that fits it.
     pub trace: Option<(InputFile, FleetSpec)>,
+    /// The accounts in the trace.
+    pub accounts: Vec<Arc<str>>,
+    pub queues: Option<QueueFiles>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,6 +29,8 @@ pub struct FileChecksums {
     pub site: Option<u32>,
     pub snapshot: Option<u32>,
     pub trace: Option<u32>,
+    #[serde(default)]
+    pub queues: Option<u32>,
 }
 
 impl FileChecksums {
@@ -38,6 +46,7 @@ impl Given {
             site: self.site.as_ref().map(|site| joint_checksum(&site.files)),
             snapshot: self.snapshot.as_ref().map(snapshot),
             trace: self.trace.as_ref().map(|(file, _)| file.checksums.lf),
+            queues: self.queues.as_ref().map(QueueFiles::checksum),
         }
     }
 
@@ -54,11 +63,15 @@ impl Given {
             return Err("Drop the kubectl dump or snapshot that the sender used.");
         } else if differs(wanted.trace, own.trace) {
             return Err("Drop the trace that the sender used.");
+        } else if differs(wanted.queues, own.queues) {
+            return Err("Drop the queue manifests that the sender used.");
         }
         Ok(Given {
             site: wanted.site.and_then(|_| self.site.clone()),
             snapshot: wanted.snapshot.and_then(|_| self.snapshot.clone()),
             trace: wanted.trace.and_then(|_| self.trace.clone()),
+            accounts: wanted.trace.map(|_| self.accounts.clone()).unwrap_or_default(),
+            queues: wanted.queues.and_then(|_| self.queues.clone()),
         })
     }
 

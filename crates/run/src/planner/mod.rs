@@ -5,7 +5,9 @@ mod given;
 mod planned;
 mod preview;
 mod questions;
+mod queue_rows;
 mod rows;
+mod teams;
 #[cfg(test)]
 mod tests;
 mod view;
@@ -23,11 +25,14 @@ pub use given::{FileChecksums, Given};
 pub use planned::{Planned, Refusal};
 pub use preview::Preview;
 pub use switchyard_experiment::what_if::{Answer, Bar, Curve, Question, TeamChange};
+pub use teams::TeamTable;
 pub use view::{Choice, Input, PlannerView, QuestionsView, Row, Stage};
 
 /// The key of the control that chooses between the visitor's cluster files and a generated cluster.
 const CLUSTER_KEY: &str = "cluster";
-/// The value that chooses the visitor's files, as the cluster or as the workload.
+/// The same for the visitor's queue manifests and a list of teams.
+const QUEUES_KEY: &str = "queues";
+/// The value that chooses the visitor's files, as the cluster, the queues or the workload.
 const FILES: &str = "files";
 const FIRST_QUESTION: &str = "nodes=+8";
 
@@ -41,6 +46,7 @@ pub struct Planner {
     own_hardware: Option<Hardware>,
     uses_cluster_files: bool,
     uses_trace: bool,
+    uses_queue_files: bool,
     /// As it was entered.
     question: String,
     stage: Stage,
@@ -65,6 +71,7 @@ impl Planner {
             files: import.given().matching(files).unwrap_or_default(),
             uses_cluster_files: files.site.is_some() || files.snapshot.is_some(),
             uses_trace: files.trace.is_some(),
+            uses_queue_files: files.queues.is_some(),
             question: FIRST_QUESTION.to_owned(),
             stage: Stage::Working(0.0),
             revision: 0,
@@ -87,6 +94,9 @@ impl Planner {
                 (self.plan.hardware, self.plan.nodes) = (None, None);
             }
         }
+        if now.queues != before.queues {
+            self.use_queue_files(now.queues.is_some());
+        }
         if let Some(hardware) =
             import.hardware().filter(|hardware| self.own_hardware.as_ref() != Some(hardware))
         {
@@ -103,16 +113,24 @@ impl Planner {
         self.invalid.clear();
     }
 
+    fn use_queue_files(&mut self, uses: bool) {
+        (self.uses_queue_files, self.plan.reclaim) = (uses, None);
+        if let Some(files) = self.files.queues.as_ref().filter(|_| uses) {
+            (self.plan.policy, self.plan.teams) = (files.policy().map(Into::into), Vec::new());
+        }
+    }
+
     fn restart(&mut self) {
         (self.stage, self.revision) = (Stage::Working(0.0), self.revision + 1);
     }
 
     /// The files that the form is set to use.
     fn given(&self) -> Given {
-        let Given { site, snapshot, trace } = self.files.clone();
+        let Given { site, snapshot, trace, accounts, queues } = self.files.clone();
         let site = site.filter(|_| self.uses_cluster_files);
         let snapshot = snapshot.filter(|_| self.uses_cluster_files && site.is_none());
-        Given { site, snapshot, trace: trace.filter(|_| self.uses_trace) }
+        let (trace, accounts) = if self.uses_trace { (trace, accounts) } else { (None, Vec::new()) };
+        Given { site, snapshot, trace, accounts, queues: queues.filter(|_| self.uses_queue_files) }
     }
 
     /// Enters text in the field with this key.
@@ -121,12 +139,15 @@ impl Planner {
     /// When there is no such field. An invalid value is shown next to its field instead.
     pub fn set(&mut self, key: &str, text: &str) -> Result<(), String> {
         let state = |planner: &Self| {
-            (planner.plan.clone(), planner.invalid.is_empty(), planner.uses_cluster_files, planner.uses_trace)
+            let files = [planner.uses_cluster_files, planner.uses_trace, planner.uses_queue_files];
+            (planner.plan.clone(), planner.invalid.is_empty(), files)
         };
         let before = state(self);
         match (key, Field::named(key)) {
             (CLUSTER_KEY, _) if (text == FILES) == self.uses_cluster_files => {}
             (CLUSTER_KEY, _) => self.use_cluster_files(text == FILES && self.files.cluster_file().is_some()),
+            (QUEUES_KEY, _) if (text == FILES) == self.uses_queue_files => {}
+            (QUEUES_KEY, _) => self.use_queue_files(text == FILES && self.files.queues.is_some()),
             (_, Some(Field::Workload)) if text == FILES && self.files.trace.is_some() => {
                 self.uses_trace = true;
             }
@@ -170,6 +191,7 @@ impl Planner {
             self.question = match change {
                 Change::MoreNodes(_) => self.question.clone(),
                 Change::FailureRate(rate) if rate > 0.0 => "failure-rate=0".to_owned(),
+                Change::Reclaim(on) => format!("reclaim={}", if on { "off" } else { "on" }),
                 _ => FIRST_QUESTION.to_owned(),
             };
         }
@@ -193,7 +215,10 @@ impl Planner {
             Change::Checkpoint(_) | Change::FailureRate(_) | Change::Spares(_) => {
                 plan.reliability = changed.conditions.reliability;
             }
-            Change::Reclaim(_) | Change::Quota(..) | Change::Borrow(..) => return,
+            Change::Reclaim(_) | Change::Quota(..) | Change::Borrow(..) => {
+                let queues = &changed.conditions.queues;
+                (plan.teams, plan.reclaim) = (queues.teams.clone(), queues.reclaim);
+            }
         }
         self.restart();
     }
@@ -208,7 +233,9 @@ impl Planner {
         let fits = changed.nodes() <= switchyard_actions::cluster_plan::MOST_NODES
             && (!is_policy
                 || switchyard_scheduler::Policy::all_names().any(|name| *name == *changed.policy.name));
-        (fits && !answer.is_about_teams() && answer.labels[0] != answer.labels[1]).then_some(change)
+        let edits_manifests =
+            matches!(change, Change::Quota(..) | Change::Borrow(..)) && self.uses_queue_files;
+        (fits && !edits_manifests && answer.labels[0] != answer.labels[1]).then_some(change)
     }
 
     fn cluster(&self) -> Result<Cluster, Refusal> {

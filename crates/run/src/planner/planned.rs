@@ -9,7 +9,8 @@ use switchyard_experiment::site_files::OF_CONF;
 use switchyard_experiment::what_if::{Cluster, Jobs, Study};
 use switchyard_fabric::Profiles;
 use switchyard_model::{FleetSpec, Reliability, Site};
-use switchyard_scheduler::{Conditions, Policy};
+use switchyard_queues::{Kind, Queues};
+use switchyard_scheduler::{Conditions, Policy, check_queues};
 use switchyard_sim::{Environment, Scenario, WorkloadSource};
 use switchyard_workload::Workload;
 
@@ -37,8 +38,10 @@ pub(super) fn base_policy(plan: &ClusterPlan, given: &Given) -> Result<Policy, R
     let name = match (&plan.policy, of_conf) {
         (Some(name), _) => name,
         (None, Some(policy)) => return Ok(policy),
-        (None, None) if live.is_some_and(|live| live.policy.discipline.binds_pods()) => "kubernetes",
-        (None, None) => DEFAULT_POLICY,
+        (None, None) => match live.map(|live| &live.policy.discipline).filter(|its| its.binds_pods()) {
+            Some(discipline) => discipline.queue_kind().map_or("kubernetes", Kind::policy_name),
+            None => DEFAULT_POLICY,
+        },
     };
     Policy::named(name).map_err(at(Field::Policy))
 }
@@ -74,7 +77,45 @@ fn fleet(plan: &ClusterPlan, given: &Given) -> Result<(FleetSpec, bool), Refusal
     })
 }
 
+/// The nodes of the plan, even if the rest of it is impossible.
+pub(super) fn sized_fleet(plan: &ClusterPlan, given: &Given) -> Option<FleetSpec> {
+    Some(without_queues(plan, given).ok()?.fleet)
+}
+
+fn queues(plan: &ClusterPlan, given: &Given) -> Queues {
+    let mut queues = given.queues.as_ref().map(|files| Queues::clone(&files.queues)).unwrap_or_default();
+    if given.queues.is_none() {
+        queues.teams.clone_from(&plan.teams);
+    }
+    if queues != Queues::default() {
+        queues.reclaim = plan.reclaim;
+    }
+    queues
+}
+
 pub(super) fn cluster(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal> {
+    let (mut cluster, queues) = (without_queues(plan, given)?, queues(plan, given));
+    if queues == Queues::default() {
+        return Ok(cluster);
+    }
+    let kind = cluster.policy.discipline.queue_kind().or_else(|| queues.scheduler()).unwrap_or(Kind::Kueue);
+    let fleet = cluster.build().map_err(at(Field::Nodes))?;
+    let scheduler = check_queues(kind, &queues, &fleet).map_err(at(Field::Teams))?;
+    match given.accounts.iter().find(|account| !scheduler.has_queue(account)).map(|account| &**account) {
+        Some("") => {
+            Err((Field::Teams, "some jobs in the trace have no account, so they have no queue".to_owned()))
+        }
+        Some(account) => {
+            Err((Field::Teams, format!("the trace's account \"{account}\" needs a queue of that name")))
+        }
+        None => {
+            cluster.conditions.queues = Arc::new(queues);
+            Ok(cluster)
+        }
+    }
+}
+
+fn without_queues(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal> {
     let (fleet, is_sized) = fleet(plan, given)?;
     let site = match &given.site {
         Some(files) => {
@@ -153,6 +194,7 @@ impl RunSource {
         if let Some(reliability) = in_effect(&plan.reliability) {
             scenario = scenario.with_reliability(reliability.clone());
         }
+        scenario = scenario.with_queues(Queues::clone(&cluster.conditions.queues));
         scenario.fleet = Some(cluster.fleet);
         let mut source = RunSource::new(scenario, jobs);
         // The cluster menu offers the scheduler of a slurm.conf even if the run begins with another.
@@ -194,12 +236,13 @@ impl RunSource {
         })
     }
 
-    /// The hardware and failures that a replay of this run needs.
+    /// The hardware, failures and queues that a replay of this run needs.
     pub(crate) fn conditions(&self) -> Conditions {
         let mut conditions = Conditions::default();
         conditions.hardware = self.scenario.hardware().cloned();
         conditions.profiles = self.scenario.profiles().cloned().unwrap_or_default();
         conditions.reliability = self.scenario.reliability().cloned().unwrap_or_default();
+        conditions.queues = self.scenario.queues().cloned().unwrap_or_default();
         conditions.seed = self.scenario.seed;
         conditions
     }

@@ -1,12 +1,10 @@
 //! The fields of the New cluster form: their labels, choices and problems.
 
-use switchyard_actions::cluster_plan::{DEFAULT_NODES, DEFAULT_POLICY, Field, MOST_NODES};
-use switchyard_actions::policy::policy_title;
+use switchyard_actions::cluster_plan::{DEFAULT_NODES, Field, MOST_NODES};
 use switchyard_experiment::what_if::words::{amount, count, rounded};
 use switchyard_experiment::what_if::{Cluster, Mix, MixKind, Pool};
 use switchyard_fabric::Hardware;
 use switchyard_model::{Reliability, Repair, SimDuration};
-use switchyard_scheduler::Policy;
 
 use super::planned::base_policy;
 use super::view::sentence;
@@ -17,10 +15,12 @@ const NODE_STOPS: [u32; 24] = [
     1, 2, 3, 4, 6, 8, 12, 16, 18, 24, 32, 36, 40, 48, 64, 72, 96, 128, 192, 256, 384, 512, 1_024, MOST_NODES,
 ];
 
-struct Form<'a> {
-    planner: &'a Planner,
-    given: &'a Given,
-    refusal: Option<&'a Refusal>,
+pub(super) struct Form<'a> {
+    pub(super) planner: &'a Planner,
+    pub(super) given: &'a Given,
+    pub(super) cluster: Option<&'a Cluster>,
+    pub(super) refusal: Option<&'a Refusal>,
+    pub(super) gpus: u32,
     nodes: u32,
     pool: Option<Pool>,
 }
@@ -35,7 +35,17 @@ pub(super) fn all(
         || given.fleet().map_or(DEFAULT_NODES, |fleet| fleet.classes.iter().map(|class| class.count).sum());
     let nodes = cluster.as_ref().map_or_else(|_| planner.plan.nodes.unwrap_or_else(listed), Cluster::nodes);
     let pool = cluster.as_ref().ok().and_then(|cluster| cluster.pool().ok());
-    let form = Form { planner, given, refusal: cluster.as_ref().err(), nodes, pool };
+    let fleet = super::planned::sized_fleet(&planner.plan, given);
+    let gpus = fleet.iter().flat_map(|fleet| &fleet.classes).map(|class| class.count * class.node.gpus).sum();
+    let form = Form {
+        planner,
+        given,
+        gpus,
+        cluster: cluster.as_ref().ok(),
+        refusal: cluster.as_ref().err(),
+        nodes,
+        pool,
+    };
     let more = [form.training_rows(), form.reliability_rows(), form.weight_rows()].concat();
     (vec![form.hardware_rows(), form.scheduler_rows(), form.workload_rows(), form.failure_rows()], more)
 }
@@ -52,12 +62,15 @@ pub(super) fn hardware_note(hardware: &Hardware) -> String {
     format!("{gpus} per node, {racks} per rack")
 }
 
-pub(super) fn is_kubernetes(name: &str) -> bool {
-    Policy::named(name).is_ok_and(|policy| policy.discipline.binds_pods())
-}
-
 impl Form<'_> {
-    fn row(&self, field: Field, label: &'static str, about: &'static str, input: Input, text: String) -> Row {
+    pub(super) fn row(
+        &self,
+        field: Field,
+        label: &'static str,
+        about: &'static str,
+        input: Input,
+        text: String,
+    ) -> Row {
         let invalid = self.planner.invalid.get(&field);
         let is_typed = matches!(input, Input::Slider { .. } | Input::Text(_));
         // The failure rate and the interval have a menu as well as a text field, and only the text can be wrong.
@@ -124,46 +137,6 @@ impl Form<'_> {
             self.nodes.to_string(),
         ));
         rows
-    }
-
-    fn scheduler_rows(&self) -> Vec<Row> {
-        let plan = &self.planner.plan;
-        let of_conf = self.given.site.as_ref().is_some_and(|site| site.read.policy.is_some());
-        let current = match base_policy(plan, self.given) {
-            Ok(policy) if plan.policy.is_some() || !of_conf => policy.name.to_string(),
-            _ => String::new(),
-        };
-        let on_kubernetes = is_kubernetes(&current);
-        let systems = vec![
-            Choice::new(
-                if !on_kubernetes {
-                    &current
-                } else if of_conf {
-                    ""
-                } else {
-                    DEFAULT_POLICY
-                },
-                "Slurm",
-                "",
-            ),
-            Choice::new(if on_kubernetes { &current } else { "kubernetes" }, "Kubernetes", ""),
-        ];
-        let named = Policy::all_names().filter(|name| is_kubernetes(name) == on_kubernetes);
-        let own = (of_conf && !on_kubernetes).then(|| Choice::new("", "As in slurm.conf", ""));
-        let mut policies: Vec<_> =
-            own.into_iter().chain(named.map(|name| Choice::new(name, policy_title(name), ""))).collect();
-        if policies.iter().all(|choice| choice.value != current) {
-            policies.push(Choice::new(&current, &current, ""));
-        }
-        let about =
-            "Slurm starts a job when all its nodes are free. Kubernetes places its pods one at a time.";
-        let scheduler =
-            self.row(Field::Policy, "Scheduler", about, Input::Segments(systems), current.clone());
-        let about = "How the queue is ordered, and which jobs may start early";
-        vec![
-            Row { problem: None, ..scheduler },
-            self.row(Field::Policy, "Policy", about, Input::Menu(policies), current),
-        ]
     }
 
     fn workload_rows(&self) -> Vec<Row> {

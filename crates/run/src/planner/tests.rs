@@ -143,3 +143,61 @@ fn adopting_more_nodes_keeps_the_demand() {
     planner.adopt();
     assert_eq!((planner.plan.nodes, planner.plan.mix.load, planner.is_working()), (Some(40), 80, true));
 }
+
+fn team_table(planner: &Planner) -> TeamTable {
+    let mut rows = planner.view().groups.into_iter().flatten();
+    rows.find_map(|row| if let Input::Teams(table) = row.input { Some(table) } else { None }).unwrap()
+}
+
+#[test]
+fn teams_are_added_edited_and_given_the_jobs_of_the_mix() {
+    let mut planner = form(&[], &[("policy", "kueue")]);
+    for _ in 0..2 {
+        planner.set("teams", &team_table(&planner).add.unwrap().1).unwrap();
+    }
+    assert_eq!(planner.plan.get(Field::Teams), "climate=85,genomics=85,language=85");
+
+    planner.set("teams", &team_table(&planner).edited(1, 1, "")).unwrap();
+    assert!(problems(&planner)[0].starts_with("Teams: Team 2 needs a name, and whole numbers"));
+    assert_eq!(team_table(&planner).rows[1], ["genomics", "", ""]);
+    planner.set("teams", &team_table(&planner).edited(1, 1, "64")).unwrap();
+    planner.set("teams", &team_table(&planner).edited(1, 2, "8")).unwrap();
+    planner.set("teams", &team_table(&planner).without(2)).unwrap();
+    planner.set("reclaim", "on").unwrap();
+    assert_eq!(team_table(&planner).summary, "149 of 256 GPUs assigned");
+    assert!(planner.command().unwrap().contains(" --team climate=85 --team genomics=64+8 --reclaim on "));
+
+    let source = planner.source().unwrap();
+    let (world, plain) = (at(&source, SimTime::from_secs(120)), RunSource::first().world().unwrap());
+    assert!(world.counts().running > 0 && world.violations().is_empty());
+    let of_climate = world.jobs().iter().filter(|job| &*job.spec.account == "climate");
+    assert_eq!(of_climate.count() * 2, world.jobs().len());
+    assert!(world.jobs().iter().map(|job| job.spec.shape).eq(plain.jobs().iter().map(|job| job.spec.shape)));
+    assert_eq!(Scenario::from_json(&source.scenario.to_json()).unwrap().queues(), Some(world.queues()));
+}
+
+#[test]
+fn a_trace_s_accounts_become_teams_and_each_needs_a_queue() {
+    let trace = "job_id,submit,runtime,limit,gpus,account\n1,0,60,120,8,red\n2,5,60,120,8,blue\n";
+    let mut planner = form(&[("jobs.csv", trace)], &[("policy", "kai")]);
+    planner.set("teams", &team_table(&planner).add.unwrap().1).unwrap();
+    assert_eq!(team_table(&planner).rows.iter().map(|row| &*row[0]).collect::<Vec<_>>(), ["blue", "red"]);
+    planner.set("teams", &team_table(&planner).without(1)).unwrap();
+    assert_eq!(problems(&planner), ["Teams: The trace's account \"red\" needs a queue of that name."]);
+}
+
+#[test]
+fn dropped_manifests_choose_the_scheduler_and_the_queues() {
+    let queue = |name: &str, spec: &str| {
+        format!("apiVersion: scheduling.run.ai/v2\nkind: Queue\nmetadata:\n  name: {name}\nspec:\n  {spec}\n")
+    };
+    let manifests = [queue("all", "priority: 100"), queue("red", "parentQueue: all")].join("---\n");
+    let planner = form(&[("queues.yaml", &manifests)], &[]);
+    let world = planner.source().unwrap().world().unwrap();
+    assert_eq!(&*world.policy().name, "kai");
+    assert!(world.jobs().iter().all(|job| &*job.spec.account == "red"));
+    assert!(planner.command().unwrap().contains(" --queues queues.yaml "));
+
+    let orphan = form(&[("queues.yaml", &queue("red", "parentQueue: all"))], &[]);
+    assert!(problems(&orphan)[0].starts_with("Queues: Queue \"red\", spec.parentQueue: "));
+}

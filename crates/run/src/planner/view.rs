@@ -3,7 +3,7 @@
 use switchyard_experiment::text::capital;
 
 use super::preview::Preview;
-use super::{Answer, Planner, questions, rows};
+use super::{Answer, Planner, TeamTable, questions, rows};
 use crate::slurm_conf::about;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -47,6 +47,7 @@ pub enum Input {
     },
     /// A text field, and the words after it.
     Text(&'static str),
+    Teams(TeamTable),
     /// Nothing to enter; the row's text says why.
     Fixed,
 }
