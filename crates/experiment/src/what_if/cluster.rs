@@ -32,7 +32,7 @@ impl Cluster {
 
     /// The nodes that generated jobs are made for.
     pub fn pool(&self) -> Result<Pool, String> {
-        let queues = quotas::team_names(&self.conditions.queues).into_iter().map(Into::into).collect();
+        let queues = team_names(&self.conditions.queues).into_iter().map(Into::into).collect();
         Ok(Pool { queues, ..Pool::of(&self.build()?, &self.site) })
     }
 
