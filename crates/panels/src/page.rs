@@ -133,6 +133,7 @@ impl PageUi {
             many_buttons: view.lab.as_ref().is_some_and(has_many_buttons),
             worksheet: worksheet.map(|_| self.worksheet.1),
             diagram: view.diagram.is_some(),
+            wide_diagram: matches!(view.diagram, Some(DiagramView::Queues(_))),
             details: view.tab.is_some(),
             details_width: self.details_width,
         };

@@ -61,6 +61,8 @@ pub(crate) struct Contents {
     pub worksheet: Option<f32>,
     /// Whether the lab's step has a diagram.
     pub diagram: bool,
+    /// Whether that diagram has a right column of its own.
+    pub wide_diagram: bool,
     pub details: bool,
     pub details_width: f32,
 }
@@ -136,7 +138,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         form == Form::Desktop || form == Form::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
     if contents.details || contents.worksheet.is_some() {
         place_panels(&mut layout, contents, is_beside);
-    } else if contents.diagram && form == Form::Desktop {
+    } else if contents.diagram && !contents.wide_diagram && form == Form::Desktop {
         // As wide as a worksheet, so that the diagram doesn't move from step to step.
         layout.metrics = Some(take_right(&mut layout.free, WORKSHEET_WIDTH));
     } else if contents.controls != Controls::None && !contents.diagram {
@@ -212,6 +214,7 @@ mod tests {
                 many_buttons: false,
                 worksheet: None,
                 diagram: false,
+                wide_diagram: false,
                 details: false,
                 details_width: DETAILS_WIDTH,
             }
@@ -245,11 +248,11 @@ mod tests {
     proptest! {
         #[test]
         fn no_panel_covers_the_scene_or_another(
-            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, many_buttons: bool, details: bool, diagram: bool,
+            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, many_buttons: bool, details: bool, diagram: bool, wide_diagram: bool,
             worksheet in proptest::option::of(20.0f32..900.0), details_width in 0.0f32..5_000.0,
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
-            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, details, details_width };
+            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

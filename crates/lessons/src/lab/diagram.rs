@@ -15,6 +15,8 @@ pub enum Diagram {
     Gpus(Vec<Fragmentation>),
     /// The few entries of the replicas' logs around the latest job.
     Log,
+    /// The queues of Kueue, Volcano or KAI, with the scheduler's reasoning.
+    Queues,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]

@@ -10,11 +10,15 @@ use switchyard_actions::accounts::Accounts;
 use switchyard_lessons::lab::Diagram;
 use switchyard_sim::{JobRecord, JobState, World};
 
+use crate::queues::QueuesView;
+
 #[derive(Clone, Debug)]
 pub enum DiagramView {
     Gap(gap::GapView),
     Gpus(gpus::GpusView),
     Log(log::LogView),
+    /// `None` while no leader is running Kueue, Volcano or KAI.
+    Queues(Option<QueuesView>),
 }
 
 impl DiagramView {
@@ -23,6 +27,7 @@ impl DiagramView {
             Diagram::Gap(gap) => Self::Gap(gap::GapView::of(gap, world, accounts)),
             Diagram::Gpus(definitions) => Self::Gpus(gpus::GpusView::of(definitions, world, accounts)),
             Diagram::Log => Self::Log(log::LogView::of(world)),
+            Diagram::Queues => Self::Queues(QueuesView::of(world, accounts)),
         }
     }
 }

@@ -4,12 +4,13 @@ mod gap;
 mod gpus;
 mod log;
 
-use egui::{Align2, Color32, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
+use egui::{Align2, Color32, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, UiBuilder, pos2, vec2};
 use switchyard_view::diagram::DiagramView;
 
 use crate::access::Accessible;
 use crate::control::SMALLEST_TEXT;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
 pub(crate) fn diagram_ui(ui: &mut Ui, view: &DiagramView, out: &mut Outbox) {
@@ -22,11 +23,23 @@ pub(crate) fn diagram_ui(ui: &mut Ui, view: &DiagramView, out: &mut Outbox) {
         DiagramView::Gap(view) => view.description(),
         DiagramView::Gpus(view) => view.description(),
         DiagramView::Log(view) => view.description(),
+        DiagramView::Queues(_) => "Queues and quotas".to_owned(),
     });
     match view {
         DiagramView::Gap(view) => gap::gap_ui(ui, rect, view, out),
         DiagramView::Gpus(view) => gpus::gpus_ui(ui, rect, view),
         DiagramView::Log(view) => log::log_ui(ui, rect, view),
+        DiagramView::Queues(Some(view)) => {
+            crate::queues::show(
+                &mut ui.new_child(UiBuilder::new().max_rect(rect.shrink2(vec2(0.0, 6.0)))),
+                view,
+                None,
+            );
+        }
+        DiagramView::Queues(None) => {
+            let text = "No queues are being scheduled.";
+            label(ui.painter(), rect, Align2::CENTER_CENTER, &[text], 16.0, UiColours::of(ui).muted);
+        }
     }
 }
 
