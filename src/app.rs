@@ -68,6 +68,7 @@ pub(crate) fn run() {
     app.add_plugins((input::plugin, panels::plugin, web::plugin, redraw::plugin));
     app.add_plugins((baseline::plugin, compare::plugin, crate::now::plugin, labs::plugin, captions::plugin));
     app.add_plugins((export::plugin, access::plugin, link::plugin, host::plugin, crate::planner::plugin));
+    app.add_plugins((crate::present::plugin, crate::classroom::plugin));
     app.run();
 }
 

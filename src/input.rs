@@ -118,12 +118,14 @@ fn read_keys(
 
 /// Whether a dialog, a menu, an open node or the pen is there for Escape to put away.
 fn has_overlay(ctx: &egui::Context, page: &PageState) -> bool {
+    has_dialog(ctx, page) || page.open_node.is_some() || page.pen.is_some()
+}
+
+pub(crate) fn has_dialog(ctx: &egui::Context, page: &PageState) -> bool {
     page.help
         || page.policies
         || page.new_cluster
-        || page.open_node.is_some()
         || page.menu.is_some()
-        || page.pen.is_some()
         || egui::Popup::is_any_open(ctx)
         || ctx.memory(|memory| memory.top_modal_layer().is_some())
 }

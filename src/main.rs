@@ -17,6 +17,7 @@ mod browser {
     pub(crate) mod baseline;
     pub(crate) mod camera;
     pub(crate) mod captions;
+    pub(crate) mod classroom;
     pub(crate) mod compare;
     pub(crate) mod driver;
     pub(crate) mod export;
@@ -27,6 +28,7 @@ mod browser {
     pub(crate) mod now;
     pub(crate) mod panels;
     pub(crate) mod planner;
+    pub(crate) mod present;
     pub(crate) mod redraw;
     pub(crate) mod render;
     pub(crate) mod scene;

@@ -9,6 +9,7 @@ use switchyard_view::layout::home::FOV_DEG;
 use super::orbit::{Orbit, free_rect};
 use super::{FreeRect, InputCapture, LookAt};
 use crate::app::AppSystems;
+use crate::panels::Page;
 use crate::scene::Selected;
 
 /// Degrees per pixel of a drag.
@@ -124,7 +125,7 @@ fn touch(
 fn keys(
     mut orbit: ResMut<Orbit>,
     captured: Res<InputCapture>,
-    selected: Res<Selected>,
+    (selected, page): (Res<Selected>, Res<Page>),
     time: Res<Time<Real>>,
     keys: Res<ButtonInput<KeyCode>>,
     mut requests: MessageWriter<LookAt>,
@@ -147,7 +148,8 @@ fn keys(
     let seconds = time.delta_secs().min(0.1);
     let yaw = axis(&[KeyCode::ArrowLeft], &[KeyCode::ArrowRight]);
     let pitch = axis(&[KeyCode::ArrowDown], &[KeyCode::ArrowUp]);
-    if yaw.abs() + pitch.abs() > 0.0 {
+    // In Present, the arrow keys turn the slides.
+    if yaw.abs() + pitch.abs() > 0.0 && !page.0.projector {
         orbit.turn(yaw * TURN_PER_S * seconds, pitch * TURN_PER_S * seconds * 0.7);
     }
     let zoom = axis(&[KeyCode::Equal, KeyCode::NumpadAdd], &[KeyCode::Minus, KeyCode::NumpadSubtract]);

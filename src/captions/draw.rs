@@ -6,12 +6,13 @@ use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{
     Annotations, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_callouts,
-    paint_labels,
+    paint_labels, paint_roles,
 };
 use switchyard_view::captions::{Anchor, Note, Shot, anchor_bounds};
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::labels::{Label, labels, overview_labels};
 use switchyard_view::layout::pick::Bounds;
+use switchyard_view::scene_state::Role;
 
 use super::Captions;
 use super::explain::Explanation;
@@ -24,6 +25,8 @@ use crate::web::StateExtras;
 
 /// A lower scene has too little floor for most labels, in logical pixels.
 const ROOMY: f32 = 260.0;
+/// The width of the scene that each replica needs for its large label in Present.
+const ROLE_WIDTH: f32 = 170.0;
 
 #[derive(Resource, Default)]
 pub(crate) struct Drawn {
@@ -112,11 +115,25 @@ fn draw(
         .filter_map(|replica| seen(Anchor::Thing(Thing::Replica(replica.id))))
         .collect();
     let space = LabelSpace { free, notes: &notes, replicas: &replicas, palette: scene.0.palette };
-    drawn.labels = paint_labels(&painter, space, &labels, UiColours::of_context(ctx));
+    drawn.labels = if page.0.projector && is_election && free.width() >= ROLE_WIDTH * replicas.len() as f32 {
+        paint_roles(&painter.with_clip_rect(free), &roles(&scene, &sight))
+    } else {
+        paint_labels(&painter, space, &labels, UiColours::of_context(ctx))
+    };
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag);
     }
     Ok(())
+}
+
+/// Each replica's role, and the place of its usual label.
+fn roles(scene: &CurrentScene, sight: &Sight) -> Vec<(egui::Pos2, char, Role)> {
+    let role = |label: &Label| {
+        let replica =
+            scene.0.replicas.iter().find(|replica| label.thing == Some(Thing::Replica(replica.id)))?;
+        Some((sight.on_page(label.at)?, replica.id.letter(), replica.role))
+    };
+    overview_labels(&scene.0, true).iter().filter_map(role).collect()
 }
 
 /// The rectangle around a box, as the camera sees it.

@@ -21,6 +21,7 @@ use crate::baseline::Baseline;
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::labs::Labs;
 use crate::panels::{Page, Shown};
+use crate::present::Presenter;
 use crate::redraw::RedrawState;
 use crate::scene::{CurrentScene, Ringed, Selected};
 
@@ -136,7 +137,7 @@ fn notice_interruptions(
 
 fn narrate(
     (simulation, scene, baseline, labs): (Res<Simulation>, Res<CurrentScene>, Res<Baseline>, Res<Labs>),
-    (page, shown, explanation): (Res<Page>, Res<Shown>, Res<Explanation>),
+    (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
     (time, window): (Res<Time<Real>>, Single<&Window>),
     mut last: Local<f64>,
     mut captions: ResMut<Captions>,
@@ -178,6 +179,7 @@ fn narrate(
     let mut wanted = (captions.notice.as_ref())
         .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
         .or_else(|| explanation.caption(&scene.0))
+        .or_else(|| presenter.caption(world.now()))
         .or_else(|| labs.view().map(|lab| lab_step(lab, playing)))
         .or_else(|| {
             let selection = inspector.map(|view| Caption::of_selection(view, page.0.open_node));

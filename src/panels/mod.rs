@@ -29,6 +29,7 @@ use crate::camera::{FreeRect, InputCapture, Orbit, Sight};
 use crate::captions::{Captions, Drawn};
 use crate::driver::{IntentMessage, Simulation};
 use crate::labs::Labs;
+use crate::present::Presenter;
 use crate::scene::{CurrentScene, Selected};
 use crate::theme::Look;
 use crate::web::guest::{CurrentSurroundings, enlarge};
@@ -196,6 +197,7 @@ fn draw(
     (mut captions, mut drawn_caption): (ResMut<Captions>, ResMut<Drawn>),
     mut intents: ResMut<PanelIntents>,
     mut free_rect: ResMut<FreeRect>,
+    presenter: Res<Presenter>,
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     if !set.follow(ctx, look.0, around.0) {
@@ -208,7 +210,12 @@ fn draw(
     }
     let Some(view) = &shown.page else { return Ok(()) };
     let stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
-    let drawn = page_ui.ui(ctx, view, captions.shown(), stage, &mut intents.0);
+    // Labs and Details need the usual panels, which Present only enlarges.
+    let drawn = if page.0.projector && view.lab.is_none() && view.tab.is_none() {
+        page_ui.present_ui(ctx, view, captions.shown(), &presenter.view(), &mut intents.0)
+    } else {
+        page_ui.ui(ctx, view, captions.shown(), stage, &mut intents.0)
+    };
     let free = drawn.free;
     (captions.is_hovered, drawn_caption.band) = (drawn.is_caption_hovered, drawn.caption);
     drawn_caption.breadcrumb = drawn.breadcrumb;

@@ -45,6 +45,11 @@ extern "C" {
     pub(crate) fn post(message: JsValue);
 }
 
+/// Starts a service that the shell talks to, and returns the worker's id.
+pub(crate) fn start_without_run(service: &str) -> u32 {
+    start(wasm_bindgen::module(), service, "", Vec::new())
+}
+
 /// The page's end of a worker. Dropping it stops the work and frees its memory.
 pub(crate) struct Worker<S> {
     id: u32,

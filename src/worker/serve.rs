@@ -1,6 +1,7 @@
 //! The worker's end: what `web/shell/worker.mjs` calls.
 
 use js_sys::Uint8Array;
+use switchyard_classroom::Gradebook;
 use switchyard_run::baseline::Replayer;
 use switchyard_run::compare::Runner;
 use switchyard_run::import::Reader;
@@ -9,6 +10,7 @@ use switchyard_view::now::Forecaster;
 use wasm_bindgen::prelude::*;
 
 use super::{Service, json, parse};
+use crate::classroom::service as classroom;
 use crate::planner::WhatIf;
 
 type Handler = dyn FnMut(&str, Vec<Uint8Array>) -> String;
@@ -22,6 +24,12 @@ impl WorkerService {
     /// Starts the service of this name for a run.
     #[wasm_bindgen(constructor)]
     pub fn new(name: &str, source: &str, files: Vec<Uint8Array>) -> Result<WorkerService, String> {
+        if name == classroom::NAME {
+            let mut book = Gradebook::default();
+            return Ok(WorkerService(Box::new(move |request, files| {
+                classroom::reply(&mut book, request, &files)
+            })));
+        }
         let mut source: RunSource = parse(source)?;
         fill(&mut source, files);
         if source.is_snapshot() {

@@ -1,4 +1,4 @@
-// The page as a screen reader gets it, from the browser's accessibility tree; and in projector mode.
+// The page as a screen reader gets it, from the browser's accessibility tree.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -167,19 +167,5 @@ test('on a phone the terminal is a real text field, and what is typed stays text
   await visited.untilText(/<img>x/, 'Terminal panel');
   assert.equal(await page.locator('#controls img').count(), 0);
   assert.equal(await page.getByRole('textbox').inputValue(), '');
-  assertNoErrors(visited);
-});
-
-test('projector mode enlarges the page, and clicks still land', async (t) => {
-  const visited = await visitReady(t);
-  await visited.page.setViewportSize({ width: 1920, height: 1080 });
-  await visited.press('Pause');
-  for (const height of [67, 40]) {
-    await visited.press('Menu');
-    await visited.press('Present');
-    await visited.locate('Play');
-    const box = await visited.page.getByRole('button', { name: 'Play', exact: true }).boundingBox();
-    assert.equal(Math.round(box?.height ?? 0), height);
-  }
   assertNoErrors(visited);
 });

@@ -1,5 +1,6 @@
 // Files from the visitor: dropped on the page or picked. The app gets a name and the bytes; what they mean is its business.
 
+import { collect as collectHandIns, hasHandIn, MOST_HAND_INS } from './classroom/collect.mjs';
 import { element, find } from './elements.mjs';
 import { whenReady } from './loading.mjs';
 import { notify } from './notice.mjs';
@@ -94,7 +95,7 @@ function byName(one, other) {
  * @param {Named[]} files
  */
 async function collect(entry, files) {
-  if (files.length > MOST_FILES) return;
+  if (files.length > MOST_HAND_INS) return;
   const name = entry.fullPath.slice(1);
   try {
     if (entry.isFile) {
@@ -126,6 +127,7 @@ function open(list) {
 async function deliver(files) {
   const bytes = files.reduce((sum, { file }) => sum + (file.size > MOST_BYTES ? 0 : file.size), 0);
   if (files.length === 0) return notify('That folder is empty.');
+  if (await hasHandIn(files)) return collectHandIns(files);
   if (files.length > MOST_FILES || bytes > 2 * MOST_BYTES) return notify(`You can open up to ${MOST_FILES} files and 512 MB at a time. Select fewer files.`);
   const huge = files.find(({ file }) => file.size > MOST_BYTES);
   if (huge) {

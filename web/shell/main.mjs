@@ -1,6 +1,9 @@
 // The page's own script: everything around the canvas. It runs before the app is fetched and offers the app,
 // the loader and the tests one object, `window.switchyardShell`.
 
+import * as classroom from './classroom/main.mjs';
+import { resumeRecording } from './classroom/recorder.mjs';
+import { watchAssignments } from './classroom/student.mjs';
 import { showControls, watchControls } from './controls.mjs';
 import { correctDevicePixelSize, reportDensityChanges } from './density.mjs';
 import { find } from './elements.mjs';
@@ -26,7 +29,7 @@ function mayStart() {
   return !('failed' in document.documentElement.dataset);
 }
 
-window.switchyardShell = { fail, guest, link, loading, mayStart, messages, pickFile, pickFolder, progress, save, showControls, stored, workers };
+window.switchyardShell = { classroom, fail, guest, link, loading, mayStart, messages, pickFile, pickFolder, progress, save, showControls, stored, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {
@@ -44,5 +47,7 @@ guest.setUpEmbedding(canvas);
 watchControls();
 watchFiles();
 link.watchAddress();
+watchAssignments();
+resumeRecording();
 messages.watchMessages();
 loading.whenReady.then(takeKeys).then(takeUpRun);

@@ -7,7 +7,7 @@ import * as stored from './stored.mjs';
 /** In a frame a worker is only so many requests ahead of the app, so that it stops with it out of view. */
 const MOST_AHEAD = options.framed ? 3 : Infinity;
 
-/** @type {Map<number, { worker: Promise<Worker | undefined>, replies: string[], chunks: Uint8Array[], shares: number[], open: object[] }>} */
+/** @type {Map<number, { worker: Promise<Worker | undefined>, replies: string[], chunks: Uint8Array[], shares: number[], open: object[], wake?: () => void }>} */
 const running = new Map();
 let lastId = 0;
 
@@ -40,7 +40,13 @@ function attached(files) {
 export function start(module, service, text, files) {
   /** @type {string[]} */
   const replies = [];
-  const fail = () => replies.push(JSON.stringify({ Err: 'the browser couldn’t start a web worker' }));
+  const id = ++lastId;
+  /** @param {string} text */
+  const answer = (text) => {
+    replies.push(text);
+    running.get(id)?.wake?.();
+  };
+  const fail = () => answer(JSON.stringify({ Err: 'the browser couldn’t start a web worker' }));
   /** @type {Uint8Array[]} */
   const chunks = [];
   /** @type {number[]} */
@@ -49,7 +55,7 @@ export function start(module, service, text, files) {
   const worker = script().then((address) => {
     const worker = new Worker(address, { name: service });
     worker.onmessage = ({ data }) => {
-      if (typeof data === 'string') replies.push(data);
+      if (typeof data === 'string') answer(data);
       else if (typeof data === 'number') shares.push(data);
       else chunks.push(data);
     };
@@ -61,9 +67,8 @@ export function start(module, service, text, files) {
     worker.postMessage(first);
     return worker;
   }).catch(() => void fail());
-  lastId += 1;
-  running.set(lastId, { worker, replies, chunks, shares, open: [] });
-  return lastId;
+  running.set(id, { worker, replies, chunks, shares, open: [] });
+  return id;
 }
 
 /**
@@ -85,6 +90,16 @@ export function receive(id) {
   one.open.shift();
   if (next !== undefined) one.worker.then((worker) => worker?.postMessage(next));
   return one.replies.shift();
+}
+
+/**
+ * Waits for the next reply, for a caller that has no frames.
+ * @param {number} id
+ */
+export async function reply(id) {
+  const one = running.get(id);
+  if (one?.replies.length === 0) await new Promise((resolve) => { one.wake = () => resolve(undefined); });
+  return receive(id) ?? '';
 }
 
 /**

@@ -10,6 +10,7 @@ mod experiment;
 mod failure;
 mod fault_trace;
 mod fleet;
+mod hand_ins;
 mod help;
 mod incident;
 mod interrupt;

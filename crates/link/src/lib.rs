@@ -12,6 +12,7 @@ mod limits;
 mod opening;
 mod origin;
 mod packing;
+mod parts;
 #[cfg(test)]
 mod plan_tests;
 mod read;
@@ -40,6 +41,7 @@ pub use error::LinkError;
 pub use limits::{LAST_MOMENT, MOST_CHARS};
 pub use opening::Opening;
 pub use origin::{Base, Files, Machines, Origin};
+pub use parts::{pack, read_moves, unpack, write_moves};
 pub use share::report;
 pub use write::Writer;
 

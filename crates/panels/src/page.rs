@@ -233,7 +233,7 @@ impl PageUi {
     }
 
     /// What lies over all panels.
-    fn dialogs(&mut self, ctx: &Context, view: &PageView, out: &mut Outbox) {
+    pub(crate) fn dialogs(&mut self, ctx: &Context, view: &PageView, out: &mut Outbox) {
         let dialogs =
             Area::new(Id::new("dialogs")).order(Order::Background).fixed_pos(Pos2::ZERO).interactable(false);
         dialogs.show(ctx, |ui| {

@@ -31,6 +31,7 @@ pub mod metrics;
 pub mod now;
 pub mod page;
 pub mod page_scale;
+pub mod present;
 pub mod queues;
 pub mod raft;
 pub mod scene_builder;

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::hand_ins;
 use crate::legacy::{self, ComparisonArgs};
 use crate::lesson::{self, LessonArgs};
 use crate::open::{self, Opened};
@@ -11,7 +12,9 @@ use crate::open::{self, Opened};
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct LabArgs {
-    /// Lab file, or `-` for standard input
+    /// Lab file, `-` for standard input, or hand-ins (files or a folder)
+    ///
+    /// Hand-ins are replayed and listed in a table. Add `-o FILE` to save the results as CSV.
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
 
@@ -25,6 +28,16 @@ pub(crate) struct LabArgs {
 
 pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
     args.comparison.check_paths(&args.files)?;
+    if args.files.iter().any(|path| hand_ins::is_one(path)) {
+        if let Some(option) =
+            args.comparison.report_option().or(args.lesson.is_asked_for().then_some("--press or --measure"))
+        {
+            return Err(Failure::Question(format!(
+                "{option} can't be used with hand-ins; use -o FILE to save a CSV"
+            )));
+        }
+        return hand_ins::run(&args.files, args.comparison.output());
+    }
     let mut files = args.files.iter().map(|path| Opened::new(path)).collect::<Result<Vec<_>, _>>()?;
     let Some(place) = files.iter().position(|file| args.lesson.is_asked_for() || lesson::is_one(&file.head))
     else {

@@ -69,6 +69,10 @@ impl ComparisonArgs {
         }
     }
 
+    pub(crate) fn output(&self) -> Option<&Path> {
+        self.output.as_deref()
+    }
+
     pub(crate) fn report_option(&self) -> Option<&'static str> {
         (self.json || self.html.is_some()).then_some("--json or --html")
     }

@@ -16,6 +16,7 @@ mod retrace;
 mod session;
 #[cfg(test)]
 mod tests;
+mod transcript;
 mod tuning;
 mod view;
 
@@ -27,4 +28,5 @@ pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
 pub use player::Player;
 pub use retrace::{Move, Retrace};
 pub use session::{Effect, Session};
+pub use transcript::{Answer, Question, Transcript};
 pub use view::{Control, LabView};

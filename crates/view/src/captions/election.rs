@@ -19,7 +19,7 @@ const RESULT_SECS: f64 = 5.0;
 const ELECTION_TIMEOUTS: u64 = 10;
 
 /// The votes that a leader needs, and how many there are.
-fn majority(world: &World) -> (usize, usize) {
+pub(crate) fn majority(world: &World) -> (usize, usize) {
     let voters = world.voters().count();
     (voters / 2 + 1, voters)
 }
@@ -46,7 +46,7 @@ fn is_asking_for_votes(world: &World, id: ReplicaId) -> bool {
 }
 
 /// Frames the control plane, and labels both sides of a partition.
-fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
+pub(crate) fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
     let others = electable(world);
     let (apart, voters) = (minority(world, &others), majority(world).1);
     if let Some(last) = apart.last().filter(|_| apart.len() < majority(world).0) {

@@ -1,0 +1,193 @@
+//! Checks hand-ins by replaying them, and collects the results in a table.
+
+use switchyard_actions::words::counted;
+use switchyard_workload::text_cell;
+
+use crate::hand_in::{HandIn, outcomes};
+use crate::replays::{Replayed, Replays, verdict};
+
+/// The columns of the CSV, in the order of [`Row::cells`].
+pub const COLUMNS: [&str; 12] = [
+    "name",
+    "assignment",
+    "lab",
+    "status",
+    "progress",
+    "attempts",
+    "correct",
+    "questions",
+    "answers",
+    "problem",
+    "labs_id",
+    "file",
+];
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Status {
+    Verified,
+    /// The runs replay, but most hand-ins for this assignment have other lab files.
+    OtherLabs,
+    Altered,
+    #[default]
+    Unreadable,
+}
+
+impl Status {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Status::Verified => "verified",
+            Status::OtherLabs => "different labs",
+            Status::Altered => "altered",
+            Status::Unreadable => "unreadable",
+        }
+    }
+}
+
+/// One lab of one hand-in, or a whole hand-in that can't be counted.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Row {
+    pub file: String,
+    pub name: String,
+    pub assignment: String,
+    pub labs_id: String,
+    pub status: Status,
+    pub problem: String,
+    pub lab: String,
+    pub progress: &'static str,
+    /// The attempts, the correct first answers, and the graded questions.
+    pub counts: Option<[usize; 3]>,
+    pub answers: String,
+}
+
+impl Row {
+    pub fn cells(&self) -> [String; 12] {
+        let [attempts, correct, questions] =
+            self.counts.map(|counts| counts.map(|count| count.to_string())).unwrap_or_default();
+        let Row { name, assignment, lab, answers, problem, labs_id, file, .. } = self;
+        [
+            name,
+            assignment,
+            lab,
+            self.status.name(),
+            self.progress,
+            &attempts,
+            &correct,
+            &questions,
+            answers,
+            problem,
+            labs_id,
+            file,
+        ]
+        .map(|cell| cell.replace(char::is_control, " "))
+    }
+
+    fn with_lab(&self, lab: &Replayed) -> Row {
+        let (correct, questions) = lab.score();
+        let answers = lab.first_answers().into_iter().map(|question| match question.answer() {
+            Some(answer) => format!("{} ({})", answer.text, verdict(question)),
+            None => "(skipped)".to_owned(),
+        });
+        Row {
+            status: Status::Verified,
+            lab: lab.title.clone(),
+            progress: lab.progress(),
+            counts: Some([lab.attempts.len(), correct, questions]),
+            answers: answers.collect::<Vec<_>>().join("; "),
+            ..self.clone()
+        }
+    }
+}
+
+#[derive(Debug, Default)]
+pub struct Gradebook {
+    replays: Replays,
+    /// The rows of each file; never empty.
+    files: Vec<Vec<Row>>,
+}
+
+impl Gradebook {
+    /// Checks one file. A problem with it becomes a row, and doesn't affect the others.
+    pub fn add(&mut self, file: &str, bytes: Result<&[u8], String>) {
+        let mut row = Row { file: file.to_owned(), ..Row::default() };
+        let rows = bytes.and_then(HandIn::read).and_then(|(hand_in, is_intact)| {
+            (row.labs_id, row.status) = (hand_in.labs_id(), Status::Altered);
+            (row.name, row.assignment) = (hand_in.name, hand_in.title);
+            if !is_intact {
+                return Err("The file was changed after it was saved.".to_owned());
+            }
+            let mut rows = Vec::new();
+            for work in &hand_in.labs {
+                let lab = self.replays.replay(work).map_err(|problem| format!("The replay failed, because {problem}."))?;
+                if outcomes(&lab) != work.outcomes {
+                    return Err(format!(
+                        "Replaying \"{}\" gives other results than the file states. It was edited, or written by a version that simulates differently.",
+                        lab.title
+                    ));
+                }
+                rows.push(row.with_lab(&lab));
+            }
+            Ok(rows)
+        });
+        self.files.push(rows.unwrap_or_else(|problem| vec![Row { problem, ..row }]));
+    }
+
+    /// The rows of each file, in the order in which they were added.
+    fn compared(&self) -> Vec<Vec<Row>> {
+        let mut versions: Vec<(&Row, usize)> = Vec::new();
+        for row in self.files.iter().map(|rows| &rows[0]).filter(|row| row.status == Status::Verified) {
+            match versions
+                .iter_mut()
+                .find(|(other, _)| (&other.assignment, &other.labs_id) == (&row.assignment, &row.labs_id))
+            {
+                Some((_, count)) => *count += 1,
+                None => versions.push((row, 1)),
+            }
+        }
+        let mut files = self.files.clone();
+        for row in files.iter_mut().flatten().filter(|row| row.status == Status::Verified) {
+            let most = |is_own: bool| {
+                let versions = versions.iter().filter(|(other, _)| {
+                    other.assignment == row.assignment && (other.labs_id == row.labs_id) == is_own
+                });
+                versions.map(|(_, count)| *count).max()
+            };
+            if most(false) >= most(true) {
+                row.status = Status::OtherLabs;
+                "Its lab files differ from those in other hand-ins with this title."
+                    .clone_into(&mut row.problem);
+            }
+        }
+        files
+    }
+
+    /// Those with a problem come first, so that they aren't overlooked.
+    pub fn rows(&self) -> Vec<Row> {
+        let (verified, others): (Vec<Row>, Vec<Row>) =
+            self.compared().into_iter().flatten().partition(|row| row.status == Status::Verified);
+        [others, verified].concat()
+    }
+
+    pub fn summary(&self) -> String {
+        let verified = self.compared().iter().filter(|rows| rows[0].status == Status::Verified).count();
+        format!("Verified {verified} of {}.", counted(self.files.len() as u64, "hand-in"))
+    }
+
+    /// How many attempts were simulated. The others repeated one of those runs.
+    pub fn replays(&self) -> usize {
+        self.replays.count()
+    }
+
+    /// With a byte order mark, without which Excel garbles names that aren't ASCII.
+    pub fn csv(&self) -> String {
+        let mut csv = format!("\u{feff}{}\n", COLUMNS.join(","));
+        for row in self.rows() {
+            // Some spreadsheets drop leading spaces before they look for a formula.
+            csv += &row
+                .cells()
+                .map(|cell| format!("\"{}\"", text_cell(cell.trim()).replace('"', "\"\"")))
+                .join(",");
+            csv.push('\n');
+        }
+        csv
+    }
+}

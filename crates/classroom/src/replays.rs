@@ -1,0 +1,87 @@
+//! Replays attempts, each distinct run only once.
+
+use std::sync::Arc;
+
+use switchyard_lessons::lab::{Lab, Question, Transcript};
+use switchyard_link::read_moves;
+
+use crate::hand_in::Work;
+
+/// The labs that have been read, each with its replayed attempts.
+#[derive(Debug, Default)]
+pub(crate) struct Replays(Vec<(String, Arc<Lab>, Vec<Transcript>)>);
+
+/// One student's attempts at one lab.
+#[derive(Debug)]
+pub(crate) struct Replayed {
+    pub(crate) title: String,
+    pub(crate) attempts: Vec<Transcript>,
+}
+
+impl Replays {
+    pub(crate) fn replay(&mut self, work: &Work) -> Result<Replayed, String> {
+        let index = self.0.iter().position(|(file, ..)| *file == work.file).unwrap_or(self.0.len());
+        if index == self.0.len() {
+            let lab =
+                Lab::read(work.file.as_bytes()).map_err(|problem| format!("a lab is invalid: {problem}"))?;
+            self.0.push((work.file.clone(), Arc::new(lab), Vec::new()));
+        }
+        let (_, lab, known) = &mut self.0[index];
+        let mut attempts = Vec::new();
+        for (number, moves) in work.attempts.iter().enumerate() {
+            let failed =
+                |why: &str| format!("attempt {} at \"{}\" can't be replayed: {why}", number + 1, lab.title);
+            let moves = read_moves(moves).map_err(|_| failed("its moves are malformed or too many"))?;
+            attempts.push(if let Some(same) = known.iter().find_map(|other| other.for_same_run(&moves)) {
+                same
+            } else {
+                let transcript = Transcript::replay(Arc::clone(lab), &moves).map_err(|why| failed(&why))?;
+                known.push(transcript.clone());
+                transcript
+            });
+        }
+        Ok(Replayed { title: lab.title.clone(), attempts })
+    }
+
+    pub(crate) fn count(&self) -> usize {
+        self.0.iter().map(|(.., known)| known.len()).sum()
+    }
+}
+
+impl Replayed {
+    /// Each question as the student first met it. Later attempts don't count, because the lab has given the answer by then.
+    pub(crate) fn first_answers(&self) -> Vec<&Question> {
+        let mut first: Vec<&Question> = Vec::new();
+        for question in self.attempts.iter().flat_map(|attempt| &attempt.questions) {
+            if first.iter().all(|earlier| earlier.step != question.step) {
+                first.push(question);
+            }
+        }
+        first
+    }
+
+    /// The number of correct first answers, and of questions that have a correct answer.
+    pub(crate) fn score(&self) -> (usize, usize) {
+        let graded = self.first_answers().into_iter().filter(|question| question.is_graded());
+        graded.fold((0, 0), |(correct, all), question| {
+            (correct + usize::from(verdict(question) == "correct"), all + 1)
+        })
+    }
+
+    pub(crate) fn progress(&self) -> &'static str {
+        match self.attempts.iter().map(|attempt| attempt.is_finished).max() {
+            Some(true) => "finished",
+            Some(false) => "started",
+            None => "not started",
+        }
+    }
+}
+
+pub(crate) fn verdict(question: &Question) -> &'static str {
+    match question.answer() {
+        None => "skipped",
+        Some(_) if !question.is_graded() => "not graded",
+        Some(answer) if answer.is_correct() => "correct",
+        Some(_) => "incorrect",
+    }
+}

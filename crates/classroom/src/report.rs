@@ -1,0 +1,71 @@
+//! The readable part of a hand-in.
+
+use switchyard_actions::words::counted;
+use switchyard_lessons::lab::Transcript;
+
+use crate::DISCLAIMER;
+use crate::hand_in::HandIn;
+use crate::replays::{Replayed, verdict};
+
+const HEAD: &str = r#"<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<style>
+body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif; color: #1a2230; overflow-wrap: break-word }
+h2 { margin: 2.5rem 0 0 } h3 { margin-bottom: .3rem } p { margin: .3rem 0 } small { display: block; color: #565f6e }
+table { width: 100%; border-collapse: collapse } tr { break-inside: avoid }
+th, td { padding: .4rem .8rem .4rem 0; border-bottom: 1px solid #dad7ce; text-align: left; vertical-align: top }
+</style>
+"#;
+
+pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
+    let (name, title) = (escaped(&hand_in.name), escaped(&hand_in.title));
+    let mut page = format!(
+        "{HEAD}<title>{name}: {title}</title>\n<h1>{title}</h1>\n<p>Handed in by <b>{name}</b></p>\n"
+    );
+    for lab in labs {
+        let (correct, questions) = lab.score();
+        page += &format!("<h2>{}</h2>\n<p>This lab was {}", escaped(&lab.title), lab.progress());
+        if !lab.attempts.is_empty() {
+            page += &format!(", with {}", counted(lab.attempts.len() as u64, "attempt"));
+        }
+        if questions > 0 {
+            page += &format!(". Correct on the first try: <b>{correct} of {questions}</b>");
+        }
+        page += ".</p>\n";
+        for (index, attempt) in lab.attempts.iter().enumerate() {
+            page += &format!(
+                "<h3>Attempt {}{}</h3>\n",
+                index + 1,
+                if attempt.is_finished { "" } else { " (not finished)" }
+            );
+            page += &attempt_html(attempt);
+        }
+    }
+    page + &format!(
+        "<br><small>Switchyard hand-in, {}. Send this file as it is: editing it or saving it from a browser makes it invalid. {DISCLAIMER}</small>\n",
+        hand_in.labs_id()
+    )
+}
+
+fn attempt_html(attempt: &Transcript) -> String {
+    let mut html = String::new();
+    for question in &attempt.questions {
+        let (answer, reply) = question.answer().map_or(("", ""), |answer| (&answer.text, &answer.reply));
+        let [text, answer, reply] = [&question.text, answer, reply].map(escaped);
+        html +=
+            &format!("<tr><td>{text}<td><b>{answer}</b><small>{reply}</small><td>{}\n", verdict(question));
+    }
+    if !html.is_empty() {
+        html = format!("<table>\n<tr><th>Question<th>Answer<th>Result\n{html}</table>\n");
+    }
+    for result in &attempt.results {
+        html += &format!("<p>{}</p>\n", escaped(result));
+    }
+    html
+}
+
+/// For the content of an element. Control characters wouldn't survive a change of line endings.
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(char::is_control, " ")
+}

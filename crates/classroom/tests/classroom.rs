@@ -1,0 +1,220 @@
+//! Records labs, assigns them, hands them in and checks the hand-ins.
+#![allow(clippy::unwrap_used)]
+
+use std::sync::Arc;
+
+use switchyard_actions::intent::LabIntent;
+use switchyard_classroom::{Assigned, Assignment, Gradebook, HandIn, Status, Stop, Work, lab_link, record};
+use switchyard_lessons::lab::{Lab, Transcript};
+use switchyard_lessons::testing::{Page, text_of};
+use switchyard_link::{Files, Link, read_moves, write_moves};
+use switchyard_model::SimTime;
+use switchyard_run::input_file::checksum;
+
+/// Two predictions, and between them a choice that changes the run.
+const LAB: &str = r#"{"lab": 1, "title": "Node <failure>",
+ "scenario": {"version": 1, "name": "Node failure",
+  "fleet": {"name": "small", "classes": [{"name": "n", "count": 4, "node": {"cpus": 8, "gpus": 8, "memory_mib": 0}, "nodes_per_rack": 2}]},
+  "workload": {"jobs": [{"at": "1 s", "nodes": 2, "runs": "5 min", "limit": "6 min"}]}},
+ "steps": [
+  {"id": "guess", "start_at": "10 s", "text": "When does job 1 restart?",
+   "answers": [{"text": "=1+1", "reply": "No."}, {"text": "Later", "reply": "Yes."}, {"text": "Never", "reply": "Yesterday, no."}]},
+  {"id": "act", "text": "Which node?",
+   "answers": [{"text": "n0", "do": [{"do": {"crash_node": "n0"}}], "then": "watch"}, {"text": "None", "then": "watch"}]},
+  {"id": "watch", "text": "Watch.", "run": {"speed": 5, "for": "5 s"}},
+  {"id": "again", "text": "Why?", "rows": [["Running jobs", "{running}"]],
+   "answers": [{"text": "Leases", "reply": "Yes, leases."}, {"text": "Luck", "reply": "No."}]},
+  {"id": "end", "text": "Done."}]}"#;
+
+fn moves(path: &str) -> Vec<String> {
+    path.split(',').map(str::to_owned).collect()
+}
+
+fn hand_in_of(file: &str, name: &str, attempts: Vec<Vec<String>>) -> String {
+    let labs = vec![Work { file: file.to_owned(), attempts, outcomes: Vec::new() }];
+    HandIn { name: name.to_owned(), title: "Week 3".to_owned(), labs }.write().unwrap()
+}
+
+fn hand_in(name: &str, attempts: &[&str]) -> String {
+    hand_in_of(LAB, name, attempts.iter().map(|path| moves(path)).collect())
+}
+
+fn checked(files: &[&[u8]]) -> Gradebook {
+    let mut book = Gradebook::default();
+    for (index, bytes) in files.iter().enumerate() {
+        book.add(&format!("{index}.html"), Ok(bytes));
+    }
+    book
+}
+
+/// As someone who has read the format would edit it.
+fn with_new_checksum(page: &str) -> String {
+    let page = page.split_once("</script>").unwrap().0;
+    format!("{page}</script>\n<!-- checksum {:08x} -->\n", checksum(page.as_bytes()))
+}
+
+#[test]
+fn an_assignment_survives_its_link_and_truncation_is_noticed() {
+    let labs = vec![Assigned::Name("backfill".to_owned()), Assigned::File(LAB.to_owned())];
+    let assignment = Assignment { title: "Week 3 & <more>".to_owned(), labs };
+    let link = assignment.link().unwrap();
+    assert_eq!(Assignment::of_link(&format!("https://example.org/#{link}.")), Ok(assignment.clone()));
+    assert!(Link::read(&link).is_ok(), "the page opens its usual cluster behind the assignment");
+    assert!(Assignment::of_link(&link[..link.len() - 20]).unwrap_err().contains("incomplete"));
+    assert!(
+        Assignment { labs: vec![Assigned::Name("../x".to_owned())], ..assignment.clone() }.link().is_err()
+    );
+    assert!(Assignment { labs: Vec::new(), ..assignment }.link().is_err());
+}
+
+#[test]
+fn only_first_answers_count_and_the_page_shows_every_attempt() {
+    let page = hand_in("Student A", &["a2,a0", "a1,a1,n,a0"]);
+    for text in [
+        "Attempt 1 (not finished)",
+        "<b>Never</b>",
+        "<b>Later</b>",
+        "<b>1 of 2</b>",
+        "Running jobs: 1",
+        "not who made them",
+    ] {
+        assert!(page.contains(text), "{text} in {page}");
+    }
+    let rows =
+        checked(&[page.as_bytes(), hand_in("B", &["n"]).as_bytes(), hand_in("C", &[]).as_bytes()]).rows();
+    let cells: Vec<String> = rows.iter().map(|row| row.cells()[3..9].join("|")).collect();
+    let first = "verified|finished|2|1|2|Never (incorrect); n0 (not graded); Leases (correct)";
+    assert_eq!(cells, [first, "verified|started|1|0|1|(skipped)", "verified|not started|0|0|0|"]);
+}
+
+#[test]
+fn names_and_answers_stay_text() {
+    let name = " =HYPERLINK(\"x\"),\r\n</script><img src=x>";
+    let page = hand_in(name, &["a0"]);
+    assert!(!page.contains("<img") && !page.contains("<failure>") && page.matches("</script>").count() == 1);
+    let csv = checked(&[page.as_bytes()]).csv();
+    let row = "\"'=HYPERLINK(\"\"x\"\"),  </script><img src=x>\",\"Week 3\",\"Node <failure>\",\"verified\",\"started\",\"1\",\"0\",\"1\",\"'=1+1 (incorrect)\",";
+    assert!(csv.lines().nth(1).unwrap().starts_with(row), "{csv}");
+}
+
+#[test]
+fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
+    let page = hand_in("Zoë", &["a0,a0,n,a1"]);
+    let utf16: Vec<u8> =
+        format!("\u{feff}{}", page.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let edited_lab = hand_in_of(&LAB.replace("\"No.\"", "\"Yes.\""), "Zoë", vec![moves("a0,a0,n,a1")]);
+    let cases = [
+        (page.replace("incorrect", "correct"), Status::Altered, "was changed"),
+        (page.replace("Zoë", "Zed"), Status::Altered, "was changed"),
+        (with_new_checksum(&page.replace("[\"a0\",", "[\"a1\",")), Status::Altered, "other results"),
+        (with_new_checksum(&page.replace("\"a0\",\"n\"", "\"a1\",\"n\"")), Status::Altered, "other results"),
+        (with_new_checksum(&page.replace("[\"a0\",", "[\"a7\",")), Status::Altered, "no answer 7"),
+        (edited_lab, Status::OtherLabs, "lab files differ"),
+        (page[..page.len() - 200].to_owned(), Status::Unreadable, "incomplete"),
+        (page.replace("hand-in=\"1\"", "hand-in=\"2\""), Status::Unreadable, "version 2"),
+        ("%PDF-1.7".to_owned(), Status::Unreadable, "isn't a hand-in"),
+    ];
+    let mut files = vec![page.as_bytes(), &utf16];
+    files.extend(cases.iter().map(|case| case.0.as_bytes()));
+    let book = checked(&files);
+    let rows = book.rows();
+    for (row, (_, status, problem)) in rows.iter().zip(&cases) {
+        assert!(row.status == *status && row.problem.contains(problem), "{row:?}");
+        assert_eq!(row.counts.is_some(), *status == Status::OtherLabs);
+    }
+    assert!(rows[cases.len()..].iter().all(|row| row.name == "Zoë" && row.counts == Some([1, 0, 2])));
+    assert_eq!(book.summary(), "Verified 2 of 11 hand-ins.");
+}
+
+#[test]
+fn two_hundred_hand_ins_need_one_replay_for_each_distinct_run() {
+    let lab = Arc::new(Lab::read(LAB.as_bytes()).unwrap());
+    let replay =
+        |path: &str| Transcript::replay(Arc::clone(&lab), &read_moves(&moves(path)).unwrap()).unwrap();
+    assert_eq!(
+        replay("a0,a0,n,a0").for_same_run(&read_moves(&moves("a2,a0,n,a1")).unwrap()),
+        Some(replay("a2,a0,n,a1"))
+    );
+
+    let pages: Vec<String> =
+        (0..12).map(|n| hand_in("A", &[&format!("a{},a{},n,a{}", n % 3, n / 3 % 2, n / 6)])).collect();
+    let book = checked(&pages.iter().cycle().take(200).map(String::as_bytes).collect::<Vec<_>>());
+    assert_eq!((book.summary().as_str(), book.replays()), ("Verified 200 of 200 hand-ins.", 2));
+}
+
+#[test]
+fn a_stored_hand_in_of_version_1_still_verifies() {
+    let rows = checked(&[text_of("tests/compatibility/files/hand-in-1.html").as_bytes()]).rows();
+    assert_eq!((rows[0].status, rows[0].counts), (Status::Verified, Some([2, 1, 2])));
+}
+
+fn stop(link: &str, text: &str, answers: &[&str]) -> Stop {
+    let answers = answers.iter().map(|answer| (*answer).to_owned()).collect();
+    Stop {
+        link: link.to_owned(),
+        text: text.to_owned(),
+        answers,
+        correct: 1,
+        explanation: "Leases take time.".to_owned(),
+    }
+}
+
+#[test]
+fn a_recorded_lab_repeats_the_teachers_run() {
+    for cluster in [
+        "v=1",
+        "v=1&hardware=dgx-h100",
+        "v=1&nodes=8&seed=3",
+        "v=1&hardware=dgx-h100&nodes=16&workload=small",
+    ] {
+        let acts = "i=20:set_backfill:false,60.5:crash_node:n3,70:crash_node:n4";
+        let stops = [
+            stop(&format!("{cluster}&{acts}&t=60&sel=node:3"), "What if it dies?", &["Nothing", "A requeue"]),
+            stop(&format!("{cluster}&{acts}&t=70"), "And now?", &["Up", "Down"]),
+            stop(&format!("{cluster}&{acts}&t=130.25&tab=queue"), "Two nodes are down.", &[]),
+        ];
+        let file = record("Two failures", &stops).unwrap();
+        let mut page = Page::of(lab_link(&file).unwrap().0);
+        assert_eq!(page.view().pointers.len(), 1);
+        page.press("Nothing").watch(1.0).is_at("reply-1");
+        assert_eq!(page.view().reply.unwrap().1, "No. The answer is \"A requeue\". Leases take time.");
+        page.send(&LabIntent::Next).press("Down").watch(1.0).is_at("step-3");
+
+        let link = Link::read(&stops[2].link).unwrap();
+        let mut world = link.origin.source(Files::default()).unwrap().world().unwrap();
+        for act in link.acts.unwrap().iter() {
+            world.run_until(act.at, u64::MAX);
+            world.apply(act.command.clone()).unwrap();
+        }
+        world.run_until(SimTime::from_micros(130_250_000), u64::MAX);
+        let state = |world: &switchyard_sim::World| {
+            (
+                world.now(),
+                world.counts(),
+                world.busy_units(),
+                world.mean_wait(),
+                world.interventions().to_vec(),
+            )
+        };
+        assert_eq!(state(page.time.world()), state(&world), "{cluster}");
+
+        let page = hand_in_of(&file, "A", vec![write_moves(page.session.path())]);
+        assert_eq!(checked(&[page.as_bytes()]).rows()[0].counts, Some([1, 1, 2]));
+    }
+}
+
+#[test]
+fn a_recording_says_what_is_wrong_with_a_step() {
+    let first = stop("v=1&t=20&i=10:crash_node:n1", "Look.", &[]);
+    for (second, problem) in [
+        (stop("v=1&t=15&i=10:crash_node:n1", "Earlier.", &[]), "rewound"),
+        (stop("v=1&t=30", "Undone.", &[]), "rewound"),
+        (stop("v=1&t=30&seed=2&i=10:crash_node:n1", "Another run.", &[]), "replaced"),
+        (stop("v=1&lab=backfill", "A lab.", &[]), "not a lab"),
+        (stop(&first.link, "One answer?", &["Yes"]), "two answers"),
+        (stop(&first.link, &"word ".repeat(51), &[]), "recorded: the text has 51 words"),
+    ] {
+        let error = record("Title", &[first.clone(), second]).unwrap_err();
+        assert!(error.contains(problem), "{error}");
+    }
+}

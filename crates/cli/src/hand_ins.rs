@@ -1,0 +1,101 @@
+//! Checks students' hand-ins by replaying them, and prints a table.
+
+use std::fs::File;
+use std::io::{self, Read as _};
+use std::path::{Path, PathBuf};
+
+use switchyard_classroom::{COLUMNS, DISCLAIMER, Gradebook, MOST_BYTES, Row, Status, is_hand_in};
+
+use crate::exit::Exit;
+use crate::failure::Failure;
+use crate::{output, show};
+
+/// Course systems put each student's upload in a folder of its own. The limit also ends a cycle of symbolic links.
+const MOST_DEPTH: usize = 4;
+/// The columns of the CSV that fit in a terminal.
+const PRINTED: [&str; 7] = ["name", "lab", "status", "progress", "attempts", "correct", "questions"];
+
+/// Whether a path is a folder or a hand-in. It doesn't read from a pipe, which would consume it.
+pub(crate) fn is_one(path: &Path) -> bool {
+    path.is_dir() || path.is_file() && read(path, 512).is_ok_and(|head| is_hand_in(&head))
+}
+
+fn read(path: &Path, most: usize) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    File::open(path)?.take(most as u64).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure> {
+    let mut files = Vec::new();
+    for path in paths {
+        collect(path, 0, &mut files)?;
+    }
+    if files.is_empty() {
+        return Err(Failure::invalid(&paths[0], &"the folder contains no hand-ins"));
+    }
+    let mut book = Gradebook::default();
+    for path in &files {
+        let bytes = read(path, MOST_BYTES + 1);
+        book.add(
+            &path.display().to_string(),
+            bytes.as_deref().map_err(|error| format!("The file can't be read: {error}.")),
+        );
+    }
+    let rows = book.rows();
+    let mut lines = table(&rows);
+    lines.push(String::new());
+    let mut problems: Vec<String> = rows
+        .iter()
+        .filter(|row| row.status != Status::Verified)
+        .map(|row| format!("{}: {}", row.file, row.problem).replace(char::is_control, " "))
+        .collect();
+    problems.dedup();
+    let exit = if problems.is_empty() { Exit::Ok } else { Exit::Input };
+    lines.extend(problems);
+    lines.push(format!("{} {DISCLAIMER}", book.summary()));
+    if let Some(path) = csv {
+        output::replace(path, book.csv())?;
+    }
+    show::result(&lines.join("\n"))?;
+    Ok(exit)
+}
+
+/// Skips hidden files, and the CSV of an earlier check.
+fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Failure> {
+    if !path.is_dir() || depth == MOST_DEPTH {
+        files.push(path.to_owned());
+        return Ok(());
+    }
+    let entries = path.read_dir().and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut entries: Vec<PathBuf> =
+        entries.map_err(|source| Failure::Open { path: path.to_owned(), source })?;
+    entries.sort();
+    entries.retain(|entry| {
+        let is_hidden = entry.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
+        !is_hidden && entry.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("csv"))
+    });
+    entries.iter().try_for_each(|entry| collect(entry, depth + 1, files))
+}
+
+fn table(rows: &[Row]) -> Vec<String> {
+    let printed = |cells: [String; 12]| -> Vec<String> {
+        cells
+            .into_iter()
+            .zip(COLUMNS)
+            .filter(|(_, column)| PRINTED.contains(column))
+            .map(|(cell, _)| cell)
+            .collect()
+    };
+    let rows: Vec<_> =
+        [COLUMNS.map(str::to_owned)].into_iter().chain(rows.iter().map(Row::cells)).map(printed).collect();
+    let widths: Vec<usize> = (0..PRINTED.len())
+        .map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0))
+        .collect();
+    let line = |row: &Vec<String>| {
+        let cells: Vec<String> =
+            row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        cells.join("  ").trim_end().to_owned()
+    };
+    rows.iter().map(line).collect()
+}

@@ -1,0 +1,175 @@
+//! Replays an attempt at a lab, and notes its questions, answers and results.
+
+use std::sync::Arc;
+
+use switchyard_actions::intent::LabIntent;
+use switchyard_actions::timeline::is_flooded;
+use switchyard_sim::{Intervention, Progress};
+
+use super::{Lab, Move, Player};
+
+/// The moves come from a file, so the events of one attempt are limited: about a day on 32 nodes.
+const MOST_EVENTS: u64 = 5_000_000;
+const TOO_LONG: &str = "it needs too many simulation events";
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Transcript {
+    moves: Vec<Move>,
+    pub questions: Vec<Question>,
+    /// Each goal, and the last table that the student saw, as lines of text.
+    pub results: Vec<String>,
+    pub is_finished: bool,
+    /// Of the run at the last step.
+    pub digest: String,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Question {
+    /// The id of its step.
+    pub step: String,
+    pub text: String,
+    answers: Vec<Answer>,
+    /// None if it was skipped.
+    chosen: Option<usize>,
+    /// The index of the move that answered it.
+    position: usize,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Answer {
+    pub text: String,
+    pub reply: String,
+    /// Whether choosing it neither acts on the run nor branches.
+    is_passive: bool,
+}
+
+impl Answer {
+    pub fn is_correct(&self) -> bool {
+        self.reply.split(|c: char| !c.is_alphabetic()).next() == Some("Yes")
+    }
+}
+
+impl Question {
+    pub fn answer(&self) -> Option<&Answer> {
+        self.answers.get(self.chosen?)
+    }
+
+    /// Some questions only ask what to try next.
+    pub fn is_graded(&self) -> bool {
+        self.answers.iter().any(Answer::is_correct)
+    }
+}
+
+impl Transcript {
+    /// # Errors
+    /// When the lab doesn't allow these moves.
+    pub fn replay(lab: Arc<Lab>, moves: &[Move]) -> Result<Self, String> {
+        let mut player = Player::new(lab, None)?;
+        let (mut questions, mut goals, mut table) = (Vec::new(), Vec::<(String, bool)>::new(), Vec::new());
+        let (mut budget, mut events, mut is_finished) = (MOST_EVENTS, 0, false);
+        for position in 0..=moves.len() {
+            while !player.prepare()? {}
+            let steps = player.world.steps();
+            // A step that restarts the run has simulated all of its events again.
+            let spent = steps.checked_sub(std::mem::replace(&mut events, steps)).unwrap_or(steps);
+            budget = budget.checked_sub(spent).filter(|_| !is_flooded(&player.world)).ok_or(TOO_LONG)?;
+            let view = player.view();
+            is_finished |= view.is_last;
+            for (goal, is_met) in view.goals {
+                match goals.iter_mut().find(|(known, _)| *known == goal) {
+                    Some((_, was_met)) => *was_met |= is_met,
+                    None => goals.push((goal, is_met)),
+                }
+            }
+            if !view.rows.is_empty() && view.progress.is_none() {
+                table = view.rows.iter().map(|row| row_text(row, &view.columns)).collect();
+            }
+            let Some(next) = moves.get(position) else { break };
+            let chosen = match next {
+                Move::Press(LabIntent::Answer(number)) if *number >= view.answers.len() => {
+                    return Err(format!("step \"{}\" has no answer {number}", view.step));
+                }
+                Move::Press(LabIntent::Answer(number)) => Some(*number),
+                Move::Wait(at) | Move::Act(Intervention { at, .. }) => {
+                    // A free step can last longer than `make` simulates at once.
+                    if player.world.run_until(*at, budget) == Progress::OutOfBudget {
+                        return Err(TOO_LONG.to_owned());
+                    }
+                    None
+                }
+                _ => None,
+            };
+            if !view.answers.is_empty()
+                && (chosen.is_some() || matches!(next, Move::Press(LabIntent::Next) | Move::EndStep))
+            {
+                questions.push(Question {
+                    step: view.step,
+                    text: view.text,
+                    answers: player.answers(),
+                    chosen,
+                    position,
+                });
+            }
+            player.make(next.clone())?;
+        }
+        let goals = goals
+            .iter()
+            .map(|(goal, is_met)| format!("Goal {}: {goal}", if *is_met { "met" } else { "not met" }));
+        Ok(Transcript {
+            moves: moves.to_vec(),
+            questions,
+            results: goals.chain(table).collect(),
+            is_finished,
+            digest: player.world.digest().to_string(),
+        })
+    }
+
+    /// The transcript of other moves in the same lab, if they make the same run. Most predictions don't affect the run, so a
+    /// class needs far fewer replays than it has attempts.
+    pub fn for_same_run(&self, moves: &[Move]) -> Option<Self> {
+        if moves.len() != self.moves.len() {
+            return None;
+        }
+        let mut changed = Vec::new();
+        for (position, (own, other)) in
+            self.moves.iter().zip(moves).enumerate().filter(|(_, (own, other))| own != other)
+        {
+            let (Move::Press(LabIntent::Answer(own)), Move::Press(LabIntent::Answer(other))) = (own, other)
+            else {
+                return None;
+            };
+            let index = self.questions.iter().position(|question| question.position == position)?;
+            let answers = &self.questions[index].answers;
+            changed.push(
+                (answers.get(*own)?.is_passive && answers.get(*other)?.is_passive)
+                    .then_some((index, *other))?,
+            );
+        }
+        let mut same = Transcript { moves: moves.to_vec(), ..self.clone() };
+        for (index, answer) in changed {
+            same.questions[index].chosen = Some(answer);
+        }
+        Some(same)
+    }
+}
+
+impl Player {
+    fn answers(&self) -> Vec<Answer> {
+        let facts = self.facts(&self.world);
+        let answers = self.step().answers.iter().map(|answer| Answer {
+            text: answer.text.fill(facts),
+            reply: answer.reply.as_ref().map(|reply| reply.fill(facts)).unwrap_or_default(),
+            is_passive: answer.intents.is_empty() && answer.then.is_none() && !answer.stay,
+        });
+        answers.collect()
+    }
+}
+
+/// `Mean wait: 4 min (With backfill), 20 min (Without)`.
+fn row_text(row: &[String], columns: &[String]) -> String {
+    let Some((label, values)) = row.split_first() else { return String::new() };
+    let cell = |(index, value): (usize, &String)| {
+        columns.get(index).map_or_else(|| value.clone(), |column| format!("{value} ({column})"))
+    };
+    format!("{label}: {}", values.iter().enumerate().map(cell).collect::<Vec<_>>().join(", "))
+}

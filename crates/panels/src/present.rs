@@ -1,0 +1,200 @@
+//! Present: one large sentence above the scene, and the phases with Back and Next below it.
+
+use egui::{Align, Align2, Context, Frame, Painter, Pos2, Rect, Sense, Stroke, Ui, pos2, vec2};
+use switchyard_actions::intent::{Intent, PresentIntent};
+use switchyard_view::captions::{Caption, Topic};
+use switchyard_view::present::{DEMONSTRATIONS, PresentView};
+use switchyard_view::scene_state::Role;
+
+use crate::access::Accessible;
+use crate::action_bar::grid;
+use crate::control::{
+    Control, Look, put_text, take_bottom, take_left, take_right, take_top, text_width, wrapped,
+};
+use crate::marks::paint_logo;
+use crate::outbox::Outbox;
+use crate::page::{Drawn, PageUi, PageView, area};
+use crate::panel_layout::MIDDLE;
+use crate::ui_colours::UiColours;
+use crate::widgets::{medium_font, strong_font};
+
+/// The diameter of a phase's circle.
+const DISC: f32 = 28.0;
+const PHASE_GAP: f32 = 30.0;
+
+impl PageUi {
+    /// Draws Present in place of the usual page.
+    pub fn present_ui(
+        &mut self,
+        ctx: &Context,
+        view: &PageView,
+        caption: &Caption,
+        bar: &PresentView,
+        out: &mut Outbox,
+    ) -> Drawn {
+        let mut free = ctx.content_rect();
+        let is_narrow = free.width() < MIDDLE;
+        let band = take_top(&mut free, if is_narrow { 136.0 } else { 106.0 });
+        let bottom = take_bottom(&mut free, if is_narrow { 124.0 } else { 84.0 });
+        let frame = Frame::new().fill(UiColours::of_context(ctx).panel);
+        area(ctx, "caption", band, frame, |ui| sentence_ui(ui, caption, is_narrow, out));
+        area(ctx, "actions", bottom, frame, |ui| {
+            let room = bottom
+                .shrink2(vec2(if is_narrow { 12.0 } else { 32.0 }, if is_narrow { 12.0 } else { 20.0 }));
+            match bar {
+                PresentView::Choice { next } => choice_ui(ui, room, *next, is_narrow, out),
+                PresentView::Slides { phases, current, is_last } => {
+                    let (mut steps, mut buttons) = (room, room);
+                    if is_narrow {
+                        buttons = take_bottom(&mut steps, 48.0);
+                    } else {
+                        steps.max.x -= 236.0;
+                    }
+                    phases_ui(ui, steps, phases, *current);
+                    let next = take_right(&mut buttons, 132.0);
+                    let back = take_right(&mut buttons, 96.0).translate(vec2(-8.0, 0.0));
+                    Control::new("Back", Look::Quiet).size(19.0).sends(
+                        ui,
+                        back,
+                        Intent::Present(PresentIntent::Back),
+                        "",
+                        out,
+                    );
+                    let label = if *is_last { "Done" } else { "Next" };
+                    Control::new(label, Look::Gold).size(20.0).sends(
+                        ui,
+                        next,
+                        Intent::Present(PresentIntent::Next),
+                        "",
+                        out,
+                    );
+                }
+            }
+        });
+        self.dialogs(ctx, view, out);
+        Drawn { free, caption: Some(band), breadcrumb: None, is_caption_hovered: false, enlarge: None }
+    }
+}
+
+fn sentence_ui(ui: &mut Ui, caption: &Caption, is_narrow: bool, out: &mut Outbox) {
+    let (band, colors) = (ui.max_rect(), UiColours::of(ui));
+    let (middle, side) = if is_narrow { (band.top() + 24.0, 12.0) } else { (band.center().y, 80.0) };
+    paint_logo(
+        ui.painter(),
+        Rect::from_center_size(pos2(band.left() + 36.0, middle), vec2(26.0, 17.0)),
+        colors,
+    );
+    // A slide's supporting line is its subject. That of other captions is too long for the back row.
+    let subject = if caption.topic == Topic::LabStep { &caption.body } else { "" };
+    let room = vec2(band.width() - 140.0, 26.0);
+    let subject = wrapped(
+        ui,
+        subject,
+        medium_font(if is_narrow { 15.0 } else { 18.0 }),
+        colors.muted,
+        room,
+        Align::Center,
+    );
+    let top = if subject.is_empty() && !is_narrow {
+        band.top()
+    } else {
+        band.top() + if is_narrow { 44.0 } else { 32.0 }
+    };
+    put_text(ui, pos2(band.center().x - subject.size().x / 2.0, band.top() + 13.0), subject);
+
+    let room = Rect::from_x_y_ranges(band.left() + side..=band.right() - side, top..=band.bottom() - 4.0);
+    let text = if caption.title.is_empty() { &caption.body } else { &caption.title };
+    let lay_out = |size| wrapped(ui, text, strong_font(size), colors.text, room.size(), Align::Center);
+    let sentence = [36.0, 32.0, 28.0, 24.0]
+        .into_iter()
+        .map(lay_out)
+        .find(|text| !text.elided)
+        .unwrap_or_else(|| lay_out(20.0));
+    put_text(ui, room.center() - sentence.size() / 2.0, sentence).heading();
+    let exit = Rect::from_center_size(pos2(band.right() - 38.0, middle), vec2(60.0, 44.0));
+    Control::new("Exit", Look::Quiet).size(16.0).sends(ui, exit, Intent::ToggleProjector, "", out);
+}
+
+fn choice_ui(ui: &Ui, room: Rect, next: usize, is_narrow: bool, out: &mut Outbox) {
+    let room = Rect::from_center_size(room.center(), vec2(room.width().min(840.0), room.height()));
+    let cells = grid(room, DEMONSTRATIONS.len(), if is_narrow { 2 } else { DEMONSTRATIONS.len() });
+    for (index, ((name, _), cell)) in DEMONSTRATIONS.iter().zip(cells).enumerate() {
+        let look = if index == next { Look::Gold } else { Look::Raised };
+        Control::new(name, look).size(19.0).sends(
+            ui,
+            cell,
+            Intent::Present(PresentIntent::Start(index)),
+            "",
+            out,
+        );
+    }
+}
+
+/// Numbered circles with names. Without room for all names, only the current phase has one.
+fn phases_ui(ui: &Ui, mut row: Rect, phases: &[&str], current: usize) {
+    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let said = ui.interact(row, ui.id().with("phases"), Sense::hover());
+    said.reads(|| format!("Phase {} of {}: {}", current + 1, phases.len(), phases[current]));
+    let width = |name: &&str| text_width(ui, name, strong_font(18.0)) + 8.0;
+    let discs = phases.len() as f32 * DISC;
+    let gaps = (phases.len() as f32 - 1.0).max(1.0);
+    let all_names: f32 = phases.iter().map(width).sum();
+    let names_all = discs + all_names + gaps * 14.0 <= row.width();
+    let names = if names_all { all_names } else { width(&phases[current]) };
+    let gap = ((row.width() - discs - names) / gaps).clamp(0.0, PHASE_GAP + 14.0);
+    for (index, name) in phases.iter().enumerate() {
+        if index > 0 {
+            let line = take_left(&mut row, gap).shrink2(vec2(gap / 4.0, 0.0));
+            painter.hline(line.x_range(), line.center().y, Stroke::new(1.5, colors.line_strong));
+        }
+        let center = take_left(&mut row, DISC).center();
+        let (fill, ink) =
+            if index == current { (colors.text, colors.panel) } else { (colors.raised, colors.muted) };
+        painter.circle_filled(center, DISC / 2.0, fill);
+        if index < current {
+            let check = [vec2(-5.0, 0.0), vec2(-1.5, 4.0), vec2(5.0, -4.0)];
+            painter.line(check.map(|point| center + point).to_vec(), Stroke::new(1.8, ink));
+        } else {
+            painter.text(center, Align2::CENTER_CENTER, index + 1, strong_font(15.0), ink);
+        }
+        if names_all || index == current {
+            let (font, ink) = if index == current {
+                (strong_font(18.0), colors.text)
+            } else {
+                (medium_font(18.0), colors.muted)
+            };
+            let at = take_left(&mut row, width(name)).left_center() + vec2(8.0, 0.0);
+            painter.text(at, Align2::LEFT_CENTER, name, font, ink);
+        }
+    }
+}
+
+/// Names each replica and its role in a box below `at`, large enough for the back row.
+pub fn paint_roles(painter: &Painter, replicas: &[(Pos2, char, Role)]) -> Vec<(String, Rect)> {
+    let colors = UiColours::of_context(painter.ctx());
+    let paint = |&(at, letter, role): &(Pos2, char, Role)| {
+        let (name, ink) = match role {
+            Role::Leader => ("leader", colors.ok),
+            Role::Candidate => ("candidate", colors.info),
+            Role::Down => ("down", colors.bad),
+            Role::Follower => ("follower", colors.muted),
+            Role::Learner => ("learner", colors.muted),
+            Role::Spare => ("spare", colors.muted),
+        };
+        let rect = Rect::from_center_size(
+            at + vec2(0.0, 6.0),
+            vec2(painter.layout_no_wrap(name.to_owned(), medium_font(18.0), ink).size().x + 40.0, 28.0),
+        );
+        painter.rect_filled(rect, 5.0, colors.panel);
+        painter.text(
+            rect.left_center() + vec2(10.0, 0.0),
+            Align2::LEFT_CENTER,
+            letter,
+            strong_font(19.0),
+            colors.text,
+        );
+        painter.text(rect.left_center() + vec2(30.0, 0.0), Align2::LEFT_CENTER, name, medium_font(18.0), ink);
+        (format!("{letter} {name}"), rect)
+    };
+    replicas.iter().map(paint).collect()
+}

@@ -1,0 +1,91 @@
+//! The slides of a backfill decision, from the scheduler's own plan.
+
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, deadline, shape};
+use switchyard_model::SimDuration;
+use switchyard_scheduler::{Reservation, Start};
+use switchyard_sim::World;
+
+use super::{Ahead, Slide, pointing};
+
+/// Long enough for the start to be committed and to reach the nodes.
+const LAUNCH: SimDuration = SimDuration::from_secs(2);
+
+/// Runs ahead to the next pass that backfills a job, and returns the first reservation and that job's start.
+fn next_decision(world: &World, wants_clear_case: bool) -> Option<(Ahead, Reservation, Start)> {
+    let (mut ahead, mut passes) = (Ahead::of(world), world.passes());
+    loop {
+        let world = ahead.next_instant()?;
+        let is_new = std::mem::replace(&mut passes, world.passes()) != passes;
+        let Some((plan, reservation)) =
+            world.plan().filter(|_| is_new).and_then(|plan| Some((plan, plan.head_reservation()?)))
+        else {
+            continue;
+        };
+        // In the clearest case, the job has been seen in the queue, and it ends before the reservation begins.
+        let is_clear = |start: &Start| {
+            let spec = world.cluster_state().job(start.job).map(|record| &record.spec);
+            spec.is_some_and(|spec| {
+                spec.submit + LAUNCH < world.now() && world.now() + spec.limit <= reservation.at
+            })
+        };
+        if let Some(start) =
+            plan.starts.iter().find(|start| start.backfilled && (!wants_clear_case || is_clear(start)))
+        {
+            let (reservation, start) = (reservation.clone(), start.clone());
+            return Some((ahead, reservation, start));
+        }
+    }
+}
+
+pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
+    let (mut ahead, reservation, start) =
+        next_decision(world, true).or_else(|| next_decision(world, false))?;
+    let world = &ahead.world;
+    let (first, small, now) = (reservation.job, start.job, world.now());
+    let spec = |job| Some(&world.cluster_state().job(job)?.spec);
+    let (due, ends) = (deadline(reservation.at, now), now + spec(small)?.limit);
+    let first_label = (Thing::Job(first), format!("Job {first} needs {}", shape(&spec(first)?.shape)));
+    let small_label = (Thing::Job(small), format!("Job {small} needs {}", shape(&spec(small)?.shape)));
+    let with_nodes = |label, nodes: Vec<_>, text: String| {
+        let mut labels = vec![label];
+        labels.extend(nodes.first().map(|node| (Thing::Node(*node), text)));
+        let mut focus = pointing(&labels);
+        focus.lit.extend(nodes.into_iter().map(Thing::Node));
+        focus
+    };
+    let reserved = format!("{} reserved", counted(reservation.nodes.len() as u64, "node"));
+    let harmless = if ends <= reservation.at {
+        format!("Job {small} fits now, and its time limit ends by {}.", deadline(ends, now))
+    } else {
+        format!("Job {small} fits now, in space that job {first} won't need.")
+    };
+    let slide = |world: &World, phase, sentence, focus| Slide::new(world, phase, "Backfill", sentence, focus);
+    let mut slides = vec![
+        slide(
+            world,
+            "Blocked",
+            format!("Job {first} is first in the queue, but it doesn't fit yet."),
+            pointing(std::slice::from_ref(&first_label)),
+        ),
+        slide(
+            world,
+            "Reservation",
+            format!("The scheduler reserves room for job {first} at {due}."),
+            with_nodes(first_label, reservation.nodes.clone(), reserved),
+        ),
+        slide(
+            world,
+            "Gap",
+            harmless,
+            with_nodes(small_label, start.placement.nodes().collect(), "Free now".to_owned()),
+        ),
+    ];
+    let labels = [
+        (Thing::Job(small), format!("Job {small} running")),
+        (Thing::Job(first), format!("Job {first} starts by {due}")),
+    ];
+    let sentence = format!("Job {small} skips ahead, and job {first} still starts by {due}.");
+    slides.push(slide(ahead.run_until(now + LAUNCH)?, "Backfill", sentence, pointing(&labels)));
+    Some(slides)
+}

@@ -1,0 +1,208 @@
+//! Present: pauses after an action and moves the run from slide to slide, with buttons or a clicker's keys.
+
+use bevy::input::keyboard::{Key, KeyboardInput};
+use bevy::prelude::*;
+use bevy_egui::EguiContext;
+use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
+use switchyard_actions::pace;
+use switchyard_lessons::lab::LabView;
+use switchyard_model::SimTime;
+use switchyard_run::baseline::undo;
+use switchyard_view::announce::Topic;
+use switchyard_view::captions::Caption;
+use switchyard_view::present::{DEMONSTRATIONS, PresentView, Slides};
+
+use crate::access::Announce;
+use crate::app::AppSystems;
+use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::labs::Labs;
+use crate::panels::Page;
+
+/// How long the way to the next slide takes on the wall clock, in seconds.
+const TRANSITION_SECS: f64 = 1.2;
+const NO_BACKFILL: &str = "No job will be backfilled soon. Turn backfill on, or restart the run.";
+
+#[derive(Resource, Default)]
+pub(crate) struct Presenter {
+    talk: Option<Talk>,
+    /// The demonstration that Next starts.
+    next: usize,
+    /// The number of interventions before this frame's intents were carried out.
+    actions_before: usize,
+    /// Whether this frame's action, if there is one, belongs to a demonstration.
+    is_demonstrating: bool,
+    was_on: bool,
+}
+
+struct Talk {
+    slides: Slides,
+    run: u64,
+    /// The speed to return to.
+    speed: f64,
+    /// A demonstration's action is undone at its end, so that the next one starts with a healthy cluster.
+    undoes: bool,
+}
+
+impl Presenter {
+    pub(crate) fn caption(&self, now: SimTime) -> Option<Caption> {
+        Some(self.talk.as_ref()?.slides.shown(now).caption.clone())
+    }
+
+    pub(crate) fn view(&self) -> PresentView {
+        self.talk.as_ref().map_or(PresentView::Choice { next: self.next }, |talk| talk.slides.view())
+    }
+
+    fn begin(&mut self, slides: Slides, simulation: &mut Simulation, undoes: bool) {
+        simulation.playback.playing = false;
+        simulation.playback.set_speed(simulation.playback.speed);
+        if slides.current().at != simulation.world().now() {
+            simulation.go_to(slides.current().at);
+        }
+        self.talk = Some(Talk { slides, run: simulation.run, speed: simulation.playback.speed, undoes });
+    }
+
+    /// Leaves the slides, and the run where it is.
+    fn end(&mut self, simulation: &mut Simulation) -> Option<Talk> {
+        let talk = self.talk.take()?;
+        simulation.playback.stop_at = None;
+        simulation.playback.set_speed(talk.speed);
+        Some(talk)
+    }
+
+    fn turn(&mut self, by: isize, simulation: &mut Simulation) {
+        let Some(talk) = &mut self.talk else { return };
+        if !talk.slides.turn(by) {
+            if self.end(simulation).is_some_and(|talk| talk.undoes) {
+                undo(&mut simulation.time, &simulation.source.scenario);
+            }
+            (simulation.playback.playing, simulation.playback.goal) = (true, None);
+            return;
+        }
+        let (at, now) = (talk.slides.current().at, simulation.world().now());
+        let playback = &mut simulation.playback;
+        // A second press during a transition skips it.
+        if at > now && !playback.playing && playback.goal.is_none() {
+            playback.set_speed(pace::clamp(at.since(now).as_secs_f64() / TRANSITION_SECS));
+            (playback.playing, playback.stop_at) = (true, Some(at));
+        } else if at != now || playback.playing || playback.goal.is_some() {
+            (playback.playing, playback.stop_at) = (false, None);
+            simulation.go_to(at);
+        }
+    }
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<Presenter>();
+    app.add_systems(Update, read_clicker.in_set(AppSystems::Input));
+    app.add_systems(Update, steer.after(AppSystems::Input).before(AppSystems::Decide));
+    app.add_systems(Update, follow.after(AppSystems::Decide).before(AppSystems::Simulate));
+}
+
+/// Clickers send Page Down and Page Up, or arrow keys.
+fn read_clicker(
+    mut keyboard: MessageReader<KeyboardInput>,
+    (page, labs): (Res<Page>, Res<Labs>),
+    mut context: Single<&mut EguiContext>,
+    mut intents: MessageWriter<IntentMessage>,
+) {
+    for input in keyboard.read().filter(|input| page.0.projector && input.state.is_pressed() && !input.repeat)
+    {
+        let is_forward = match input.logical_key {
+            Key::PageDown | Key::ArrowRight | Key::ArrowDown => true,
+            Key::PageUp | Key::ArrowLeft | Key::ArrowUp => false,
+            _ => continue,
+        };
+        let ctx = context.get_mut();
+        if ctx.text_edit_focused() || crate::input::has_dialog(ctx, &page.0) {
+            continue;
+        }
+        intents.write(IntentMessage(match (labs.view(), is_forward) {
+            (Some(lab), true) => next_in_lab(lab),
+            (Some(_), false) => Intent::Lab(LabIntent::Back),
+            (None, true) => Intent::Present(PresentIntent::Next),
+            (None, false) => Intent::Present(PresentIntent::Back),
+        }));
+    }
+}
+
+fn next_in_lab(lab: &LabView) -> Intent {
+    lab.buttons
+        .iter()
+        .find(|button| button.is_main)
+        .map_or(Intent::Lab(LabIntent::Next), |button| button.intent.clone())
+}
+
+fn steer(
+    mut intents: MessageReader<IntentMessage>,
+    mut presenter: ResMut<Presenter>,
+    mut simulation: ResMut<Simulation>,
+    (page, labs): (Res<Page>, Res<Labs>),
+    mut notices: MessageWriter<Notice>,
+    mut commands: Commands,
+) {
+    presenter.is_demonstrating = false;
+    for IntentMessage(intent) in intents.read().filter(|_| page.0.projector && labs.view().is_none()) {
+        let index = match intent {
+            Intent::Present(PresentIntent::Start(index)) => *index,
+            Intent::Present(PresentIntent::Next) if presenter.talk.is_none() => presenter.next,
+            Intent::Present(direction) => {
+                presenter.turn(if *direction == PresentIntent::Next { 1 } else { -1 }, &mut simulation);
+                continue;
+            }
+            _ => continue,
+        };
+        let Some((_, action)) = DEMONSTRATIONS.get(index) else { continue };
+        presenter.end(&mut simulation);
+        (presenter.next, presenter.is_demonstrating) = ((index + 1) % DEMONSTRATIONS.len(), true);
+        if let Some(action) = action {
+            // These actions would apply to the selection, if there were one.
+            commands.write_message(IntentMessage(Intent::Select(None)));
+            commands.write_message(IntentMessage(action.clone()));
+        } else if let Some(slides) = Slides::of_next_backfill(simulation.world()) {
+            presenter.begin(slides, &mut simulation, false);
+        } else {
+            notices.write(Notice(NO_BACKFILL.to_owned()));
+        }
+    }
+    presenter.actions_before = simulation.world().interventions().len();
+}
+
+/// An action starts its slides, and anything else that moves the run ends them.
+fn follow(
+    mut presenter: ResMut<Presenter>,
+    mut simulation: ResMut<Simulation>,
+    (mut page, labs): (ResMut<Page>, Res<Labs>),
+    mut announce: MessageWriter<Announce>,
+    mut announced: Local<String>,
+) {
+    let is_on = page.0.projector && labs.view().is_none();
+    if is_on && !presenter.was_on && page.0.open_tab().is_some() {
+        page.0.set_dock(Some(None));
+    }
+    presenter.was_on = is_on;
+    let (world, playback) = (simulation.world(), &simulation.playback);
+    let actions = world.interventions();
+    let has_acted =
+        actions.len() > presenter.actions_before && actions.last().is_some_and(|last| last.at == world.now());
+    let has_left = presenter.talk.as_ref().is_some_and(|talk| {
+        let at = Some(talk.slides.current().at);
+        let is_there =
+            if playback.playing { playback.stop_at == at } else { playback.goal.or(Some(world.now())) == at };
+        !is_there || talk.run != simulation.run || actions.len() < presenter.actions_before
+    });
+    if !is_on || has_acted || has_left {
+        presenter.end(&mut simulation);
+    }
+    if is_on
+        && has_acted
+        && let Some(slides) = Slides::of_last_action(simulation.world(), &simulation.source.scenario)
+    {
+        let undoes = presenter.is_demonstrating;
+        presenter.begin(slides, &mut simulation, undoes);
+    }
+    let sentence = presenter.talk.as_ref().map_or("", |talk| &talk.slides.current().caption.title);
+    if *announced != sentence {
+        sentence.clone_into(&mut announced);
+        announce.write_batch((!sentence.is_empty()).then(|| Announce(Topic::Caption, sentence.to_owned())));
+    }
+}

@@ -1,0 +1,5 @@
+// The tools for teachers and students (docs/teaching.md). They are HTML, because they need text fields, the clipboard and files.
+
+export { assign } from './assign.mjs';
+export { record } from './recorder.mjs';
+export { played } from './student.mjs';
