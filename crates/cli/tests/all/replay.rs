@@ -1,7 +1,6 @@
 //! `switchyard replay`: published figures, golden starts, and what it says to mistakes.
 
 mod failures;
-#[path = "replay/queues.rs"]
 mod queues;
 
 use std::process::{Command, Stdio};
