@@ -59,7 +59,7 @@ pub fn record(title: &str, stops: &[Stop]) -> Result<String, String> {
         while now < at {
             let (due, later) = new.split_at(new.partition_point(|act| act.at <= now));
             let until = later.first().map_or(at, |act| act.at);
-            steps.push(watching_step(format!("watch-{}", steps.len()), &world, due, until.since(now)));
+            steps.push(watching_step(&format!("watch-{}", steps.len()), &world, due, until.since(now)));
             (new, now) = (later, until);
         }
         let mut step = stop_step(stop, link, new, &world)?;
@@ -125,7 +125,7 @@ fn intents(actions: &[Intervention]) -> Vec<Intent> {
     actions.iter().map(|act| Intent::Do(act.command.clone())).collect()
 }
 
-fn watching_step(id: String, world: &World, actions: &[Intervention], lasts: SimDuration) -> Value {
+fn watching_step(id: &str, world: &World, actions: &[Intervention], lasts: SimDuration) -> Value {
     let text = match actions.last() {
         Some(act) => {
             let done = sentence(world, &Event::Intervened(act.command.clone()));

@@ -72,7 +72,7 @@ pub fn set_borrowing(queues: &mut Queues, name: &str, borrow: Option<u32>) -> Re
     match find(queues, name)? {
         Found::Team(team) => team.borrow = borrow,
         Found::Object(Kind::Kueue, spec) => {
-            set_or_remove(only_flavor(spec, name)?, "borrowingLimit", borrow.map(u64::from))
+            set_or_remove(only_flavor(spec, name)?, "borrowingLimit", borrow.map(u64::from));
         }
         Found::Object(Kind::Kai, spec) => {
             let limit = total(&spec["resources"]["gpu"]["quota"])?;

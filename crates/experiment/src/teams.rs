@@ -158,12 +158,11 @@ impl TeamTable {
         names: &[&str],
         columns: &[(String, Vec<String>)],
     ) -> TeamTable {
-        let row = |first: &str, cell: &dyn Fn(&(String, Vec<String>)) -> &String| {
-            std::iter::once(first.to_owned()).chain(columns.iter().map(cell).cloned()).collect()
-        };
-        let mut rows = vec![row(corner, &|column| &column.0)];
+        let headings = columns.iter().map(|(heading, _)| heading.clone());
+        let mut rows = vec![std::iter::once(corner.to_owned()).chain(headings).collect()];
         for (index, name) in names.iter().take(MAX_TEAMS).enumerate() {
-            rows.push(row(label(name), &|column| &column.1[index]));
+            let cells = columns.iter().map(|(_, cells)| cells[index].clone());
+            rows.push(std::iter::once(label(name).to_owned()).chain(cells).collect());
         }
         if names.len() > MAX_TEAMS {
             rows.push(vec![format!("and {} more", grouped((names.len() - MAX_TEAMS) as u64))]);

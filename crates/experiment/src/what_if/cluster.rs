@@ -118,10 +118,10 @@ impl Cluster {
             }
             Change::Reclaim(on) => Arc::make_mut(&mut changed.conditions.queues).reclaim = Some(*on),
             Change::Quota(team, gpus) => {
-                set_quota(Arc::make_mut(&mut changed.conditions.queues), team, *gpus)?
+                set_quota(Arc::make_mut(&mut changed.conditions.queues), team, *gpus)?;
             }
             Change::Borrow(team, gpus) => {
-                set_borrowing(Arc::make_mut(&mut changed.conditions.queues), team, *gpus)?
+                set_borrowing(Arc::make_mut(&mut changed.conditions.queues), team, *gpus)?;
             }
         }
         changed.conditions.reliability.validate(changed.nodes()).map_err(|error| error.to_string())?;

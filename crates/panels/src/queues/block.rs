@@ -37,7 +37,7 @@ pub(super) fn ui(ui: &Ui, lane: usize, place: Rect, block: &Block, borrowed_from
     match block.state {
         JobState::Pending => paint_dashes(ui, rect, Stroke::new(1.5, color)),
         JobState::Admitted => {
-            _ = painter.rect(rect, RADIUS, tint(0.14), Stroke::new(1.5, color), StrokeKind::Inside)
+            _ = painter.rect(rect, RADIUS, tint(0.14), Stroke::new(1.5, color), StrokeKind::Inside);
         }
         _ => {
             painter.rect_filled(rect, RADIUS, color);

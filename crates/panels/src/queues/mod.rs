@@ -61,7 +61,7 @@ pub(crate) fn show(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>) {
         } else {
             let inside = reasoning::paint_card(ui, column);
             part(ui, "reasoning", inside, &mut |ui| {
-                reasoning::ui(ui, view, &mut choice, history.as_deref_mut())
+                reasoning::ui(ui, view, &mut choice, history.as_deref_mut());
             });
         }
     } else {

@@ -53,7 +53,7 @@ pub(super) fn of(scheduler: &QueueScheduler, row: &mut QueueRow) -> Vec<NodeRow>
         match block.state {
             JobState::Pending => {
                 block.detail =
-                    format!("{} with {}", counted(job.pods.len() as u64, "pod"), gpu_count(per_pod))
+                    format!("{} with {}", counted(job.pods.len() as u64, "pod"), gpu_count(per_pod));
             }
             JobState::Running => block.detail.clear(),
             _ => {}

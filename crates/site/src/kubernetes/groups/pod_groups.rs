@@ -120,7 +120,9 @@ impl Builder<'_> {
         group.started = label(object, "kai.scheduler/last-start-timestamp").and_then(stamp);
 
         members.retain(|&pod| {
-            !self.pods[pod].has_failed && !(self.pods[pod].is_terminating && self.pods[pod].node.is_empty())
+            let pod = &self.pods[pod];
+            let is_gone = pod.has_failed || (pod.is_terminating && pod.node.is_empty());
+            !is_gone
         });
         let mut sample = self.source.samples.get(&group.key).cloned().unwrap_or_default();
         if let Some(job) = job {
@@ -249,7 +251,7 @@ fn min_available(job: &Value) -> Result<u64, KubernetesError> {
 /// Sorts a job's pods in the order in which the scheduler tries them.
 fn pod_order(kind: Kind, pod: &ListedPod) -> (Reverse<i64>, u64, String) {
     let (priority, rank) = if kind == Kind::Kai {
-        (pod.membership.task_priority, pod.created.map(|created| created.as_micros()))
+        (pod.membership.task_priority, pod.created.map(switchyard_model::SimTime::as_micros))
     } else {
         (pod.spec.priority.into(), pod.name.rsplit('-').next().and_then(|number| number.parse().ok()))
     };

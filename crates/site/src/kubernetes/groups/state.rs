@@ -147,7 +147,7 @@ impl Assembly {
                 match job.pods.iter().zip(&group.hosts).map(node).collect() {
                     Some(nodes) => admission.nodes = nodes,
                     None => {
-                        queued.caveats.push(Caveat::unmodeled("a topology whose lowest level isn't a node"))
+                        queued.caveats.push(Caveat::unmodeled("a topology whose lowest level isn't a node"));
                     }
                 }
             }

@@ -90,7 +90,7 @@ impl Builder<'_> {
                 let field = "kueue.x-k8s.io/job-min-parallelism";
                 let least = count(job, &at(job, "metadata.annotations")[field], field)?;
                 let pod_set = json!({"count": parallelism(job)?, "minCount": least, "template": job["spec"]["template"]});
-                workloads.insert(key.clone(), self.new_workload(job, &key.1, pod_set)?);
+                workloads.insert(key.clone(), self.new_workload(job, &key.1, &pod_set)?);
             }
         }
         members.retain(|key, _| workloads.contains_key(key) || self.source.samples.contains_key(key));
@@ -102,16 +102,16 @@ impl Builder<'_> {
                 let field = "kueue.x-k8s.io/pod-group-total-count";
                 let total = count(pod, &at(pod, "metadata.annotations")[field], field)?;
                 let pod_set = json!({"count": total.unwrap_or(pods.len() as u64), "template": pod});
-                workloads.insert(key.clone(), self.new_workload(pod, &key.1, pod_set)?);
+                workloads.insert(key.clone(), self.new_workload(pod, &key.1, &pod_set)?);
             }
         }
         Ok(())
     }
 
     /// The Workload that Kueue would create for a Job or a pod. It keeps the owner's kind, for error messages.
-    fn new_workload(&self, owner: &Value, name: &str, pod_set: Value) -> Result<Value, KubernetesError> {
+    fn new_workload(&self, owner: &Value, name: &str, pod_set: &Value) -> Result<Value, KubernetesError> {
         let value =
-            match (label(owner, PRIORITY_LABEL), at(&pod_set, "template.spec.priorityClassName").as_str()) {
+            match (label(owner, PRIORITY_LABEL), at(pod_set, "template.spec.priorityClassName").as_str()) {
                 (Some(class), _) => {
                     let mut classes = self.objects("WorkloadPriorityClass");
                     let found =

@@ -189,7 +189,7 @@ impl<'a> Run<'a> {
 
     fn start(&mut self, id: JobId, since: SimTime) {
         let Some(job) = self.jobs.get_mut(&id).filter(|job| job.started.is_none()) else { return };
-        job.waited = job.waited + self.now.since(job.waiting_since);
+        job.waited += self.now.since(job.waiting_since);
         (job.started, job.guess) = (Some(since), job.guess.or(self.guess));
         self.ends.extend(job.runtime.map(|runtime| Reverse(((since + runtime).max(self.now), End::Job(id)))));
         self.outcome.records.entry(id).or_default().wait = Some(job.waited);
