@@ -87,6 +87,22 @@ export const WAYS = {
   fragmentation: [
     ['look', 'Next'], ['guess', 'All of them'], ['three', 'Next', /pending pod: 0%.+25%.+100%/s, 'Diagram'], ['act', 'Replay with bin packing'], ['see', 'Next'], ['why', 'Test yourself'],
   ],
+  quotas: [
+    ['look', 'Next'], ['guess', 'Immediately'], ['pending', 'Next', /Your answer: Immediately\sNo/], ['passed', 'Go back and turn on reclaim'],
+    ['decided', 'Next', /Preempt job 4/, 'Diagram'], ['cost', 'Test yourself'],
+  ],
+  'quota-without-room': [
+    ['look', 'Next'], ['guess', 'Job 3'], ['stuck', 'Try a timeout'], ['timed-out', 'Let Kueue see the nodes', /job 4 waited 30 min/, CAPTION],
+    ['packed', 'Test yourself'],
+  ],
+  packing: [
+    ['guess', 'No, 28 GPUs stay idle'], ['blocked', 'Tell binpack about GPUs'], ['packed', "Try KAI's consolidation"], ['decided', 'Next'],
+    ['cost', 'Test yourself'],
+  ],
+  'five-schedulers': [
+    ['look', 'Next'], ['guess', 'Slurm'], ['slurm', 'Replay with kube-scheduler', /Preemptions, 0/], ['kubernetes', 'Replay with Kueue'],
+    ['kueue', 'Replay with Volcano'], ['volcano', 'Replay with KAI'], ['kai', 'Next'], ['why', 'Test yourself'],
+  ],
   'broken-database': [
     ['look', 'Next'], ['guess', 'Check slurmdbd'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],
     ['see', 'Next', /No, a blocked daemon still looks healthy/], ['why', 'Test yourself'],
