@@ -70,8 +70,7 @@ pub struct Session {
     /// Who `--me` is.
     user: Option<Arc<str>>,
     live: Option<Arc<LiveCluster>>,
-    /// Whether Kubernetes was scheduling the cluster at the last call of [`Session::wait`].
-    /// Those for the current scheduler; `None` for Slurm.
+    /// The commands to suggest, as of the last call of [`Session::wait`]. `None` for Slurm.
     suggestions: Option<&'static [&'static str]>,
 }
 

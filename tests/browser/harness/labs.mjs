@@ -96,7 +96,7 @@ export const WAYS = {
     ['packed', 'Test yourself'],
   ],
   packing: [
-    ['guess', 'No, 28 GPUs stay idle'], ['blocked', 'Tell binpack about GPUs'], ['packed', "Try KAI's consolidation"], ['decided', 'Next'],
+    ['guess', '28 GPUs are plenty'], ['blocked', 'Tell binpack about GPUs'], ['packed', "Try KAI's consolidation"], ['decided', 'Next'],
     ['cost', 'Test yourself'],
   ],
   'five-schedulers': [

@@ -45,7 +45,7 @@ fn manifest(queue: &str, count: u32) -> Value {
 #[test]
 fn the_headline_leads_with_the_reason_and_what_must_end() {
     let dump = saved(KUEUE);
-    assert_says(&[&dump], &["This Kueue cluster has 2 pending jobs: all are waiting for quota."]);
+    assert_says(&[&dump], &["This Kueue cluster has 2 pending jobs: both are waiting for quota."]);
     assert_says(
         &[&dump, "--job", "ocean"],
         &[

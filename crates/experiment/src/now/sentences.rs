@@ -91,13 +91,17 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
     format!("{subject} has no reliable start time. {unknowns}{}", bound.unwrap_or_default())
 }
 
-pub(super) fn of_queue(findings: &Findings<'_>) -> String {
+fn of_queue(findings: &Findings<'_>) -> String {
+    starts_of(findings, &counted(findings.queue.len(), "pending job"))
+}
+
+/// When the pending jobs start. `jobs` is what the sentence calls them.
+pub(super) fn starts_of(findings: &Findings<'_>, jobs: &str) -> String {
     let Findings { live, queue, .. } = findings;
     let abouts: Vec<Start> = queue.iter().map(|one| findings.range(one.spec.id).about).collect();
     let mut known: Vec<SimTime> = abouts.iter().filter_map(|about| about.at()).collect();
     known.sort();
     let time = |at: &SimTime| live.time(*at);
-    let jobs = counted(queue.len(), "pending job");
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
         _ if queue.is_empty() => "No jobs are pending.".to_owned(),
         (_, None) if queue.iter().any(|one| findings.is_unexplained(one.spec.id)) => {

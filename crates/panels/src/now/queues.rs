@@ -19,9 +19,7 @@ pub(super) fn reclaim_ui(ui: &mut Ui, view: &NowView, answer: &Answer, out: &mut
     let meaning = "With reclaim, a team takes back the quota that it has lent by preempting the jobs that borrowed it. \
         This only changes the forecast.";
     match view.changes.iter().position(|change| change.0 == ChangeKind::Reclaim) {
-        Some(place) => {
-            intent_button(ui, "Undo the change to reclaim", Intent::Now(NowIntent::Undo(place)), out)
-        }
+        Some(place) => intent_button(ui, "Undo the reclaim change", Intent::Now(NowIntent::Undo(place)), out),
         None => {
             let intent = Intent::Now(NowIntent::Try(Change(ChangeKind::Reclaim, setting.to_owned())));
             gold_button(ui, &format!("Turn {setting} reclaim"), intent, out)

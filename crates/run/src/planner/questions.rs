@@ -61,7 +61,7 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
         })
         .collect();
     for team in teams.iter().take(MAX_TEAMS).rev() {
-        let quota = team.quota.unwrap_or(0.0).round() as u32 + 8;
+        let quota = (team.quota.unwrap_or(0.0).round() as u32).saturating_add(8);
         for (own, title, first) in [("borrow", "Borrowing by", 0), ("quota", "Quota of", quota)] {
             let own = format!("{own}:{}", team.name);
             let value = if own == key { current.clone() } else { format!("{own}={first}") };

@@ -90,7 +90,7 @@ impl QueueObjects {
             ("SchedulingShard", _) if is_kai_operator => {
                 let flags = at(object, "spec.args").as_object().into_iter().flatten();
                 let flag = |(name, value): (&String, &Value)| match value.as_str() {
-                    Some(value) => format!("--{name}={value}"),
+                    Some(unquoted) => format!("--{name}={unquoted}"),
                     None => format!("--{name}={value}"),
                 };
                 self.kai_flags = flags.map(flag).collect();

@@ -125,7 +125,9 @@ fn study(args: &CompareArgs, question: &Question) -> Result<Study, Failure> {
     cell.change(&args.changes)?;
     cell.notes.iter().for_each(|note| said.say(note.clone()));
     let asked = if let Question::Change(Change::Policy(policy)) = question { Some(&**policy) } else { None };
-    options.read_queues(machine, has_teams(asked.into_iter().chain([&cell.policy])))?;
+    // As on the page, teams also name the accounts of generated jobs, so they apply under any policy.
+    let uses_queues = machine.queues.is_given() || has_teams(asked.into_iter().chain([&cell.policy]));
+    options.read_queues(machine, uses_queues)?;
     let loaded = options.load(input, &mut said)?;
     let (Some(spec), fleet) = options.fleet(&loaded, &mut said)? else {
         return refuse(

@@ -149,6 +149,10 @@ impl Builder<'_> {
         (group.reason, group.message) = reported(object);
         if self.kind == Kind::Kai {
             group.job.kai = kai::JobOptions::read(object, &sample)?;
+            // A single subgroup is the whole job.
+            if list(object, "spec.subGroups").len() > 1 {
+                group.caveats.push(Caveat::unmodeled("subgroups"));
+            }
         } else {
             group.job.volcano = volcano::JobOptions::read(object, &sample)?;
             group

@@ -190,8 +190,12 @@ impl Builder<'_> {
                 if let Some(member) = members.iter().position(fits).map(|place| members.remove(place)) {
                     self.stand_in(slot, member);
                     // The assignment doesn't say which pod has which host, so a bound pod takes its own.
-                    if let Some(own) = hosts.iter().position(|host| *host == self.pods[slot].node) {
-                        hosts.swap(own, slot - created.start);
+                    let (here, pods) = (slot - created.start, &self.pods[created.clone()]);
+                    let is_taken = |other: usize| other < here && hosts[other] == pods[other].node;
+                    let own =
+                        (0..hosts.len()).find(|&other| hosts[other] == pods[here].node && !is_taken(other));
+                    if let Some(own) = own.filter(|_| here < hosts.len()) {
+                        hosts.swap(own, here);
                     }
                 }
             }

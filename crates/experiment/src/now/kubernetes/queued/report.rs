@@ -72,7 +72,7 @@ pub struct TeamCost {
     pub lost_gpu_hours: [f64; 2],
     /// Preemptions in the whole forecast, as a mean over its runs.
     pub mean_preemptions: [f64; 2],
-    /// The mean of how much longer its jobs wait, including running ones that are preempted.
+    /// The mean remaining wait of its jobs, including running ones that are preempted.
     pub mean_wait_secs: [u64; 2],
 }
 
@@ -83,7 +83,7 @@ impl TeamCost {
         ("started", "Pending jobs that start right away, before any job ends"),
         ("preempted", "Running jobs that are preempted right away"),
         ("GPU-hours lost", "The work that the preempted jobs have done so far"),
-        ("mean wait", "How much longer its running and pending jobs wait on average, with sampled runtimes"),
+        ("mean wait", "The average remaining wait of its running and pending jobs, with sampled runtimes"),
         ("change in wait", "Compared with the same runtimes on the cluster as it is"),
     ];
 

@@ -210,6 +210,7 @@ impl QueuedCluster<'_> {
         let clause = |(count, words): (usize, &&str)| match count {
             1 if findings.queue.len() == 1 => format!("it is {words}"),
             1 => format!("1 is {words}"),
+            2 if findings.queue.len() == 2 => format!("both are {words}"),
             _ if count == findings.queue.len() => format!("all are {words}"),
             _ => format!("{} are {words}", grouped(count)),
         };
@@ -217,7 +218,11 @@ impl QueuedCluster<'_> {
         let pending = counted(findings.queue.len(), "pending job");
         let mut parts = vec![format!("This {} cluster has {pending}: {clauses}.", self.kind().project())];
         if !jobs().any(|job| Self::is_guessed(findings, job)) {
-            parts.push(sentences::of_queue(findings));
+            parts.extend(match findings.queue {
+                [only] if findings.is_unexplained(only.spec.id) => None,
+                [only] => Some(format!("It {}.", findings.range(only.spec.id).sentence(self.live))),
+                _ => Some(sentences::starts_of(findings, "these")),
+            });
         } else if let Some(job) = jobs().find(|job| state(*job) < 2) {
             parts.extend(self.what_must_end(findings, job, &format!("Job {}", self.live.label(job))));
         }
