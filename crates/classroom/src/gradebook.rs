@@ -25,7 +25,7 @@ pub const COLUMNS: [&str; 12] = [
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Status {
     Verified,
-    /// The runs replay, but most hand-ins for this assignment have other lab files.
+    /// The runs replay, but most hand-ins for this assignment have different lab files.
     OtherLabs,
     Altered,
     #[default]
@@ -120,7 +120,7 @@ impl Gradebook {
                 let lab = self.replays.replay(work).map_err(|problem| format!("The replay failed, because {problem}."))?;
                 if outcomes(&lab) != work.outcomes {
                     return Err(format!(
-                        "Replaying \"{}\" gives other results than the file states. It was edited, or written by a version that simulates differently.",
+                        "Replaying \"{}\" doesn't give the results in the file. It was edited, or written by a version that simulates differently.",
                         lab.title
                     ));
                 }

@@ -88,6 +88,15 @@ fn only_first_answers_count_and_the_page_shows_every_attempt() {
 }
 
 #[test]
+fn a_closing_question_is_scored_and_leaves_the_results_alone() {
+    let ending = r#""Done."}], "question": {"text": "Which?",
+     "answers": [{"text": "This", "reply": "Yes."}, {"text": "That", "reply": "No."}]}"#;
+    let page = hand_in_of(&LAB.replace(r#""Done."}]"#, ending), "A", vec![moves("a1,a1,n,a0,n,a1")]);
+    assert!(page.contains("Running jobs: 1") && !page.contains("Your answer"), "{page}");
+    assert_eq!(checked(&[page.as_bytes()]).rows()[0].counts, Some([1, 2, 3]));
+}
+
+#[test]
 fn names_and_answers_stay_text() {
     let name = " =HYPERLINK(\"x\"),\r\n</script><img src=x>";
     let page = hand_in(name, &["a0"]);
@@ -106,8 +115,8 @@ fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
     let cases = [
         (page.replace("incorrect", "correct"), Status::Altered, "was changed"),
         (page.replace("Zoë", "Zed"), Status::Altered, "was changed"),
-        (with_new_checksum(&page.replace("[\"a0\",", "[\"a1\",")), Status::Altered, "other results"),
-        (with_new_checksum(&page.replace("\"a0\",\"n\"", "\"a1\",\"n\"")), Status::Altered, "other results"),
+        (with_new_checksum(&page.replace("[\"a0\",", "[\"a1\",")), Status::Altered, "doesn't give"),
+        (with_new_checksum(&page.replace("\"a0\",\"n\"", "\"a1\",\"n\"")), Status::Altered, "doesn't give"),
         (with_new_checksum(&page.replace("[\"a0\",", "[\"a7\",")), Status::Altered, "no answer 7"),
         (edited_lab, Status::OtherLabs, "lab files differ"),
         (page[..page.len() - 200].to_owned(), Status::Unreadable, "incomplete"),

@@ -14,6 +14,8 @@ use crate::{output, show};
 const MOST_DEPTH: usize = 4;
 /// The columns of the CSV that fit in a terminal.
 const PRINTED: [&str; 7] = ["name", "lab", "status", "progress", "attempts", "correct", "questions"];
+/// A lab's title can have any length, and `format!` panics at a width above 65,535.
+const MOST_WIDTH: usize = 100;
 
 /// Whether a path is a folder or a hand-in. It doesn't read from a pipe, which would consume it.
 pub(crate) fn is_one(path: &Path) -> bool {
@@ -91,6 +93,7 @@ fn table(rows: &[Row]) -> Vec<String> {
         [COLUMNS.map(str::to_owned)].into_iter().chain(rows.iter().map(Row::cells)).map(printed).collect();
     let widths: Vec<usize> = (0..PRINTED.len())
         .map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0))
+        .map(|width| width.min(MOST_WIDTH))
         .collect();
     let line = |row: &Vec<String>| {
         let cells: Vec<String> =

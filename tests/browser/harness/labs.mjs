@@ -92,7 +92,8 @@ export const WAYS = {
     ['decided', 'Next', /Preempt job 4/, 'Diagram'], ['cost', 'Test yourself'],
   ],
   'quota-without-room': [
-    ['look', 'Next'], ['guess', 'Job 3'], ['stuck', 'Try a timeout'], ['timed-out', 'Let Kueue see the nodes', /job 4 waited 30 min/, CAPTION],
+    ['look', 'Next'], ['guess', 'Job 3'], ['stuck', 'Try a timeout', /Your answer: Job 3\sNo/],
+    ['timed-out', 'Let Kueue see the nodes', /job 4 waited 30 min/, CAPTION],
     ['packed', 'Test yourself'],
   ],
   packing: [

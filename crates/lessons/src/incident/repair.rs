@@ -70,6 +70,7 @@ impl Investigation {
             return format!("Will it work? Your repair: {}.", repair.text);
         }
         view.hint = "The terminal shows a check that ran two minutes after your repair.";
+        view.can_go_back = repair.works();
         if !repair.works() {
             view.buttons
                 .push(Control { is_main: true, ..Control::new("Try another repair", LabIntent::Back) });

@@ -81,7 +81,9 @@ impl Transcript {
                     None => goals.push((goal, is_met)),
                 }
             }
-            if !view.rows.is_empty() && view.progress.is_none() {
+            // The rows after a closing question only repeat the answer, which `for_same_run` may change.
+            let is_answer = view.is_last && player.lab.question_index().is_some();
+            if !view.rows.is_empty() && view.progress.is_none() && !is_answer {
                 table = view.rows.iter().map(|row| row_text(row, &view.columns)).collect();
             }
             let Some(next) = moves.get(position) else { break };
