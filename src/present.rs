@@ -21,6 +21,7 @@ use crate::panels::Page;
 /// How long the way to the next slide takes on the wall clock, in seconds.
 const TRANSITION_SECS: f64 = 1.2;
 const NO_BACKFILL: &str = "No job will be backfilled soon. Turn backfill on, or restart the run.";
+const NO_PHASES: &str = "This demonstration has nothing to show here. Restart the run and try again.";
 
 #[derive(Resource, Default)]
 pub(crate) struct Presenter {
@@ -116,20 +117,20 @@ fn read_clicker(
         if ctx.text_edit_focused() || crate::input::has_dialog(ctx, &page.0) {
             continue;
         }
-        intents.write(IntentMessage(match (labs.view(), is_forward) {
+        let intent = match (labs.view(), is_forward) {
             (Some(lab), true) => next_in_lab(lab),
-            (Some(_), false) => Intent::Lab(LabIntent::Back),
-            (None, true) => Intent::Present(PresentIntent::Next),
-            (None, false) => Intent::Present(PresentIntent::Back),
-        }));
+            (Some(_), false) => Some(Intent::Lab(LabIntent::Back)),
+            (None, true) => Some(Intent::Present(PresentIntent::Next)),
+            (None, false) => Some(Intent::Present(PresentIntent::Back)),
+        };
+        intents.write_batch(intent.map(IntentMessage));
     }
 }
 
-fn next_in_lab(lab: &LabView) -> Intent {
-    lab.buttons
-        .iter()
-        .find(|button| button.is_main)
-        .map_or(Intent::Lab(LabIntent::Next), |button| button.intent.clone())
+/// The gold button, or else the one that skips a question. A step that needs a choice has neither.
+fn next_in_lab(lab: &LabView) -> Option<Intent> {
+    let skip = || lab.buttons.iter().find(|button| button.intent == Intent::Lab(LabIntent::Next));
+    Some(lab.buttons.iter().find(|button| button.is_main).or_else(skip)?.intent.clone())
 }
 
 fn steer(
@@ -172,7 +173,7 @@ fn follow(
     mut presenter: ResMut<Presenter>,
     mut simulation: ResMut<Simulation>,
     (mut page, labs): (ResMut<Page>, Res<Labs>),
-    mut announce: MessageWriter<Announce>,
+    (mut announce, mut notices): (MessageWriter<Announce>, MessageWriter<Notice>),
     mut announced: Local<String>,
 ) {
     let is_on = page.0.projector && labs.view().is_none();
@@ -193,12 +194,17 @@ fn follow(
     if !is_on || has_acted || has_left {
         presenter.end(&mut simulation);
     }
-    if is_on
-        && has_acted
-        && let Some(slides) = Slides::of_last_action(simulation.world(), &simulation.source.scenario)
-    {
+    if is_on && has_acted {
         let undoes = presenter.is_demonstrating;
-        presenter.begin(slides, &mut simulation, undoes);
+        match Slides::of_last_action(simulation.world(), &simulation.source.scenario) {
+            Some(slides) => presenter.begin(slides, &mut simulation, undoes),
+            None if undoes => {
+                let simulation = &mut *simulation;
+                undo(&mut simulation.time, &simulation.source.scenario);
+                notices.write(Notice(NO_PHASES.to_owned()));
+            }
+            None => {}
+        }
     }
     let sentence = presenter.talk.as_ref().map_or("", |talk| &talk.slides.current().caption.title);
     if *announced != sentence {

@@ -128,7 +128,21 @@ impl Gradebook {
             }
             Ok(rows)
         });
-        self.files.push(rows.unwrap_or_else(|problem| vec![Row { problem, ..row }]));
+        let mut rows = rows.unwrap_or_else(|problem| vec![Row { problem, ..row }]);
+        if let Some(earlier) = self.verified_file_like(&rows[0]) {
+            let problem = format!("{earlier} has the same name and assignment.");
+            rows.iter_mut()
+                .filter(|row| row.problem.is_empty())
+                .for_each(|row| row.problem.clone_from(&problem));
+        }
+        self.files.push(rows);
+    }
+
+    /// Finds a hand-in that was uploaded twice, or copied.
+    fn verified_file_like(&self, row: &Row) -> Option<&str> {
+        let mut verified =
+            self.files.iter().map(|rows| &rows[0]).filter(|other| other.status == Status::Verified);
+        Some(&verified.find(|other| (&other.name, &other.assignment) == (&row.name, &row.assignment))?.file)
     }
 
     /// The rows of each file, in the order in which they were added.
@@ -163,7 +177,7 @@ impl Gradebook {
     /// Those with a problem come first, so that they aren't overlooked.
     pub fn rows(&self) -> Vec<Row> {
         let (verified, others): (Vec<Row>, Vec<Row>) =
-            self.compared().into_iter().flatten().partition(|row| row.status == Status::Verified);
+            self.compared().into_iter().flatten().partition(|row| row.problem.is_empty());
         [others, verified].concat()
     }
 

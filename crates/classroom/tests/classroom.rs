@@ -97,6 +97,17 @@ fn a_closing_question_is_scored_and_leaves_the_results_alone() {
 }
 
 #[test]
+fn a_second_hand_in_with_the_same_name_is_pointed_out() {
+    let (first, other) = (hand_in("A", &["a1"]), hand_in("B", &["a1"]));
+    let rows = checked(&[first.as_bytes(), other.as_bytes(), first.as_bytes()]).rows();
+    let problems: Vec<_> = rows.iter().map(|row| (&*row.file, &*row.problem)).collect();
+    assert_eq!(
+        problems,
+        [("2.html", "0.html has the same name and assignment."), ("0.html", ""), ("1.html", "")]
+    );
+}
+
+#[test]
 fn names_and_answers_stay_text() {
     let name = " =HYPERLINK(\"x\"),\r\n</script><img src=x>";
     let page = hand_in(name, &["a0"]);

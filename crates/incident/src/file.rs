@@ -208,8 +208,13 @@ pub struct Repair {
 
 impl Repair {
     pub fn works(&self) -> bool {
-        self.reply.starts_with("Yes")
+        says_yes(&self.reply)
     }
+}
+
+/// Whether a reply's first word is "Yes", which marks the correct answer in incidents and labs.
+pub fn says_yes(reply: &str) -> bool {
+    reply.split(|c: char| !c.is_alphabetic()).next() == Some("Yes")
 }
 
 impl Incident {

@@ -12,9 +12,10 @@ const HEADING: &str = "Queues (Kueue, Volcano and KAI)";
 pub(crate) struct QueueArgs {
     /// Read queues from manifests, a kubectl dump or the scheduler's ConfigMap
     ///
-    /// Each job goes to the queue named after its account. Queues that were written for one scheduler are read by the others
-    /// as teams with the same GPU quotas. Without queues or teams, one queue holds the whole cluster.
-    #[arg(long, value_name = "FILE", num_args = 1.., help_heading = HEADING)]
+    /// Repeat the option for more files. Each job goes to the queue named after its account. Queues that were written for one
+    /// scheduler are read by the others as teams with the same GPU quotas. Without queues or teams, one queue holds the whole
+    /// cluster.
+    #[arg(long, value_name = "FILE", help_heading = HEADING)]
     pub(crate) queues: Vec<PathBuf>,
 
     /// Give an account its own queue with a quota of GPUs, as in research=64 or research=64+16

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 use switchyard_experiment::now::{
-    Answer, Change, Line, LiveCluster, Question, QueueChart, Range, Row, Start,
+    Answer, Change, Eviction, Line, LiveCluster, Question, QueueChart, Range, Row, Start,
 };
 use switchyard_queues::{QueueStatus, Step};
 
@@ -62,15 +62,24 @@ fn add_queues(live: &LiveCluster, answer: &Answer, page: &mut Value) {
             "jobs": queue.jobs.iter().map(|job| &*job.name).collect::<Value>(),
         })
     };
+    let step =
+        |step: &Step| json!({ "job": live.label(step.job), "sentence": step.text, "detail": step.detail });
+    let eviction = |eviction: &Eviction| {
+        json!({
+            "for": live.label(eviction.job),
+            "victims": eviction.victims.iter().map(|job| live.label(*job)).collect::<Value>(),
+            "steps": eviction.steps.iter().map(step).collect::<Value>(),
+        })
+    };
     page["queues"] = queues.iter().map(queue).collect();
     for (place, row) in answer.rows.iter().enumerate() {
-        let step = |step: &Step| json!({ "job": live.label(step.job), "sentence": step.text, "detail": step.detail });
         page["jobs"][place]["steps"] = steps.get(&row.job).into_iter().flatten().map(step).collect();
     }
     for place in 0..answer.what_ifs.len() {
         if let Some(costs) = answer.team_costs(place) {
             page["what_ifs"][place]["summary"] = json!(costs.summary);
             page["what_ifs"][place]["teams"] = json!(costs.teams);
+            page["what_ifs"][place]["evictions"] = costs.after.evictions.iter().map(eviction).collect();
         }
     }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{Fleet, FleetSpec, InitialState, Job, JobId, JobSpec, SimDuration, SimTime, Site};
-use switchyard_queues::Kind;
+use switchyard_queues::{Kind, Queues};
 use switchyard_scheduler::{Charge, Order, Policy, ReplayOptions, StepwiseReplay};
 use thiserror::Error;
 
@@ -96,6 +96,11 @@ impl LiveCluster {
     /// Kueue, Volcano or KAI, if the files have its queues and jobs.
     pub fn queue_manager(&self) -> Option<Kind> {
         QueuedCluster::of(self).map(QueuedCluster::kind)
+    }
+
+    /// The queues and configuration of the [queue manager](Self::queue_manager).
+    pub fn queues(&self) -> Option<&Queues> {
+        QueuedCluster::of(self).map(QueuedCluster::queues)
     }
 
     /// The name of the policy that forecasts use. Under a queue manager, `policy` only moves the scene.

@@ -334,9 +334,7 @@ pub(super) fn of_change(
             _ => headline = format!("{opening}, the training run may never finish."),
         }
     }
-    if let Some(unmodeled) = runs.iter().flatten().find_map(|run| run.queue_notes.not_modeled()) {
-        detail = format!("{unmodeled} {detail}").trim_end().to_owned();
-    }
+    let headline = with_unmodeled(headline, runs.iter().flatten());
     let labels = [&study.cluster, changed].map(|cluster| label(cluster, change));
     let mut notes = notes(study, &labels, runs);
     let sides = [&study.cluster, changed].into_iter().zip(runs);
@@ -404,5 +402,13 @@ pub(super) fn method(study: &Study, baseline: &[Measures]) -> String {
             format!("Mean of {runs} of the same {jobs} jobs{failures}, with submit times varied.")
         }
         _ => format!("Mean of {runs}, each with the same {jobs} jobs{failures} on both sides."),
+    }
+}
+
+/// A headline, followed by the settings that could change it but aren't modeled.
+pub(super) fn with_unmodeled<'a>(headline: String, runs: impl IntoIterator<Item = &'a Measures>) -> String {
+    match runs.into_iter().find_map(|run| run.queue_notes.not_modeled()) {
+        Some(unmodeled) => format!("{headline} {unmodeled}"),
+        None => headline,
     }
 }

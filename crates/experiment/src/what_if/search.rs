@@ -99,7 +99,10 @@ pub(super) fn fewest_nodes(
     let Some(&(nodes, runs)) = chosen.map(|index| &sizes[index]) else {
         let most = count(sizes.last().map_or(now, |size| size.0), "node");
         return Ok(Answer {
-            headline: format!("Even {most} can't keep the 95th percentile wait under {wait}."),
+            headline: answer::with_unmodeled(
+                format!("Even {most} can't keep the 95th percentile wait under {wait}."),
+                &baseline,
+            ),
             detail: "The search stops at that size. Try a longer wait or another change.".to_owned(),
             curve: Some(curve),
             method: answer::method(study, &baseline),
@@ -112,8 +115,10 @@ pub(super) fn fewest_nodes(
         0 => "That is the current size".to_owned(),
         difference => format!("That is {difference} {} than now", if nodes > now { "more" } else { "fewer" }),
     };
+    let headline =
+        format!("It takes {} to keep the 95th percentile wait under {wait}.", count(nodes, "node"));
     Ok(Answer {
-        headline: format!("It takes {} to keep the 95th percentile wait under {wait}.", count(nodes, "node")),
+        headline: answer::with_unmodeled(headline, runs),
         detail: format!("{relative}. The target holds on average, and in {met} of {} runs.", runs.len()),
         curve: Some(curve),
         ..answer::of_change(study, &change, &study.cluster.changed(&change)?, &[baseline, runs.clone()])
@@ -187,11 +192,12 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         let intervals = unfinished.join(", ");
         answer.notes.push(format!("Intervals with which some runs didn't finish are left out: {intervals}."));
     }
+    let headline = match metric {
+        Metric::TrainingTime => format!("Checkpoint every {interval} to finish soonest, in {value}."),
+        _ => format!("Checkpoint every {interval} to waste the fewest GPU-hours: {value}."),
+    };
     Ok(Answer {
-        headline: match metric {
-            Metric::TrainingTime => format!("Checkpoint every {interval} to finish soonest, in {value}."),
-            _ => format!("Checkpoint every {interval} to waste the fewest GPU-hours: {value}."),
-        },
+        headline: answer::with_unmodeled(headline, runs),
         detail: detail.trim_end().to_owned(),
         curve: Some(Curve {
             setting: "Checkpoint interval".to_owned(),

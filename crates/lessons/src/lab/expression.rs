@@ -82,8 +82,8 @@ pub(super) struct Text {
 }
 
 impl Text {
-    pub(super) fn starts_with(&self, prefix: &str) -> bool {
-        self.parts.first().map_or(&self.end, |(before, _)| before).starts_with(prefix)
+    pub(super) fn says_yes(&self) -> bool {
+        switchyard_incident::says_yes(self.parts.first().map_or(&self.end, |(before, _)| before))
     }
 
     pub(super) fn fill(&self, facts: Facts<'_>) -> String {

@@ -41,7 +41,7 @@ impl Question {
 
 impl Button {
     pub(super) fn is_correct(&self) -> bool {
-        self.reply.as_ref().is_some_and(|reply| reply.starts_with("Yes"))
+        self.reply.as_ref().is_some_and(Text::says_yes)
     }
 }
 

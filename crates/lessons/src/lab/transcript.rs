@@ -45,7 +45,7 @@ pub struct Answer {
 
 impl Answer {
     pub fn is_correct(&self) -> bool {
-        self.reply.split(|c: char| !c.is_alphabetic()).next() == Some("Yes")
+        switchyard_incident::says_yes(&self.reply)
     }
 }
 

@@ -12,6 +12,8 @@ use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_actions::thing::Thing;
 use switchyard_view::now::{Answer, Line, LiveCluster, NowView};
 
+pub(crate) use queues::queues_ui;
+
 use crate::access::Accessible;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
@@ -72,7 +74,7 @@ pub(crate) fn now_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
         let list = list::List::new(ui, view, live, answer);
         let is_here = |section| matches!(section, Section::Jobs | Section::Queues);
         if view.queues.is_some() && section_ui(ui, "now column", true, &is_here) == Section::Queues {
-            return queues::chart_ui(ui, view);
+            return queues_ui(ui, view);
         }
         list.head_ui(ui);
         scrolling(ui, &mut |ui| list.rows_ui(ui, out));
@@ -130,7 +132,7 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
         _ => true,
     };
     match section_ui(ui, "now section", wide, &is_here) {
-        Section::Queues => queues::chart_ui(ui, view),
+        Section::Queues => queues_ui(ui, view),
         Section::Jobs => {
             let list = list::List::new(ui, view, live, answer);
             list.head_ui(ui);

@@ -14,7 +14,7 @@ const CHART_HEIGHT: f32 = 420.0;
 
 /// One button that turns reclaim on, or off if the cluster already has it, and then undoes that.
 pub(super) fn reclaim_ui(ui: &mut Ui, view: &NowView, answer: &Answer, out: &mut Outbox) {
-    let Some(report) = &answer.queues else { return };
+    let Some(report) = answer.queues.as_ref().filter(|report| report.now.has_teams()) else { return };
     let setting = if report.now.reclaims() { "off" } else { "on" };
     let meaning = "With reclaim, a team takes back the quota that it has lent by preempting the jobs that borrowed it. \
         This only changes the forecast.";
@@ -71,7 +71,7 @@ pub(super) fn costs_ui(ui: &mut Ui, answer: &Answer) {
 }
 
 /// The queues at the moment of the dump, or right after the what-if.
-pub(super) fn chart_ui(ui: &mut Ui, view: &NowView) {
+pub(crate) fn queues_ui(ui: &mut Ui, view: &NowView) {
     let Some((caption, chart)) = view.queues.as_deref() else { return };
     ui.label(small(ui, *caption));
     let height = ui.available_height().clamp(CHART_HEIGHT, 2.0 * CHART_HEIGHT);

@@ -373,7 +373,7 @@ impl Import {
             snapshot: self.read_snapshot().cloned(),
             trace,
             accounts: self.trace().map(|report| report.accounts.clone()).unwrap_or_default(),
-            queues: self.queues().cloned(),
+            queues: self.read_snapshot().and_then(QueueFiles::of_dump).or_else(|| self.queues().cloned()),
         }
     }
 

@@ -28,6 +28,13 @@ impl QueueFiles {
         Ok(QueueFiles { name: files.first().map_or("", InputFile::base_name).into(), files, queues })
     }
 
+    /// The queues in a `kubectl` dump, if it has any.
+    pub(super) fn of_dump(source: &RunSource) -> Option<QueueFiles> {
+        let queues = Arc::new(source.live()?.queues()?.clone());
+        let files: Vec<InputFile> = source.files().cloned().collect();
+        Some(QueueFiles { name: files.first()?.base_name().into(), files, queues })
+    }
+
     /// Identifies the queues in a link, however their files were named and saved.
     pub fn checksum(&self) -> u32 {
         let mut value = serde_json::to_value(&*self.queues).unwrap_or_default();

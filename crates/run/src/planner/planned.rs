@@ -38,8 +38,8 @@ pub(super) fn base_policy(plan: &ClusterPlan, given: &Given) -> Result<Policy, R
     let name = match (&plan.policy, of_conf) {
         (Some(name), _) => name,
         (None, Some(policy)) => return Ok(policy),
-        (None, None) => match live.map(|live| &live.policy.discipline).filter(|its| its.binds_pods()) {
-            Some(discipline) => discipline.queue_kind().map_or("kubernetes", Kind::policy_name),
+        (None, None) => match live.filter(|live| live.policy.discipline.binds_pods()) {
+            Some(_) => "kubernetes",
             None => DEFAULT_POLICY,
         },
     };

@@ -187,6 +187,14 @@ fn a_trace_s_accounts_become_teams_and_each_needs_a_queue() {
 }
 
 #[test]
+fn a_dump_brings_its_queues() {
+    let planner = form(&[("kueue.yaml", include_str!("../../../../traces/snapshots/kueue.yaml"))], &[]);
+    let world = planner.source().unwrap().world().unwrap();
+    assert_eq!(&*world.policy().name, "kueue");
+    assert!(world.jobs().iter().any(|job| &*job.spec.account == "genomics"));
+}
+
+#[test]
 fn dropped_manifests_choose_the_scheduler_and_the_queues() {
     let queue = |name: &str, spec: &str| {
         format!("apiVersion: scheduling.run.ai/v2\nkind: Queue\nmetadata:\n  name: {name}\nspec:\n  {spec}\n")

@@ -18,7 +18,7 @@ pub use groups::{QueueState, QueuedJob, dump_command};
 pub use inventory::Inventory;
 pub use object::{Caveat, ListedNode, ListedPod, Object, last_condition};
 pub(crate) use queue_objects::has_tiers;
-pub use queue_objects::{has_queues, read_queues};
+pub use queue_objects::{find_queues, has_queues, read_queues};
 pub use resources::{Scarce, add_to_class, add_to_job};
 pub use spec::{gpu_model, node, pod_spec};
 pub use state::{ClusterState, NodeState, PodState};

@@ -29,6 +29,21 @@ const KAI_WORDS: [&str; 8] = [
 /// # Errors
 /// When a file is malformed, or none has a queue or a configuration of Kueue, Volcano or KAI.
 pub fn read_queues(files: &[(&str, &str)]) -> Result<Queues, KubernetesError> {
+    find_queues(files)?.ok_or_else(|| {
+        let names: Vec<&str> = files.iter().map(|(name, _)| *name).collect();
+        KubernetesError(format!(
+            "{}: found no queues; expected Kueue's ClusterQueues, Volcano's or KAI's Queues, or the configuration \
+             of one of these schedulers",
+            names.join(", ")
+        ))
+    })
+}
+
+/// Like [`read_queues`], for files that need not have any.
+///
+/// # Errors
+/// When a file is malformed.
+pub fn find_queues(files: &[(&str, &str)]) -> Result<Option<Queues>, KubernetesError> {
     let mut objects = QueueObjects::default();
     for &(name, content) in files {
         let content = content.trim_start_matches('\u{feff}');
@@ -40,15 +55,7 @@ pub fn read_queues(files: &[(&str, &str)]) -> Result<Queues, KubernetesError> {
             yaml::each(name, content, &mut take)?;
         }
     }
-    let kind = objects.scheduler().ok_or_else(|| {
-        let names: Vec<&str> = files.iter().map(|(name, _)| *name).collect();
-        KubernetesError(format!(
-            "{}: found no queues; expected Kueue's ClusterQueues, Volcano's or KAI's Queues, or the configuration \
-             of one of these schedulers",
-            names.join(", ")
-        ))
-    })?;
-    Ok(objects.queues(kind))
+    Ok(objects.scheduler().map(|kind| objects.queues(kind)))
 }
 
 /// Whether a text has queues or a configuration for [`read_queues`]. This only looks for keywords.

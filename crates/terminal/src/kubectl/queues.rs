@@ -94,7 +94,7 @@ pub(super) fn not_installed(word: &str) -> Option<Complaint> {
         [Kind::Kueue, Kind::Volcano, Kind::Kai].into_iter().filter(has_it).map(Kind::project).collect();
     (!projects.is_empty()).then(|| {
         Complaint(format!(
-            "error: the server doesn't have a resource type \"{word}\"\n(It exists when the scheduler is {}.)\n",
+            "error: the server doesn't have a resource type \"{word}\"\n(It exists when the scheduler is {}. For a dump's own queues, see the Queues view.)\n",
             projects.join(" or ")
         ))
     })

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::NowIntent;
 use switchyard_experiment::text::{capital, quoted};
 use switchyard_model::{JobId, SimDuration};
@@ -133,7 +132,7 @@ impl NowState {
                 let costs =
                     answer.team_costs(0).map(|costs| format!(" {}", costs.summary)).unwrap_or_default();
                 let news = (!asked.remedies).then(|| format!("{} {what_if}{costs}", answer.headline));
-                self.view.queues = queues(&answer).map(Arc::new);
+                self.view.queues = queues(self.live()?, &answer).map(Arc::new);
                 self.view.axis = axis(self.live()?, &answer);
                 (self.view.answer, self.answered) = (Some(answer.into()), Some(asked));
                 news
@@ -174,13 +173,12 @@ impl NowState {
     }
 }
 
-fn queues(answer: &Answer) -> Option<(&'static str, QueuesView)> {
+fn queues(live: &LiveCluster, answer: &Answer) -> Option<(&'static str, QueuesView)> {
     let (caption, chart) = match answer.team_costs(0) {
         Some(costs) => ("The queues right after your changes, before any job ends.", &costs.after),
         None => ("The queues at the time of the dump.", &answer.queues.as_ref()?.now),
     };
-    let (accounts, steps) = (Accounts::default(), chart.steps.clone());
-    Some((caption, QueuesView::new(chart.scheduler, &chart.queues, chart.total_gpus, &accounts, steps)))
+    Some((caption, QueuesView::of_forecast(chart, live)))
 }
 
 /// A round length that holds the likely starts of most listed jobs.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use switchyard_actions::words::{listed, moment};
+use switchyard_experiment::now::{Eviction, LiveCluster};
 use switchyard_model::{JobId, SimTime};
 use switchyard_queues::{Action, Cause, Decision, Step};
 
@@ -15,7 +16,7 @@ pub struct Explanation {
     pub job: JobId,
     /// The jobs that were evicted for it.
     pub victims: Vec<JobId>,
-    /// When it was decided, also as text. `None` for a pending job.
+    /// When it was decided, also as text. `None` for a pending job, and in a forecast.
     pub at: Option<(SimTime, String)>,
     pub title: String,
     pub steps: Vec<Step>,
@@ -47,7 +48,7 @@ pub(super) fn of_decisions<'a>(
             if let Action::Evict(pods, cause) = &decision.action {
                 victims.extend(pods.iter().map(|pod| pod.job));
                 victims.dedup();
-                title = Some(eviction_title(last.job, &victims, *cause));
+                title = Some(eviction_title(last.job, &victims, *cause, &|job| job.0.to_string()));
             }
         }
         let title = title.unwrap_or_else(|| match last.action {
@@ -68,16 +69,28 @@ pub(super) fn of_decisions<'a>(
     groups.rev().filter_map(explain).collect()
 }
 
-fn eviction_title(job: JobId, victims: &[JobId], cause: Cause) -> String {
-    let numbers: Vec<String> = victims.iter().map(|victim| victim.0.to_string()).collect();
-    let victims = match numbers.len() {
-        1 => format!("job {}", numbers[0]),
-        2 | 3 => format!("jobs {}", listed(&numbers)),
+/// The evictions that a forecast expects, newest first.
+pub(super) fn of_forecast(evictions: &[Eviction], live: &LiveCluster) -> Vec<Explanation> {
+    let explain = |Eviction { job, victims, cause, steps }: &Eviction| Explanation {
+        job: *job,
+        victims: victims.clone(),
+        at: None,
+        title: eviction_title(*job, victims, *cause, &|job| live.label(job)),
+        steps: steps.clone(),
+    };
+    evictions.iter().rev().map(explain).collect()
+}
+
+fn eviction_title(job: JobId, victims: &[JobId], cause: Cause, name: &dyn Fn(JobId) -> String) -> String {
+    let names: Vec<String> = victims.iter().copied().map(name).collect();
+    let victims = match names.len() {
+        1 => format!("job {}", names[0]),
+        2 | 3 => format!("jobs {}", listed(&names)),
         count => format!("{count} jobs"),
     };
     match cause {
         Cause::Timeout => format!("Evicted {victims} after a timeout"),
-        Cause::Consolidation => format!("Moved {victims} for job {}", job.0),
-        _ => format!("Preempted {victims} for job {}", job.0),
+        Cause::Consolidation => format!("Moved {victims} for job {}", name(job)),
+        _ => format!("Preempted {victims} for job {}", name(job)),
     }
 }

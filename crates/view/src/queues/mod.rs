@@ -9,6 +9,7 @@ mod tests;
 use std::collections::BTreeMap;
 
 use switchyard_actions::accounts::Accounts;
+use switchyard_experiment::now::{LiveCluster, QueueChart};
 use switchyard_model::JobId;
 use switchyard_queues::{Kind, QueueStatus, Step};
 use switchyard_scheduler::EvictionLoop;
@@ -58,6 +59,15 @@ impl QueuesView {
         }
     }
 
+    /// The queues of a dump, or what a forecast expects of them.
+    pub fn of_forecast(chart: &QueueChart, live: &LiveCluster) -> Self {
+        let (accounts, steps) = (Accounts::default(), chart.steps.clone());
+        QueuesView {
+            decisions: explanations::of_forecast(&chart.evictions, live),
+            ..QueuesView::new(chart.scheduler, &chart.queues, chart.total_gpus, &accounts, steps)
+        }
+    }
+
     /// The leader's queues, or `None` if there is no leader or its scheduler has no queues.
     pub fn of(world: &World, accounts: &Accounts) -> Option<Self> {
         let (scheduler, now) = (world.queue_scheduler()?, world.now());
@@ -104,12 +114,16 @@ impl QueuesView {
 
     /// What there is to say about a job: why it is pending, then the decisions that involved it.
     ///
-    /// Without a job, this is what most needs explaining: an eviction in progress, the first pending job, or the last decision.
+    /// Without a job, this is what most needs explaining: an eviction in progress or in a forecast, the first pending job, or
+    /// the last decision.
     pub fn explanations(&self, job: Option<JobId>) -> Vec<&Explanation> {
         let Some(job) = job else {
             let mut waiting = self.rows.iter().flat_map(|row| row.holding.iter().chain(&row.pending));
             let preemptor = waiting.clone().find(|block| block.is_next).and_then(|block| block.job);
-            let eviction = self.decisions.iter().find(|decision| Some(decision.job) == preemptor);
+            let eviction = self
+                .decisions
+                .iter()
+                .find(|decision| Some(decision.job) == preemptor || decision.at.is_none());
             let pending = || waiting.find_map(|block| self.pending.get(&block.job?));
             return eviction.or_else(pending).or(self.decisions.first()).into_iter().collect();
         };

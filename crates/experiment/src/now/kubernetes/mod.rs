@@ -24,8 +24,8 @@ use super::{LiveCluster, NowError};
 
 use play::{Outcome, profile_for};
 
+pub use queued::{Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub(super) use queued::{JobRecord, QueuedCluster};
-pub use queued::{QueueChart, QueueReport, TeamCost, TeamCosts};
 
 /// The pods and nodes of a dump.
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 use switchyard_kube::{HOSTNAME, Operator, Requirement};
 use switchyard_model::JobSpec;
-use switchyard_queues::Queues;
-use switchyard_site::kubernetes::{has_queues, read_queues};
+use switchyard_queues::{Queues, kueue, volcano};
+use switchyard_site::kubernetes::{find_queues, has_queues};
 
 use super::{Dump, File, NOT_MODELED, each_object};
 use crate::kubernetes::{KubernetesError, PODS_MAX, PodJob};
@@ -53,7 +53,7 @@ impl Dump {
     /// As for `add`, and when a queue is malformed.
     pub fn with_queues(files: &[(&str, &str)]) -> Result<(Dump, Queues), KubernetesError> {
         let mut dump = Dump::default();
-        let found = files.iter().any(|(_, text)| has_queues(text)).then(|| read_queues(files)).transpose()?;
+        let found = if files.iter().any(|(_, text)| has_queues(text)) { find_queues(files)? } else { None };
         let Some(queues) = found else {
             files.iter().try_for_each(|(name, text)| dump.add(name, Box::new(text.as_bytes())))?;
             return Ok((dump, Queues::default()));
@@ -91,6 +91,9 @@ impl Dump {
             ];
             for (count, what) in counts.into_iter().filter(|(count, _)| *count > 0) {
                 queued.notes.push(format!("{name}: {NOT_MODELED}{what} (pods affected: {count})."));
+            }
+            for setting in own.iter().flat_map(unmodeled).collect::<BTreeSet<_>>() {
+                queued.notes.push(format!("{name}: {NOT_MODELED}{setting}."));
             }
             dump.insert(file);
         }
@@ -150,6 +153,15 @@ impl Queued {
                 spec.terms.features.push(format!("{key}={value}").into());
             }
         }
+    }
+}
+
+/// The settings of a Workload or PodGroup that could change decisions but aren't modeled.
+fn unmodeled(object: &Value) -> Vec<String> {
+    match object["kind"].as_str() {
+        Some("Workload") => kueue::JobOptions::unmodeled(object).into_iter().map(str::to_owned).collect(),
+        Some("PodGroup") => volcano::JobOptions::unmodeled(object),
+        _ => Vec::new(),
     }
 }
 

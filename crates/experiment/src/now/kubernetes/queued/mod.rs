@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{Job, JobId, Resources};
-use switchyard_queues::{Kind, Step, StepKind};
+use switchyard_queues::{Kind, Queues, Step, StepKind};
 use switchyard_scheduler::Reason;
 use switchyard_workload::kubernetes::{QueueState, QueuedJob};
 
@@ -26,7 +26,7 @@ use crate::now::forecaster::Queued;
 use crate::now::{LiveCluster, NowError};
 use run::Run;
 
-pub use report::{QueueChart, QueueReport, TeamCost, TeamCosts};
+pub use report::{Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub(in crate::now) use run::JobRecord;
 
 /// What the scheduler makes of the dump as it is.
@@ -60,6 +60,10 @@ impl<'a> QueuedCluster<'a> {
 
     pub(in crate::now) const fn kind(self) -> Kind {
         self.state.kind
+    }
+
+    pub(in crate::now) const fn queues(self) -> &'a Queues {
+        &self.state.queues
     }
 
     /// The scheduler in a case, or `None` if the case tries a policy without queues.
@@ -97,6 +101,15 @@ impl<'a> QueuedCluster<'a> {
     fn settled(self, case: (&Case, Kind)) -> Result<Run<'a>, NowError> {
         let mut run = self.run(case, None, None)?;
         drive(&mut run, self.live, 1);
+        Ok(run)
+    }
+
+    /// The same, with the reasoning behind each eviction.
+    fn explained(self, case: (&Case, Kind)) -> Result<Run<'a>, NowError> {
+        let mut run = self.run(case, None, None)?;
+        run.scheduler.set_explains(true);
+        drive(&mut run, self.live, 1);
+        run.scheduler.set_explains(false);
         Ok(run)
     }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::JobId;
-use switchyard_queues::{Kind, QueueStatus, Step};
+use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
 
 use super::super::play::Outcome;
 use super::QueuedCluster;
@@ -15,6 +15,7 @@ use crate::now::answer::Findings;
 use crate::now::change::Case;
 use crate::now::play::Played;
 use crate::now::words::{counted, shift, span};
+use crate::trial::QueueNotes;
 
 /// The queues of a dump from Kueue, Volcano or KAI.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -33,13 +34,45 @@ pub struct QueueChart {
     pub queues: Vec<QueueStatus>,
     /// The scheduler's reasoning about each job with pending pods.
     pub steps: BTreeMap<JobId, Vec<Step>>,
+    /// The evictions that led here from the moment of the dump, oldest first.
+    pub evictions: Vec<Eviction>,
+}
+
+/// Why jobs were evicted.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Eviction {
+    /// The job that needed the room.
+    pub job: JobId,
+    pub victims: Vec<JobId>,
+    pub cause: Cause,
+    pub steps: Vec<Step>,
+}
+
+impl Eviction {
+    /// The `pods` are sorted.
+    pub(super) fn new(job: JobId, pods: &[PodKey], cause: Cause, steps: Vec<Step>) -> Self {
+        let mut victims: Vec<JobId> = pods.iter().map(|pod| pod.job).collect();
+        victims.dedup();
+        Eviction { job, victims, cause, steps }
+    }
 }
 
 impl QueueChart {
     fn of(run: &Run<'_>, steps: BTreeMap<JobId, Vec<Step>>) -> Self {
         let nodes = (0..).map_while(|index| run.scheduler.node(index));
         let total_gpus = nodes.map(|node| node.allocatable.gpus as f64).sum();
-        QueueChart { scheduler: run.scheduler.kind(), total_gpus, queues: run.scheduler.status(), steps }
+        QueueChart {
+            scheduler: run.scheduler.kind(),
+            total_gpus,
+            queues: run.scheduler.status(),
+            steps,
+            evictions: run.explained_evictions.clone(),
+        }
+    }
+
+    /// Whether there is more than one queue for jobs, so that reclaim can make a difference.
+    pub fn has_teams(&self) -> bool {
+        self.queues.iter().filter(|queue| queue.is_leaf).count() > 1
     }
 
     /// Whether every queue that has jobs takes its quota back from other queues.
@@ -134,9 +167,16 @@ impl QueuedCluster<'_> {
         let costs = |(changes, runs): &(&[Change], &[Played])| {
             let before = self.settled((&case, self.kind())).ok()?.outcome;
             let changed = Case::of(self.live, changes).ok()?;
-            let after = self.settled((&changed, self.kind_in(&changed)?)).ok()?;
+            let kind = self.kind_in(&changed)?;
+            let after = self.explained((&changed, kind)).ok()?;
             let teams = self.team_costs([&before, &after.outcome], [findings.runs, runs]);
-            let summary = self.summary(&teams, &after.outcome, runs);
+            let mut summary = self.summary(&teams, &after.outcome, runs);
+            let translated_from = Some(self.kind().project()).filter(|own| *own != kind.project());
+            if let Some(note) =
+                (QueueNotes { translated_from, ..QueueNotes::default() }).translation(kind.project())
+            {
+                summary += &format!(" {note}");
+            }
             let steps = after.scheduler.explain_pending(after.now, &mut after.draws.clone());
             Some(TeamCosts { summary, teams, after: QueueChart::of(&after, steps) })
         };
@@ -180,7 +220,8 @@ impl QueuedCluster<'_> {
 
     fn summary(self, teams: &[TeamCost], at_once: &Outcome, runs: &[Played]) -> String {
         let started: usize = teams.iter().map(|team| team.started[1]).sum();
-        let preempted: usize = teams.iter().map(|team| team.preempted[1]).sum();
+        let victims = at_once.records.iter().filter(|(_, record)| record.preemptions > 0).map(|(job, _)| job);
+        let (preempted, victims) = (victims.clone().count(), self.names(victims, "and"));
         let lost = hours(teams.iter().map(|team| team.lost_gpu_hours[1]).sum()).replace('<', "less than ");
         let starts = match started {
             0 => "no pending job starts".to_owned(),
@@ -189,10 +230,11 @@ impl QueuedCluster<'_> {
         };
         let mut text = match preempted {
             0 => format!("Right away, {starts} and no job is preempted."),
-            1 => format!("Right away, {starts} and 1 job is preempted, losing {lost} GPU-hours of work."),
+            1 => format!(
+                "Right away, {starts} and job {victims} is preempted, losing {lost} GPU-hours of work."
+            ),
             _ => format!(
-                "Right away, {starts} and {} are preempted, losing {lost} GPU-hours of work.",
-                counted(preempted, "job")
+                "Right away, {starts} and jobs {victims} are preempted, losing {lost} GPU-hours of work."
             ),
         };
         let [before, after] =

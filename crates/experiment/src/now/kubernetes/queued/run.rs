@@ -11,6 +11,7 @@ use switchyard_workload::kubernetes::{QueueState, QueuedJob};
 
 use super::super::Pods;
 use super::super::play::{Outcome, Simulation, nodes, removal};
+use super::report::Eviction;
 use crate::now::change::Case;
 use crate::now::runtimes::UNLIMITED;
 use crate::now::{LiveCluster, NowError};
@@ -80,6 +81,8 @@ pub(super) struct Run<'a> {
     is_paused: bool,
     guess: Option<usize>,
     pub(super) outcome: Outcome,
+    /// Empty unless the scheduler is explaining.
+    pub(super) explained_evictions: Vec<Eviction>,
 }
 
 impl<'a> Run<'a> {
@@ -114,6 +117,7 @@ impl<'a> Run<'a> {
             is_paused: false,
             guess: None,
             outcome: Outcome::default(),
+            explained_evictions: Vec::new(),
         };
         let runtime = |job: &Job| (job.spec.id, Oracle::new().runtime(&job.truth));
         let runtimes: BTreeMap<JobId, SimDuration> =
@@ -234,6 +238,19 @@ impl<'a> Run<'a> {
         }
         if cause != Cause::Timeout {
             self.outcome.preemptors.insert(preemptor);
+        }
+    }
+
+    /// A gang can evict in several steps, one for each of its pods. Those are shown as one.
+    fn note_eviction(&mut self, eviction: Eviction) {
+        match self.explained_evictions.last_mut() {
+            _ if eviction.steps.is_empty() => {}
+            Some(last) if last.job == eviction.job => {
+                last.victims.extend(eviction.victims);
+                last.victims.dedup();
+                last.steps.extend(eviction.steps);
+            }
+            _ => self.explained_evictions.push(eviction),
         }
     }
 
@@ -370,6 +387,7 @@ impl Simulation for Run<'_> {
                     for victims in pods.chunk_by(|one, other| one.job == other.job) {
                         self.evict(victims, decision.job, cause);
                     }
+                    self.note_eviction(Eviction::new(decision.job, &pods, cause, decision.steps));
                     has_evicted = true;
                 }
                 _ => {}

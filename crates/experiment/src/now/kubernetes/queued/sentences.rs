@@ -33,7 +33,7 @@ fn listed(mut names: Vec<String>, conjunction: &str) -> String {
 }
 
 impl QueuedCluster<'_> {
-    fn names<'j>(self, jobs: impl IntoIterator<Item = &'j JobId>, conjunction: &str) -> String {
+    pub(super) fn names<'j>(self, jobs: impl IntoIterator<Item = &'j JobId>, conjunction: &str) -> String {
         listed(jobs.into_iter().map(|job| self.live.label(*job)).collect(), conjunction)
     }
 
