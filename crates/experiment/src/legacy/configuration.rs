@@ -56,7 +56,7 @@ impl Configuration {
         let (base, policy, _) = find(given).ok_or_else(|| {
             let names = NAMES.map(|(name, ..)| name).join(", ");
             format!(
-                "unknown scheduler \"{given}\"; choose one of {names}. Kueue, Volcano and KAI are not modeled"
+                "unknown scheduler \"{given}\"; choose one of {names}. For Kueue, Volcano and KAI, use `switchyard compare`"
             )
         })?;
         let mut policy = Policy::named(policy).map_err(|error| error.to_string())?;

@@ -9,7 +9,7 @@ use crate::outbox::Outbox;
 use crate::widgets::{gold_button, intent_button, medium_font, muted, small, strong};
 
 /// Below this width, each team gets a line of text instead of a row in a table.
-const TABLE_WIDTH: f32 = 540.0;
+const TABLE_WIDTH: f32 = 480.0;
 const CHART_HEIGHT: f32 = 420.0;
 
 /// One button that turns reclaim on, or off if the cluster already has it, and then undoes that.

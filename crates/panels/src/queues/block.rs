@@ -113,7 +113,10 @@ fn paint_labels(ui: &Ui, rect: Rect, block: &Block, ink: Color32) {
     let detail = [&block.detail, block.detail.split(',').next().unwrap_or_default()].into_iter().find(fits);
     let shift = if detail.is_some() { size * 0.7 } else { 0.0 };
     let middle = room.left_center() - vec2(0.0, if detail.is_some() { 2.0 } else { 0.0 });
-    label(ui, middle - vec2(0.0, shift), room.width(), &block.label, font, ink);
+    // A dump's jobs are named "namespace/name", and the name is what tells them apart.
+    let is_too_wide = text_width(ui, &block.label, font.clone()) > room.width();
+    let name = block.label.split_once('/').filter(|_| is_too_wide).map_or(&*block.label, |(_, name)| name);
+    label(ui, middle - vec2(0.0, shift), room.width(), name, font, ink);
     if let Some(detail) = detail {
         label(ui, middle + vec2(0.0, shift), room.width(), detail, detail_font, ink);
     }

@@ -9,7 +9,7 @@ use egui::{Align, Layout, Rect, Ui, UiBuilder};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
-use switchyard_view::queues::QueuesView;
+use switchyard_view::queues::{Block, QueuesView};
 
 use crate::control::take_right;
 use crate::outbox::Outbox;
@@ -55,7 +55,8 @@ pub(crate) fn show(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>) {
         let column = take_right(&mut room, width);
         room.max.x -= 0.03 * room.width();
         part(ui, "chart", room, &mut |ui| chart_ui(ui, view, room.height(), &mut choice));
-        let has_meters = !view.meters.is_empty() && choice.job.is_none() && history.is_none();
+        let is_evicting = view.nodes.iter().flat_map(|node| &node.pods).any(Block::is_terminating);
+        let has_meters = !view.meters.is_empty() && choice.job.is_none() && history.is_none() && !is_evicting;
         if has_meters {
             nodes::meters_ui(ui, column, &view.meters);
         } else {

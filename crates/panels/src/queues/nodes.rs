@@ -69,7 +69,8 @@ pub(super) fn ui(ui: &mut Ui, view: &QueuesView, row: &QueueRow, height: f32, ch
     );
     places(quota, unit, &row.holding)
         .for_each(|(place, job)| block::ui(ui, 0, place, job, inside.right(), choice));
-    let left = row.quota - row.used;
+    // KAI stops counting a job as soon as it is evicted, but its block is still drawn.
+    let left = row.quota - row.holding.iter().map(|job| job.gpus).sum::<f64>();
     centered(
         ui,
         inside.with_min_x(inside.right() - left as f32 * unit),
@@ -105,6 +106,11 @@ fn node_ui(ui: &Ui, lane: usize, inside: Rect, node: &NodeRow, choice: &mut Choi
     paint_captions(ui, inside, &node.name, &format!("{} idle", gpu_count(node.idle)));
     for (index, (place, pod)) in places(inside, unit, &node.pods).enumerate() {
         block::ui(ui, lane + index, place, pod, f32::MAX, choice);
+        if pod.is_terminating() {
+            ui.painter().rect_stroke(place, 4.0, Stroke::new(2.5, colors.bad), StrokeKind::Outside);
+            let below = pos2(place.left(), place.bottom() + if place.height() >= 50.0 { 20.0 } else { 12.0 });
+            label(ui, below, place.width().max(60.0), "Evicted", medium_font(13.0), colors.bad);
+        }
     }
     let mut idle = inside;
     for _ in 0..node.idle as u32 {

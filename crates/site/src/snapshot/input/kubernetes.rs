@@ -79,7 +79,7 @@ impl Objects {
         if let Some(other) = input.all(Kind::Job).first().or(input.all(Kind::Node).first()) {
             return Err(other.error("this file is from Slurm, but another is from Kubernetes; provide files from a single cluster"));
         }
-        assumptions.say("Resource quotas and autoscaling are not modeled");
+        assumptions.say("ResourceQuota objects and autoscaling are not modeled");
         let (pod_records, mut pods): (Vec<Record>, Vec<ListedPod>) =
             std::mem::take(&mut self.pods).into_iter().unzip();
         let origin = self.first_of_groups.take().unwrap_or_default();

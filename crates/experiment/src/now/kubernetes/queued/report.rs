@@ -1,6 +1,6 @@
 //! The queues in a forecast's answer, and what a change costs each team.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -170,7 +170,7 @@ impl QueuedCluster<'_> {
             let kind = self.kind_in(&changed)?;
             let after = self.explained((&changed, kind)).ok()?;
             let teams = self.team_costs([&before, &after.outcome], [findings.runs, runs]);
-            let mut summary = self.summary(&teams, &after.outcome, runs);
+            let mut summary = self.summary(&teams, &after.outcome, [findings.runs, runs]);
             let translated_from = Some(self.kind().project()).filter(|own| *own != kind.project());
             if let Some(note) =
                 (QueueNotes { translated_from, ..QueueNotes::default() }).translation(kind.project())
@@ -218,7 +218,7 @@ impl QueuedCluster<'_> {
         teams.into_iter().map(finish).collect()
     }
 
-    fn summary(self, teams: &[TeamCost], at_once: &Outcome, runs: &[Played]) -> String {
+    fn summary(self, teams: &[TeamCost], at_once: &Outcome, [baseline, runs]: [&[Played]; 2]) -> String {
         let started: usize = teams.iter().map(|team| team.started[1]).sum();
         let victims = at_once.records.iter().filter(|(_, record)| record.preemptions > 0).map(|(job, _)| job);
         let (preempted, victims) = (victims.clone().count(), self.names(victims, "and"));
@@ -244,13 +244,12 @@ impl QueuedCluster<'_> {
                 " The whole forecast has {after:.1} preemptions on average, compared with {before:.1} without the change."
             );
         }
+        // The headline already names the loops that happen without the change.
+        let is_new = |jobs: &&BTreeSet<JobId>| baseline.iter().all(|run| run.eviction_loop != **jobs);
         let loops = [&at_once.eviction_loop].into_iter().chain(runs.iter().map(|run| &run.eviction_loop));
-        text.extend(
-            loops
-                .filter_map(|jobs| self.loop_clause(jobs))
-                .take(1)
-                .map(|clause| format!(" With this change, {clause}.")),
-        );
+        if let Some(clause) = loops.filter(is_new).find_map(|jobs| self.loop_clause(jobs)) {
+            text += &format!(" With this change, {clause}.");
+        }
         text
     }
 }

@@ -96,7 +96,10 @@ impl QueuedCluster<'_> {
     pub(super) fn loop_clause(self, jobs: &BTreeSet<JobId>) -> Option<String> {
         match jobs.len() {
             0 => None,
-            1 => Some(format!("job {} is evicted over and over in a loop", self.names(jobs, "and"))),
+            1 => Some(format!(
+                "job {} keeps losing its quota because its pods don't all start in time",
+                self.names(jobs, "and")
+            )),
             _ => Some(format!("jobs {} evict each other in a loop", self.names(jobs, "and"))),
         }
     }
