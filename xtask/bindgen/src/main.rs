@@ -8,9 +8,12 @@
     reason = "a build tool talks to the person who started it"
 )]
 
+mod functions;
+mod order;
 mod sizes;
 
 use std::error::Error;
+use std::path::Path;
 use std::process::ExitCode;
 
 use wasm_bindgen_cli_support::Bindgen;
@@ -42,7 +45,7 @@ fn perform(arguments: &[&str]) -> Result<(), Box<dyn Error>> {
 }
 
 /// Writes `NAME_bg.wasm` and `NAME.js`.
-fn generate(arguments: &[&str]) -> Result<(), String> {
+fn generate(arguments: &[&str]) -> Result<(), Box<dyn Error>> {
     let mut bindgen = Bindgen::new();
     let (mut module, mut folder) = (None, None);
     for &argument in arguments {
@@ -51,34 +54,14 @@ fn generate(arguments: &[&str]) -> Result<(), String> {
             ("--out-name", name) => _ = bindgen.out_name(name),
             ("--target", "web") | ("--no-typescript", "") => {}
             _ if module.is_none() && !argument.starts_with('-') => module = Some(argument),
-            _ => return Err(format!("{argument}: {USAGE}")),
+            _ => return Err(format!("{argument}: {USAGE}").into()),
         }
     }
     let (module, folder) = module.zip(folder).ok_or(USAGE)?;
     bindgen.input_path(module).typescript(false);
+    let written = Path::new(folder).join(format!("{}_bg.wasm", bindgen.stem()?));
     let explain = |error| format!("{error:#}");
-    let mut output = bindgen.web(true).and_then(Bindgen::generate_output).map_err(explain)?;
-    for function in output.wasm_mut().funcs.iter_mut() {
-        function.name = function.name.as_deref().and_then(short_name).map(str::to_owned);
-    }
-    output.emit(folder).map_err(explain)
-}
-
-/// What a stack trace calls a function. Hashes and the names of dependencies' functions would be a tenth of the download.
-fn short_name(name: &str) -> Option<&str> {
-    let is_hash = |hash: &str| hash.len() == 16 && hash.bytes().all(|digit| digit.is_ascii_hexdigit());
-    let path = name.rsplit_once("::h").filter(|(_, hash)| is_hash(hash)).map_or(name, |(path, _)| path);
-    path.contains("switchyard").then_some(path)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn our_functions_keep_their_names_without_the_hash() {
-        assert_eq!(short_name("switchyard_sim::heal::h0123456789abcdef"), Some("switchyard_sim::heal"));
-        assert_eq!(short_name("switchyard_sim::heal"), Some("switchyard_sim::heal"));
-        assert_eq!(short_name("egui::Ui::label::h0123456789abcdef"), None);
-    }
+    bindgen.web(true).and_then(|bindgen| bindgen.generate(folder)).map_err(explain)?;
+    let sorted = order::sort_functions(&std::fs::read(&written)?)?;
+    Ok(std::fs::write(written, sorted)?)
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use wasmparser::{KnownCustom, Name, Parser, Payload, TypeRef};
+use crate::functions::Functions;
 
 /// Crates below this share of the code are listed together.
 const SMALL: f64 = 0.01;
@@ -17,33 +17,10 @@ pub(crate) struct Sizes {
 
 impl Sizes {
     pub(crate) fn of(module: &[u8]) -> wasmparser::Result<Self> {
-        let (mut sizes, mut bodies, mut imported, mut names) =
-            (Self::default(), Vec::new(), 0, BTreeMap::new());
-        for payload in Parser::new(0).parse_all(module) {
-            match payload? {
-                Payload::ImportSection(section) => {
-                    for import in section.into_imports() {
-                        imported += u32::from(matches!(import?.ty, TypeRef::Func(_)));
-                    }
-                }
-                Payload::CodeSectionEntry(body) => bodies.push(body.range().len()),
-                Payload::DataSection(section) => sizes.data = section.range().len(),
-                Payload::CustomSection(section) => {
-                    let KnownCustom::Name(parts) = section.as_known() else { continue };
-                    for part in parts {
-                        let Name::Function(functions) = part? else { continue };
-                        for function in functions {
-                            let function = function?;
-                            names.insert(function.index, function.name);
-                        }
-                    }
-                }
-                _ => {}
-            }
-        }
-        // Imported functions are numbered first.
-        for (index, bytes) in (imported..).zip(bodies) {
-            *sizes.code.entry(crate_of(names.get(&index).unwrap_or(&""))).or_default() += bytes;
+        let functions = Functions::of(module)?;
+        let mut sizes = Sizes { data: functions.data_bytes, code: BTreeMap::new() };
+        for (name, body) in functions.defined() {
+            *sizes.code.entry(crate_of(name)).or_default() += body.range().len();
         }
         Ok(sizes)
     }

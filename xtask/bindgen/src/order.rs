@@ -1,0 +1,114 @@
+//! Sorts a module's functions so that similar ones are neighbors, which makes the compressed download smaller.
+//!
+//! wasm-bindgen sorts them by size. Sorting by name brings together the copies of each generic function.
+
+use std::convert::Infallible;
+
+use wasm_encoder::reencode::{Error, Reencode};
+use wasm_encoder::{CodeSection, FunctionSection, Module, NameMap, NameSection};
+use wasmparser::{CodeSectionReader, FunctionSectionReader, NameSectionReader, Parser};
+
+use crate::functions::Functions;
+
+/// Returns the sorted module. Only our own functions keep their names, which are for stack traces.
+pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>, Error> {
+    let functions = Functions::of(module)?;
+    let mut keys = Vec::new();
+    for (index, (name, body)) in functions.defined().enumerate() {
+        let mut opcodes = Vec::new();
+        for operator in body.get_operators_reader()?.into_iter_with_offsets() {
+            opcodes.push(module[operator?.1]);
+        }
+        keys.push((without_hash(name), opcodes, body.as_bytes(), index));
+    }
+    keys.sort_unstable();
+
+    let order: Vec<usize> = keys.iter().map(|&(.., index)| index).collect();
+    let mut new_indexes: Vec<u32> = (0..functions.imported + order.len() as u32).collect();
+    let mut names = NameMap::new();
+    for (new, &(name, .., old)) in (functions.imported..).zip(&keys) {
+        new_indexes[functions.imported as usize + old] = new;
+        if name.contains("switchyard") {
+            names.append(new, name);
+        }
+    }
+    let mut sorted = Module::new();
+    Renumbering { order, new_indexes, names }.parse_core_module(&mut sorted, Parser::new(0), module)?;
+    Ok(sorted.finish())
+}
+
+fn without_hash(name: &str) -> &str {
+    let is_hash = |hash: &str| hash.len() == 16 && hash.bytes().all(|digit| digit.is_ascii_hexdigit());
+    name.rsplit_once("::h").filter(|(_, hash)| is_hash(hash)).map_or(name, |(path, _)| path)
+}
+
+struct Renumbering {
+    /// The old position of each defined function, in the new order.
+    order: Vec<usize>,
+    /// By old index, including imported functions.
+    new_indexes: Vec<u32>,
+    names: NameMap,
+}
+
+impl Reencode for Renumbering {
+    type Error = Infallible;
+
+    fn function_index(&mut self, old: u32) -> Result<u32, Error> {
+        Ok(self.new_indexes[old as usize])
+    }
+
+    fn parse_function_section(
+        &mut self,
+        sorted: &mut FunctionSection,
+        section: FunctionSectionReader<'_>,
+    ) -> Result<(), Error> {
+        let types: Vec<u32> = section.into_iter().collect::<Result<_, _>>()?;
+        for &old in &self.order {
+            sorted.function(types[old]);
+        }
+        Ok(())
+    }
+
+    fn parse_code_section(
+        &mut self,
+        sorted: &mut CodeSection,
+        section: CodeSectionReader<'_>,
+    ) -> Result<(), Error> {
+        let bodies: Vec<_> = section.into_iter().collect::<Result<_, _>>()?;
+        for old in self.order.clone() {
+            self.parse_function_body(sorted, bodies[old].clone())?;
+        }
+        Ok(())
+    }
+
+    fn custom_name_section(&mut self, _: NameSectionReader<'_>) -> Result<NameSection, Error> {
+        let mut section = NameSection::new();
+        section.functions(&self.names);
+        Ok(section)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    #[test]
+    fn calls_and_exports_follow_the_functions_that_move() {
+        let module: [&[u8]; 6] = [
+            b"\0asm\x01\0\0\0",
+            b"\x01\x04\x01\x60\0\0",                     // one type
+            b"\x03\x03\x02\0\0",                         // two functions
+            b"\x07\x05\x01\x01f\0\0",                    // of which the first is exported
+            b"\x0a\x09\x02\x04\0\x10\x01\x0b\x02\0\x0b", // and calls the second
+            b"\0\x2a\x04name\x01\x23\x02\0\x1dswitchyard::h0123456789abcdef\x01\x01a",
+        ];
+        let sorted: [&[u8]; 4] = [
+            &module[..3].concat(),
+            b"\x07\x05\x01\x01f\0\x01",
+            b"\x0a\x09\x02\x02\0\x0b\x04\0\x10\0\x0b",
+            b"\0\x14\x04name\x01\x0d\x01\x01\x0aswitchyard",
+        ];
+        assert_eq!(sort_functions(&module.concat()).unwrap(), sorted.concat());
+    }
+}
