@@ -49,7 +49,7 @@ fn the_headline_leads_with_the_reason_and_what_must_end() {
     assert_says(
         &[&dump, "--job", "ocean"],
         &[
-            "Job climate/ocean is waiting for quota.",
+            "Job climate/ocean is waiting for quota. It is short of quota by 4 GPUs.",
             "as soon as genomics/align, genomics/fold or genomics/dock ends.",
         ],
     );
@@ -59,7 +59,7 @@ fn the_headline_leads_with_the_reason_and_what_must_end() {
         &["once genomics/align, genomics/fold and genomics/dock have ended."],
     );
     assert_says(&[&dump, "--job", "dock-0"], &["Job genomics/dock has been running since 09:00"]);
-    assert!(switchyard(&["now", &dump, "--job", "ocean"]).out.contains("reports the same obstacle"));
+    assert!(switchyard(&["now", &dump, "--job", "ocean"]).out.contains("Kueue reports the same"));
 }
 
 #[test]

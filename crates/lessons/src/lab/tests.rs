@@ -206,7 +206,7 @@ fn a_mistake_is_told_with_its_place_and_remedy() {
     let play = |text: &str| {
         assert!(switchyard_run::import::is_lab(text.as_bytes()));
         let mut player = Player::new(Arc::new(Lab::read(text.as_bytes())?), None)?;
-        [LabIntent::Answer(0), LabIntent::Press(0), LabIntent::Next]
+        [LabIntent::Answer(0), LabIntent::Press(0), LabIntent::Next, LabIntent::Next, LabIntent::Answer(1)]
             .iter()
             .try_for_each(|intent| player.press(intent))?;
         Ok::<_, String>(player.view().is_last)

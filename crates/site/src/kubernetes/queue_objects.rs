@@ -29,7 +29,10 @@ const KAI_WORDS: [&str; 8] = [
 /// # Errors
 /// When a file is malformed, or none has a queue or a configuration of Kueue, Volcano or KAI.
 pub fn read_queues(files: &[(&str, &str)]) -> Result<Queues, KubernetesError> {
-    find_queues(files)?.ok_or_else(|| {
+    let objects = QueueObjects::read(files)?;
+    // A Topology doesn't show that a cluster uses queues, but one that is passed on purpose applies to the default queue.
+    let kind = objects.scheduler().or_else(|| objects.objects.iter().find_map(scheduler_of));
+    kind.map(|kind| objects.queues(kind)).ok_or_else(|| {
         let names: Vec<&str> = files.iter().map(|(name, _)| *name).collect();
         KubernetesError(format!(
             "{}: found no queues; expected Kueue's ClusterQueues, Volcano's or KAI's Queues, or the configuration \
@@ -44,17 +47,7 @@ pub fn read_queues(files: &[(&str, &str)]) -> Result<Queues, KubernetesError> {
 /// # Errors
 /// When a file is malformed.
 pub fn find_queues(files: &[(&str, &str)]) -> Result<Option<Queues>, KubernetesError> {
-    let mut objects = QueueObjects::default();
-    for &(name, content) in files {
-        let content = content.trim_start_matches('\u{feff}');
-        let mut take = |object: &Value, _| objects.add(object).map(drop).map_err(|error| error.0);
-        if is_json(content) {
-            entries::each(name, &mut content.as_bytes(), &mut take)
-                .map_err(|error| KubernetesError(error.to_string()))?;
-        } else {
-            yaml::each(name, content, &mut take)?;
-        }
-    }
+    let objects = QueueObjects::read(files)?;
     Ok(objects.scheduler().map(|kind| objects.queues(kind)))
 }
 
@@ -87,6 +80,21 @@ pub(crate) struct QueueObjects {
 }
 
 impl QueueObjects {
+    fn read(files: &[(&str, &str)]) -> Result<Self, KubernetesError> {
+        let mut objects = QueueObjects::default();
+        for &(name, content) in files {
+            let content = content.trim_start_matches('\u{feff}');
+            let mut take = |object: &Value, _| objects.add(object).map(drop).map_err(|error| error.0);
+            if is_json(content) {
+                entries::each(name, &mut content.as_bytes(), &mut take)
+                    .map_err(|error| KubernetesError(error.to_string()))?;
+            } else {
+                yaml::each(name, content, &mut take)?;
+            }
+        }
+        Ok(objects)
+    }
+
     /// Keeps an object if it defines queues or is a configuration, and returns whether it did.
     pub(crate) fn add(&mut self, object: &Value) -> Result<bool, KubernetesError> {
         let is_kai_operator = text(object, "apiVersion").starts_with("kai.scheduler/");

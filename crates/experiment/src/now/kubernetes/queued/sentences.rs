@@ -45,7 +45,13 @@ impl QueuedCluster<'_> {
             (None, Some(step)) if step.kind == StepKind::Evict => {
                 "It can preempt other jobs to make room.".to_owned()
             }
-            (None, Some(step)) => format!("{} {}", step.text, step.detail).trim_end().to_owned(),
+            (None, Some(step)) => {
+                // The job has just been named.
+                let predicate =
+                    step.text.strip_prefix(&*queued.job.name).filter(|rest| rest.starts_with(' '));
+                let text = predicate.map_or_else(|| step.text.clone(), |rest| format!("It{rest}"));
+                format!("{text} {}", step.detail).trim_end().to_owned()
+            }
             (None, None) => "It is waiting for pods to terminate.".to_owned(),
         }
     }
