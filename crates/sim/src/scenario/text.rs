@@ -7,7 +7,7 @@ use crate::scenario::Scenario;
 use crate::timing::Timing;
 
 /// In the order in which they are read.
-const KEYS: [&str; 24] = [
+const KEYS: [&str; 25] = [
     "version",
     "name",
     "about",
@@ -26,6 +26,7 @@ const KEYS: [&str; 24] = [
     "initial",
     "policy",
     "policies",
+    "queues",
     "timing",
     "broken",
     "interventions",
@@ -55,6 +56,10 @@ impl Scenario {
                 }
             }
         }
+        debug_assert!(
+            all.keys().all(|key| KEYS.contains(&key.as_str())),
+            "a key would be left out of the file"
+        );
         let lines = KEYS.iter().filter_map(|key| Some(format!("  \"{key}\": {}", text(all.get(*key)?, 1))));
         format!("{{\n{}\n}}\n", lines.collect::<Vec<_>>().join(",\n"))
     }
