@@ -270,7 +270,9 @@ fn every_policy_does_the_same_work_under_failures_and_never_uses_a_failed_node()
             "{}",
             policy.name
         );
-        assert_eq!(played.goodput.time().useful, plain.ledger.allocated(), "{}", policy.name);
+        // KAI's consolidation discards work even without failures.
+        let kept = plain.ledger.allocated() - plain.ledger.interrupted;
+        assert_eq!(played.goodput.time().useful, kept, "{}", policy.name);
         assert!(played.goodput.interruptions() > 0, "{}", policy.name);
         let mut failures = FailureSource::new(&conditions.reliability, seed, 18);
         let end = played.run.spans.iter().map(|span| span.end).max().unwrap();

@@ -60,7 +60,8 @@ fn the_tables_of_volcano_and_kai() {
         "NAME STATUS MINMEMBER RUNNINGS AGE QUEUE job-2 Running 1 1 30s genomics job-3 Inqueue 1 20s climate"
     );
     assert_eq!(words(&volcano, "get q"), "NAME PARENT climate genomics");
-    assert!(words(&volcano, "describe queue genomics").contains("GPUs Deserved: 8 GPU Capability: 16"));
+    assert!(words(&volcano, "describe queue genomics").contains("GPUs Deserved: 8"));
+    assert!(words(&volcano, "describe queue genomics").contains("GPUs Allocated: 16"));
     assert_eq!(words(&kai, "get podgroups"), "NAME AGE job-1 40s job-2 30s job-3 20s");
     assert!(words(&kai, "get queues").starts_with("NAME PRIORITY PARENT CHILDREN DISPLAYNAME climate"));
     assert!(words(&kai, "describe queue climate").contains("GPU Quota: 8 GPU Limit: -1"));
