@@ -164,3 +164,40 @@ fn nothing_is_overcommitted() {
     }
     assert!(evictions > 300, "only {evictions} evictions were tested");
 }
+
+/// Replaces one random part of a value.
+fn corrupt(value: &mut Value, random: &mut Stream) {
+    let mut parts: Vec<&mut Value> = match value {
+        Value::Object(members) => members.values_mut().collect(),
+        Value::Array(items) => items.iter_mut().collect(),
+        _ => Vec::new(),
+    };
+    if !parts.is_empty() && random.random_ratio(9, 10) {
+        let index = random.random_range(0..parts.len());
+        return corrupt(parts[index], random);
+    }
+    let odd =
+        json!([null, 0, -1, 0.001, 1e308, -1e308, "", "a", "1e400", "99999999999h", "8Ei", [], {}, true]);
+    *value = pick(random, odd.as_array().unwrap());
+}
+
+#[test]
+fn odd_objects_are_refused_or_scheduled() {
+    let mut accepted = 0;
+    for seed in 0..150 {
+        let random = &mut stream(seed, "odd objects");
+        let mut objects = random_objects(random);
+        for _ in 0..3 {
+            let index = random.random_range(0..objects.len());
+            corrupt(&mut objects[index], random);
+        }
+        let mut nodes = random_nodes(random);
+        nodes[0].allocatable.gpus = pick(random, &[4, u64::MAX]);
+        if let Ok(mut scheduler) = with_objects(objects, nodes) {
+            let _ = scheduler.add_job(job(100, "a", &[u64::MAX, u64::MAX]), NOW);
+            run(&mut scheduler, random, |_| {});
+            accepted += 1;
+        }
+    }
+    assert!((10..140).contains(&accepted), "{accepted} sets of objects were accepted");
+}
