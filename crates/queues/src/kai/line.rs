@@ -2,6 +2,8 @@
 
 use std::cmp::{Ordering, Reverse};
 
+use switchyard_model::JobId;
+
 use super::amount::{Amount, Resource, UNLIMITED};
 use super::roster::{Ticket, Waiting};
 use super::session::Session;
@@ -38,6 +40,32 @@ struct Branch {
 impl Branch {
     const fn is_empty(&self) -> bool {
         self.tickets.is_empty() && self.children.is_empty()
+    }
+
+    /// Adds the other jobs that can hold up the wanted ones, in a leaf that competes on its own. A job that is no larger
+    /// than the one before it would follow that one at once, and jobs after the last wanted one hold up nothing.
+    fn add_obstacles(&mut self, others: &[Waiting], is_in_line: &dyn Fn(&Waiting) -> bool) {
+        let wanted = std::mem::take(&mut self.tickets);
+        let mut others = others.iter().peekable();
+        for &(next, _) in wanted.iter().rev() {
+            let mut previous: Option<Amount> = None;
+            while let Some(other) = others.next_if(|other| other.ticket.rank < next.rank) {
+                // A wanted job's ticket never has a later rank than its own entry, so it has been added by now.
+                let is_wanted =
+                    || self.tickets.iter().rev().any(|(ticket, _)| ticket.job() == other.ticket.job());
+                let Ticket { cost, .. } = other.ticket;
+                if previous.is_none_or(|previous| !cost.is_within(previous))
+                    && is_in_line(other)
+                    && !is_wanted()
+                {
+                    self.tickets.push((other.ticket, false));
+                    previous = Some(cost);
+                }
+            }
+            others.next_if(|other| other.ticket.job() == next.job());
+            self.tickets.push((next, true));
+        }
+        self.tickets.reverse();
     }
 }
 
@@ -81,18 +109,26 @@ impl Line {
             fork = only;
         }
         let mut subtrees = line.branches[fork].children.clone();
-        let mut wanted_here = Vec::new();
         while let Some(queue) = subtrees.pop() {
             subtrees.extend(&tree[queue].children);
-            wanted_here.clear();
-            wanted_here.extend(line.branches[queue].tickets.iter().map(|(ticket, _)| ticket.job()));
-            for waiting in session.roster.waiting[queue].iter().rev() {
+            let others = &session.roster.waiting[queue];
+            if tree[queue].parent.unwrap_or(line.root()) == fork && tree[queue].children.is_empty() {
+                line.branches[queue].add_obstacles(others, is_in_line);
+                continue;
+            }
+            let wanted_here: Vec<JobId> =
+                line.branches[queue].tickets.iter().map(|(ticket, _)| ticket.job()).collect();
+            for waiting in others.iter().rev() {
                 if is_in_line(waiting) && !wanted_here.contains(&waiting.ticket.job()) {
                     line.insert(tree, waiting.ticket, false);
                 }
             }
         }
         line
+    }
+
+    pub(super) const fn is_empty(&self) -> bool {
+        self.wanted == 0
     }
 
     pub(super) fn push(&mut self, tree: &QueueTree, ticket: Ticket) {

@@ -107,7 +107,7 @@ impl Session<'_> {
         Ok(())
     }
 
-    /// The best node for a pod, and whether it fits in idle resources there. `placed` is the rest of its gang so far.
+    /// The best node for a pod, and whether it can start there now. `placed` is the rest of its gang so far.
     fn best_node(
         &self,
         gang: &Gang<'_>,
@@ -118,13 +118,30 @@ impl Session<'_> {
         let filter = NodeFilter::new(&pod.spec);
         let mut best: Option<(Score, u32)> = None;
         let mut exceeded = None;
+        let packs_whole_gpus = pod.whole.gpu_milli > 0 && self.rules.config.gpu_pods == Packing::Binpack;
         for &node in nodes {
             let (state, facts) = (&self.transaction.nodes[node as usize], &self.nodes[node]);
-            if state.capacity.gpu_milli - state.held.requests.gpu_milli < pod.whole.gpu_milli {
+            let left = state.capacity.gpu_milli - state.held.requests.gpu_milli;
+            if left < pod.whole.gpu_milli {
                 continue;
             }
-            let Some(mut score) = self.score(pod, node, state) else { continue };
-            score.topology = gang.topology_scores.get(node as usize).copied().unwrap_or(0);
+            let topology = gang.topology_scores.get(node as usize).copied().unwrap_or(0);
+            // Most nodes lose on their GPUs alone, even if everything else is in their favor.
+            if packs_whole_gpus && let Some((best, _)) = best {
+                let at_most = Score {
+                    topology,
+                    fits_idle: state.capacity.gpu_milli - state.occupied.requests.gpu_milli
+                        >= pod.whole.gpu_milli,
+                    packing: 1000 * state.held.shared_gpus.len() as i64 - left,
+                    name: Reverse(facts.rank),
+                    ..best
+                };
+                if at_most <= best {
+                    continue;
+                }
+            }
+            let Some(score) = self.score(pod, node, state) else { continue };
+            let score = Score { topology, ..score };
             let is_best = best.is_none_or(|(best, _)| score > best)
                 && facts.is_schedulable
                 && pod.can_use_gpus_of(facts)
@@ -146,7 +163,12 @@ impl Session<'_> {
         }
         let (score, node) = best.ok_or(exceeded)?;
         let state = &self.transaction.nodes[node as usize];
-        Ok((node, score.fits_idle && filter.passes(node, state, Some(&state.occupied))))
+        Ok((
+            node,
+            score.fits_idle
+                && matches!(gang.purpose, Purpose::Allocate)
+                && filter.passes(node, state, Some(&state.occupied)),
+        ))
     }
 
     /// `None` if the pod doesn't fit in the node's free resources.

@@ -35,6 +35,15 @@ pub(super) struct Kai {
     next_cycle: Option<SimTime>,
     /// The cycles since anything last happened.
     retries: u32,
+    /// Set if the last cycle placed and evicted nothing, and nothing has happened since.
+    standstill: Option<Standstill>,
+}
+
+/// While nothing changes, only the actions that failed by chance can have another result.
+#[derive(Clone, Debug)]
+struct Standstill {
+    unlucky: Vec<Stage>,
+    until: Option<SimTime>,
 }
 
 impl Kai {
@@ -47,6 +56,7 @@ impl Kai {
             stale_since: BTreeMap::new(),
             next_cycle: None,
             retries: 0,
+            standstill: None,
         }
     }
 
@@ -87,20 +97,36 @@ impl Kai {
             nodes: &nodes,
             roster: &mut self.roster,
             ghosts: Vec::new(),
+            dead_ends: BTreeMap::new(),
             now,
             draws,
             log,
             verdicts,
             outlook: Outlook::default(),
         };
+        let standstill = self.standstill.take().filter(|standstill| {
+            session.verdicts.is_none() && standstill.until.is_none_or(|until| session.is_before(until))
+        });
+        let mut unlucky = Vec::new();
         for stage in &self.rules.config.stages {
+            let would_repeat =
+                standstill.as_ref().is_some_and(|standstill| !standstill.unlucky.contains(stage));
+            if would_repeat && !session.has_changes() {
+                continue;
+            }
             match *stage {
                 Stage::Allocate => session.allocate(),
                 Stage::Evict(action) => session.evict_for_pending_jobs(action),
                 Stage::StaleGangEviction => session.evict_stale_gangs(&mut self.stale_since),
             }
+            if std::mem::take(&mut session.outlook.was_unlucky) {
+                unlucky.push(*stage);
+            }
         }
         session.write_verdicts();
+        session.outlook.was_unlucky = !unlucky.is_empty();
+        self.standstill =
+            (!session.has_changes()).then_some(Standstill { unlucky, until: session.outlook.timer });
         let Session { transaction, outlook, .. } = session;
         transaction.commit();
         self.plan_next_cycle(cluster, &outlook, &log.decisions, now);
@@ -152,7 +178,7 @@ impl Engine for Kai {
         }
         let has_work =
             !cluster.waiting.is_empty() || !self.roster.changed.is_empty() || !self.stale_since.is_empty();
-        (self.next_cycle, self.retries) = (has_work.then_some(now), 0);
+        (self.next_cycle, self.retries, self.standstill) = (has_work.then_some(now), 0, None);
     }
 
     fn cycle(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {

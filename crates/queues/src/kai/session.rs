@@ -9,6 +9,7 @@ use super::amount::{Amount, Resource};
 use super::nodes::{FreeGpus, NodeTable};
 use super::roster::Roster;
 use super::shares::Share;
+use super::trial::DeadEnd;
 use crate::cluster::JobEntry;
 use crate::decision::Log;
 use crate::transaction::{self, Transaction};
@@ -59,6 +60,8 @@ pub(super) struct Session<'a> {
     pub(super) shares: Vec<Share>,
     pub(super) free: FreeGpus,
     pub(super) ghosts: Vec<Ghost>,
+    /// By the asking queue and the victims. They hold until something is kept.
+    pub(super) dead_ends: BTreeMap<(QueueId, Vec<PodKey>), DeadEnd>,
     pub(super) now: SimTime,
     pub(super) draws: &'a mut dyn Draws,
     pub(super) log: &'a mut Log,
@@ -100,6 +103,10 @@ impl Session<'_> {
         self.exceeded_limit(queue, cost).or_else(quota)
     }
 
+    pub(super) fn has_changes(&self) -> bool {
+        !self.transaction.changes_since(transaction::Checkpoint::default()).is_empty()
+    }
+
     pub(super) fn checkpoint(&self) -> Checkpoint {
         Checkpoint { changes: self.transaction.checkpoint(), ghosts: self.ghosts.len() }
     }
@@ -111,6 +118,7 @@ impl Session<'_> {
 
     /// Makes the changes since a checkpoint final for this cycle. `vacated` has the nodes that pods have left.
     pub(super) fn keep(&mut self, checkpoint: Checkpoint, vacated: &[u32]) {
+        self.dead_ends.clear();
         let cluster = &self.transaction;
         let changed = cluster.changes_since(checkpoint.changes).iter().map(|change| change.pod);
         let taken = changed.clone().filter_map(|key| Some(cluster.pod(key)?.held()?.node));

@@ -13,6 +13,9 @@ impl Session<'_> {
     pub(super) fn idle(&self, node: u32) -> Usage {
         let state = &self.transaction.nodes[node as usize];
         let mut idle = state.idle();
+        if self.ghosts.is_empty() {
+            return idle;
+        }
         for ghost in self.ghosts_on(node) {
             idle -= ghost.requests * ghost.sign;
         }

@@ -1,15 +1,14 @@
 //! A trial: evict some pods tentatively, place the asking job and the victims in the usual order, and judge the result.
 
-use std::collections::BTreeMap;
-
 use switchyard_model::JobId;
 
 use super::amount::Amount;
 use super::config::Eviction;
 use super::line::Line;
+use super::nodes::free_gpus;
 use super::placement::Purpose;
 use super::reclaim::Reclaim;
-use super::request::Request;
+use super::request::{Request, Smallest};
 use super::roster::{Ticket, active_pods, minimum};
 use super::search::Search;
 use super::session::{Ghost, Session};
@@ -74,6 +73,23 @@ pub(super) enum Rejection {
     Unfair(QueueId),
 }
 
+/// A trial in which every victim had its turn before the asking job, which then didn't fit. The same victims would land
+/// in the same places for any job that is further back in that queue.
+pub(super) struct DeadEnd {
+    asker: Ticket,
+    /// The GPUs that the victims left free on each node that had some.
+    free: Vec<i64>,
+}
+
+impl DeadEnd {
+    fn rules_out(&self, asker: &Ticket, pods: Smallest) -> bool {
+        let is_no_earlier = asker.rank > self.asker.rank
+            || asker.rank == self.asker.rank && self.asker.cost.is_within(asker.cost);
+        let size = pods.size.gpu();
+        is_no_earlier && size > 0 && self.free.iter().map(|free| free / size).sum::<i64>() < pods.count
+    }
+}
+
 impl Session<'_> {
     /// Tries to place `pods` by evicting `victims`. The changes stay in the transaction only if the trial is valid.
     pub(super) fn try_victims(
@@ -82,11 +98,14 @@ impl Session<'_> {
         pods: &[Request],
         victims: &[&Victim],
     ) -> Result<(), Rejection> {
-        let mut by_key: BTreeMap<PodKey, &Victim> = BTreeMap::new();
-        for &victim in victims {
-            by_key.insert(victim.key, victim);
+        let mut victims = victims.to_vec();
+        victims.sort_unstable_by_key(|victim| victim.key);
+        if search.nodes.len() == self.free.nodes.len()
+            && let Some(dead_end) = self.dead_ends.get(&dead_end_key(search, &victims))
+            && dead_end.rules_out(&self.asking_ticket(search, pods), Smallest::of(pods, self.nodes))
+        {
+            return Err(Rejection::AskerNotPlaced);
         }
-        let victims: Vec<&Victim> = by_key.into_values().collect();
         let start = self.checkpoint();
         victims.iter().for_each(|victim| self.displace(victim));
         let result =
@@ -136,7 +155,7 @@ impl Session<'_> {
             }
         }
         let cost = |pods: &[Request]| pods.iter().map(|pod| pod.cost(self.nodes.smallest_gpu_mib)).sum();
-        let mut tickets = vec![Ticket { cost: cost(pods), ..search.asker }];
+        let mut tickets = vec![self.asking_ticket(search, pods)];
         let mut turns: Vec<(JobId, Vec<Request>)> = Vec::new();
         for own in victims.chunk_by(|one, other| one.key.job == other.key.job) {
             let entry = self.entry(own[0].key.job);
@@ -151,7 +170,12 @@ impl Session<'_> {
             let turn = turns.binary_search_by_key(&job, |(job, _)| *job).ok();
             let next = turn.map_or(pods, |turn| &turns[turn].1);
             match (self.place(job, next, &usable, Purpose::Trial(victims)), turn) {
-                (Err(_), None) => return Err(Rejection::AskerNotPlaced),
+                (Err(_), None) => {
+                    if line.is_empty() {
+                        self.remember_dead_end(search, tickets[0], victims, &usable);
+                    }
+                    return Err(Rejection::AskerNotPlaced);
+                }
                 (Err(_), Some(_)) if search.action == Eviction::Consolidation => {
                     return Err(Rejection::VictimNotPlaced(job));
                 }
@@ -159,6 +183,27 @@ impl Session<'_> {
             }
         }
         Ok(())
+    }
+
+    fn asking_ticket(&self, search: &Search, pods: &[Request]) -> Ticket {
+        Ticket { cost: pods.iter().map(|pod| pod.cost(self.nodes.smallest_gpu_mib)).sum(), ..search.asker }
+    }
+
+    fn remember_dead_end(&mut self, search: &Search, asker: Ticket, victims: &[&Victim], usable: &[u32]) {
+        // The victims' order mustn't depend on the asking queue's jobs, or their places on random draws.
+        let is_independent = |victim: &&Victim| {
+            let queue = self.entry(victim.key.job).queue;
+            victim.binding.shared_gpus.is_empty()
+                && self.transaction.tree.branches(asker.queue, queue).0 == asker.queue
+        };
+        if search.action == Eviction::Reclaim
+            && search.nodes.len() == self.free.nodes.len()
+            && victims.iter().all(is_independent)
+        {
+            let free = |&node: &u32| free_gpus(&self.transaction.nodes[node as usize], &self.nodes[node]);
+            let free = usable.iter().map(free).filter(|&free| free > 0).collect();
+            self.dead_ends.insert(dead_end_key(search, victims), DeadEnd { asker, free });
+        }
     }
 
     fn judge(&mut self, search: &Search, pods: &[Request], victims: &[&Victim]) -> Result<(), Rejection> {
@@ -186,4 +231,8 @@ impl Session<'_> {
         let reclaim = Reclaim { asker: pods[0].key, queue: search.asker.queue, cost, used: &search.used };
         self.check_reclaim(&reclaim, victims)
     }
+}
+
+fn dead_end_key(search: &Search, victims: &[&Victim]) -> (QueueId, Vec<PodKey>) {
+    (search.asker.queue, victims.iter().map(|victim| victim.key).collect())
 }
