@@ -63,7 +63,8 @@ impl QueueTree {
             let path: Vec<QueueId> = tree.path(id).take(MAX_DEPTH + 1).collect();
             if let Some(length) = path.iter().skip(1).position(|&ancestor| ancestor == id) {
                 let names: Vec<&str> = path[..length + 2].iter().map(|&id| &*tree[id].name).collect();
-                return Err(error(queue, &format!("the parents form a cycle: {}", names.join(" → "))));
+                let (first, rest) = (names[0], names[1..].join(", which is under "));
+                return Err(error(queue, &format!("the parents form a cycle: {first} is under {rest}")));
             }
             // A queue that only leads into a cycle is passed over, so that the error names the cycle itself.
             if path.len() > MAX_DEPTH && !path[..MAX_DEPTH].contains(&path[MAX_DEPTH]) {

@@ -34,7 +34,7 @@ fn errors_name_the_object_and_the_field() {
         ),
         (
             object("Cohort", "c", &json!({"parentName": "c"})),
-            r#"Cohort "c", spec.parentName: the parents form a cycle: c → c."#,
+            r#"Cohort "c", spec.parentName: the parents form a cycle: c is under c."#,
         ),
         (
             object("LocalQueue", "main", &json!({"clusterQueue": "b"})),

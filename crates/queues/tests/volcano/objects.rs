@@ -20,7 +20,7 @@ fn errors_name_the_object_and_field() {
         ),
         (
             vec![queue("a", json!({ "parent": "b" })), queue("b", json!({ "parent": "a" }))],
-            "Queue \"a\", spec.parent: the parents form a cycle: a → b → a.",
+            "Queue \"a\", spec.parent: the parents form a cycle: a is under b, which is under a.",
         ),
         (
             vec![config("enqueue, alocate", &json!([]))],
