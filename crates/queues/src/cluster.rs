@@ -51,7 +51,8 @@ pub(crate) struct NodeFilter<'a> {
 
 impl<'a> NodeFilter<'a> {
     pub(crate) fn new(spec: &'a PodSpec) -> Self {
-        NodeFilter { spec, extended: spec.extended() }
+        let extended = if spec.labels.0.is_empty() { NamedResources::default() } else { spec.extended() };
+        NodeFilter { spec, extended }
     }
 
     /// Checks cordons, labels, taints and extended resources. `beside` is the load that the pod has to fit next to:
@@ -92,8 +93,12 @@ impl Load {
     }
 
     fn add_requests(&mut self, spec: &PodSpec, sign: i64) {
-        self.requests += Usage::of_pod(spec.requests) * sign;
-        self.scored_requests += Usage::from(spec.scored_requests) * sign;
+        self.requests.count(Usage::of_pod(spec.requests), sign);
+        self.scored_requests.count(spec.scored_requests.into(), sign);
+        // Extended resources are stored among the labels, and most pods have neither.
+        if spec.labels.0.is_empty() {
+            return;
+        }
         if sign > 0 {
             self.extended.add_all(&spec.extended());
         } else {
@@ -185,54 +190,104 @@ impl Cluster {
     }
 
     pub(crate) fn add_job(&mut self, job: Job, queue: QueueId) {
-        let (id, pods) = (job.id, job.pods.len() as u32);
+        let id = job.id;
         self.jobs.insert(id, JobEntry { job, queue, held: Usage::default(), pending_pods: 0 });
-        (0..pods).for_each(|index| self.count(PodKey { job: id, index }, 1));
+        self.count_job(id, 1);
     }
 
     pub(crate) fn remove_job(&mut self, id: JobId) -> Option<JobEntry> {
-        let pods = self.jobs.get(&id)?.job.pods.len() as u32;
-        (0..pods).for_each(|index| self.count(PodKey { job: id, index }, -1));
+        self.count_job(id, -1);
         self.jobs.remove(&id)
     }
 
     /// Changes a pod and returns what it was before, or `None` if there is no such pod.
     pub(crate) fn update_pod(&mut self, key: PodKey, change: impl FnOnce(&mut Pod)) -> Option<Pod> {
-        let before = self.pod(key)?.clone();
-        self.count(key, -1);
-        change(self.jobs.get_mut(&key.job)?.job.pods.get_mut(key.index as usize)?);
-        self.count(key, 1);
-        Some(before)
+        let (entry, mut totals) = self.entry_and_totals(key.job)?;
+        let mut pod = entry.job.pods.get(key.index as usize)?.clone();
+        change(&mut pod);
+        Some(totals.replace(entry, key, pod))
     }
 
-    /// Adds a pod to all totals, or removes it if the sign is negative.
-    fn count(&mut self, key: PodKey, sign: i64) {
-        let Some(entry) = self.jobs.get_mut(&key.job) else {
-            debug_assert!(false, "only pods of known jobs are counted");
-            return;
-        };
-        let pod = &entry.job.pods[key.index as usize];
-        if let Some(binding) = &pod.bound {
-            let node = &mut self.nodes[binding.node as usize];
-            node.occupied.add(pod, binding, sign);
-            match node.pods.binary_search(&key) {
-                Ok(place) => _ = node.pods.remove(place),
-                Err(place) => node.pods.insert(place, key),
-            }
-        }
-        if let Some(binding) = pod.held() {
-            self.nodes[binding.node as usize].held.add(pod, binding, sign);
-            let cost = pod.cost(binding) * sign;
-            entry.held += cost;
-            self.tree.path(entry.queue).for_each(|queue| self.queues[queue].held += cost);
-        } else if pod.is_pending() {
-            let request = Usage::of_pod(pod.spec.requests) * sign;
-            self.tree.path(entry.queue).for_each(|queue| self.queues[queue].pending += request);
-            entry.pending_pods = entry.pending_pods.saturating_add_signed(sign as i32);
-            match entry.pending_pods {
-                0 => self.waiting.remove(&key.job),
-                _ => self.waiting.insert(key.job),
-            };
+    /// Puts back what [`update_pod`](Self::update_pod) returned.
+    pub(crate) fn restore_pod(&mut self, key: PodKey, pod: Pod) {
+        if let Some((entry, mut totals)) = self.entry_and_totals(key.job) {
+            totals.replace(entry, key, pod);
         }
     }
+
+    fn count_job(&mut self, job: JobId, sign: i64) {
+        let Some((entry, mut totals)) = self.entry_and_totals(job) else { return };
+        for index in 0..entry.job.pods.len() {
+            totals.count_bound(PodKey { job, index: index as u32 }, &entry.job.pods[index], sign);
+            totals.count_in_queue(entry, index, sign);
+        }
+    }
+
+    fn entry_and_totals(&mut self, job: JobId) -> Option<(&mut JobEntry, Totals<'_>)> {
+        let Cluster { tree, nodes, queues, jobs, waiting } = self;
+        Some((jobs.get_mut(&job)?, Totals { tree, nodes, queues, waiting }))
+    }
+}
+
+/// The parts of a [`Cluster`] that pods count toward. A negative sign removes a pod from them.
+struct Totals<'a> {
+    tree: &'a QueueTree,
+    nodes: &'a mut [NodeState],
+    queues: &'a mut [QueueLoad],
+    waiting: &'a mut BTreeSet<JobId>,
+}
+
+impl Totals<'_> {
+    fn replace(&mut self, entry: &mut JobEntry, key: PodKey, pod: Pod) -> Pod {
+        let index = key.index as usize;
+        let before = &entry.job.pods[index];
+        debug_assert!(Arc::ptr_eq(&before.spec, &pod.spec), "a pod keeps its spec");
+        if !is_same_place(before.bound.as_ref(), pod.bound.as_ref()) {
+            self.count_bound(key, before, -1);
+            self.count_bound(key, &pod, 1);
+        }
+        self.count_in_queue(entry, index, -1);
+        let before = std::mem::replace(&mut entry.job.pods[index], pod);
+        self.count_in_queue(entry, index, 1);
+        before
+    }
+
+    /// Counts a running or terminating pod on its node.
+    fn count_bound(&mut self, key: PodKey, pod: &Pod, sign: i64) {
+        let Some(binding) = &pod.bound else { return };
+        let node = &mut self.nodes[binding.node as usize];
+        node.occupied.add(pod, binding, sign);
+        match node.pods.binary_search(&key) {
+            Ok(place) => _ = node.pods.remove(place),
+            Err(place) => node.pods.insert(place, key),
+        }
+    }
+
+    /// Counts a running, pipelined or pending pod.
+    fn count_in_queue(&mut self, entry: &mut JobEntry, index: usize, sign: i64) {
+        let pod = &entry.job.pods[index];
+        if let Some(binding) = pod.held() {
+            self.nodes[binding.node as usize].held.add(pod, binding, sign);
+            let cost = pod.cost(binding);
+            entry.held.count(cost, sign);
+            self.tree.path(entry.queue).for_each(|queue| self.queues[queue].held.count(cost, sign));
+        } else if pod.is_pending() {
+            let request = Usage::of_pod(pod.spec.requests);
+            self.tree.path(entry.queue).for_each(|queue| self.queues[queue].pending.count(request, sign));
+            let was_waiting = entry.pending_pods > 0;
+            entry.pending_pods = entry.pending_pods.saturating_add_signed(sign as i32);
+            if entry.pending_pods == 0 {
+                self.waiting.remove(&entry.job.id);
+            } else if !was_waiting {
+                self.waiting.insert(entry.job.id);
+            }
+        }
+    }
+}
+
+/// Whether two bindings take the same resources. `==` would call `memcmp` on the empty lists of shared GPUs, which is slow.
+fn is_same_place(one: Option<&Binding>, other: Option<&Binding>) -> bool {
+    let (Some(one), Some(other)) = (one, other) else { return one.is_none() && other.is_none() };
+    (one.node, one.shared_gpu_mib) == (other.node, other.shared_gpu_mib)
+        && one.shared_gpus.iter().eq(&other.shared_gpus)
 }

@@ -67,7 +67,7 @@ impl<'a> Transaction<'a> {
 
     pub(crate) fn roll_back(&mut self, checkpoint: Checkpoint) {
         for change in self.changes.drain(checkpoint.0..).rev() {
-            self.cluster.update_pod(change.pod, |pod| *pod = change.before);
+            self.cluster.restore_pod(change.pod, change.before);
         }
     }
 

@@ -38,6 +38,11 @@ impl Usage {
             && self.pods >= need.pods
     }
 
+    /// Adds `other`, or subtracts it if the sign is negative.
+    pub(crate) fn count(&mut self, other: Usage, sign: i64) {
+        *self = if sign < 0 { *self - other } else { *self + other };
+    }
+
     fn combine(self, other: Usage, by: fn(i64, i64) -> i64) -> Usage {
         Usage {
             gpu_milli: by(self.gpu_milli, other.gpu_milli),
