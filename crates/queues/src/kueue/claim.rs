@@ -79,7 +79,7 @@ pub(super) struct Key {
 }
 
 /// The quota that a job holds or requests. Each resource comes from one flavor.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Claim([(FlavorId, Amount); 4]);
 
 impl Claim {

@@ -80,6 +80,7 @@ impl Kueue {
             entry: pending.get(id)?,
             only_flavor,
             explains,
+            searched: None,
         }
         .plan()
     }

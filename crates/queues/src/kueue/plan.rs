@@ -75,7 +75,12 @@ pub(super) struct Planner<'a> {
     /// The only flavor to consider, when a job is evaluated again within a cycle.
     pub(super) only_flavor: Option<FlavorId>,
     pub(super) explains: bool,
+    /// The latest search that only had to free quota. Planning leaves the ledger as it was, so its result stays valid.
+    pub(super) searched: Option<Searched<'a>>,
 }
+
+/// A claim and its part that doesn't fit, and what the search for them found.
+type Searched<'a> = ((Claim, Claim), Result<Victims<'a>, Failure>);
 
 impl<'a> Planner<'a> {
     /// The plan for the whole job, or else for the largest part of it that can be admitted.
@@ -175,9 +180,15 @@ impl<'a> Planner<'a> {
         rooms: Option<&mut Rooms<'a>>,
         notes: &mut Notes,
     ) -> Result<Victims<'a>, Failure> {
+        let is_repeatable = rooms.is_none() && !self.explains;
+        if let Some((_, result)) =
+            self.searched.take_if(|(asked, _)| is_repeatable && *asked == (claim, short))
+        {
+            return result;
+        }
         let Planner { rules, cluster, admitted, entry, .. } = *self;
         let (job, queue, since) = (demand.job, entry.queue, entry.rank.since);
-        Search {
+        let result = Search {
             rules,
             cluster,
             admitted,
@@ -190,6 +201,8 @@ impl<'a> Planner<'a> {
             claim,
             short,
         }
-        .run()
+        .run();
+        self.searched = is_repeatable.then(|| ((claim, short), result.clone()));
+        result
     }
 }

@@ -192,8 +192,9 @@ impl Ledger {
         let member = &self.members[queue];
         let mut ratio: f64 = 0.0;
         for (resource, lendable) in Resource::ALL.into_iter().zip(member.lendable) {
-            if lendable > 0 {
-                ratio = ratio.max((self.borrowed(queue, resource) * 1000) as f64 / lendable as f64);
+            let borrowed = if lendable > 0 { self.borrowed(queue, resource) } else { 0 };
+            if borrowed > 0 {
+                ratio = ratio.max(to_float(borrowed * 1000) / to_float(lendable));
             }
         }
         if member.weight > 0.0 {
@@ -206,4 +207,13 @@ impl Ledger {
 
 const fn column(key: Key) -> usize {
     key.flavor * Resource::ALL.len() + key.resource as usize
+}
+
+/// The same as `as f64`, which is slow for 128 bits.
+fn to_float(amount: Amount) -> f64 {
+    #[inline(never)]
+    fn wide(amount: Amount) -> f64 {
+        amount as f64
+    }
+    i64::try_from(amount).map_or_else(|_| wide(amount), |narrow| narrow as f64)
 }

@@ -22,8 +22,8 @@ impl<'a> Search<'a, '_> {
         let (mut victims, first_note) = (Victims::new(), self.notes.len());
         let rules = self.rules;
         let mut strategies = rules.settings.strategies.iter().enumerate();
-        let is_enough =
-            strategies.any(|(turn, &strategy)| self.apply(strategy, turn > 0, &mut pool, &mut victims));
+        let is_enough = has_candidates
+            && strategies.any(|(turn, &strategy)| self.apply(strategy, turn > 0, &mut pool, &mut victims));
         self.ledger.book(self.queue, &self.claim, -1);
         if is_enough {
             self.fill_back(&mut victims, true);
@@ -40,9 +40,13 @@ impl<'a> Search<'a, '_> {
         })
     }
 
+    fn empty_pool(&self) -> Pool<'a> {
+        self.rules.queues.iter().map(|_| VecDeque::new()).collect()
+    }
+
     /// The candidates, and whether some were left out because their queue's share is too low for any strategy.
     fn pool(&self) -> (Pool<'a>, bool) {
-        let mut pool: Pool<'a> = vec![VecDeque::new(); self.rules.queues.len()];
+        let mut pool = self.empty_pool();
         pool[self.queue].extend(self.candidates(self.queue));
         // Without victims of its own, the queue's share stays as it is, while the other shares can only fall.
         let is_fixed = pool[self.queue].is_empty() && self.ledger.is_borrowing(self.queue, &self.short);
@@ -69,7 +73,7 @@ impl<'a> Search<'a, '_> {
         let (rules, job) = (self.rules, self.job);
         // Only a borrower has candidates left for the second strategy, and it counts as one even if its own victims end that.
         let is_owner = !is_second && !self.ledger.is_borrowing(self.queue, &self.short);
-        let mut refused: Pool<'a> = vec![VecDeque::new(); pool.len()];
+        let mut refused = self.empty_pool();
         while let Some(queue) = self.target(rules.roots[self.queue], pool) {
             let (mine, theirs) = rules.tree.branches(self.queue, queue);
             let (my_share, their_share) = (self.ledger.share(mine), self.ledger.share(theirs));
