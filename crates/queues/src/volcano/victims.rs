@@ -57,7 +57,8 @@ impl Session<'_> {
 
     /// Whether any tier could name a pod of this job for another job of this priority, whatever else is on its node.
     pub(super) fn could_name(&self, tiers: &Tiers, victim: &JobEntry, priority: i32) -> bool {
-        let kinds = if victim.job.volcano.is_uniform { 1 } else { usize::MAX };
+        let is_borrowing =
+            |request: Usage| self.is_borrowing(victim.queue, self.held(victim.queue), request.into());
         let could = |plugin: &Plugin| match plugin {
             Plugin::Priority => victim.job.priority < priority,
             Plugin::Gang => {
@@ -66,13 +67,9 @@ impl Session<'_> {
             }
             Plugin::Conformance => !victim.job.volcano.is_critical,
             Plugin::Proportion => !self.held(victim.queue).fits_in(self.entitlements[victim.queue].deserved),
-            Plugin::Capacity => victim.job.pods.iter().take(kinds).any(|pod| {
-                self.is_borrowing(
-                    victim.queue,
-                    self.held(victim.queue),
-                    Usage::from(pod.spec.requests).into(),
-                )
-            }),
+            // Only the kinds of resources matter, so the total of identical pods can stand for each of them.
+            Plugin::Capacity if victim.job.volcano.is_uniform => is_borrowing(victim.held),
+            Plugin::Capacity => victim.job.pods.iter().any(|pod| is_borrowing(pod.spec.requests.into())),
             _ => true,
         };
         // From the third plugin on, an answer can replace the earlier ones.
@@ -110,8 +107,9 @@ impl Session<'_> {
                 }
             }),
             Plugin::Gang => named.retain(|&pod| {
-                let tally = Tally::of(self.entry(pod.job));
-                i64::from(tally.ready) - lose(pod).pods >= tally.minimum.into()
+                let entry = self.entry(pod.job);
+                entry.job.pods.len() > entry.job.min_pods as usize
+                    && i64::from(Tally::of(entry).ready) - lose(pod).pods >= entry.job.min_pods.into()
             }),
             Plugin::Drf => {
                 let share = |held: Usage| Resources::from(held).dominant_share(self.total);
