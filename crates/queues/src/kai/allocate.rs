@@ -22,7 +22,7 @@ impl Session<'_> {
         if hopeful.is_empty() {
             return;
         }
-        let mut line = Line::among_pending(self, &hopeful, &|waiting| waiting.is_ready);
+        let mut line = Line::among_pending(self, &hopeful, &|waiting| waiting.is_ready, false);
         let mut has_failed = false;
         while let Some(ticket) = line.pop(self) {
             let Some(&waiting) = self.roster.find_waiting(&ticket) else { continue };

@@ -37,6 +37,14 @@ impl Session<'_> {
     /// Takes every pending job once, and looks for victims for its next pods.
     pub(super) fn evict_for_pending_jobs(&mut self, action: Eviction) {
         let askers = self.askers(action);
+        // If every job fails at once, nothing changes, and only an explanation depends on their order.
+        let might_succeed = |asker: &Waiting| {
+            (action != Eviction::Reclaim || self.may_reclaim(asker))
+                && self.early_failure(action, asker).is_none()
+        };
+        if self.verdicts.is_none() && !self.roster.waiting.iter().flatten().any(might_succeed) {
+            return;
+        }
         let mut line = Line::of_pending(&self.transaction.tree, &askers);
         let mut yardsticks: BTreeMap<((usize, usize), QueueId), Yardstick> = BTreeMap::new();
         while let Some(ticket) = line.pop(self) {
@@ -73,9 +81,7 @@ impl Session<'_> {
     pub(super) fn candidates(&mut self, action: Eviction, asker: &Ticket) -> Vec<Ticket> {
         let mut candidates = Vec::new();
         if action == Eviction::Preempt {
-            let jobs = &self.roster.evictable[asker.queue];
-            let lower = jobs.partition_point(|job| job.rank.priority <= asker.rank.priority);
-            candidates.extend_from_slice(&jobs[lower..]);
+            candidates.extend_from_slice(self.outranked(asker));
         } else {
             for (queue, jobs) in self.roster.evictable.iter().enumerate() {
                 if !jobs.is_empty() && queue != asker.queue && self.may_reclaim_from(asker, queue) {
@@ -91,6 +97,12 @@ impl Session<'_> {
             });
         }
         candidates
+    }
+
+    /// The preemptible jobs of lower priority in a job's own queue.
+    pub(super) fn outranked(&self, asker: &Ticket) -> &[Ticket] {
+        let jobs = &self.roster.evictable[asker.queue];
+        &jobs[jobs.partition_point(|job| job.rank.priority <= asker.rank.priority)..]
     }
 
     /// Whether a job has yet to reach its minimum runtime.

@@ -284,7 +284,7 @@ impl Session<'_> {
 
     fn describe_rejection(&self, rejection: Rejection) -> String {
         match rejection {
-            Rejection::AskerNotPlaced => {
+            Rejection::AskerNotPlaced | Rejection::DeadEnd => {
                 "It wasn't placed in any trial, even with the victims gone.".to_owned()
             }
             Rejection::VictimNotPlaced(job) => format!("{} would have nowhere to restart.", self.name(job)),

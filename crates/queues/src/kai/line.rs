@@ -45,7 +45,8 @@ impl Branch {
     /// Adds the other jobs that can hold up the wanted ones, in a leaf that competes on its own. A job that is no larger
     /// than the one before it would follow that one at once, and jobs after the last wanted one hold up nothing.
     fn add_obstacles(&mut self, others: &[Waiting], is_in_line: &dyn Fn(&Waiting) -> bool) {
-        let wanted = std::mem::take(&mut self.tickets);
+        let room = Vec::with_capacity(2 * self.tickets.len() + 4);
+        let wanted = std::mem::replace(&mut self.tickets, room);
         let mut others = others.iter().peekable();
         for &(next, _) in wanted.iter().rev() {
             let mut previous: Option<Amount> = None;
@@ -97,10 +98,12 @@ impl Line {
     ///
     /// The other jobs are never returned, but a queue's standing depends on its next job, so they can change the order.
     /// That is only possible in the subtrees that compete for a wanted job, so the rest are left out.
+    /// `is_complete` promises that nothing will be pushed later, which lets it leave out more.
     pub(super) fn among_pending(
         session: &Session<'_>,
         wanted: &[Ticket],
         is_in_line: &dyn Fn(&Waiting) -> bool,
+        is_complete: bool,
     ) -> Line {
         let tree = &*session.transaction.tree;
         let mut line = Line::of_pending(tree, wanted);
@@ -112,7 +115,10 @@ impl Line {
         while let Some(queue) = subtrees.pop() {
             subtrees.extend(&tree[queue].children);
             let others = &session.roster.waiting[queue];
-            if tree[queue].parent.unwrap_or(line.root()) == fork && tree[queue].children.is_empty() {
+            if is_complete
+                && tree[queue].parent.unwrap_or(line.root()) == fork
+                && tree[queue].children.is_empty()
+            {
                 line.branches[queue].add_obstacles(others, is_in_line);
                 continue;
             }
@@ -125,10 +131,6 @@ impl Line {
             }
         }
         line
-    }
-
-    pub(super) const fn is_empty(&self) -> bool {
-        self.wanted == 0
     }
 
     pub(super) fn push(&mut self, tree: &QueueTree, ticket: Ticket) {
@@ -268,11 +270,11 @@ fn break_tie(one: QueueId, other: QueueId, session: &Session<'_>) -> Ordering {
 /// The largest `used / allowed` of the three resources.
 fn ratio(used: Amount, allowed: Amount, total: Amount) -> f64 {
     let of = |resource: Resource| {
-        let used = used[resource].max(0) as f64;
+        let used = used[resource] as f64;
         match if allowed[resource] == UNLIMITED { total } else { allowed }[resource] {
             0 => used / resource.unit() * NO_SHARE_PENALTY,
             bound => used / bound as f64,
         }
     };
-    Resource::ALL.into_iter().map(of).fold(0.0, f64::max)
+    Resource::ALL.into_iter().filter(|&resource| used[resource] > 0).map(of).fold(0.0, f64::max)
 }

@@ -6,6 +6,7 @@
 mod allocate;
 mod amount;
 mod config;
+mod dead_ends;
 mod evict;
 mod explain;
 mod line;

@@ -126,7 +126,8 @@ impl Session<'_> {
                 continue;
             }
             let topology = gang.topology_scores.get(node as usize).copied().unwrap_or(0);
-            // Most nodes lose on their GPUs alone, even if everything else is in their favor.
+            // This bounds the score from above: CPU and memory can only rule a node out, and the other terms are the same for
+            // all nodes when a pod needs whole GPUs.
             if packs_whole_gpus && let Some((best, _)) = best {
                 let at_most = Score {
                     topology,

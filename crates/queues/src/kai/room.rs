@@ -1,7 +1,5 @@
 //! An upper bound on how many of the asking pods would fit if some victims were gone. It rules out most trials cheaply.
 
-use std::collections::BTreeMap;
-
 use super::amount::{Amount, ONE_GPU};
 use super::request::{Request, Smallest};
 use super::session::Session;
@@ -18,6 +16,8 @@ struct Freed {
     net_gpus: i64,
     /// Whether the node suits an asking pod, once that has been needed.
     is_suitable: Option<bool>,
+    /// What the node adds to [`Room::slots`].
+    slots: [i64; 2],
 }
 
 /// The pods that a search tries to place.
@@ -61,7 +61,8 @@ impl<'a> Demand<'a> {
 /// The room that a set of victims would make.
 #[derive(Clone)]
 pub(super) struct Room {
-    freed: BTreeMap<u32, Freed>,
+    /// By node, in ascending order.
+    freed: Vec<(u32, Freed)>,
     slots: [i64; 2],
     /// The free GPUs of the whole cluster, and those of the victims.
     pub(super) gpus: i64,
@@ -70,7 +71,7 @@ pub(super) struct Room {
 impl Room {
     /// The room on these nodes without any victims.
     pub(super) fn new(session: &Session<'_>, demand: &Demand<'_>, nodes: &[u32]) -> Room {
-        let mut room = Room { freed: BTreeMap::new(), slots: [0, 0], gpus: session.free.total };
+        let mut room = Room { freed: Vec::new(), slots: [0, 0], gpus: session.free.total };
         for &node in nodes.iter().filter(|&&node| session.free.on(node) >= demand.size.gpu()) {
             let slots = demand.slots(session, node, &mut Freed::default());
             room.slots = [room.slots[0] + slots[0], room.slots[1] + slots[1]];
@@ -80,8 +81,13 @@ impl Room {
 
     pub(super) fn add(&mut self, session: &Session<'_>, demand: &Demand<'_>, victim: &Victim) {
         let (node, gpus) = (victim.binding.node, victim.cost.gpu());
-        let freed = self.freed.entry(node).or_default();
-        let before = demand.slots(session, node, freed);
+        let place = self.find(node).unwrap_or_else(|place| {
+            let mut freed = Freed::default();
+            freed.slots = demand.slots(session, node, &mut freed);
+            self.freed.insert(place, (node, freed));
+            place
+        });
+        let freed = &mut self.freed[place].1;
         // The charge for a shared GPU is rounded, so it may be a little less than what the pod takes.
         let slack = victim.binding.shared_gpus.len() as i64 * ONE_GPU / 50;
         let released = gpus.saturating_add(slack);
@@ -90,6 +96,7 @@ impl Room {
         freed.charged_gpus = freed.charged_gpus.saturating_add(gpus);
         freed.net_gpus = freed.net_gpus.saturating_add(net);
         let after = demand.slots(session, node, freed);
+        let before = std::mem::replace(&mut freed.slots, after);
         self.slots = [0, 1].map(|kind| self.slots[kind].saturating_add(after[kind] - before[kind]));
         self.gpus = self.gpus.saturating_add(gpus);
     }
@@ -100,6 +107,13 @@ impl Room {
 
     /// A node's free GPUs and those of its victims.
     pub(super) fn gpus_on(&self, session: &Session<'_>, node: u32) -> i64 {
-        session.free.on(node).saturating_add(self.freed.get(&node).map_or(0, |freed| freed.charged_gpus))
+        session
+            .free
+            .on(node)
+            .saturating_add(self.find(node).map_or(0, |place| self.freed[place].1.charged_gpus))
+    }
+
+    fn find(&self, node: u32) -> Result<usize, usize> {
+        self.freed.binary_search_by_key(&node, |(node, _)| *node)
     }
 }

@@ -8,6 +8,7 @@ use switchyard_model::{JobId, SimDuration, SimTime};
 use super::Rules;
 use super::amount::{Amount, ONE_GPU, Resource, UNLIMITED};
 use super::config::Stage;
+use super::dead_ends::DeadEnds;
 use super::nodes::{FreeGpus, NodeTable};
 use super::roster::Roster;
 use super::session::{Outlook, Session};
@@ -97,7 +98,7 @@ impl Kai {
             nodes: &nodes,
             roster: &mut self.roster,
             ghosts: Vec::new(),
-            dead_ends: BTreeMap::new(),
+            dead_ends: DeadEnds::default(),
             now,
             draws,
             log,

@@ -73,23 +73,33 @@ struct Solver<'a> {
     /// The batches that the last successful probe didn't spare entirely.
     kept: Vec<Batch>,
     failure: Failure,
+    has_only_dead_ends: bool,
 }
 
 impl Session<'_> {
-    pub(super) fn search(&mut self, action: Eviction, asker: &Waiting) -> Result<Solution, Failure> {
-        let Waiting { ticket, limited_cost, smallest, .. } = *asker;
+    /// Why a search would fail, if that is known without looking at any candidate.
+    pub(super) fn early_failure(&self, action: Eviction, asker: &Waiting) -> Option<Failure> {
+        let Waiting { ticket, limited_cost, .. } = *asker;
         // Only evictions from the job's own queue or from a sibling can lift a limit, and none can lift a quota.
         let exceeded = match action {
             Eviction::Consolidation => self.exceeded_limit(ticket.queue, limited_cost),
             _ if asker.is_preemptible => None,
             _ => self.exceeded_quota(ticket.queue, limited_cost),
         };
-        if let Some(exceeded) = exceeded {
-            return Err(Failure::Queue(exceeded));
+        exceeded.map(Failure::Queue).or_else(|| match action {
+            Eviction::Consolidation => {
+                (self.free.total < asker.nominal_gpus).then_some(Failure::TooFewFreeGpus)
+            }
+            Eviction::Preempt => self.outranked(&ticket).is_empty().then_some(Failure::NoCandidates),
+            Eviction::Reclaim => None,
+        })
+    }
+
+    pub(super) fn search(&mut self, action: Eviction, asker: &Waiting) -> Result<Solution, Failure> {
+        if let Some(failure) = self.early_failure(action, asker) {
+            return Err(failure);
         }
-        if action == Eviction::Consolidation && self.free.total < asker.nominal_gpus {
-            return Err(Failure::TooFewFreeGpus);
-        }
+        let Waiting { ticket, smallest, .. } = *asker;
         let candidates = match action {
             Eviction::Consolidation => self.consolidation_candidates(ticket.job()),
             _ => Candidates::All(self.candidates(action, &ticket)),
@@ -109,6 +119,13 @@ impl Session<'_> {
         {
             return Err(failure);
         }
+        let question = match &candidates {
+            Candidates::All(all) if action == Eviction::Reclaim => self.question(ticket, &pods, all),
+            _ => None,
+        };
+        if let Some(failure) = question.as_ref().and_then(|question| self.dead_ends.answer(question)) {
+            return Err(failure);
+        }
         let used = (0..self.shares.len()).map(|queue| self.used(queue)).collect();
         let search = Search { action, asker: ticket, nodes: nodes.clone(), used };
         let mut solver = Solver {
@@ -119,11 +136,15 @@ impl Session<'_> {
             candidates,
             kept: Vec::new(),
             failure,
+            has_only_dead_ends: true,
         };
         let start = self.checkpoint();
         let victims =
             solver.solve(self, Strategy::OneNode).or_else(|| solver.solve(self, Strategy::SeveralNodes));
         self.outlook.was_unlucky |= victims.is_none() && matches!(solver.candidates, Candidates::Sampled(_));
+        if let Some(question) = question.filter(|_| solver.has_only_dead_ends) {
+            self.dead_ends.remember_answer(question, solver.failure);
+        }
         let victims = victims.ok_or(solver.failure)?;
         Ok(Solution { start, victims, used: search.used })
     }
@@ -248,13 +269,20 @@ impl Solver<'_> {
                     continue;
                 }
                 let piled = trial.iter().flat_map(|&batch| &pile.batches[batch]);
-                let mut trial_room = kept_room.clone();
-                piled.clone().for_each(|victim| trial_room.add(session, demand, victim));
+                // More victims never make less room, so the rest needn't be counted once there is enough.
+                let (mut trial_room, mut uncounted) = (kept_room.clone(), piled.clone());
+                while !trial_room.might_hold(needed)
+                    && let Some(victim) = uncounted.next()
+                {
+                    trial_room.add(session, demand, victim);
+                }
                 if !trial_room.might_hold(needed) {
                     continue;
                 }
                 let victims: Vec<&Victim> = kept.iter().copied().chain(piled).collect();
-                match session.try_victims(search, pods, &victims) {
+                let result = session.try_victims(search, pods, &victims);
+                self.has_only_dead_ends &= matches!(result, Err(Rejection::DeadEnd));
+                match result {
                     Ok(()) => return Some(self.batches_of(&pile, &trial, strategy)),
                     Err(rejection) => self.failure = Failure::Rejected(rejection),
                 }

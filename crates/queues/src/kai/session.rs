@@ -6,10 +6,10 @@ use switchyard_model::{JobId, SimTime};
 
 use super::Rules;
 use super::amount::{Amount, Resource};
+use super::dead_ends::DeadEnds;
 use super::nodes::{FreeGpus, NodeTable};
 use super::roster::Roster;
 use super::shares::Share;
-use super::trial::DeadEnd;
 use crate::cluster::JobEntry;
 use crate::decision::Log;
 use crate::transaction::{self, Transaction};
@@ -60,8 +60,8 @@ pub(super) struct Session<'a> {
     pub(super) shares: Vec<Share>,
     pub(super) free: FreeGpus,
     pub(super) ghosts: Vec<Ghost>,
-    /// By the asking queue and the victims. They hold until something is kept.
-    pub(super) dead_ends: BTreeMap<(QueueId, Vec<PodKey>), DeadEnd>,
+    /// They hold until something is kept.
+    pub(super) dead_ends: DeadEnds,
     pub(super) now: SimTime,
     pub(super) draws: &'a mut dyn Draws,
     pub(super) log: &'a mut Log,
@@ -118,7 +118,7 @@ impl Session<'_> {
 
     /// Makes the changes since a checkpoint final for this cycle. `vacated` has the nodes that pods have left.
     pub(super) fn keep(&mut self, checkpoint: Checkpoint, vacated: &[u32]) {
-        self.dead_ends.clear();
+        self.dead_ends = DeadEnds::default();
         let cluster = &self.transaction;
         let changed = cluster.changes_since(checkpoint.changes).iter().map(|change| change.pod);
         let taken = changed.clone().filter_map(|key| Some(cluster.pod(key)?.held()?.node));

@@ -5,10 +5,9 @@ use switchyard_model::JobId;
 use super::amount::Amount;
 use super::config::Eviction;
 use super::line::Line;
-use super::nodes::free_gpus;
 use super::placement::Purpose;
 use super::reclaim::Reclaim;
-use super::request::{Request, Smallest};
+use super::request::Request;
 use super::roster::{Ticket, active_pods, minimum};
 use super::search::Search;
 use super::session::{Ghost, Session};
@@ -63,6 +62,8 @@ pub(super) enum Fate {
 #[derive(Clone, Copy)]
 pub(super) enum Rejection {
     AskerNotPlaced,
+    /// The same, and it holds for the jobs further back in its queue too.
+    DeadEnd,
     /// Consolidation found no new place for a pod of this job.
     VictimNotPlaced(JobId),
     /// This job would fall below its minimum before its minimum runtime is over.
@@ -71,23 +72,6 @@ pub(super) enum Rejection {
     Entitled(QueueId),
     /// The asking queue would end up further above its fair share than this one.
     Unfair(QueueId),
-}
-
-/// A trial in which every victim had its turn before the asking job, which then didn't fit. The same victims would land
-/// in the same places for any job that is further back in that queue.
-pub(super) struct DeadEnd {
-    asker: Ticket,
-    /// The GPUs that the victims left free on each node that had some.
-    free: Vec<i64>,
-}
-
-impl DeadEnd {
-    fn rules_out(&self, asker: &Ticket, pods: Smallest) -> bool {
-        let is_no_earlier = asker.rank > self.asker.rank
-            || asker.rank == self.asker.rank && self.asker.cost.is_within(asker.cost);
-        let size = pods.size.gpu();
-        is_no_earlier && size > 0 && self.free.iter().map(|free| free / size).sum::<i64>() < pods.count
-    }
 }
 
 impl Session<'_> {
@@ -100,16 +84,15 @@ impl Session<'_> {
     ) -> Result<(), Rejection> {
         let mut victims = victims.to_vec();
         victims.sort_unstable_by_key(|victim| victim.key);
-        if search.nodes.len() == self.free.nodes.len()
-            && let Some(dead_end) = self.dead_ends.get(&dead_end_key(search, &victims))
-            && dead_end.rules_out(&self.asking_ticket(search, pods), Smallest::of(pods, self.nodes))
-        {
-            return Err(Rejection::AskerNotPlaced);
+        let asker = Ticket { cost: self.ticket_cost(pods), ..search.asker };
+        if self.is_dead_end(search, &asker, pods, &victims) {
+            return Err(Rejection::DeadEnd);
         }
         let start = self.checkpoint();
         victims.iter().for_each(|victim| self.displace(victim));
-        let result =
-            self.place_in_order(search, pods, &victims).and_then(|()| self.judge(search, pods, &victims));
+        let result = self
+            .place_in_order(search, asker, pods, &victims)
+            .and_then(|()| self.judge(search, pods, &victims));
         if result.is_err() {
             self.roll_back(start);
         }
@@ -145,36 +128,37 @@ impl Session<'_> {
     fn place_in_order(
         &mut self,
         search: &Search,
+        asker: Ticket,
         pods: &[Request],
         victims: &[&Victim],
     ) -> Result<(), Rejection> {
-        let mut usable = search.nodes.clone();
+        let mut usable = Vec::with_capacity(search.nodes.len() + victims.len());
+        usable.extend_from_slice(&search.nodes);
         for victim in victims {
             if let Err(place) = usable.binary_search(&victim.binding.node) {
                 usable.insert(place, victim.binding.node);
             }
         }
-        let cost = |pods: &[Request]| pods.iter().map(|pod| pod.cost(self.nodes.smallest_gpu_mib)).sum();
-        let mut tickets = vec![self.asking_ticket(search, pods)];
-        let mut turns: Vec<(JobId, Vec<Request>)> = Vec::new();
+        let mut tickets = Vec::with_capacity(victims.len() + 1);
+        tickets.push(asker);
+        let mut turns: Vec<(JobId, Vec<Request>)> = Vec::with_capacity(victims.len());
         for own in victims.chunk_by(|one, other| one.key.job == other.key.job) {
             let entry = self.entry(own[0].key.job);
             let is_victim = |key| own.binary_search_by_key(&key, |victim| victim.key).is_ok();
             let next = self.roster.next_pods(&entry.job, &is_victim);
-            tickets.push(Ticket::new(entry, active_pods(&entry.job), cost(&next)));
+            tickets.push(Ticket::new(entry, active_pods(&entry.job), self.ticket_cost(&next)));
             turns.push((entry.job.id, next));
         }
-        let mut line = Line::among_pending(self, &tickets, &|_| true);
+        let mut line = Line::among_pending(self, &tickets, &|_| true, true);
         while let Some(ticket) = line.pop(self) {
             let job = ticket.job();
             let turn = turns.binary_search_by_key(&job, |(job, _)| *job).ok();
             let next = turn.map_or(pods, |turn| &turns[turn].1);
             match (self.place(job, next, &usable, Purpose::Trial(victims)), turn) {
                 (Err(_), None) => {
-                    if line.is_empty() {
-                        self.remember_dead_end(search, tickets[0], victims, &usable);
-                    }
-                    return Err(Rejection::AskerNotPlaced);
+                    self.remember_dead_end(search, asker, victims, &usable);
+                    let is_dead_end = self.is_dead_end(search, &asker, pods, victims);
+                    return Err(if is_dead_end { Rejection::DeadEnd } else { Rejection::AskerNotPlaced });
                 }
                 (Err(_), Some(_)) if search.action == Eviction::Consolidation => {
                     return Err(Rejection::VictimNotPlaced(job));
@@ -185,25 +169,8 @@ impl Session<'_> {
         Ok(())
     }
 
-    fn asking_ticket(&self, search: &Search, pods: &[Request]) -> Ticket {
-        Ticket { cost: pods.iter().map(|pod| pod.cost(self.nodes.smallest_gpu_mib)).sum(), ..search.asker }
-    }
-
-    fn remember_dead_end(&mut self, search: &Search, asker: Ticket, victims: &[&Victim], usable: &[u32]) {
-        // The victims' order mustn't depend on the asking queue's jobs, or their places on random draws.
-        let is_independent = |victim: &&Victim| {
-            let queue = self.entry(victim.key.job).queue;
-            victim.binding.shared_gpus.is_empty()
-                && self.transaction.tree.branches(asker.queue, queue).0 == asker.queue
-        };
-        if search.action == Eviction::Reclaim
-            && search.nodes.len() == self.free.nodes.len()
-            && victims.iter().all(is_independent)
-        {
-            let free = |&node: &u32| free_gpus(&self.transaction.nodes[node as usize], &self.nodes[node]);
-            let free = usable.iter().map(free).filter(|&free| free > 0).collect();
-            self.dead_ends.insert(dead_end_key(search, victims), DeadEnd { asker, free });
-        }
+    fn ticket_cost(&self, pods: &[Request]) -> Amount {
+        pods.iter().map(|pod| pod.cost(self.nodes.smallest_gpu_mib)).sum()
     }
 
     fn judge(&mut self, search: &Search, pods: &[Request], victims: &[&Victim]) -> Result<(), Rejection> {
@@ -227,12 +194,8 @@ impl Session<'_> {
         if search.action == Eviction::Preempt {
             return Ok(());
         }
-        let cost = pods.iter().map(|pod| pod.cost(self.nodes.smallest_gpu_mib)).sum();
+        let cost = self.ticket_cost(pods);
         let reclaim = Reclaim { asker: pods[0].key, queue: search.asker.queue, cost, used: &search.used };
         self.check_reclaim(&reclaim, victims)
     }
-}
-
-fn dead_end_key(search: &Search, victims: &[&Victim]) -> (QueueId, Vec<PodKey>) {
-    (search.asker.queue, victims.iter().map(|victim| victim.key).collect())
 }

@@ -1,0 +1,141 @@
+//! Remembers the trials of reclaim in which the victims took their room back, since a queue's other jobs try the same victims.
+//!
+//! If the victims are all in other subtrees, neither their order nor their places depend on which job is asking, up to that
+//! job's turn. A job that is further back in its queue gets its turn no earlier, and placing more victims only takes up more
+//! room. So it finds at most the free GPUs that the earlier job found.
+
+use std::sync::Arc;
+
+use switchyard_model::JobId;
+
+use super::config::Eviction;
+use super::nodes::free_gpus;
+use super::request::{Request, Smallest};
+use super::roster::Ticket;
+use super::search::{Failure, Search};
+use super::session::Session;
+use super::trial::Victim;
+use crate::PodKey;
+
+/// What has failed since the cluster last changed.
+#[derive(Default)]
+pub(super) struct DeadEnds {
+    trials: Vec<DeadEnd>,
+    /// The searches in which every trial was a dead end.
+    searches: Vec<(Question, Failure)>,
+}
+
+impl DeadEnds {
+    /// A search that gets nowhere with its first pod ends there, so the same pod and candidates lead to the same trials.
+    pub(super) fn answer(&self, question: &Question) -> Option<Failure> {
+        let is_repeated = |(earlier, _): &&(Question, Failure)| {
+            earlier.asker.queue == question.asker.queue
+                && earlier.asker.rank < question.asker.rank
+                && earlier.pod.whole == question.pod.whole
+                && earlier.pod.uses_claims == question.pod.uses_claims
+                && earlier.candidates == question.candidates
+                && earlier.pod.spec == question.pod.spec
+        };
+        self.searches.iter().find(is_repeated).map(|(_, failure)| *failure)
+    }
+
+    pub(super) fn remember_answer(&mut self, question: Question, failure: Failure) {
+        self.searches.push((question, failure));
+    }
+}
+
+/// Everything that decides which trials a search proposes for the first of a job's identical pods.
+pub(super) struct Question {
+    asker: Ticket,
+    pod: Request,
+    candidates: Vec<JobId>,
+}
+
+/// A trial in which the asking job didn't fit.
+struct DeadEnd {
+    asker: Ticket,
+    victims: Vec<PodKey>,
+    /// The GPUs that were free at its turn, on each node that had some.
+    free: Vec<i64>,
+}
+
+impl Session<'_> {
+    /// `None` if more than the first pod matters, or if its trials can't be dead ends.
+    pub(super) fn question(
+        &self,
+        asker: Ticket,
+        pods: &[Request],
+        candidates: &[Ticket],
+    ) -> Option<Question> {
+        let pod = pods.first().filter(|pod| pod.whole.gpu_milli > 0)?;
+        let is_plain = self.entry(asker.job()).job.kai.topology.is_none()
+            && pods.iter().all(|other| Arc::ptr_eq(&other.spec, &pod.spec));
+        is_plain.then(|| Question {
+            asker,
+            pod: pod.clone(),
+            candidates: candidates.iter().map(Ticket::job).collect(),
+        })
+    }
+
+    /// Whether an earlier trial shows that the asking pods wouldn't fit. The victims are in ascending order.
+    pub(super) fn is_dead_end(
+        &self,
+        search: &Search,
+        asker: &Ticket,
+        pods: &[Request],
+        victims: &[&Victim],
+    ) -> bool {
+        let Some(Ok(place)) = self.find_dead_end(search, victims) else { return false };
+        let DeadEnd { asker: earlier, free, .. } = &self.dead_ends.trials[place];
+        let is_no_earlier =
+            asker.rank > earlier.rank || asker.rank == earlier.rank && earlier.cost.is_within(asker.cost);
+        let need = Smallest::of(pods, self.nodes);
+        // Pods that share GPUs are placed at random, and skipping a draw would change the later ones.
+        let draws_nothing = pods.iter().all(|pod| pod.shared.is_none());
+        is_no_earlier
+            && draws_nothing
+            && need.size.gpu() > 0
+            && free.iter().map(|free| free / need.size.gpu()).sum::<i64>() < need.count
+    }
+
+    /// Takes note that the asking job has just failed to fit on the `usable` nodes.
+    pub(super) fn remember_dead_end(
+        &mut self,
+        search: &Search,
+        asker: Ticket,
+        victims: &[&Victim],
+        usable: &[u32],
+    ) {
+        let Some(place) = self.find_dead_end(search, victims) else { return };
+        let is_independent = |victim: &&Victim| {
+            victim.binding.shared_gpus.is_empty()
+                && self.transaction.tree.branches(asker.queue, self.entry(victim.key.job).queue).0
+                    == asker.queue
+        };
+        if !victims.iter().all(is_independent) {
+            return;
+        }
+        let free = |&node: &u32| free_gpus(&self.transaction.nodes[node as usize], &self.nodes[node]);
+        let dead_end = DeadEnd {
+            asker,
+            victims: victims.iter().map(|victim| victim.key).collect(),
+            free: usable.iter().map(free).filter(|&free| free > 0).collect(),
+        };
+        match place {
+            Ok(place) => self.dead_ends.trials[place] = dead_end,
+            Err(place) => self.dead_ends.trials.insert(place, dead_end),
+        }
+    }
+
+    /// Where the dead end of a trial is or belongs, by queue and then victims. `None` if such trials aren't remembered.
+    fn find_dead_end(&self, search: &Search, victims: &[&Victim]) -> Option<Result<usize, usize>> {
+        // A job with a pod that needs no GPU opens more nodes to the victims.
+        let is_usual = search.action == Eviction::Reclaim && search.nodes.len() == self.free.nodes.len();
+        is_usual.then(|| {
+            self.dead_ends.trials.binary_search_by(|known| {
+                let keys = victims.iter().map(|victim| &victim.key);
+                known.asker.queue.cmp(&search.asker.queue).then_with(|| known.victims.iter().cmp(keys))
+            })
+        })
+    }
+}
