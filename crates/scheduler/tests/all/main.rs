@@ -3,6 +3,7 @@
 
 mod advance_reservations;
 mod conditions;
+mod eviction_loops;
 mod forecasts;
 mod futile_preemption;
 mod harness;
