@@ -48,7 +48,7 @@ impl<'a> Transaction<'a> {
     /// Marks a running pod as terminating, or takes away a pipelined pod's place.
     pub(crate) fn evict(&mut self, pod: PodKey) {
         self.apply(pod, Operation::Evict, |pod| {
-            (pod.is_terminating, pod.pipelined) = (pod.bound.is_some(), None)
+            (pod.is_terminating, pod.pipelined) = (pod.bound.is_some(), None);
         });
     }
 

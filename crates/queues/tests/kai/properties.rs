@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use switchyard_kube::Node;
 use switchyard_model::{SimDuration, SimTime, Stream, stream};
 use switchyard_queues::kai::{DRA_LABEL, JobOptions, Portion, SharedGpus};
-use switchyard_queues::{Action, Decision, Job, PodKey, QueueScheduler, StepKind};
+use switchyard_queues::{Action, Decision, Job, Pod, PodKey, QueueScheduler, StepKind};
 
 use crate::{NOW, config, job, nodes, queue, with_objects};
 
@@ -106,7 +106,7 @@ fn checked_cycle(scheduler: &mut QueueScheduler, now: SimTime, draws: &mut Strea
             |decision: &&Decision| decision.job == job.id && matches!(decision.action, Action::Bind(_));
         let expected_starts = steps.iter().filter(|step| step.kind == StepKind::Start).count();
         assert_eq!(decisions.iter().filter(starts).count(), expected_starts, "{}", job.name);
-        if decisions.is_empty() && job.pods.iter().any(|pod| pod.is_pending()) {
+        if decisions.is_empty() && job.pods.iter().any(Pod::is_pending) {
             let verdict = steps.last().map(|step| step.kind);
             assert!(
                 matches!(verdict, Some(StepKind::NoQuota | StepKind::NoRoom | StepKind::Wait)),

@@ -114,7 +114,7 @@ impl Cluster {
     }
 
     fn finish(&mut self, name: &str) -> Result<(), String> {
-        self.now = self.now + SETTLING;
+        self.now += SETTLING;
         let job = self.scheduler.jobs().find(|job| short(&job.name) == name).map(|job| job.id);
         if let Some(job) = job {
             self.scheduler.remove_job(job, self.now);
@@ -147,7 +147,8 @@ impl Cluster {
                 let name = self.name(decision.job);
                 match decision.action {
                     Action::Bind(pods) => {
-                        starts.extend(pods.iter().map(|(_, binding)| (name.clone(), self.node(binding.node))))
+                        starts
+                            .extend(pods.iter().map(|(_, binding)| (name.clone(), self.node(binding.node))));
                     }
                     Action::Evict(pods, _) => evicted.extend(pods),
                     Action::Admit(admission) => {

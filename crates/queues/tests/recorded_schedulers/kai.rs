@@ -7,7 +7,7 @@ use switchyard_kube::Node;
 use switchyard_model::{JobId, SimDuration, SimTime, Stream, stream};
 use switchyard_queues::kai::{self, JobOptions};
 use switchyard_queues::{
-    Action, Cause, Decision, Draws, Job, Kind, PodKey, QueueScheduler, Queues, StepKind, Subject,
+    Action, Cause, Decision, Draws, Job, Kind, Pod, PodKey, QueueScheduler, Queues, StepKind, Subject,
 };
 
 use crate::case::{self, items};
@@ -414,7 +414,7 @@ impl Player {
         let mut draws =
             RecordedDraws { shared_gpus: &BTreeMap::new(), victims: &[], others: None, had_choice: false };
         let explanations = self.scheduler.explain_pending(self.now, &mut draws);
-        for job in self.scheduler.jobs().filter(|job| job.pods.iter().any(|pod| pod.is_pending())) {
+        for job in self.scheduler.jobs().filter(|job| job.pods.iter().any(Pod::is_pending)) {
             let verdict = explanations.get(&job.id).and_then(|steps| steps.last());
             let is_pipelined = items(&then["pipelined"]).iter().filter(|pod| pod["job"] == *job.name).count()
                 == job.pods.iter().filter(|pod| pod.is_pending()).count();

@@ -1,7 +1,7 @@
 //! Runs the scheduler's cycles, and turns its bindings and evictions into starts and preemptions of whole jobs.
 
 use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, PreemptMode, SimDuration, SimTime};
-use switchyard_queues::{Action, Binding, Cause, Decision, PodKey};
+use switchyard_queues::{Action, Binding, Cause, Decision, Job, PodKey};
 
 use super::{CYCLE_PERIOD, State};
 use crate::pass::Pass;
@@ -98,7 +98,7 @@ impl State {
             // A pod that hasn't started any work is gone at once.
             self.recreate_pods(victim, pass.now);
         } else if self.evicted.insert(victim) {
-            let pods = self.scheduler.job(victim).into_iter().flat_map(|job| job.keyed_pods());
+            let pods = self.scheduler.job(victim).into_iter().flat_map(Job::keyed_pods);
             let others: Vec<PodKey> = pods.filter(|(_, pod)| pod.is_running()).map(|(key, _)| key).collect();
             others.into_iter().for_each(|pod| self.scheduler.terminate_pod(pod, pass.now));
             pass.preemptions.push(Preemption {
