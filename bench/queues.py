@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Times Kueue, Volcano and KAI on an 800-job trace and on a large cluster.
 
-usage: queues.py [SWITCHYARD]
+usage: queues.py [SWITCHYARD [--reclaim]]
 
 SWITCHYARD is a release build of the command. Exits with 1 if a run misses its target. Needs Linux or macOS.
+--reclaim adds the large cluster with reclaim under Kueue and Volcano. Those runs have no target, and take minutes.
 """
 import json
 import math
@@ -17,6 +18,7 @@ import time
 SWITCHYARD = sys.argv[1] if len(sys.argv) > 1 else "switchyard"
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 ALLOCATE_ONLY = os.path.join(ROOT, "tests/data/schedulers/kai/config/allocate_only.yaml")
+FAIR_SHARING = os.path.join(ROOT, "tests/data/schedulers/kueue/config/fair.yaml")
 POLICIES = ["kueue", "volcano", "volcano-binpack", "kai"]
 NODES, TEAMS, JOBS, LOAD, MAX_MB = 1024, 50, 20_000, 0.9, 500
 
@@ -36,7 +38,7 @@ def write_large_trace(path):
 
 
 def measure(name, max_seconds, args):
-    """Prints one row, and returns whether the run met its targets."""
+    """Prints one row, and returns whether the run met its targets. `max_seconds` is None for a run that has none."""
     began = time.perf_counter()
     process = subprocess.Popen([SWITCHYARD, "replay", "--json", *args], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
     output = process.stdout.read()
@@ -46,9 +48,9 @@ def measure(name, max_seconds, args):
     wall, cpu = time.perf_counter() - began, usage.ru_utime + usage.ru_stime
     megabytes = usage.ru_maxrss / (1e6 if sys.platform == "darwin" else 1e3)
     result = json.loads(output)
-    is_met = cpu < max_seconds and megabytes < MAX_MB
+    is_met = max_seconds is None or (cpu < max_seconds and megabytes < MAX_MB)
     print(
-        f"{name:44} {cpu:7.2f} {wall:7.2f} {max_seconds:7} {megabytes:5.0f} {result['jobs']:6} {result['preemptions']:9}"
+        f"{name:44} {cpu:7.2f} {wall:7.2f} {max_seconds or '':>7} {megabytes:5.0f} {result['jobs']:6} {result['preemptions']:9}"
         f"{'' if is_met else '  MISSED'}",
         flush=True,
     )
@@ -69,4 +71,8 @@ with tempfile.TemporaryDirectory() as folder:
     large = [trace, "--nodes", str(NODES), "--cpus", "64", "--gpus", "8", "--team", teams]
     for policy in POLICIES:
         met.append(measure(f"20,000 jobs in 50 queues, {policy}", 20, [*large, "--policy", policy]))
+    if "--reclaim" in sys.argv[2:]:
+        for name, options in [("kueue", []), ("kueue, fair sharing", ["--queues", FAIR_SHARING]), ("volcano", [])]:
+            policy = name.split(",")[0]
+            measure(f"The same with reclaim, {name}", None, [*large, "--policy", policy, "--reclaim", "on", *options])
 sys.exit(0 if all(met) else 1)

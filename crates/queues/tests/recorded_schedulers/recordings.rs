@@ -112,7 +112,13 @@ impl Recordings {
                 }
             }
             let agreeing = stable.len() - (differing.len() - before);
-            let also = unstable.iter().filter(|(_, case)| play(case).is_ok()).count();
+            let mut also = 0;
+            for (name, case) in &unstable {
+                match play(case) {
+                    Ok(()) => also += 1,
+                    Err(_) => println!("{name} differs, and so did its repeats: {}", case["stable"]),
+                }
+            }
             println!(
                 "{agreeing} of {} stable {group} agree, and {also} of {} unstable ones.",
                 stable.len(),
