@@ -39,7 +39,7 @@ impl Session<'_> {
             Some(resource) => (
                 format!("{job} takes {queue} over its quota."),
                 format!(
-                    "The queue now uses {}, and its quota is {}. Only a limit would stop it.",
+                    "The queue now uses {}, and its quota is {}. It may borrow up to its limit.",
                     resource.describe(used[resource]),
                     resource.describe(quota[resource])
                 ),
@@ -76,7 +76,7 @@ impl Session<'_> {
             self.node_names(&mut job.pods.iter().filter_map(|pod| Some(pod.pipelined.as_ref()?.node)));
         let detail =
             format!("It will fit on {nodes} once they are gone, unless another job gets there first.");
-        step(StepKind::Wait, id, format!("{} waits for terminating pods.", job.name), detail)
+        step(StepKind::Wait, id, format!("{} is waiting for pods to terminate.", job.name), detail)
     }
 
     pub(super) fn stale_step(&self, id: JobId, since: SimTime) -> Step {
@@ -169,7 +169,7 @@ impl Session<'_> {
             }
             (Failure::NoCandidates, Eviction::Consolidation) => "No preemptible job is running.".to_owned(),
             (Failure::NoCandidates, Eviction::Reclaim) => {
-                "No queue that has too much is running a job that may be evicted.".to_owned()
+                "No queue that is over its share has a job that can be evicted.".to_owned()
             }
             (Failure::NoCandidates, Eviction::Preempt) => {
                 format!("No job of lower priority in {} may be evicted.", self.queue_name(queue))
@@ -217,7 +217,7 @@ impl Session<'_> {
             Eviction::Consolidation => (
                 format!("{job} would fit if other jobs moved."),
                 format!(
-                    "It needs {}, and the cluster has {} free, but scattered.",
+                    "It needs {}, and the cluster has {} free, but on several nodes.",
                     gpus(asker.cost),
                     self.free_gpus()
                 ),

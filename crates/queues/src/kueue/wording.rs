@@ -48,7 +48,7 @@ impl Planner<'_> {
         let Verdict { fit, level, key, amount } = choice.worst;
         let finding = match fit {
             Fit::TooLarge => "is too small",
-            Fit::MayNotPreempt | Fit::NoVictims => "doesn't have enough free",
+            Fit::MayNotPreempt | Fit::NoVictims => "doesn't have enough free quota",
             Fit::Preempt | Fit::Reclaim => "would need preemption",
             Fit::Fits if level > 0 => "has quota to borrow",
             Fit::Fits => "has enough quota",
@@ -70,7 +70,7 @@ impl Planner<'_> {
         let Some(choice) = best else {
             let words = || {
                 (
-                    format!("No flavor suits {job}."),
+                    format!("No flavor matches {job}."),
                     format!("It can't use any flavor that {queue} has quota in."),
                 )
             };
@@ -165,7 +165,7 @@ impl Planner<'_> {
         let detail = || match failure {
             Failure::WouldBorrow => format!("It would take {queue} over its quota, so it can't reclaim."),
             Failure::Shares => "Fair sharing protects the jobs that it could preempt.".to_owned(),
-            Failure::NotEnough => "It wouldn't fit even if it preempted every job that it may.".to_owned(),
+            Failure::NotEnough => "It wouldn't fit even if it preempted every eligible job.".to_owned(),
             Failure::NoCandidates if has_lent && rules.reclaim == Policy::Never => {
                 format!("Reclaim is off, so {queue} can't take back what it lent.")
             }
@@ -175,7 +175,7 @@ impl Planner<'_> {
             Failure::NoCandidates if rules.within_queue == Policy::Never => {
                 format!("Jobs in {queue} don't preempt one another.")
             }
-            Failure::NoCandidates => format!("No job that holds it in {queue} has a lower priority."),
+            Failure::NoCandidates => format!("No job that holds this quota in {queue} has a lower priority."),
         };
         let job = demand.job;
         match shortage {
@@ -183,7 +183,7 @@ impl Planner<'_> {
                 notes.add(StepKind::NoQuota, job.id, &|| (self.needs_more(demand, key, amount), detail()));
             }
             None => notes.add(StepKind::NoRoom, job.id, &|| {
-                (format!("{} waits for room, without quota.", job.name), detail())
+                (format!("{} is waiting for room, and holds no quota.", job.name), detail())
             }),
         }
     }
@@ -228,7 +228,7 @@ fn needs_on_one_node(demand: &Demand<'_>) -> String {
     let needs: Vec<String> =
         requested.map(|resource| resource.describe(resource.of(demand.largest))).collect();
     match needs.split_last() {
-        None => "No node that it accepts takes another pod.".to_owned(),
+        None => "No matching node has room for another pod.".to_owned(),
         Some((only, [])) => format!("A pod needs {only} on one node."),
         Some((last, others)) => format!("A pod needs {} and {last} on one node.", others.join(", ")),
     }

@@ -140,7 +140,7 @@ impl<'s> Session<'s> {
             let free: Vec<Usage> = nodes.map(|(_, node)| node.future_idle()).collect();
             if free.is_empty() {
                 let detail = "Its selectors, taints, cordons or extended resources rule out every node.";
-                return (format!("No node suits {name}."), detail.to_owned());
+                return (format!("No node matches {name}."), detail.to_owned());
             }
             let most = free.iter().fold(Resources::ZERO, |most, &free| most.max(free.into()));
             let wanted = Resources::from(request);
@@ -156,7 +156,7 @@ impl<'s> Session<'s> {
                 let total = free.iter().map(|&free| Resources::from(free)[resource].max(0.0)).sum();
                 let (most, total) = (quantity(resource, most[resource]), quantity(resource, total));
                 format!(
-                    "A pod needs {size}. The most that a node has free is {most}, out of {total} free in all."
+                    "A pod needs {size}. The most that a node has free is {most}, out of {total} free in total."
                 )
             } else if free.iter().any(|free| fits(&request, free)) {
                 "The nodes with room are short of an extended resource, or can't be used yet.".to_owned()
@@ -187,7 +187,7 @@ impl<'s> Session<'s> {
             if tally.missing() == 0 {
                 let detail =
                     "It holds their resources for this cycle only, so another job may still take them.";
-                return (format!("{name} waits for pods to terminate."), detail.to_owned());
+                return (format!("{name} is waiting for pods to terminate."), detail.to_owned());
             }
             let held = count((tally.ready + tally.pipelined) as usize, "pod");
             let why = if session.is_overdue(session.job(job)) { "Its SLA has run out, so it" } else { "It" };
@@ -271,7 +271,7 @@ impl<'s> Session<'s> {
         self.note(job, StepKind::Check, job, &|_, name| {
             (
                 format!("{name} is backfilled."),
-                "Its pods request nothing, so its queue isn't asked.".to_owned(),
+                "Its pods request nothing, so its queue's share doesn't apply.".to_owned(),
             )
         });
         self.note_nodes(job, choices);
@@ -288,7 +288,9 @@ impl<'s> Session<'s> {
                 } else if ties == 1 {
                     format!("It has the best score, {score:.2}, of {candidates} nodes with room.")
                 } else {
-                    format!("It was drawn from {ties} nodes that tie for the best score, {score:.2}.")
+                    format!(
+                        "It was chosen at random from {ties} nodes that tie for the best score, {score:.2}."
+                    )
                 };
                 (
                     format!("Place {} on {}.", session.pod_name(choice.pod), session.node_name(choice.node)),
@@ -364,7 +366,8 @@ impl<'s> Session<'s> {
                 "Preempt takes the best-scoring"
             };
             let victims = count(named, "pod");
-            let detail = format!("{order} node where evictions make room. The plugins name {victims} here.");
+            let detail =
+                format!("{order} node where evictions make room. The plugins allow evicting {victims} here.");
             (format!("Look for victims on {}.", session.node_name(node)), detail)
         });
     }
@@ -393,7 +396,10 @@ impl<'s> Session<'s> {
                     Plugin::Conformance => "It is system-critical.".to_owned(),
                     _ => {
                         let standing = session.standing(entry.queue);
-                        format!("The {} plugin takes no more from its queue. {standing}", plugin.name())
+                        format!(
+                            "The {} plugin allows no more evictions from its queue. {standing}",
+                            plugin.name()
+                        )
                     }
                 };
                 (format!("Spare {}.", session.pod_name(spared)), detail)
