@@ -37,6 +37,8 @@ async function inspect({ hasDiagram, isFigure }) {
   for (let frame = 0; frame < 6; frame += 1) {
     window.skipTime(150);
     app.switchyard_control('reveal', '', '');
+    // The app publishes its state only while a script keeps asking for it.
+    app.switchyard_state();
     await new Promise(requestAnimationFrame);
   }
   const regions = [...document.querySelectorAll('#controls > *')];
