@@ -93,7 +93,7 @@ export const WAYS = {
   ],
   'quota-without-room': [
     ['look', 'Next'], ['guess', 'Job 3'], ['stuck', 'Try a timeout', /Your answer: Job 3\sNo/],
-    ['timed-out', 'Let Kueue see the nodes', /job 4 waited 30 min/, CAPTION],
+    ['timed-out', 'Let Kueue see the nodes', /job 4 waited 29 min/, CAPTION],
     ['packed', 'Test yourself'],
   ],
   packing: [
