@@ -272,6 +272,10 @@ impl Effect {
             secs if self.beyond > 0 => {
                 format!("the jobs within the forecast start {} on average", shift(secs))
             }
+            // Running jobs that are preempted have a table of their own.
+            secs if live.queue_manager().is_some() => {
+                format!("the pending jobs start {} on average", shift(secs))
+            }
             secs => format!("jobs start {} on average", shift(secs)),
         };
         let lost = [(&self.stuck, "can no longer start"), (&self.at_risk, "may no longer start")];

@@ -74,7 +74,7 @@ pub(super) fn sentences(opening: &str, teams: &[TeamChange], subject: Option<&st
     let first = changed().find(|team| Some(&*team.team) == subject).or(winner).or(loser);
     let headline = match first.and_then(TeamChange::wait_clause) {
         Some(clause) => format!("{opening}, {clause}."),
-        None => format!("{opening}, no team's wait changes clearly."),
+        None => format!("{opening}, no team's wait changes significantly."),
     };
     let second = first.and_then(|first| if size(&first) < 0.0 { loser } else { winner });
     let mut detail: Vec<String> = Vec::new();

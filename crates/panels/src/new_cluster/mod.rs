@@ -149,7 +149,7 @@ fn footer_ui(ui: &mut Ui, footer: Rect, margin: f32, view: &PlannerView, out: &m
     let mut row = Rect::from_center_size(footer.center(), vec2(footer.width() - 2.0 * margin, height));
     row.min.x -= 8.0;
 
-    let import = Control::new("Import slurm.conf or a job trace…", Look::Quiet);
+    let import = Control::new("Import your cluster or jobs…", Look::Quiet);
     let import = if is_narrow { import.label("Import…") } else { import };
     let about = "A slurm.conf, kubectl dump, job trace or hardware file fills in its part. Your files never leave the browser.";
     let place = take_left(&mut row, import.width(ui));

@@ -74,7 +74,7 @@ pub(crate) fn now_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
         let list = list::List::new(ui, view, live, answer);
         let is_here = |section| matches!(section, Section::Jobs | Section::Queues);
         if view.queues.is_some() && section_ui(ui, "now column", true, &is_here) == Section::Queues {
-            return queues_ui(ui, view);
+            return queues_ui(ui, view, false);
         }
         list.head_ui(ui);
         scrolling(ui, &mut |ui| list.rows_ui(ui, out));
@@ -108,7 +108,10 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
     if has_queues {
         queues::reclaim_ui(ui, view, answer, out);
         queues::costs_ui(ui, answer);
-        effect_ui(ui, view, answer);
+        // The average over pending jobs leaves out the victims, so the teams' costs replace it.
+        if answer.job.is_some() || answer.team_costs(0).is_none() {
+            effect_ui(ui, view, answer);
+        }
     }
     if !answer.why.is_empty() {
         ui.label(&answer.why);
@@ -132,7 +135,7 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
         _ => true,
     };
     match section_ui(ui, "now section", wide, &is_here) {
-        Section::Queues => queues_ui(ui, view),
+        Section::Queues => queues_ui(ui, view, true),
         Section::Jobs => {
             let list = list::List::new(ui, view, live, answer);
             list.head_ui(ui);

@@ -1,6 +1,6 @@
 //! What the Forecast view adds for a dump of Kueue, Volcano or KAI: the scheduler's steps, reclaim, and the cost to each team.
 
-use egui::{Grid, RichText, Ui, UiBuilder, vec2};
+use egui::{Grid, RichText, Ui, vec2};
 use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_view::now::{Answer, Change, ChangeKind, NowView, TeamCost};
 
@@ -10,14 +10,13 @@ use crate::widgets::{gold_button, intent_button, medium_font, muted, small, stro
 
 /// Below this width, each team gets a line of text instead of a row in a table.
 const TABLE_WIDTH: f32 = 480.0;
-const CHART_HEIGHT: f32 = 420.0;
 
 /// One button that turns reclaim on, or off if the cluster already has it, and then undoes that.
 pub(super) fn reclaim_ui(ui: &mut Ui, view: &NowView, answer: &Answer, out: &mut Outbox) {
     let Some(report) = answer.queues.as_ref().filter(|report| report.now.has_teams()) else { return };
     let setting = if report.now.reclaims() { "off" } else { "on" };
     let meaning = "With reclaim, a team takes back the quota that it has lent by preempting the jobs that borrowed it. \
-        This only changes the forecast.";
+        In Kueue, the setting is reclaimWithinCohort. This only changes the forecast.";
     match view.changes.iter().position(|change| change.0 == ChangeKind::Reclaim) {
         Some(place) => intent_button(ui, "Undo the reclaim change", Intent::Now(NowIntent::Undo(place)), out),
         None => {
@@ -46,6 +45,7 @@ pub(super) fn costs_ui(ui: &mut Ui, answer: &Answer) {
     let Some(costs) = answer.team_costs(0) else { return };
     ui.label(strong("Cost to each team", 13.5)).heading();
     ui.label(&costs.summary);
+    ui.label(small(ui, "Mean waits include running jobs, which wait only if they are preempted."));
     if ui.available_width() < TABLE_WIDTH {
         for team in &costs.teams {
             ui.label(team.sentence());
@@ -71,10 +71,8 @@ pub(super) fn costs_ui(ui: &mut Ui, answer: &Answer) {
 }
 
 /// The queues at the moment of the dump, or right after the what-if.
-pub(crate) fn queues_ui(ui: &mut Ui, view: &NowView) {
+pub(crate) fn queues_ui(ui: &mut Ui, view: &NowView, is_scrolled: bool) {
     let Some((caption, chart)) = view.queues.as_deref() else { return };
     ui.label(small(ui, *caption));
-    let height = ui.available_height().clamp(CHART_HEIGHT, 2.0 * CHART_HEIGHT);
-    let rect = ui.allocate_space(vec2(ui.available_width(), height)).1;
-    crate::queues::show(&mut ui.new_child(UiBuilder::new().id_salt("queues").max_rect(rect)), chart, None);
+    if is_scrolled { crate::queues::append(ui, chart) } else { crate::queues::show(ui, chart, None) }
 }

@@ -39,6 +39,15 @@ impl Choice {
 /// Fills `ui` with the view. With `scene`, the view is beside the live cluster: a chosen job is selected there, and earlier
 /// decisions are listed.
 pub(crate) fn show(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>) {
+    lay_out(ui, view, scene, false);
+}
+
+/// Adds the view to a page that already scrolls.
+pub(crate) fn append(ui: &mut Ui, view: &QueuesView) {
+    lay_out(ui, view, None, true);
+}
+
+fn lay_out(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>, is_scrolled: bool) {
     let id = ui.id().with("queue choice");
     let mut before: Choice = ui.data(|data| data.get_temp(id)).unwrap_or_default();
     if view.explanations(before.job).is_empty() {
@@ -50,7 +59,7 @@ pub(crate) fn show(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>) {
         ui.colored_label(UiColours::of(ui).warn, warning);
     }
     let mut room = ui.available_rect_before_wrap();
-    if room.width() >= WIDE {
+    if room.width() >= WIDE && !is_scrolled {
         let width = COLUMN_WIDTH.max(0.22 * room.width()).min(0.34 * room.width());
         let column = take_right(&mut room, width);
         room.max.x -= 0.03 * room.width();
@@ -66,11 +75,12 @@ pub(crate) fn show(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>) {
             });
         }
     } else {
-        scrolling(ui, &mut |ui| {
+        let mut stacked = |ui: &mut Ui| {
             chart_ui(ui, view, 0.6 * room.height(), &mut choice);
             ui.add_space(8.0);
             reasoning::ui(ui, view, &mut choice, history.as_deref_mut());
-        });
+        };
+        if is_scrolled { stacked(ui) } else { scrolling(ui, &mut stacked) }
     }
     ui.data_mut(|data| data.insert_temp(id, choice));
     if let Some(out) = scene {

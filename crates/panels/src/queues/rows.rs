@@ -118,12 +118,7 @@ fn paint_name(ui: &Ui, rect: Rect, row: &QueueRow, size: f32) -> (f32, f32) {
 /// The name and the numbers on one line. Returns the line's rectangle.
 fn inline_name(ui: &Ui, line: Rect, row: &QueueRow) -> Rect {
     let (_, end) = paint_name(ui, line.with_max_x(line.center().x), row, 14.0);
-    let borrowed = if row.borrowed() > 0.0 {
-        format!(", {} borrowed", (row.borrowed() * 10.0).round() / 10.0)
-    } else {
-        String::new()
-    };
-    let text = format!("{} of {} in use{borrowed}", (row.used * 10.0).round() / 10.0, gpu_count(row.quota));
+    let text = row.usage();
     let at = pos2(end + 10.0, line.center().y);
     label(ui, at, line.right() - at.x, &text, FontId::proportional(13.0), UiColours::of(ui).muted);
     line

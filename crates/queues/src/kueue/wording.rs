@@ -120,7 +120,10 @@ impl Planner<'_> {
             0 if amount <= self.ledger.unused(id, key) => format!("It asks for {asked} of {quota}"),
             0 => format!("It asks for {asked}, and {queue} owns {quota}"),
             used => {
-                format!("It asks for {asked}, and {queue} uses {} and owns {quota}", resource.number(used))
+                format!(
+                    "It asks for {asked}, and {queue} already uses {} of its {quota}",
+                    resource.number(used)
+                )
             }
         };
         (text, detail)
@@ -163,7 +166,9 @@ impl Planner<'_> {
         let shortage = short.items().next();
         let has_lent = shortage.is_some_and(|(key, amount)| amount <= self.ledger.unused(id, key));
         let detail = || match failure {
-            Failure::WouldBorrow => format!("It would take {queue} over its quota, so it can't reclaim."),
+            Failure::WouldBorrow => {
+                format!("Queue {queue} would exceed its quota, so the job can't reclaim.")
+            }
             Failure::Shares => "Fair sharing protects the jobs that it could preempt.".to_owned(),
             Failure::NotEnough => "It wouldn't fit even if it preempted every eligible job.".to_owned(),
             Failure::NoCandidates if has_lent && rules.reclaim == Policy::Never => {

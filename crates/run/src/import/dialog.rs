@@ -159,9 +159,7 @@ impl Import {
             Some(Kind::Lab) if Incident::is_incident(&file.bytes) => unused("An incident.", Some("Play")),
             Some(Kind::Lab) => unused("A lab.", Some("Play")),
             Some(Kind::Queues) => match &self.queues {
-                Some(Ok(queues)) => {
-                    (Standing::Used, format!("Scheduler and queues: {}.", queues.summary()), None)
-                }
+                Some(Ok(queues)) => (Standing::Used, format!("{}.", queues.summary()), None),
                 Some(Err(why)) => (Standing::Refused, for_page(why), None),
                 None => unused("Loaded.", None),
             },

@@ -54,12 +54,12 @@ impl QueueFiles {
         source
     }
 
-    /// "Kueue, with 3 queues".
+    /// "3 queues for Kueue".
     pub(super) fn summary(&self) -> String {
-        let project = self.queues.scheduler().map_or("A scheduler", switchyard_queues::Kind::project);
+        let project = self.queues.scheduler().map_or("a scheduler", switchyard_queues::Kind::project);
         match team_names(&self.queues).len() {
-            0 => format!("{project}, with one queue for all jobs"),
-            count => format!("{project}, with {}", counted(count as u64, "queue")),
+            0 => format!("Settings for {project}"),
+            count => format!("{} for {project}", counted(count as u64, "queue")),
         }
     }
 }

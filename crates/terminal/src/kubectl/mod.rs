@@ -33,8 +33,12 @@ const USAGE: &str = "kubectl: this terminal supports the following commands:
 
 pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let usage = || Complaint(USAGE.to_owned());
-    let (verb, rest) =
-        options.operands.split_first().filter(|_| options.admits("-o", "wide")).ok_or_else(usage)?;
+    if !options.admits("-o", "wide") {
+        return Err(Complaint(format!(
+            "error: -o wide is the only output format here; try kubectl describe\n{USAGE}"
+        )));
+    }
+    let (verb, rest) = options.operands.split_first().ok_or_else(usage)?;
     context.controller("").map_err(|_| Complaint(REFUSED.to_owned()))?;
     let world = context.world;
     let node = |name: &str| {

@@ -44,7 +44,7 @@ fn kueue_s_tables() {
         "default climate climate 1 0 default genomics genomics 0 2"
     );
     assert!(words(&world, "describe cq genomics").contains("GPU Nominal Quota: 8 GPU Borrowing Limit: 8"));
-    assert!(words(&world, "describe cq genomics").contains("GPUs Total: 16 GPUs Borrowed: 8"));
+    assert!(words(&world, "describe cq genomics").contains("GPUs In Use: 16 GPUs Borrowed: 8"));
     assert_eq!(
         kubectl(&world, "get workloads.kueue.x-k8s.io job-9"),
         "Error from server (NotFound): workloads.kueue.x-k8s.io \"job-9\" not found\n"

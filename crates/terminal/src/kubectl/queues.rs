@@ -300,7 +300,7 @@ impl Queues {
                     vec![
                         ("Admitted Workloads", admitted),
                         ("Pending Workloads", pending),
-                        ("GPUs Total", used),
+                        ("GPUs In Use", used),
                         borrowed,
                     ],
                 )

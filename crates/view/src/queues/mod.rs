@@ -61,7 +61,7 @@ impl QueuesView {
 
     /// The queues of a dump, or what a forecast expects of them.
     pub fn of_forecast(chart: &QueueChart, live: &LiveCluster) -> Self {
-        let (accounts, steps) = (Accounts::default(), chart.steps.clone());
+        let (accounts, steps) = (Accounts::of(&live.jobs), chart.steps.clone());
         QueuesView {
             decisions: explanations::of_forecast(&chart.evictions, live),
             ..QueuesView::new(chart.scheduler, &chart.queues, chart.total_gpus, &accounts, steps)

@@ -32,6 +32,21 @@ impl QueueRow {
         (self.used - self.quota).max(0.0)
     }
 
+    /// The numbers beside its name.
+    pub fn usage(&self) -> String {
+        let number = |gpus: f64| (gpus * 10.0).round() / 10.0;
+        let mut text = if self.borrowed() > 0.0 {
+            format!("{} in use, {} borrowed", gpu_count(self.used), number(self.borrowed()))
+        } else {
+            format!("{} of {} in use", number(self.used), gpu_count(self.quota))
+        };
+        let admitted = self.holding.iter().filter(|block| block.state == JobState::Admitted).count();
+        if admitted > 0 {
+            text += &format!("; {} admitted but not running", counted(admitted as u64, "job"));
+        }
+        text
+    }
+
     /// The row in a sentence, for screen readers.
     pub fn summary(&self) -> String {
         let lent: f64 = self.lent.iter().map(|(_, gpus)| gpus).sum();
@@ -124,6 +139,15 @@ pub(super) fn of(queues: &[QueueStatus], total_gpus: f64, accounts: &Accounts) -
     while let Some((id, depth)) = stack.pop() {
         stack.extend(children(Some(id)).map(|child| (child, depth + 1)));
         let queue = &queues[id];
+        // Volcano creates this queue, whether or not any team uses it.
+        if &*queue.name == "default"
+            && queue.quota == Some(0.0)
+            && queue.is_leaf
+            && queue.jobs.is_empty()
+            && queues.len() > 2
+        {
+            continue;
+        }
         let color = match accounts.place(&queue.name) {
             Some(_) => accounts.number(&queue.name),
             None => distinct_color(rows.iter().filter(|row| row.is_leaf).count()),

@@ -54,7 +54,7 @@ impl QueuedCluster<'_> {
         let (name, command) = (self.kind().project(), configuration_command(self.kind()));
         [
             if self.has_configuration() {
-                format!("{name} has the settings of the configuration in these files.")
+                format!("{name}'s settings come from the configuration in these files.")
             } else {
                 format!("{name} has its default settings. If yours differ, add the output of `{command}`.")
             },

@@ -10,6 +10,7 @@ use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
 use super::super::play::Outcome;
 use super::QueuedCluster;
 use super::run::Run;
+use super::sentences::listed;
 use crate::now::Change;
 use crate::now::answer::Findings;
 use crate::now::change::Case;
@@ -68,6 +69,20 @@ impl QueueChart {
             steps,
             evictions: run.explained_evictions.clone(),
         }
+    }
+
+    fn why_nothing_is_reclaimed(&self) -> String {
+        let already: Vec<String> = self
+            .queues
+            .iter()
+            .filter(|queue| queue.is_leaf && queue.reclaims)
+            .map(|queue| queue.name.to_string())
+            .collect();
+        let mut text = " Reclaim only helps a pending job that fits within its own queue's quota.".to_owned();
+        if !already.is_empty() {
+            text += &format!(" It was already on for {}.", listed(already, "and"));
+        }
+        text
     }
 
     /// Whether there is more than one queue for jobs, so that reclaim can make a difference.
@@ -171,6 +186,11 @@ impl QueuedCluster<'_> {
             let after = self.explained((&changed, kind)).ok()?;
             let teams = self.team_costs([&before, &after.outcome], [findings.runs, runs]);
             let mut summary = self.summary(&teams, &after.outcome, [findings.runs, runs]);
+            if changed.reclaim == Some(true)
+                && teams.iter().all(|team| team.preempted[0] == team.preempted[1])
+            {
+                summary += &now.why_nothing_is_reclaimed();
+            }
             let translated_from = Some(self.kind().project()).filter(|own| *own != kind.project());
             if let Some(note) =
                 (QueueNotes { translated_from, ..QueueNotes::default() }).translation(kind.project())
@@ -239,7 +259,7 @@ impl QueuedCluster<'_> {
         };
         let [before, after] =
             [0, 1].map(|side| teams.iter().map(|team| team.mean_preemptions[side]).sum::<f64>());
-        if after > preempted as f64 || before > 0.0 {
+        if (after > preempted as f64 || before > 0.0) && (after - before).abs() >= 0.1 {
             text += &format!(
                 " The whole forecast has {after:.1} preemptions on average, compared with {before:.1} without the change."
             );

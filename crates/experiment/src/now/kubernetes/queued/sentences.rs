@@ -21,7 +21,7 @@ const NAMED: usize = 3;
 const MESSAGE_CHARS: usize = 400;
 
 /// `a, b and c`, or `a, b, c or 2 more`.
-fn listed(mut names: Vec<String>, conjunction: &str) -> String {
+pub(super) fn listed(mut names: Vec<String>, conjunction: &str) -> String {
     if names.len() > NAMED + 1 {
         let more = names.drain(NAMED..).count();
         names.push(format!("{} more", grouped(more)));
@@ -183,6 +183,13 @@ impl QueuedCluster<'_> {
     fn what_must_end(self, findings: &Findings<'_>, job: JobId, subject: &str) -> Option<String> {
         let rest = match self.prerequisites(job)? {
             Prerequisites::None => "doesn't have to wait for any job to end".to_owned(),
+            Prerequisites::Any(jobs) if jobs.len() > NAMED + 1 => {
+                format!(
+                    "can start as soon as any of {} jobs ends, such as {}",
+                    grouped(jobs.len()),
+                    self.names(jobs.iter().take(2), "or")
+                )
+            }
             Prerequisites::Any(jobs) => format!("can start as soon as {} ends", self.names(&jobs, "or")),
             Prerequisites::All(jobs) => format!("can start once {} have ended", self.names(&jobs, "and")),
             Prerequisites::Many => "has to wait for many running jobs to end".to_owned(),
