@@ -81,6 +81,10 @@ test('a teacher records three steps, assigns them, and checks two hand-ins and a
     await click('Start: My lab');
     await reach('step-1');
     await visited.press('Next');
+    await visited.press('Exit lab');
+    await click('Show assignment');
+    await click('Continue: My lab');
+    await reach('step-2');
     await visited.press(answer);
     await visited.until('the question is answered', ({ lab }) => lab?.step !== 'step-2' && lab?.ready);
     await visited.act({ lab: 'next' });

@@ -7,7 +7,7 @@ use crate::hand_in::{HandIn, outcomes};
 use crate::replays::{Replayed, Replays, verdict};
 
 /// The columns of the CSV, in the order of [`Row::cells`].
-pub const COLUMNS: [&str; 12] = [
+pub const COLUMNS: [&str; 13] = [
     "name",
     "assignment",
     "lab",
@@ -20,6 +20,7 @@ pub const COLUMNS: [&str; 12] = [
     "problem",
     "labs_id",
     "file",
+    "results",
 ];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -57,10 +58,12 @@ pub struct Row {
     /// The attempts, the correct first answers, and the graded questions.
     pub counts: Option<[usize; 3]>,
     pub answers: String,
+    /// The goals and measurements of the latest attempt.
+    pub results: String,
 }
 
 impl Row {
-    pub fn cells(&self) -> [String; 12] {
+    pub fn cells(&self) -> [String; 13] {
         let [attempts, correct, questions] =
             self.counts.map(|counts| counts.map(|count| count.to_string())).unwrap_or_default();
         let Row { name, assignment, lab, answers, problem, labs_id, file, .. } = self;
@@ -77,6 +80,7 @@ impl Row {
             problem,
             labs_id,
             file,
+            &self.results,
         ]
         .map(|cell| cell.replace(char::is_control, " "))
     }
@@ -93,6 +97,7 @@ impl Row {
             progress: lab.progress(),
             counts: Some([lab.attempts.len(), correct, questions]),
             answers: answers.collect::<Vec<_>>().join("; "),
+            results: lab.attempts.last().map(|attempt| attempt.results.join("; ")).unwrap_or_default(),
             ..self.clone()
         }
     }

@@ -16,6 +16,8 @@ pub(crate) struct Replays(Vec<(String, Arc<Lab>, Vec<Transcript>)>);
 pub(crate) struct Replayed {
     pub(crate) title: String,
     pub(crate) attempts: Vec<Transcript>,
+    /// The graded questions in the whole lab.
+    questions: usize,
 }
 
 impl Replays {
@@ -40,7 +42,7 @@ impl Replays {
                 transcript
             });
         }
-        Ok(Replayed { title: lab.title.clone(), attempts })
+        Ok(Replayed { title: lab.title.clone(), attempts, questions: lab.graded_steps().count() })
     }
 
     pub(crate) fn count(&self) -> usize {
@@ -60,12 +62,14 @@ impl Replayed {
         first
     }
 
-    /// The number of correct first answers, and of questions that have a correct answer.
+    /// The number of correct first answers, and of graded questions. A student who finished had only the questions on their
+    /// way through the lab, and one who stopped early has missed the rest.
     pub(crate) fn score(&self) -> (usize, usize) {
         let graded = self.first_answers().into_iter().filter(|question| question.is_graded());
-        graded.fold((0, 0), |(correct, all), question| {
-            (correct + usize::from(verdict(question) == "correct"), all + 1)
-        })
+        let verdicts: Vec<&str> = graded.map(verdict).collect();
+        let correct = verdicts.iter().filter(|verdict| **verdict == "correct").count();
+        let is_finished = self.attempts.iter().any(|attempt| attempt.is_finished);
+        (correct, if is_finished { verdicts.len() } else { self.questions.max(verdicts.len()) })
     }
 
     pub(crate) fn progress(&self) -> &'static str {

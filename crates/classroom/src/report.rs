@@ -1,6 +1,6 @@
 //! The readable part of a hand-in.
 
-use switchyard_actions::words::counted;
+use switchyard_actions::words::{capital, counted};
 use switchyard_lessons::lab::Transcript;
 
 use crate::DISCLAIMER;
@@ -13,7 +13,7 @@ const HEAD: &str = r#"<meta charset="utf-8">
 <style>
 body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif; color: #1a2230; overflow-wrap: break-word }
 h2 { margin: 2.5rem 0 0 } h3 { margin-bottom: .3rem } p { margin: .3rem 0 } small { display: block; color: #565f6e }
-table { width: 100%; border-collapse: collapse } tr { break-inside: avoid }
+table { width: 100%; border-collapse: collapse; table-layout: fixed } th:last-child { width: 5.5rem } tr { break-inside: avoid }
 th, td { padding: .4rem .8rem .4rem 0; border-bottom: 1px solid #dad7ce; text-align: left; vertical-align: top }
 </style>
 "#;
@@ -25,9 +25,9 @@ pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
     );
     for lab in labs {
         let (correct, questions) = lab.score();
-        page += &format!("<h2>{}</h2>\n<p>This lab was {}", escaped(&lab.title), lab.progress());
+        page += &format!("<h2>{}</h2>\n<p>{}", escaped(&lab.title), capital(lab.progress()));
         if !lab.attempts.is_empty() {
-            page += &format!(", with {}", counted(lab.attempts.len() as u64, "attempt"));
+            page += &format!(" ({})", counted(lab.attempts.len() as u64, "attempt"));
         }
         if questions > 0 {
             page += &format!(". Correct on the first try: <b>{correct} of {questions}</b>");

@@ -84,7 +84,7 @@ fn only_first_answers_count_and_the_page_shows_every_attempt() {
         checked(&[page.as_bytes(), hand_in("B", &["n"]).as_bytes(), hand_in("C", &[]).as_bytes()]).rows();
     let cells: Vec<String> = rows.iter().map(|row| row.cells()[3..9].join("|")).collect();
     let first = "verified|finished|2|1|2|Never (incorrect); n0 (not graded); Leases (correct)";
-    assert_eq!(cells, [first, "verified|started|1|0|1|(skipped)", "verified|not started|0|0|0|"]);
+    assert_eq!(cells, [first, "verified|started|1|0|2|(skipped)", "verified|not started|0|0|2|"]);
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn names_and_answers_stay_text() {
     let page = hand_in(name, &["a0"]);
     assert!(!page.contains("<img") && !page.contains("<failure>") && page.matches("</script>").count() == 1);
     let csv = checked(&[page.as_bytes()]).csv();
-    let row = "\"'=HYPERLINK(\"\"x\"\"),  </script><img src=x>\",\"Week 3\",\"Node <failure>\",\"verified\",\"started\",\"1\",\"0\",\"1\",\"'=1+1 (incorrect)\",";
+    let row = "\"'=HYPERLINK(\"\"x\"\"),  </script><img src=x>\",\"Week 3\",\"Node <failure>\",\"verified\",\"started\",\"1\",\"0\",\"2\",\"'=1+1 (incorrect)\",";
     assert!(csv.lines().nth(1).unwrap().starts_with(row), "{csv}");
 }
 

@@ -55,7 +55,7 @@ async function inspect({ hasDiagram, isFigure }) {
     const [x, y] = [(rect[0] + rect[2]) / 2, (rect[1] + rect[3]) / 2];
     const panel = covers.find((one) => contains(one.getBoundingClientRect(), x, y))?.ariaLabel;
     const note = notes.find(({ rect: [left, top, right, bottom] }) => contains(new DOMRect(left, top, right - left, bottom - top), x, y))?.text;
-    if (!contains(region('Scene')?.getBoundingClientRect(), x, y)) problems.push(`"${text}" is out of view`);
+    if (!contains(region('Scene')?.getBoundingClientRect(), x, y)) problems.push(`"${text}" is out of view, at ${rect.map(Math.round)}`);
     else if (panel ?? note) problems.push(`"${text}" is covered by "${panel ?? note}"`);
     else if (!notes.some((one) => one.text === text)) problems.push(`"${text}" has no label`);
   }

@@ -42,8 +42,11 @@ function update() {
   /** @param {string} state */
   const label = (state) => make('p', {}, make('b', {}, state), ` ${title}`);
   if (returnsTo) return showBar('Recording', label('Preview'), button('Back to recording', () => goTo(returnsTo), MAIN));
-  const add = async () => editStep(stops.length, { link: await pausedLink(), text: '', answers: [], correct: 0, explanation: '' });
-  showBar('Recording', label(`Recording step ${stops.length + 1}`), button('Add a step', add, MAIN), button('Review', showSteps));
+  async function add() {
+    const wasPlaying = new URLSearchParams(window.wasmBindings.switchyard_link()).get('paused') !== '1';
+    editStep(stops.length, { link: await pausedLink(), text: '', answers: [], correct: 0, explanation: '' }, wasPlaying);
+  }
+  showBar('Recording', label(`Recording (${stops.length} ${stops.length === 1 ? 'step' : 'steps'})`), button('Add a step', add, MAIN), button('Review', showSteps));
 }
 
 async function pausedLink() {
@@ -67,8 +70,9 @@ function goTo(link, returnsTo) {
 /**
  * @param {number} index
  * @param {Stop} stop
+ * @param {boolean} [resumes] whether the run was playing, and continues once the step is saved
  */
-function editStep(index, stop) {
+function editStep(index, stop, resumes = false) {
   const text = make('textarea', { rows: 3, maxLength: 300, value: stop.text });
   const explanation = make('input', { maxLength: 200, value: stop.explanation });
   const answers = [0, 1, 2, 3].map((number) => ({
@@ -103,6 +107,7 @@ function editStep(index, stop) {
     update();
     if (isNew) closeDialog();
     else showSteps();
+    if (resumes) window.wasmBindings.switchyard_act('"play"');
   }
 
   showDialog(`Step ${index + 1}`, field('Sentence or question', text), hint('The first sentence becomes the headline.'), question, buttons(button('Save step', save, MAIN)));

@@ -46,8 +46,11 @@ async function open(link) {
   update();
 }
 
-/** Saves the work, and returns whether that is possible. */
-function update() {
+/**
+ * Saves the work, and returns whether that is possible.
+ * @param {boolean} [isAtEnd] whether the lab on the page has just ended
+ */
+function update(isAtEnd = false) {
   if (!current) return false;
   const finished = current.labs.filter((lab) => lab.isFinished).length;
   const leave = button('×', () => {
@@ -55,7 +58,8 @@ function update() {
     keep('sessionStorage', 'assignment', null);
     showBar('Assignment');
   }, { ariaLabel: 'Close assignment' });
-  const show = finished === current.labs.length ? button('Hand in', showLabs, MAIN) : button('Show assignment', showLabs);
+  const next = isAtEnd ? button('Next assigned lab', showLabs, MAIN) : button('Show assignment', showLabs);
+  const show = finished === current.labs.length ? button('Hand in', showLabs, MAIN) : next;
   showBar('Assignment', make('p', {}, make('b', {}, `${finished} of ${current.labs.length} finished`), ` ${current.title}`), show, leave);
   return keep('localStorage', current.key, { name: current.name, labs: current.labs });
 }
@@ -75,7 +79,7 @@ export function played(file, moves, isFinished) {
   if (continued >= 0) lab.attempts[continued] = moves;
   else if (!lab.attempts.some((other) => way(other).startsWith(way(moves)))) lab.attempts[Math.min(lab.attempts.length, MOST_ATTEMPTS - 1)] = moves;
   lab.isFinished ||= isFinished;
-  update();
+  update(isFinished);
 }
 
 function showLabs() {
@@ -83,24 +87,27 @@ function showLabs() {
   const assignment = current;
   const next = assignment.labs.find((lab) => !lab.isFinished);
   const rows = assignment.labs.map((lab) => {
+    const unfinished = lab.isFinished ? undefined : lab.attempts.at(-1);
     const start = () => {
       closeDialog();
-      window.wasmBindings.switchyard_open_link(lab.name ? `v=1&lab=${lab.name}` : lab.link ?? '');
+      const path = unfinished ? `&path=${unfinished.map(encodeURIComponent).join(',')}` : '';
+      window.wasmBindings.switchyard_open_link((lab.name ? `v=1&lab=${lab.name}` : lab.link ?? '') + path);
     };
-    const state = lab.isFinished ? 'Finished' : lab.attempts.length > 0 ? 'Started' : '';
-    const label = state ? 'Try again' : 'Start';
+    const [state, label] = lab.isFinished ? ['Finished', 'Try again'] : unfinished ? ['Started', 'Continue'] : ['', 'Start'];
     return make('li', {}, make('span', {}, lab.title), hint(state), button(label, start, { ariaLabel: `${label}: ${lab.title}`, ...(lab === next && MAIN) }));
   });
   const name = make('input', { maxLength: 100, autocomplete: 'name', value: assignment.name });
   name.oninput = () => { assignment.name = name.value; };
-  name.onchange = update;
+  name.onchange = () => update();
 
   async function handIn() {
     say('Replaying your attempts…');
     const labs = assignment.labs.map(({ file, attempts }) => ({ file, attempts }));
     const page = await ask({ hand_in: { name: name.value.trim(), title: assignment.title, labs } });
     download(`${name.value} ${assignment.title}`, 'html', page);
-    say('Saved. Send the file to your teacher without changing it.');
+    const unfinished = assignment.labs.filter((lab) => !lab.isFinished).map((lab) => lab.title);
+    const warning = unfinished.length > 0 ? ` You haven’t finished: ${unfinished.join(', ')}.` : '';
+    say(`Saved. Send the file to your teacher without changing it.${warning}`);
   }
 
   function erase() {

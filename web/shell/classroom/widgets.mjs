@@ -106,6 +106,8 @@ new ResizeObserver(() => { element('stage').style.bottom = `${element('bars').of
 export function linkField(fragment) {
   const url = Object.assign(new URL(location.href), { search: '', username: '', password: '', hash: fragment }).href;
   const text = make('textarea', { className: 'link', readOnly: true, rows: 3, value: url });
+  // Otherwise the field scrolls to its end when it gets the focus.
+  text.setSelectionRange(0, 0);
   const copy = button('Copy link', async () => {
     text.select();
     say((await copyText(url)) || document.execCommand('copy') ? 'Link copied.' : 'Copy the selected link manually.');

@@ -199,7 +199,7 @@ impl Investigation {
             .map(|(hop, place)| vec![format!("{place}. {}", label(hop.component)), when(hop)])
             .collect();
         view.hint = "This is a replay with nothing hidden. The terminal shows the evidence.";
-        let opening = if number == 0 { "It started with" } else { "Then it reached" };
+        let opening = if number == 0 { "It started with" } else { "It spread to" };
         format!("{opening} {}. {}", chain[number].component.name(), chain[number].state)
     }
 }

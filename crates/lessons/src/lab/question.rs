@@ -4,7 +4,7 @@ use serde::Deserialize;
 
 use super::expression::Text;
 use super::figure::Facts;
-use super::file::{Button, Step};
+use super::file::{Button, Lab, Step};
 use super::player::Player;
 use super::view::LabView;
 
@@ -36,6 +36,13 @@ impl Question {
         };
         let (question, answer) = (step("question"), step("answer"));
         Ok([Step { answers: self.answers, ..question }, answer])
+    }
+}
+
+impl Lab {
+    /// The IDs of the steps that ask a question with a correct answer.
+    pub fn graded_steps(&self) -> impl Iterator<Item = &str> {
+        self.steps.iter().filter(|step| step.answers.iter().any(Button::is_correct)).map(|step| &*step.id)
     }
 }
 

@@ -8,15 +8,39 @@ use switchyard_sim::World;
 use super::caption::{Caption, Offer, Topic};
 use crate::embed::Controls;
 
+const AT_SNAPSHOT: &str = "This is your cluster at the time of the snapshot.";
+
+/// For a dump of Kueue, Volcano or KAI, whose scene starts jobs in priority order.
+pub fn headline_without_quotas(world: &World) -> Caption {
+    let title = if is_at_snapshot(world) {
+        AT_SNAPSHOT
+    } else {
+        "This is how your cluster could continue without quotas."
+    };
+    Caption::new(
+        Topic::Headline,
+        title,
+        "The scene ignores quotas. The Forecast and Queues views follow your scheduler's rules.",
+    )
+}
+
+fn is_at_snapshot(world: &World) -> bool {
+    world
+        .environment()
+        .initial
+        .as_ref()
+        .is_some_and(|initial| world.now().since(initial.at).as_secs_f64() < 60.0)
+}
+
 /// `has_touch` is for pages that are probably used with a finger.
 pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     let unit = unit(world.fleet());
     let key = format!("Each colored tile is a {unit} running a job.");
-    if let Some(initial) = &world.environment().initial {
+    if world.environment().initial.is_some() {
         let body =
             "Press Play to see one way it could continue. The Forecast view shows the range of start times.";
-        if world.now().since(initial.at).as_secs_f64() < 60.0 {
-            return Caption::new(Topic::Headline, "This is your cluster at the time of the snapshot.", body);
+        if is_at_snapshot(world) {
+            return Caption::new(Topic::Headline, AT_SNAPSHOT, body);
         }
         let body = "The Forecast view shows the range of start times.";
         return Caption::new(Topic::Headline, "This is one way your cluster could continue.", body);

@@ -187,7 +187,7 @@ impl GapView {
     /// What a job that may run until `end` means for the large job.
     pub fn verdict(&self, end: f32) -> String {
         if self.ends_in_time(end) {
-            format!("Fits: sure to end by {}", clock(end))
+            format!("Fits: ends by {}", clock(end))
         } else {
             format!("Could run until {} and delay job {}", clock(end), self.before)
         }

@@ -56,7 +56,7 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
     };
     let reserved = format!("{} reserved", counted(reservation.nodes.len() as u64, "node"));
     let harmless = if ends <= reservation.at {
-        format!("Job {small} fits now, and its time limit ends by {}.", deadline(ends, now))
+        format!("Job {small} fits now, and it must end by {}, in time for {due}.", deadline(ends, now))
     } else {
         format!("Job {small} fits now, in space that job {first} won't need.")
     };
@@ -78,7 +78,7 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
             world,
             "Gap",
             harmless,
-            with_nodes(small_label, start.placement.nodes().collect(), "Free now".to_owned()),
+            with_nodes(small_label, start.placement.nodes().collect(), format!("Job {small} fits here")),
         ),
     ];
     let labels = [

@@ -80,7 +80,16 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
         };
         let kind = if status.role == Role::Candidate { "votes" } else { "pre-votes" };
         let tally = note(format!("{votes} of {needed} {kind}"), Some((votes, needed)));
-        let mut next = slide(world, phase, sentence, vec![tally]);
+        let is_rival = |id: &ReplicaId| {
+            let role =
+                world.replicas().get(id.index()).and_then(Replica::raft).map(|raft| raft.status().role);
+            *id != winner && matches!(role, Some(Role::PreCandidate | Role::Candidate))
+        };
+        let rival = side.iter().copied().find(is_rival).map(|id| Note {
+            anchor: Anchor::Thing(Thing::Replica(id)),
+            ..note("Also timed out".to_owned(), None)
+        });
+        let mut next = slide(world, phase, sentence, [tally].into_iter().chain(rival).collect());
         let arrow = |id: &ReplicaId| (Thing::Replica(*id), Thing::Replica(winner), Tone::Good);
         next.caption.focus.arrows = others.iter().map(arrow).collect();
         slides.push(next);

@@ -200,7 +200,8 @@ impl QueuedCluster<'_> {
             let steps = after.scheduler.explain_pending(after.now, &mut after.draws.clone());
             Some(TeamCosts { summary, teams, after: QueueChart::of(&after, steps) })
         };
-        Some(QueueReport { now, what_ifs: what_ifs.iter().map(costs).collect() })
+        let what_ifs = what_ifs.iter().map(costs).collect();
+        Some(QueueReport { now, what_ifs })
     }
 
     /// `at_once` is what happens before any job ends, and `runs` have sampled runtimes.
