@@ -1,6 +1,6 @@
 //! The readable part of a hand-in.
 
-use switchyard_actions::words::{capital, counted};
+use switchyard_actions::words::counted;
 use switchyard_lessons::lab::Transcript;
 
 use crate::DISCLAIMER;
@@ -25,7 +25,7 @@ pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
     );
     for lab in labs {
         let (correct, questions) = lab.score();
-        page += &format!("<h2>{}</h2>\n<p>{}", escaped(&lab.title), capital(lab.progress()));
+        page += &format!("<h2>{}</h2>\n<p>Progress: {}", escaped(&lab.title), lab.progress());
         if !lab.attempts.is_empty() {
             page += &format!(" ({})", counted(lab.attempts.len() as u64, "attempt"));
         }
