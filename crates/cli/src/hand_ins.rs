@@ -81,7 +81,7 @@ fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Fa
 }
 
 fn table(rows: &[Row]) -> Vec<String> {
-    let printed = |cells: [String; 12]| -> Vec<String> {
+    let printed = |cells: [String; COLUMNS.len()]| -> Vec<String> {
         cells
             .into_iter()
             .zip(COLUMNS)

@@ -4,7 +4,7 @@ use super::Finding;
 use super::files::File;
 
 /// The crates from the bottom up. Each may depend on those before it, except as [`ONLY`] and [`NEVER`] say. Tests may reach wider.
-const LAYERS: [&str; 19] = [
+const LAYERS: [&str; 20] = [
     "model",
     "fabric",
     "kube",
@@ -21,6 +21,7 @@ const LAYERS: [&str; 19] = [
     "run",
     "lessons",
     "link",
+    "classroom",
     "cli",
     "view",
     "panels",
