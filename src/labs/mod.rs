@@ -302,6 +302,10 @@ fn direct(
     page: Res<Page>,
 ) {
     let (labs, world) = (&mut *labs, simulation.world());
+    // What the previous lab opened and typed would be taken for part of this one.
+    if labs.current.as_ref().is_some_and(|current| current.run.is_none()) {
+        intents.write_batch([Intent::CloseDetails, Intent::Enter("clear".into())].map(IntentMessage));
+    }
     let (effects, is_ready, own_run) = match (&mut labs.current, &mut labs.investigation) {
         (Some(current), _) => match current.session.update(world) {
             Ok(effects) => (effects, current.session.is_ready(), current.run.get_or_insert(simulation.run)),
