@@ -120,8 +120,10 @@ fn names_and_answers_stay_text() {
 #[test]
 fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
     let page = hand_in("Zoë", &["a0,a0,n,a1"]);
-    let utf16: Vec<u8> =
-        format!("\u{feff}{}", page.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let utf16: Vec<u8> = format!("\u{feff}{}", hand_in("Zoë B", &["a0,a0,n,a1"]).replace('\n', "\r\n"))
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect();
     let edited_lab = hand_in_of(&LAB.replace("\"No.\"", "\"Yes.\""), "Zoë", vec![moves("a0,a0,n,a1")]);
     let cases = [
         (page.replace("incorrect", "correct"), Status::Altered, "was changed"),
@@ -142,7 +144,9 @@ fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
         assert!(row.status == *status && row.problem.contains(problem), "{row:?}");
         assert_eq!(row.counts.is_some(), *status == Status::OtherLabs);
     }
-    assert!(rows[cases.len()..].iter().all(|row| row.name == "Zoë" && row.counts == Some([1, 0, 2])));
+    assert!(
+        rows[cases.len()..].iter().all(|row| row.name.starts_with("Zoë") && row.counts == Some([1, 0, 2]))
+    );
     assert_eq!(book.summary(), "Verified 2 of 11 hand-ins.");
 }
 

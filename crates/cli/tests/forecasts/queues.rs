@@ -76,7 +76,7 @@ fn reclaim_starts_the_lenders_job_and_costs_the_borrower_its_newest() {
         let eviction = &answer["what_ifs"][0]["evictions"][0];
         let victim = eviction["victims"][0].as_str().unwrap();
         assert!(victim.starts_with("genomics/") && eviction["for"] == "climate/ocean", "{eviction}");
-        assert!(eviction["steps"].to_string().contains(&format!("Preempt job {victim}")), "{eviction}");
+        assert!(eviction["steps"].to_string().contains(&format!("Preempt {victim}.")), "{eviction}");
         assert!(answer["what_ifs"][0]["summary"].as_str().unwrap().contains(victim));
         // Climate only waits for the victim's grace period.
         assert!((30..=31).contains(&teams[0]["mean_wait_secs"][1].as_u64().unwrap()), "{teams}");
