@@ -175,7 +175,7 @@ fn close(planning: &mut Planning, simulation: &mut Simulation) {
 
 fn carry_out(intent: &PlannerIntent, planner: &mut Planner, out: &mut Outputs) -> Result<(), String> {
     let source = |planner: &Planner| {
-        planner.source().map_err(|(_, problem)| format!("Correct the form first: {problem}."))
+        planner.source().map_err(|(_, problem)| format!("Fix the form first: {problem}."))
     };
     match intent {
         PlannerIntent::Set(key, text) => planner.set(key, text)?,
@@ -195,7 +195,7 @@ fn carry_out(intent: &PlannerIntent, planner: &mut Planner, out: &mut Outputs) -
             }
         }
         PlannerIntent::CopyCommand => {
-            copy(&planner.command().ok_or("Correct the form and the question first.")?);
+            copy(&planner.command().ok_or("Fix the form and the question first.")?);
         }
         PlannerIntent::Save => {
             let source = source(planner)?;

@@ -20,7 +20,7 @@ use crate::panels::Page;
 
 /// How long the way to the next slide takes on the wall clock, in seconds.
 const TRANSITION_SECS: f64 = 1.2;
-const NO_BACKFILL: &str = "No job will be backfilled soon. Turn backfill on, or restart the run.";
+const NO_BACKFILL: &str = "No job is about to be backfilled. Turn backfill on, or restart the run.";
 const NO_PHASES: &str = "This demonstration has nothing to show here. Restart the run and try again.";
 
 #[derive(Resource, Default)]

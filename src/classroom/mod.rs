@@ -17,6 +17,8 @@ use crate::labs::Labs;
 extern "C" {
     fn assign();
     fn record();
+    #[wasm_bindgen(js_name = hasAssignment)]
+    pub(crate) fn has_assignment() -> bool;
     /// The student has made these moves in the lab with this file.
     fn played(file: &str, moves: Vec<String>, is_finished: bool);
 }

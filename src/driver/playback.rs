@@ -29,7 +29,7 @@ const FIRST_SPEED: f64 = 60.0;
 /// In a run from a link, all searches of one frame for a kind of moment take this long at most.
 const SEARCH_SECS: f64 = 1.0;
 const TOO_MUCH: &str =
-    "This run is paused because it would run out of memory. Heal the network, or start another run.";
+    "This run was paused to avoid running out of memory. Heal the network, or start another run.";
 /// The wait for a lease to expire takes this long on the wall clock: long enough to read why, and no longer.
 const LEASE_SECS: f64 = 8.0;
 

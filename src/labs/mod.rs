@@ -358,6 +358,10 @@ fn show(
     let view = current.as_ref().map(|current| {
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
         list.place(&current.name, wanted.is_some(), &mut view);
+        // An assignment's bar leads to its own next lab, which is rarely the next one in the course.
+        if view.is_last && crate::classroom::has_assignment() {
+            view.buttons.retain(|button| !matches!(button.intent, Intent::Lab(LabIntent::Open(_))));
+        }
         // The position may only be known after the last step has begun, when a link leads there.
         let is_finished = |view: &LabView| view.is_last && view.position.is_some();
         if is_finished(&view)

@@ -13,6 +13,8 @@ useBrowser();
 /** @param {Visit} visited */
 async function atTheFirstMoment(visited) {
   await visited.act('pause');
+  // Within one frame, keys come before a script's intents.
+  await visited.until('the pause', (state) => !state.playing);
   await visited.key('r');
   return visited.until('00:10 again', (state) => !state.playing && state.now_micros === 600e6);
 }

@@ -254,7 +254,7 @@ fn teams(text: &str) -> Result<Vec<Team>, String> {
             if part.contains('=') { part.to_owned() } else { part.replacen(':', "=", 1).replace(':', "+") };
         let new = part.parse::<Team>().map_err(|_| {
             format!(
-                "team {} needs a name, and whole numbers of GPUs as its quota and borrowing limit",
+                "team {} needs a name, and its quota and borrowing limit must be whole numbers of GPUs",
                 teams.len() + 1
             )
         })?;

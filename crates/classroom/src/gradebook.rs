@@ -125,7 +125,7 @@ impl Gradebook {
                 let lab = self.replays.replay(work).map_err(|problem| format!("The replay failed, because {problem}."))?;
                 if outcomes(&lab) != work.outcomes {
                     return Err(format!(
-                        "Replaying \"{}\" doesn't give the results in the file. It was edited, or written by a version that simulates differently.",
+                        "Replaying \"{}\" doesn't give the results in the file. It was edited, or saved by a version with different simulation behavior.",
                         lab.title
                     ));
                 }

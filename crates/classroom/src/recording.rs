@@ -54,7 +54,7 @@ pub fn record(title: &str, stops: &[Stop]) -> Result<String, String> {
             .strip_prefix(done.as_slice())
             .filter(|new| link.origin == first.origin && new.first().map_or(at, |act| act.at) >= now);
         let mut new = new.ok_or(
-            "This step doesn't continue the previous one, because the run was rewound or replaced. Return to the previous step, or delete it.",
+            "This step doesn't follow from the previous one, because the run was rewound or replaced. Return to the previous step, or delete it.",
         )?;
         while now < at {
             let (due, later) = new.split_at(new.partition_point(|act| act.at <= now));
@@ -144,7 +144,7 @@ fn watching_step(id: &str, world: &World, actions: &[Intervention], lasts: SimDu
 /// The step shows what the teacher had selected and opened.
 fn stop_step(stop: &Stop, link: &Link, actions: &[Intervention], world: &World) -> Result<Value, String> {
     if stop.answers.len() == 1 || !stop.answers.is_empty() && stop.correct >= stop.answers.len() {
-        return Err("A question needs at least two answers, and one of them marked as correct.".to_owned());
+        return Err("A question needs at least two answers, with one marked as correct.".to_owned());
     }
     let display = &link.display;
     let mut intents = intents(actions);

@@ -132,7 +132,7 @@ pub(crate) fn reliability(
         let outside = faults.iter().filter(|fault| fault.node.index() >= nodes).count();
         if outside > 0 {
             said.say(format!(
-                "{}: ignoring {} on nodes that a cluster of {} doesn't have. Nodes are numbered from 0.",
+                "{}: ignoring {} on nodes that don't exist in a cluster of {}. Nodes are numbered from 0.",
                 open::name_of(path),
                 counted(outside, "fault"),
                 counted(nodes, "node")

@@ -204,7 +204,7 @@ pub fn goodput(gpus: bool) -> Vec<Figure> {
             "interruptions",
             FigureUnit::Counted("attempts"),
             Better::Lower,
-            "attempts that a failure ended",
+            "attempts ended by a failure",
             |run| Some(run.interruptions() as f64),
         ),
         figure(
@@ -212,7 +212,7 @@ pub fn goodput(gpus: bool) -> Vec<Figure> {
             "lost work",
             hours,
             Better::Lower,
-            "work that no checkpoint had saved when its attempt was interrupted",
+            "work that had not been checkpointed when its attempt was interrupted",
             |run| Some(run.time().lost.as_hours_f64()),
         ),
         figure(
@@ -220,7 +220,7 @@ pub fn goodput(gpus: bool) -> Vec<Figure> {
             "placement slowdown",
             FigureUnit::Ratio,
             Better::Lower,
-            "how many times as long the work took as it would in the best placements, without neighbors or faults",
+            "actual runtime divided by the runtime with the best placement, no competing jobs and no faults",
             |run| run.energy_kwh.and(run.time().slowdown_factor()),
         ),
         figure(
@@ -228,7 +228,7 @@ pub fn goodput(gpus: bool) -> Vec<Figure> {
             "estimated energy",
             FigureUnit::Counted("kWh"),
             Better::Lower,
-            "an estimate from the hardware's idle and full power, without network and cooling",
+            "estimated from the hardware's idle and peak power draw, excluding networking and cooling",
             |run| run.energy_kwh,
         ),
     ]

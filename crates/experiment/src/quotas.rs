@@ -51,7 +51,7 @@ pub fn set_quota(queues: &mut Queues, name: &str, quota: u32) -> Result<(), Stri
         Found::Object(_, spec) if spec["deserved"].is_object() => spec["deserved"][GPU] = json!(quota),
         Found::Object(..) => {
             return Err(format!(
-                "the queue \"{name}\" has a weight instead of a quota (spec.deserved), so change its manifest"
+                "the queue \"{name}\" has a weight instead of a quota (spec.deserved); edit its manifest instead"
             ));
         }
     }
@@ -63,8 +63,11 @@ pub fn set_borrowing(queues: &mut Queues, name: &str, borrow: Option<u32>) -> Re
     // Volcano and KAI limit the total instead.
     let total = |quota: &Value| {
         let quota = quota.as_f64().or_else(|| quota.as_str()?.parse().ok()).filter(|quota| *quota >= 0.0);
-        let no_quota =
-            || format!("the queue \"{name}\" has no GPU quota to borrow beyond, so change its manifest");
+        let no_quota = || {
+            format!(
+                "the queue \"{name}\" has no GPU quota, so a borrowing limit can't be set; edit its manifest instead"
+            )
+        };
         borrow
             .map(|borrow| quota.map(|quota| quota.ceil() as u64 + u64::from(borrow)).ok_or_else(no_quota))
             .transpose()
@@ -133,8 +136,8 @@ fn only_flavor<'a>(spec: &'a mut Value, name: &str) -> Result<&'a mut Value, Str
     match (quotas.next(), quotas.next()) {
         (Some(quota), None) => Ok(quota),
         (Some(_), Some(_)) => {
-            Err(format!("the queue \"{name}\" has GPU quota in several flavors, so change its manifest"))
+            Err(format!("the queue \"{name}\" has GPU quota in several flavors; edit its manifest instead"))
         }
-        (None, _) => Err(format!("the queue \"{name}\" has no quota for {GPU}, so change its manifest")),
+        (None, _) => Err(format!("the queue \"{name}\" has no quota for {GPU}; edit its manifest instead")),
     }
 }

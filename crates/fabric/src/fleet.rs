@@ -84,7 +84,7 @@ impl Hardware {
                     {
                         return Err(invalid(
                             "gpus",
-                            format!("gives GPU {gpu} of {} a second layout", node.name),
+                            format!("assigns a second MIG layout to GPU {gpu} of {}", node.name),
                         ));
                     }
                 }

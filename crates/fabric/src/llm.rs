@@ -81,7 +81,7 @@ impl LlmRun {
         if gpus == 0 || !gpus.is_multiple_of(per_copy) {
             return Err(invalid(
                 "tp",
-                format!("× pp × cp is {per_copy}, which must divide the GPUs ({gpus})"),
+                format!("× pp × cp is {per_copy}, which must evenly divide the number of GPUs ({gpus})"),
             ));
         }
         let copies = gpus / per_copy;

@@ -59,7 +59,7 @@ pub enum PartError {
     Absent(String),
     #[error("{name} doesn't exist; they are numbered from 0 to {last}")]
     OutOfRange { name: String, last: u32 },
-    #[error("a degraded part runs at 1% to 99% of its speed, not {0}%")]
+    #[error("a degraded part runs at 1% to 99% of full speed, not {0}%")]
     Percent(u8),
 }
 
@@ -90,7 +90,7 @@ impl Part {
         let (text, assumed) = match (self, health) {
             (Part::Gpu(..), Healthy) => ("Runs a job's computation.", false),
             (Part::Gpu(..), Degraded(_)) => {
-                ("All GPUs of the job wait for the slowest one in every step.", true)
+                ("All of the job's GPUs wait for the slowest one at every step.", true)
             }
             (Part::Gpu(..), Failed) => ("The job on it aborts, and no job can start on it.", false),
             (Part::NvSwitch(..), Healthy) => {
@@ -107,7 +107,7 @@ impl Part {
                 ("The job keeps running, but its collectives wait for the slowest link.", true)
             }
             (Part::NvLink(..), Failed) => (
-                "A job that uses these links aborts, and the GPU is out of service. The others keep full speed.",
+                "A job that uses these links aborts, and the GPU is out of service. The others still run at full speed.",
                 false,
             ),
             (Part::Nic(..), Healthy) => ("Carries traffic between its GPUs and other NVLink domains.", false),

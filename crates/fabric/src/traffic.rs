@@ -209,7 +209,7 @@ impl Fabric {
             None
         } else if by_gpu >= worst {
             let percent = plan.gpu.speed * 100.0;
-            let detail = format!("Running at {percent:.0}% of its speed.{everyone}");
+            let detail = format!("Running at {percent:.0}% of full speed.{everyone}");
             Some(self.blame(plan.gpu.part?, Cause::Degraded, percent, 100.0, detail))
         } else if by_nvlink >= worst {
             let phases = plan.phases.iter().flatten();

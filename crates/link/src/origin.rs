@@ -241,7 +241,7 @@ impl Origin {
                 let at_hand = files.import.filter(|_| !planned.files.is_empty()).map(Import::given);
                 let given = at_hand.unwrap_or_default().matching(planned.files)?;
                 let mut source = RunSource::planned(&planned.plan, &given).map_err(
-                    |_| "The link's settings are impossible with these files. Ask the sender for a new link.",
+                    |_| "The link's settings don't work with these files. Ask the sender for a new link.",
                 )?;
                 source.scenario.timing.lease_micros = LEASE_SECS * 1_000_000;
                 source

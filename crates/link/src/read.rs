@@ -82,9 +82,8 @@ impl Keys {
             queues: self.checksum("trace_queues")?,
         };
         if files.is_empty() {
-            RunSource::planned(&plan, &Given::default()).map_err(|(field, problem)| {
-                format!("the value of {} is impossible; {problem}", field.key())
-            })?;
+            RunSource::planned(&plan, &Given::default())
+                .map_err(|(field, problem)| format!("the value of {} is invalid; {problem}", field.key()))?;
         }
         Ok(Some(Planned { plan, files }))
     }

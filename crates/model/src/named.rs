@@ -139,7 +139,9 @@ pub enum NamedResourceError {
     MillicpuOnNode,
     #[error("a job can request only one gpu:MODEL; to accept any of several, list them in \"gpu_models\"")]
     SeveralModels,
-    #[error("gpu:MODEL must equal the job's GPUs per node; for a job of tasks, use \"gpu_models\"")]
+    #[error(
+        "gpu:MODEL must equal the job's GPUs per node; for a job that requests tasks, use \"gpu_models\""
+    )]
     GpuCount,
 }
 

@@ -55,7 +55,7 @@ pub struct Reliability {
     /// How long a job is blocked while it writes a checkpoint.
     #[serde(rename = "checkpoint_write_secs", with = "seconds")]
     pub checkpoint_write: SimDuration,
-    /// How long an interrupted job holds its new nodes before it computes again.
+    /// How long an interrupted job holds its new nodes before it resumes work.
     #[serde(rename = "restart_secs", with = "seconds")]
     pub restart: SimDuration,
 }

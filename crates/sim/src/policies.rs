@@ -157,7 +157,7 @@ fn usable(own: &[Policy], name: &Arc<str>) -> Result<Policy, PolicyProblem> {
         return Err(PolicyProblem::Unknown { name: Arc::clone(name), known });
     };
     if policy.discipline.is_per_pod() {
-        let problem = "it runs each pod on its own, which only replay, compare and sweep can do; use kubernetes instead";
+        let problem = "it schedules each pod independently, which only replay, compare and sweep can do; use kubernetes instead";
         return Err(PolicyProblem::Parameters { name: Arc::clone(name), problem: problem.to_owned() });
     }
     let parameters = policy.check();

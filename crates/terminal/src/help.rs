@@ -32,7 +32,7 @@ pub const TOOLS: [Tool; 57] = [
     tool("sdiag", "Show controller and scheduler statistics"),
     tool("scontrol show job|node|partition [NAME]", "Show details of jobs, nodes or partitions"),
     tool("scontrol show config|reservation|licenses", "Show the configuration, reservations or licenses"),
-    tool("scontrol show topology [NAME]", "Show the blocks or switches that the scheduler places jobs by"),
+    tool("scontrol show topology [NAME]", "Show the blocks or switches used for job placement"),
     tool("scontrol show hostnames|hostlist NODES", "Expand or compress a node list such as n[06-07]"),
     tool("scontrol ping", "Check which controller replicas are up"),
     tool("scontrol hold|release|requeue JOBS", "Hold, release or requeue jobs"),
@@ -58,11 +58,11 @@ pub const TOOLS: [Tool; 57] = [
     ),
     tool("sbatch [-N COUNT] --wrap hostname|'sleep SECS'", "Submit a test job that uses whole nodes"),
     tool("srun [-w NODE] hostname", "Check that the controller can launch a task on a node"),
-    tool("srun -N COUNT|-w NODES all_reduce_perf -g 8", "Measure a collective across nodes"),
+    tool("srun -N COUNT|-w NODES all_reduce_perf -g 8", "Benchmark a collective operation across nodes"),
     tool("mpirun -H NODE:8,NODE:8 all_reduce_perf", "Do the same without Slurm, even on drained nodes"),
     tool(
         "ssh NODE all_reduce_perf -b 8 -e 8G -f 2 -g 8",
-        "Measure it inside a node (also alltoall_perf, all_gather_perf and reduce_scatter_perf)",
+        "Benchmark it within a node (also alltoall_perf, all_gather_perf and reduce_scatter_perf)",
     ),
     tool("cat slurm-JOB.out", "Show a job's output"),
     tool(

@@ -4,7 +4,9 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
+use switchyard_actions::kubernetes::scheduler_name;
 use switchyard_experiment::now::LiveCluster;
+use switchyard_queues::Kind;
 use switchyard_sim::World;
 
 use super::complete::completions;
@@ -144,7 +146,10 @@ impl Session {
     /// Follows the world, once per frame: notices a change of scheduler, and prints the output of a hung command as soon as it
     /// finishes.
     pub fn wait(&mut self, world: &World) {
-        let suggestions = match switchyard_actions::kubernetes::scheduler_name(&world.policy()) {
+        let policy = world.policy();
+        let dumped = self.live.as_ref().and_then(|live| live.queue_manager());
+        let queue_manager = policy.discipline.queue_kind().or(dumped);
+        let suggestions = match queue_manager.map_or_else(|| scheduler_name(&policy), Kind::project) {
             "Kubernetes" => Some(KUBERNETES_SUGGESTIONS),
             "Kueue" => Some(KUEUE_SUGGESTIONS),
             "Volcano" | "KAI" => Some(POD_GROUP_SUGGESTIONS),

@@ -247,3 +247,38 @@ fn a_snapshot_gives_names_and_local_times() {
         assert_eq!(session.view().transcript.lines().last(), Some(last), "{line}");
     }
 }
+
+/// The expected counts and phases are those in the `status` of the recorded objects.
+#[test]
+fn kubectl_lists_a_dump_s_queues_as_the_real_cluster_did() {
+    let open = |folder: &str| {
+        let (mut world, mut session) =
+            snapshot(&switchyard_test_data::recording(&format!("schedulers/{folder}/cluster.json")));
+        pass(&mut world, 600);
+        move |line: &str| {
+            session.enter(&world, "clear");
+            session.enter(&world, &format!("kubectl {line}"));
+            session.view().transcript.split_whitespace().collect::<Vec<_>>().join(" ")
+        }
+    };
+    let mut kueue = open("kueue/dumps/teams_and_flavors");
+    let local = kueue("get localqueues -A");
+    assert!(
+        local
+            .contains("training infra infra 2 2 training research research 2 2 training trading trading 2 3"),
+        "{local}"
+    );
+    assert!(local.ends_with("(This is the state in the dump. The scene doesn't change it.)"), "{local}");
+    let admitted = kueue("describe workload training/j03");
+    assert!(admitted.contains("Name: j03 Namespace: training"), "{admitted}");
+    assert!(admitted.contains("Cluster Queue: research Flavor: a100"), "{admitted}");
+    let pending = kueue("describe workload j08");
+    assert!(pending.contains("Quota Reserved: False") && pending.contains("NoQuota"), "{pending}");
+
+    let groups = open("volcano/dumps/podgroups_capacity_tree")("get podgroups");
+    for row in ["serving/chat Running 3 3", "speech/tts Inqueue 1", "vision/detector Running 2 2"] {
+        assert!(groups.contains(row), "{groups}");
+    }
+    let fraction = open("kai/dumps/fractions")("describe podgroup j03-notebook");
+    assert!(fraction.contains("GPUs Requested: 0.75"), "{fraction}");
+}

@@ -40,7 +40,7 @@ export const WAYS = {
     ['damage', 'Slow down one NIC'], ['slowed', 'Measure pairs of nodes'], ['found', 'Next'], ['why', 'Test yourself'],
   ],
   'start-now-or-run-fast': [
-    ['look', 'Next'], ['guess', 'Splitting finishes first'], ['act', 'Submit with --segment=8'],
+    ['look', 'Next'], ['guess', 'Splitting is faster'], ['act', 'Submit with --segment=8'],
     ['started', 'Next', /49% longer/, CAPTION], ['see', 'Next', /still finished first/, CAPTION], ['why', 'Test yourself'],
   ],
   mig: [
@@ -115,7 +115,7 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'Only job 1'], ['act', 'Break the GPU'], ['see', 'Next'], ['again', 'Break the GPU again'], ['drained', 'Next'],
     ['driver', 'Hang the driver'], ['hung', 'Next'], ['why', 'Test yourself'],
   ],
-  'broken-fabric': [['look', 'Next'], ['guess', 'None of them'], ['act', 'Damage the port'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Test yourself']],
+  'broken-fabric': [['look', 'Next'], ['guess', 'None of them'], ['act', 'Degrade the port'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Test yourself']],
   'key-rotation': [['look', 'Next'], ['guess', 'sinfo'], ['act', 'Rotate the key'], ['inside', 'Next'], ['see', 'Next'], ['why', 'Test yourself']],
   'absent-evidence': [
     ['look', 'Turn on the reaper'], ['guess', 'Treat the GPUs as idle'], ['act', 'Stop the metrics'], ['see', 'Next', /548 GPU-hours/, CAPTION],

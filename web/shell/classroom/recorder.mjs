@@ -141,7 +141,7 @@ function showSteps() {
   }
 
   function stop() {
-    if (own.stops.length > 0 && !confirm('Stop recording? Only the file and the link will keep your lab.')) return;
+    if (own.stops.length > 0 && !confirm('Stop recording? Your lab will be lost unless you saved its file or link.')) return;
     recording = null;
     closeDialog();
     update();

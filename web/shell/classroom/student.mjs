@@ -28,6 +28,8 @@ export function watchAssignments() {
   });
 }
 
+export const hasAssignment = () => current !== undefined;
+
 /** @param {string} link */
 async function open(link) {
   const assignment = await ask({ open: link });

@@ -182,7 +182,7 @@ fn say_never_started(experiment: &Experiment<'_>, cells: &[Cell], trials: &[Vec<
             let name = &cell.policy.name;
             let jobs = counted(all, "job");
             show::say(&format!(
-                "{name}: {jobs} never started. Such jobs are excluded from its metrics. The first is in {replicate}: {}",
+                "{name}: {jobs} never started. Jobs that never start are excluded from its metrics. The first one is in {replicate}: {}",
                 trial.never.as_deref().unwrap_or_default()
             ));
         }

@@ -68,7 +68,7 @@ pub(crate) struct NowArgs {
     #[arg(long, value_name = "N", default_value_t = 0, help_heading = "Forecast")]
     pub(crate) seed: u64,
 
-    /// Multiply the work budget of each simulation by N, for a more exact forecast on a large cluster
+    /// Multiply the work budget of each simulation by N, for a more accurate forecast on a large cluster
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000), help_heading = "Forecast")]
     pub(crate) effort: u32,
 
@@ -78,12 +78,12 @@ pub(crate) struct NowArgs {
 
     /// Measure how good forecasts would have been on this job history (sacct output with submit and start times)
     ///
-    /// Rebuilds the queue at many past moments, forecasts every pending job, and compares with the real starts. Each FILE
+    /// Rebuilds the queue at many points in the past, forecasts every pending job, and compares the forecasts with the actual start times. Each FILE
     /// is then a slurm.conf or a site file.
     #[arg(long, value_name = "HISTORY", help_heading = "Backtest", conflicts_with_all = ["example", "job", "user", "all", "utc_offset", "WhatIfArgs"])]
     pub(crate) backtest: Option<PathBuf>,
 
-    /// Number of past moments to forecast from
+    /// Number of past points in time to forecast from
     #[arg(long, value_name = "N", default_value_t = 100, requires = "backtest", value_parser = clap::value_parser!(u16).range(1..=10_000), help_heading = "Backtest")]
     pub(crate) moments: u16,
 

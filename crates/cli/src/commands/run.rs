@@ -66,7 +66,7 @@ pub(crate) struct RunArgs {
     #[arg(long)]
     pub(crate) json: bool,
 
-    /// Number of nodes of the scenario's hardware, or of --hardware [default: as in the scenario]
+    /// Number of nodes, using the scenario's hardware or --hardware [default: from the scenario]
     #[arg(long, value_name = "N", help_heading = "Cluster")]
     pub(crate) nodes: Option<u32>,
 

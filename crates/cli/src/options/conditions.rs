@@ -22,7 +22,7 @@ pub(crate) struct ConditionArgs {
     #[arg(long, value_name = "RULES|FILE", help_heading = "Cluster")]
     pub(crate) profiles: Option<String>,
 
-    /// Node failures per 1,000 node-days, such as 6.5, or llama3 for the rate of Llama 3's training (3.79)
+    /// Node failures per 1,000 node-days, such as 6.5, or llama3 for the rate seen in Llama 3 training (3.79)
     #[arg(long, value_name = "RATE", value_parser = rate, allow_negative_numbers = true, help_heading = HEADING)]
     pub(crate) failure_rate: Option<f64>,
 
@@ -47,7 +47,7 @@ pub(crate) struct ConditionArgs {
     #[arg(long, value_name = "N", help_heading = HEADING)]
     pub(crate) spares: Option<u32>,
 
-    /// Time that a job computes between checkpoints, such as 60m, or none
+    /// Compute time between checkpoints, such as 60m, or none
     #[arg(long, value_name = "DURATION", value_parser = interval, help_heading = HEADING)]
     pub(crate) checkpoint: Option<Interval>,
 
@@ -55,7 +55,7 @@ pub(crate) struct ConditionArgs {
     #[arg(long, value_name = "DURATION", value_parser = duration, help_heading = HEADING)]
     pub(crate) checkpoint_write: Option<SimDuration>,
 
-    /// Time that an interrupted job holds its nodes before it computes again [default: 0]
+    /// Time that an interrupted job holds its nodes before it resumes work [default: 0]
     #[arg(long, value_name = "DURATION", value_parser = duration, help_heading = HEADING)]
     pub(crate) restart: Option<SimDuration>,
 

@@ -20,13 +20,13 @@ pub(crate) struct QueueArgs {
 
     /// Give an account its own queue with a quota of GPUs, as in research=64 or research=64+16
     ///
-    /// The team may borrow up to BORROW idle GPUs, or any number if that is left out. Repeat the option or use commas for more
+    /// The team can borrow up to BORROW idle GPUs, or any number if BORROW is omitted. Repeat the option or use commas for more
     /// teams. If --queues has a queue of this name, that queue is changed instead.
     #[arg(long = "team", value_name = "NAME=QUOTA[+BORROW]", value_delimiter = ',')]
     #[arg(help_heading = HEADING)]
     pub(crate) teams: Vec<Team>,
 
-    /// Whether a team evicts borrowers to get its quota back [default: as in --queues, or on only for KAI]
+    /// Whether a team evicts borrowers to get its quota back [default: from --queues, otherwise on for KAI and off for the others]
     #[arg(long, value_name = "on|off", value_parser = switch, help_heading = HEADING)]
     pub(crate) reclaim: Option<bool>,
 

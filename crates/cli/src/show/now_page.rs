@@ -8,7 +8,9 @@ use super::{WIDTH, lines, wrapped};
 pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
     let further = match answer.reached {
         Some(_) => "Use a higher --effort to look further ahead.",
-        None if answer.approximate_after.is_some() => "Use a higher --effort to skip fewer.",
+        None if answer.approximate_after.is_some() => {
+            "Use a higher --effort to skip fewer scheduling passes."
+        }
         None if answer.has_untried_remedies => "Use a higher --effort to try more remedies.",
         None => "",
     };

@@ -11,7 +11,7 @@ use thiserror::Error;
 
 use super::LocalClock;
 use super::evidence::Evidence;
-use super::kubernetes::{Pods, QueuedCluster};
+use super::kubernetes::{DumpedQueues, Pods, QueuedCluster};
 use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::{counted, grouped};
 
@@ -101,6 +101,11 @@ impl LiveCluster {
     /// The queues and configuration of the [queue manager](Self::queue_manager).
     pub fn queues(&self) -> Option<&Queues> {
         QueuedCluster::of(self).map(QueuedCluster::queues)
+    }
+
+    /// The state of the [queue manager's](Self::queue_manager) queues and jobs in the dump.
+    pub fn dumped_queues(&self) -> Option<DumpedQueues> {
+        QueuedCluster::of(self)?.dumped()
     }
 
     /// The name of the policy that forecasts use. Under a queue manager, `policy` only moves the scene.

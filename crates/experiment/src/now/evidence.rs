@@ -265,7 +265,7 @@ fn is_permanent(reason: &Reason) -> bool {
 /// For a reported reason that the simulation doesn't find.
 pub(super) fn unexplained(live: &LiveCluster, reported: &str) -> Unknown {
     let sentence = match reported.trim_end_matches('.') {
-        "" => "Slurm hasn't started the job, although these files show no obstacle.".to_owned(),
+        "" => "Slurm hasn't started the job, although these files show nothing blocking it.".to_owned(),
         // scontrol prints underscores in place of spaces.
         reported => format!("Slurm reports {}, which these files don't explain.", reported.replace('_', " ")),
     };

@@ -37,6 +37,6 @@ pub use clock::LocalClock;
 pub use cluster::{LiveCluster, NowError, Reported};
 pub use evidence::{Unknown, UnknownKind};
 pub use forecaster::{Forecaster, Question, Step};
-pub use kubernetes::{Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
+pub use kubernetes::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub use range::{Range, Start};
 pub use words::shift;

@@ -57,7 +57,7 @@ fn times(findings: &Findings<'_>) -> String {
     let which = match findings.unknowns.len() {
         1 => format!("The forecast for job {} is uncertain", live.label(job)),
         jobs => {
-            format!("The forecasts for {} are uncertain, such as {}", counted(jobs, "job"), live.label(job))
+            format!("The forecasts are uncertain for {}, such as {}", counted(jobs, "job"), live.label(job))
         }
     };
     format!("{} {which}. {}", of_queue(findings), worst.words())
@@ -154,7 +154,7 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     let ahead = findings.queue.iter().take_while(|one| one.spec.id != spec.id);
     let ahead = ahead.filter(|one| one.spec.terms.partition == spec.terms.partition).count();
     let is_at_odds = findings.is_unexplained(spec.id) && *reason != Some(Reason::Held);
-    let prefix = if is_at_odds { "The simulation doesn't find the reported obstacle. " } else { "" };
+    let prefix = if is_at_odds { "The simulation can't reproduce the reported reason. " } else { "" };
     let mut text = format!(
         "{prefix}{} It has been pending for {} and is number {} in {}.",
         why(live, spec.id, reason.as_ref(), true),
@@ -278,7 +278,7 @@ impl Effect {
             }
             secs => format!("jobs start {} on average", shift(secs)),
         };
-        let lost = [(&self.stuck, "can no longer start"), (&self.at_risk, "may no longer start")];
+        let lost = [(&self.stuck, "can no longer start"), (&self.at_risk, "might never start")];
         let lost = lost.iter().filter(|(jobs, _)| !jobs.is_empty());
         let lost: Vec<String> = lost.map(|(jobs, what)| format!("{} {what}", named(live, jobs))).collect();
         let text =

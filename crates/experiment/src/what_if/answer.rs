@@ -374,7 +374,7 @@ fn notes(study: &Study, labels: &[String; 2], runs: &[Vec<Measures>; 2]) -> Vec<
         );
         if unfinished(runs) > 0 {
             notes.push(format!(
-                "{label}: the training run was stopped unfinished in {} of {count} runs, so its time is a lower bound.", unfinished(runs) ));
+                "{label}: the training run was stopped before it finished in {} of {count} runs, so its time is a lower bound.", unfinished(runs) ));
         } else if let Some(why) = runs.iter().find_map(|run| run.stopped.as_ref()) {
             notes.push(format!("{label}: a run was stopped early, so its metrics are incomplete. {why}"));
         }
@@ -401,7 +401,7 @@ pub(super) fn method(study: &Study, baseline: &[Measures]) -> String {
         Jobs::Trace(_) => {
             format!("Mean of {runs} of the same {jobs} jobs{failures}, with submit times varied.")
         }
-        _ => format!("Mean of {runs}, each with the same {jobs} jobs{failures} on both sides."),
+        _ => format!("Mean of {runs}, each with the same {jobs} jobs{failures} before and after the change."),
     }
 }
 

@@ -79,7 +79,7 @@ impl Cluster {
             Change::Nodes(nodes) => changed = self.resized(*nodes)?,
             Change::MoreNodes(more) => changed = self.resized(self.nodes().saturating_add_signed(*more))?,
             Change::Hardware(_) if self.conditions.hardware.is_none() => {
-                return Err("choose the hardware that the cluster has now, so that there is something to compare with"
+                return Err("choose the cluster's current hardware first, so that there is a baseline to compare against"
                     .to_owned());
             }
             Change::Hardware(hardware) => {

@@ -79,7 +79,7 @@ impl Metric {
             Metric::MeanWait => "the mean wait",
             Metric::P95Wait => "the 95th percentile wait",
             Metric::Utilization => "utilization",
-            Metric::Wasted => "the waste in GPU-hours",
+            Metric::Wasted => "the number of wasted GPU-hours",
             Metric::TrainingTime => "the training time",
             Metric::TrainingEttr => "the run's ETTR",
         }
@@ -90,7 +90,7 @@ impl Metric {
             Metric::MeanWait => "The mean time that a job is pending, including after an interruption",
             Metric::P95Wait => "95% of the jobs are pending for this long or less",
             Metric::Utilization => {
-                "The share of GPU time that is allocated to jobs, from the first submission to the last end. Without GPUs, it counts CPUs."
+                "The share of GPU time that is allocated to jobs, from the first submission until the last job ends. Without GPUs, it counts CPUs."
             }
             Metric::Wasted => {
                 "GPU-hours spent on work that was lost, on restarts, and on writing checkpoints"

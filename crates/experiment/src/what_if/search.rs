@@ -113,7 +113,10 @@ pub(super) fn fewest_nodes(
     let met = runs.iter().filter(|run| run.p95_wait_secs <= target).count();
     let relative = match nodes.abs_diff(now) {
         0 => "That is the current size".to_owned(),
-        difference => format!("That is {difference} {} than now", if nodes > now { "more" } else { "fewer" }),
+        difference => format!(
+            "That is {difference} {} than the current size",
+            if nodes > now { "more" } else { "fewer" }
+        ),
     };
     let headline =
         format!("It takes {} to keep the 95th percentile wait under {wait}.", count(nodes, "node"));
@@ -143,7 +146,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     }
     if reliability.checkpoint_write.is_zero() {
         return Err(
-            "checkpoints that take no time can't be too frequent; set their write time first".to_owned()
+            "set the checkpoint write time first; if checkpoints take no time, the shortest interval is always best".to_owned()
         );
     }
     let (metric, baseline) = (cost_metric(study), study.measure(&study.cluster, executor)?);
@@ -190,7 +193,9 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         answer::of_change(study, &change, &study.cluster.changed(&change)?, &[baseline, runs.clone()]);
     if !unfinished.is_empty() {
         let intervals = unfinished.join(", ");
-        answer.notes.push(format!("Intervals with which some runs didn't finish are left out: {intervals}."));
+        answer
+            .notes
+            .push(format!("These intervals are excluded because some runs didn't finish: {intervals}."));
     }
     let headline = match metric {
         Metric::TrainingTime => format!("Checkpoint every {interval} to finish soonest, in {value}."),

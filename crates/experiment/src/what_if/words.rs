@@ -9,7 +9,7 @@ const LONGEST_SECS: f64 = 365.0 * 86_400.0;
 /// Reads `90s`, `15 min`, `1.5h` or `1 h 30 min`, to the nearest second. Only zero needs no unit.
 pub fn duration(text: &str) -> Result<SimDuration, String> {
     match seconds_with_units(text).or((text.trim() == "0").then_some(0.0)) {
-        Some(secs) if secs > LONGEST_SECS => Err("the longest time is 365 days".to_owned()),
+        Some(secs) if secs > LONGEST_SECS => Err("the maximum duration is 365 days".to_owned()),
         Some(secs) => Ok(SimDuration::from_secs(secs.round() as u64)),
         None => Err("enter a time with its unit, such as 30 s, 15 min or 2 h".to_owned()),
     }

@@ -159,6 +159,6 @@ fn parts_that_do_not_exist_are_refused() {
     );
     assert_eq!(
         error(Part::Spine(0), Health::Degraded(0)),
-        "a degraded part runs at 1% to 99% of its speed, not 0%"
+        "a degraded part runs at 1% to 99% of full speed, not 0%"
     );
 }

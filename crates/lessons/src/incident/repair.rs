@@ -61,7 +61,7 @@ impl Investigation {
                 Control::new(&format!("{}{mark}", repair.text), LabIntent::Answer(number))
             }));
             view.buttons.push(Control::new("Skip the repair", LabIntent::Next));
-            return "What should you do about it? The cluster is back at the moment of the report. Pick a repair, and we'll check the result two minutes later.".to_owned();
+            return "What should you do about it? We've rewound to when the problem was reported. Pick a repair, and we'll check the result two minutes later.".to_owned();
         };
         if self.replay != Replay::There {
             let waited = world.now().since(self.case.reported_at()).as_secs_f64();

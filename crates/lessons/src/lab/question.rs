@@ -56,7 +56,7 @@ impl Player {
     /// On the last step, replaces the question by the reply to the visitor's answer.
     pub(super) fn add_question(&self, facts: Facts<'_>, view: &mut LabView) {
         if self.lab.question_index() == Some(self.index) {
-            view.hint = "This question is about a new case, not the one in the picture.";
+            view.hint = "This question is about a new situation, not the one shown.";
         }
         let Some(question) = self.lab.question_index().filter(|_| self.is_last()) else { return };
         let answers = &self.lab.steps[question].answers;

@@ -18,7 +18,7 @@ const LOW_ROW: f32 = 22.0;
 const LEGEND: f32 = 28.0;
 const MARGINS: f32 = 16.0;
 
-const ABOUT: &str = "In each step, the job's GPUs compute and then exchange data. The colored part of a bar is computing, and the rest is waiting for communication. The times come from a model that is fitted to published measurements.";
+const ABOUT: &str = "In each step, the job's GPUs compute and then exchange data. The colored part of a bar is compute time, and the rest is time spent waiting for communication. The times come from a model that is fitted to published measurements.";
 
 /// The height with one line for each bar.
 pub(super) fn low_height(card: &StepCard) -> f32 {

@@ -13,7 +13,7 @@ use crate::widgets::{medium_font, strong_font};
 pub(super) const HEIGHT: f32 = 102.0;
 const HATCH: f32 = 7.0;
 
-const ABOUT: &str = "Solid stretches are work that a checkpoint has saved, and the bright ones between them are the checkpoints being written. An interruption loses the work since the last checkpoint, which is hatched.";
+const ABOUT: &str = "Solid segments are work saved by a checkpoint, and the bright segments between them are checkpoint writes. An interruption loses the work since the last checkpoint, which is hatched.";
 
 pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
     let (colors, mut rest) = (UiColours::of(ui), whole);

@@ -151,7 +151,7 @@ fn footer_ui(ui: &mut Ui, footer: Rect, margin: f32, view: &PlannerView, out: &m
 
     let import = Control::new("Import your cluster or jobs…", Look::Quiet);
     let import = if is_narrow { import.label("Import…") } else { import };
-    let about = "A slurm.conf, kubectl dump, job trace or hardware file fills in its part. Your files never leave the browser.";
+    let about = "A slurm.conf, kubectl dump, job trace or hardware file fills in the matching fields. Your files never leave the browser.";
     let place = take_left(&mut row, import.width(ui));
     import.sends(ui, place, Intent::OpenFilePicker, about, out);
 
@@ -177,7 +177,7 @@ fn footer_ui(ui: &mut Ui, footer: Rect, margin: f32, view: &PlannerView, out: &m
     menu(&share.show(&ui, ui.id().with("share"), share_place), |ui| {
         let items = [
             ("Get a link", PlannerIntent::CopyLink, "Opens this form with your settings and your question"),
-            ("Save the scenario", PlannerIntent::Save, "For switchyard run, or to drop on this page"),
+            ("Save the scenario", PlannerIntent::Save, "Use it with switchyard run, or drop it on this page"),
             ("Copy the command", PlannerIntent::CopyCommand, "Gives the same answer on the command line"),
         ];
         items

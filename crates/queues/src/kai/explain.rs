@@ -82,8 +82,10 @@ impl Session<'_> {
     pub(super) fn stale_step(&self, id: JobId, since: SimTime) -> Step {
         let job = &self.entry(id).job;
         let (placed, time) = (self.roster.placed_pods(job), self.now.since(since));
-        let detail =
-            format!("It has had only {placed} of the {} pods that it needs for {time}.", minimum(job));
+        let detail = format!(
+            "Only {placed} of its {} required pods have been placed, and it has been that way for {time}.",
+            minimum(job)
+        );
         step(StepKind::Evict, id, format!("Evict {} as a stale gang.", job.name), detail)
     }
 
@@ -126,10 +128,10 @@ impl Session<'_> {
                 let place =
                     level.map_or("part of the topology".to_owned(), |level| format!("single {level}"));
                 let detail = format!("No {place} has room for {}.", count(pods.len(), "pod"));
-                (StepKind::NoRoom, "fits in no topology domain".to_owned(), detail)
+                (StepKind::NoRoom, "doesn't fit in any topology domain".to_owned(), detail)
             }
             Refusal::NoNode(0) => {
-                (StepKind::NoRoom, "fits on no node".to_owned(), self.describe_shortage(&pods[0]))
+                (StepKind::NoRoom, "doesn't fit on any node".to_owned(), self.describe_shortage(&pods[0]))
             }
             Refusal::NoNode(placed) => {
                 let detail = format!(
@@ -161,7 +163,7 @@ impl Session<'_> {
                 }
             }
             (Failure::Skipped(other), _) => {
-                format!("KAI skips it because {}, which is similar, has just failed.", self.name(other))
+                format!("KAI skips it because {}, a similar job, just failed to schedule.", self.name(other))
             }
             (Failure::Queue(exceeded), _) => self.describe_excess(asker, exceeded),
             (Failure::TooFewFreeGpus, _) => {
@@ -169,17 +171,17 @@ impl Session<'_> {
             }
             (Failure::NoCandidates, Eviction::Consolidation) => "No preemptible job is running.".to_owned(),
             (Failure::NoCandidates, Eviction::Reclaim) => {
-                "No queue that is over its share has a job that can be evicted.".to_owned()
+                "None of the queues over their share has a job that can be evicted.".to_owned()
             }
             (Failure::NoCandidates, Eviction::Preempt) => {
                 format!("No job of lower priority in {} may be evicted.", self.queue_name(queue))
             }
             (Failure::NotEnoughRoom(jobs), Eviction::Consolidation) => {
-                format!("KAI looked at {}, and found no move that makes room.", count(jobs, "running job"))
+                format!("KAI looked at {}, but couldn't make room by moving any.", count(jobs, "running job"))
             }
             (Failure::NotEnoughRoom(jobs), _) => {
                 format!(
-                    "KAI looked at {}, and found no eviction that makes room.",
+                    "KAI looked at {}, but couldn't make room by evicting any.",
                     count(jobs, "running job")
                 )
             }
@@ -217,7 +219,7 @@ impl Session<'_> {
             Eviction::Consolidation => (
                 format!("{job} would fit if other jobs moved."),
                 format!(
-                    "It needs {}, and the cluster has {} free, but on several nodes.",
+                    "It needs {}, and the cluster has {} free, but spread across several nodes.",
                     gpus(asker.cost),
                     self.free_gpus()
                 ),
@@ -244,7 +246,7 @@ impl Session<'_> {
         let fates: Vec<Fate> = pods.iter().map(|victim| self.fate(victim)).collect();
         let leaving = fates.iter().filter(|&&fate| fate != Fate::Spared).count();
         if leaving == 0 {
-            let detail = "There is still room for it where it is.".to_owned();
+            let detail = "It still fits where it is.".to_owned();
             return step(StepKind::Spare, job.id, format!("Spare {}.", job.name), detail);
         }
         let some_stay = job
@@ -285,7 +287,7 @@ impl Session<'_> {
     fn describe_rejection(&self, rejection: Rejection) -> String {
         match rejection {
             Rejection::AskerNotPlaced | Rejection::DeadEnd => {
-                "It wasn't placed in any trial, even with the victims gone.".to_owned()
+                "It didn't fit in any simulation, even with the victims evicted.".to_owned()
             }
             Rejection::VictimNotPlaced(job) => format!("{} would have nowhere to restart.", self.name(job)),
             Rejection::Protected(job) => format!("{} hasn't reached its minimum runtime.", self.name(job)),
@@ -314,7 +316,7 @@ impl Session<'_> {
             format!("It asks for {cost}. The queue uses {used}, and its limit is {bound}.")
         } else {
             format!(
-                "It is non-preemptible and asks for {cost}. Such jobs use {used}, and the quota is {bound}."
+                "It is non-preemptible and asks for {cost}. Non-preemptible jobs use {used}, and the quota is {bound}."
             )
         }
     }
@@ -324,18 +326,17 @@ impl Session<'_> {
         let suitable = self.nodes.all.iter().filter(|&&node| self.suits(pod, &filter, node));
         let free = |&node: &u32| Amount::from(self.transaction.nodes[node as usize].future_idle());
         let Some(most) = suitable.map(free).reduce(Amount::max) else {
-            return "No schedulable node matches its selectors, tolerations and kind of GPU request."
-                .to_owned();
+            return "No schedulable node matches its selectors, tolerations and GPU request type.".to_owned();
         };
         let request = Amount::from(pod.whole);
         match request.excess(most) {
             Some(resource) => format!(
-                "A pod needs {}, and the most that a suitable node has free is {}.",
+                "A pod needs {}, but no suitable node has more than {} free.",
                 resource.describe(request[resource]),
                 resource.describe(most[resource].max(0))
             ),
             None if pod.shared.is_some() => "No suitable node has a GPU with enough free memory.".to_owned(),
-            None => "No suitable node has everything that a pod needs free at once.".to_owned(),
+            None => "No suitable node has enough of every resource that a pod needs.".to_owned(),
         }
     }
 

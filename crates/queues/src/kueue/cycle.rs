@@ -222,7 +222,8 @@ impl Kueue {
                 (format!("{name} goes before {}.", job_name(cluster, id)), detail)
             }
             None => {
-                let detail = "The head of another queue came first, and took what it needs.".to_owned();
+                let detail =
+                    "A job from another queue went first and took the resources it needs.".to_owned();
                 (format!("{} lost its turn.", job_name(cluster, id)), detail)
             }
         });

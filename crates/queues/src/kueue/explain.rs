@@ -65,8 +65,8 @@ impl Kueue {
             ("Kueue has stopped admitting jobs.".to_owned(), detail)
         } else if self.pending.is_parked(entry) {
             let detail = match self.timers.wake_ups.contains_key(&self.rules.roots[entry.queue]) {
-                true => "Kueue looks at it again within a second.",
-                false => "It didn't fit earlier, and Kueue only looks again when quota is freed.",
+                true => "Kueue will retry it within a second.",
+                false => "It didn't fit earlier, and Kueue only retries when quota is freed.",
             };
             (format!("{name} was set aside as inadmissible."), detail.to_owned())
         } else if let Some(head) = head {
@@ -96,7 +96,7 @@ impl Kueue {
                     Some(at) => {
                         format!("Kueue evicts it in {} unless all its pods have started.", at.since(now))
                     }
-                    None => "It keeps the quota however long its pods are pending.".to_owned(),
+                    None => "It keeps the quota no matter how long its pods are pending.".to_owned(),
                 };
                 (format!("{name} has quota."), detail)
             });
@@ -108,7 +108,7 @@ impl Kueue {
                 }),
             }
         } else {
-            let detail = || "A job that was partially admitted never grows.".to_owned();
+            let detail = || "A partially admitted job never scales up.".to_owned();
             notes.add(StepKind::Wait, job.id, &|| (format!("{name} runs with only {all}."), detail()));
         }
         notes.flush(job.id, None, log);

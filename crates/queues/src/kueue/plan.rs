@@ -98,8 +98,10 @@ impl<'a> Planner<'a> {
             let part = Demand::of(job, whole.pods - middle)?;
             let mut notes = Notes::new(self.explains);
             notes.add(StepKind::Check, job.id, &|| {
-                let detail =
-                    format!("All {} don't fit, and it accepts as few as {}.", whole.pods, job.min_pods);
+                let detail = format!(
+                    "Not all {} pods fit, but it can run with as few as {}.",
+                    whole.pods, job.min_pods
+                );
                 (format!("Try {} with only {}.", job.name, pods(part.pods as usize)), detail)
             });
             let trial = self.plan_for(&part, notes);

@@ -106,7 +106,10 @@ impl Planner<'_> {
         let (id, job, queue, resource) =
             (self.entry.queue, &demand.job.name, self.queue_name(), key.resource);
         if amount == 0 {
-            return (format!("{job} needs no quota."), format!("It requests nothing that counts in {queue}"));
+            return (
+                format!("{job} needs no quota."),
+                format!("It requests no resources that count against {queue}"),
+            );
         }
         let text = if amount <= self.ledger.unused(id, key) {
             format!("{job} is within {queue}'s quota.")
@@ -142,7 +145,7 @@ impl Planner<'_> {
         } else if self.available(key) < self.ledger.unused(id, key) {
             format!("Other queues have borrowed from {queue}.")
         } else if is_capped {
-            format!("The borrowing limit of {queue} allows no more.")
+            format!("Queue {queue} would exceed its borrowing limit.")
         } else {
             "The cohort has no more to lend.".to_owned()
         };
@@ -151,7 +154,7 @@ impl Planner<'_> {
 
     fn needs_more(&self, demand: &Demand<'_>, key: Key, amount: Amount) -> String {
         let missing = amount - self.ledger.available(self.entry.queue, key);
-        format!("{} is short of quota by {}.", demand.job.name, key.resource.describe(missing))
+        format!("{} needs quota for another {}.", demand.job.name, key.resource.describe(missing))
     }
 
     pub(super) fn note_no_victims(
@@ -198,7 +201,7 @@ impl Planner<'_> {
         match required_domain(demand) {
             Some(domain) => (
                 format!("No {domain} has room for {job}."),
-                format!("It has {wanted}, and the best {domain} fits {most}."),
+                format!("It has {wanted}, but no {domain} has room for more than {most}."),
             ),
             None if demand.pods == 1 => (format!("No node has room for {job}."), needs_on_one_node(demand)),
             None => (

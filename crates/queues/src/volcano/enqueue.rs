@@ -103,14 +103,14 @@ impl Session<'_> {
                 let reason = if was_waived {
                     "It has waited longer than its SLA allows."
                 } else {
-                    "Its minResources fit beside those of the other enqueued jobs."
+                    "Its minResources fit alongside those of the other enqueued jobs."
                 };
                 self.accept(job, reason);
             }
             Err(Rejection::Overcommit(resource)) => self.block(job, StepKind::NoRoom, &|_, name| {
                 let left = promises.room.above(promises.total)[resource];
                 let detail = format!(
-                    "It needs {}. After running and enqueued jobs, the overcommit plugin has {} left to promise.",
+                    "It needs {}. With running and enqueued jobs counted, the overcommit plugin allows only another {}.",
                     quantity(resource, minimum[resource]),
                     quantity(resource, left),
                 );

@@ -100,7 +100,7 @@ impl<'s> Session<'s> {
         match refusal {
             Refusal::Closed(queue) => (
                 format!("Queue {} isn't open.", self.queue_name(queue)),
-                "A closed queue starts no jobs.".to_owned(),
+                "Jobs can't start in a closed queue.".to_owned(),
             ),
             Refusal::ParentWithJobs(queue) => (
                 format!("Parent queue {} has a job.", self.queue_name(queue)),
@@ -156,12 +156,12 @@ impl<'s> Session<'s> {
                 let total = free.iter().map(|&free| Resources::from(free)[resource].max(0.0)).sum();
                 let (most, total) = (quantity(resource, most[resource]), quantity(resource, total));
                 format!(
-                    "A pod needs {size}. The most that a node has free is {most}, out of {total} free in total."
+                    "A pod needs {size}. No node has more than {most} free, out of {total} free in total."
                 )
             } else if free.iter().any(|free| fits(&request, free)) {
-                "The nodes with room are short of an extended resource, or can't be used yet.".to_owned()
+                "The nodes with room are short on an extended resource, or can't be used yet.".to_owned()
             } else {
-                format!("The nodes with {size} free are short of CPU, memory or pod slots.")
+                format!("The nodes with {size} free are short on CPU, memory or pod slots.")
             };
             (format!("No node has room for {name}."), detail)
         });
@@ -190,10 +190,10 @@ impl<'s> Session<'s> {
                 return (format!("{name} is waiting for pods to terminate."), detail.to_owned());
             }
             let held = count((tally.ready + tally.pipelined) as usize, "pod");
-            let why = if session.is_overdue(session.job(job)) { "Its SLA has run out, so it" } else { "It" };
+            let why = if session.is_overdue(session.job(job)) { "It is past its SLA, so it" } else { "It" };
             (
-                format!("{name} holds room for {held}."),
-                format!("{why} keeps that while it waits for {} more.", tally.missing()),
+                format!("{name} is holding resources for {held}."),
+                format!("{why} keeps them while it waits for {} more.", tally.missing()),
             )
         });
     }
@@ -361,9 +361,9 @@ impl<'s> Session<'s> {
     pub(super) fn note_node(&mut self, pod: PodKey, node: u32, scope: Scope, named: usize) {
         self.note(pod.job, StepKind::Check, pod.job, &|session, _| {
             let order = if scope == Scope::OtherQueues {
-                "Reclaim takes any"
+                "The reclaim action picks any"
             } else {
-                "Preempt takes the best-scoring"
+                "The preempt action picks the best-scoring"
             };
             let victims = count(named, "pod");
             let detail =

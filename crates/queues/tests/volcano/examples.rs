@@ -81,7 +81,7 @@ fn reclaim_is_explained() {
         sentences(&eviction.steps),
         [
             "Job 3 tries to reclaim. It needs room for 1 more pod. Queue climate uses 0 GPUs and deserves 4 GPUs.",
-            "Look for victims on n0. Reclaim takes any node where evictions make room. The plugins allow evicting 1 pod here.",
+            "Look for victims on n0. The reclaim action picks any node where evictions make room. The plugins allow evicting 1 pod here.",
             "Evict job 2. Queue genomics uses 8 GPUs and deserves 4 GPUs.",
             "Spare job 1. The capacity plugin allows no more evictions from its queue. Queue genomics uses 4 GPUs and deserves 4 GPUs.",
             "Hold n0 for job 3. The hold ends with this cycle, so another job may take the room first.",

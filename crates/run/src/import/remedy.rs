@@ -25,7 +25,7 @@ const REMEDIES: [(&str, &str); 9] = [
 pub fn for_page(message: &str) -> String {
     let message = &message.replacen(
         "rename them or pass --columns",
-        "rename each to the name before its equals sign:",
+        "rename each column to the name shown before the equals sign:",
         1,
     );
     // `inspect --json` has to keep the released wording of this note.

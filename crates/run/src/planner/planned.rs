@@ -106,7 +106,7 @@ pub(super) fn cluster(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refu
             Err((Field::Teams, "some jobs in the trace have no account, so they have no queue".to_owned()))
         }
         Some(account) => {
-            Err((Field::Teams, format!("the trace's account \"{account}\" needs a queue of that name")))
+            Err((Field::Teams, format!("the trace's account \"{account}\" needs a queue with the same name")))
         }
         None => {
             cluster.conditions.queues = Arc::new(queues);
@@ -147,7 +147,7 @@ fn without_queues(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal>
         if run > pool.nodes {
             return Err((
                 Field::Spares,
-                format!("the training run needs {run} nodes, and these spares leave {}", pool.nodes),
+                format!("the training run needs {run} nodes, but the spares leave only {}", pool.nodes),
             ));
         }
     }

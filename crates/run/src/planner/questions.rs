@@ -25,13 +25,13 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
     let plan = &planner.plan;
     let teams = cluster.map(Cluster::teams).unwrap_or_default();
     let mut usual = vec![
-        Choice::new("nodes=+8", "+8 nodes", "What would eight more nodes buy?"),
+        Choice::new("nodes=+8", "+8 nodes", "How much would eight more nodes help?"),
         match plan.reliability.has_failures() {
             true => Choice::new("failure-rate=0", "No failures", "What do failures cost?"),
             false => Choice::new(
                 format!("failure-rate={}", Reliability::RSC1_RATE),
                 "With failures",
-                "What would failures cost, at the rate of Meta's RSC-1?",
+                "What would failures cost at Meta's RSC-1 failure rate?",
             ),
         },
         Choice::new("checkpoint=best", "Best checkpoint", "How often should jobs checkpoint?"),
@@ -90,7 +90,7 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
     );
     let argument = match key.split_once(':') {
         Some(("quota", _)) => Some("GPUs that the team owns"),
-        Some(("borrow", _)) => Some("GPUs that the team may borrow, or any"),
+        Some(("borrow", _)) => Some("GPUs the team may borrow (any = no limit)"),
         _ => EDITABLE.iter().find(|row| row.0 == key && !is_fixed).map(|row| row.3),
     };
     QuestionsView { current, usual, others, argument }

@@ -118,7 +118,7 @@ impl Form<'_> {
         let has_own_nodes = self.given.fleet().is_some() || self.given.trace.is_some();
         let plain = Choice::new(
             "none",
-            if has_own_nodes { "As in your files" } else { "Generic" },
+            if has_own_nodes { "From your files" } else { "Generic" },
             "placement doesn't affect speed",
         );
         let about = "The GPUs and the network. They determine how a job's placement affects its speed.";
@@ -225,7 +225,7 @@ impl Form<'_> {
             self.choice_row(
                 Field::Checkpoint,
                 "Checkpoints",
-                "How long jobs compute between checkpoints. An interrupted job resumes from its last one.",
+                "How long jobs run between checkpoints. An interrupted job resumes from its last one.",
                 Input::Segments(intervals.map(interval).to_vec()),
             ),
         ]
@@ -269,7 +269,7 @@ impl Form<'_> {
             self.choice_row(
                 Field::FailureRate,
                 "Exact rate",
-                "Llama 3 training had 3.79, and Meta's RSC-1 had 6.5",
+                "The rate was 3.79 for Llama 3 training and 6.5 for Meta's RSC-1",
                 Input::Text("failures per 1,000 node-days"),
             ),
             time(
@@ -282,14 +282,14 @@ impl Form<'_> {
             time(
                 Field::CheckpointWrite,
                 "Write time",
-                "A job doesn't compute while it writes a checkpoint",
+                "A job pauses while it writes a checkpoint",
                 "per checkpoint",
                 Some(reliability.checkpoint_write),
             ),
             time(
                 Field::Restart,
                 "Restart time",
-                "How long an interrupted job holds its new nodes before it computes again",
+                "How long an interrupted job holds its new nodes before it resumes work",
                 "after each interruption",
                 Some(reliability.restart),
             ),
@@ -309,7 +309,7 @@ impl Form<'_> {
             self.choice_row(
                 Field::Seed,
                 "Random seed",
-                "Another seed draws other jobs and other failures",
+                "A different seed generates different jobs and failures",
                 Input::Text(""),
             ),
         ]

@@ -183,7 +183,7 @@ fn a_trace_s_accounts_become_teams_and_each_needs_a_queue() {
     planner.set("teams", &team_table(&planner).add.unwrap().1).unwrap();
     assert_eq!(team_table(&planner).rows.iter().map(|row| &*row[0]).collect::<Vec<_>>(), ["blue", "red"]);
     planner.set("teams", &team_table(&planner).without(1)).unwrap();
-    assert_eq!(problems(&planner), ["Teams: The trace's account \"red\" needs a queue of that name."]);
+    assert_eq!(problems(&planner), ["Teams: The trace's account \"red\" needs a queue with the same name."]);
 }
 
 #[test]

@@ -99,7 +99,7 @@ impl Planner {
         let wrong = groups.iter().flatten().chain(&more).find(|row| row.problem.is_some());
         let fleet = cluster.as_ref().ok().and_then(|cluster| cluster.build().ok());
         let stage = match (wrong, self.question()) {
-            (Some(row), _) => Stage::Refused(format!("Correct \"{}\" to see an answer.", row.label)),
+            (Some(row), _) => Stage::Refused(format!("Fix \"{}\" to see an answer.", row.label)),
             (None, Err(problem)) => Stage::Refused(sentence(&problem)),
             (None, Ok(_)) => self.stage.clone(),
         };

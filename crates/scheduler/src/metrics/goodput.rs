@@ -19,7 +19,7 @@ pub struct TimeSplit {
     pub writing: ResourceTime,
     /// Restarting after interruptions.
     pub restarting: ResourceTime,
-    /// Work that no checkpoint had saved when its attempt was interrupted or canceled.
+    /// Work not saved by a checkpoint when its attempt was interrupted or canceled.
     pub lost: ResourceTime,
 }
 

@@ -7,7 +7,7 @@ pub const P95_RULE: &str =
     "the sorted value with index round(0.95 n) - 1, counted from 0, halves rounded to even";
 
 /// The other way to pick it.
-pub const NEAREST_RANK_RULE: &str = "the sorted value with index ceil(0.95 n) - 1, counted from 0";
+pub const NEAREST_RANK_RULE: &str = "the value at zero-based index ceil(0.95 n) - 1 in sorted order";
 
 /// The usual statistics of some lengths of time, in seconds. All are 0 when there are none.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

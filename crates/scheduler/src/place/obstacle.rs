@@ -108,13 +108,13 @@ impl Layout {
     /// What the job needs, such as "16 nodes in one block".
     fn describe(&self, need: &Need) -> String {
         let nodes = counted(need.nodes, "node");
-        let Some(blocks) = self.blocks() else { return format!("{nodes} in one tree of switches") };
+        let Some(blocks) = self.blocks() else { return format!("{nodes} in one switch tree") };
         let Segments { size, spread, consolidate } = need.segments;
         if let Some(segments) = need.nodes.checked_div(size) {
             let options = match (spread, consolidate) {
                 (false, false) => "",
                 (true, false) => " in separate blocks",
-                (false, true) => " in one common block",
+                (false, true) => " in the same block",
                 (true, true) => " in separate base blocks of one larger block",
             };
             return format!("{} of {}{options}", counted(segments, "segment"), counted(size, "node"));

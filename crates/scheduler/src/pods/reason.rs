@@ -90,7 +90,7 @@ impl fmt::Display for PodReason {
                 write!(f, "Needs {ask} on one node; {free}, but no node has all the resources it needs.")
             }
             PodReason::Fragmented(_) => {
-                f.write_str("Enough is free in total, but no node has all the resources it needs.")
+                f.write_str("Enough resources are free in total, but no node has all the resources it needs.")
             }
         }
     }

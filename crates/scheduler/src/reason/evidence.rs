@@ -48,7 +48,7 @@ impl Reason {
     format!("Running jobs don't leave enough \"{name}\" on any node that it could use.")
 }
 Reason::NamedResource { name, ask, fits } => {
-    format!("Running jobs leave only enough \"{name}\" for {fits} of its {} nodes or tasks.", ask.parts())
+    format!("Running jobs leave enough \"{name}\" for only {fits} of its {} nodes or tasks.", ask.parts())
 }
             Reason::Licences { name, free, total, .. } => {
                 format!("Running jobs hold {} of the {total} \"{name}\" licenses.", total - free)

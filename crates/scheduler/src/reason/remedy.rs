@@ -71,7 +71,7 @@ impl Reason {
                 "Running jobs have to finish so that all its pods fit. Nothing is reserved for it.".to_owned()
             }
             Reason::Queued { .. } => "The scheduler will try it again.".to_owned(),
-            Reason::NoQueue { .. } => "Correct the queues, or submit it to an account that has one.".to_owned(),
+            Reason::NoQueue { .. } => "Fix the queue configuration, or submit the job under an account that has a queue.".to_owned(),
             Reason::EvictionLoop { .. } => {
                 "One of the jobs has to finish, or the quotas or preemption settings have to change.".to_owned()
             }

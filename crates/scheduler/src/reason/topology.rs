@@ -139,7 +139,9 @@ impl TopologyProblem {
                 )
             }
             Self::TooManySwitches { needed, until, .. } => {
-                format!("It accepts any nodes from {until} on. With --switches={needed}, it would fit now.")
+                format!(
+                    "Starting at {until}, it will accept any nodes. With --switches={needed}, it would fit now."
+                )
             }
             Self::UnevenSegments { segment, .. } => {
                 format!("Request a multiple of {segment} nodes, or change --segment.")

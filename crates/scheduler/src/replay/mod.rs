@@ -78,7 +78,7 @@ pub enum ReplayError {
     },
     /// The policy doesn't start whole jobs: see [`Discipline::is_per_pod`](crate::Discipline::is_per_pod).
     #[error(
-        "policy \"{policy}\" runs each pod on its own, which is not supported here; use kubernetes instead"
+        "policy \"{policy}\" schedules each pod independently, which is not supported here; use kubernetes instead"
     )]
     PerPod {
         /// Its name.

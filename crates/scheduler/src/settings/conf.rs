@@ -93,7 +93,7 @@ impl SlurmSettings {
         (self.mode, self.suspends) = (rest.join(",").parse()?, !suspend.is_empty());
         // Any mode will do to see whether the type goes with it.
         if self.suspends && self.mode.base.replace(PreemptMode::Requeue).is_some() {
-            let expected = "one of OFF, CANCEL, REQUEUE and SUSPEND";
+            let expected = "one of OFF, CANCEL, REQUEUE or SUSPEND";
             return Err(SettingError::Value { key: "PreemptMode", expected, found: value.to_owned() });
         }
         let words =

@@ -168,7 +168,7 @@ fn a_job_stays_within_one_tree_or_within_the_unlisted_nodes() {
         let run = run(fleet.build().unwrap(), Site::default(), &jobs, &policy);
         assert_eq!(start_of(&run, 4), (60, "6-7".into()), "{}", policy.name);
         let said = run.never_started.iter().map(|(_, reason)| reason.to_string()).collect::<Vec<_>>();
-        assert_eq!(said, ["Can never run on this cluster: needs 4 nodes in one tree of switches."]);
+        assert_eq!(said, ["Can never run on this cluster: needs 4 nodes in one switch tree."]);
     }
 }
 

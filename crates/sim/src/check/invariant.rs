@@ -138,7 +138,7 @@ invariants! {
         "Under Kueue, Volcano and KAI, a job only gets quota if its queue and every queue above it stay within their GPU limits."
         "grants(j) => for each queue q above j, the GPUs of the jobs that hold quota in q <= limit(q)"
     SharedGpus "shared_gpus" "Shared GPUs are not overcommitted"
-        "The shards or fractions on a shared GPU add up to at most one GPU, and no job also holds that GPU whole."
+        "The shards or fractions on a shared GPU add up to at most one GPU, and no job also holds that entire GPU."
         "for each GPU, sum of its fractions <= 1; for each node, whole GPUs + shared GPUs <= capacity"
 }
 

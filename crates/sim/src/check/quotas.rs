@@ -143,7 +143,7 @@ pub(super) fn check_shared_gpus(jobs: &[&Job], fleet: &Fleet, findings: &mut Fin
         if whole + gpus.len() as u64 > node.capacity.gpus.into() {
             findings.broken(Invariant::SharedGpus, || {
                 let (name, all, shared) = (&node.name, node.capacity.gpus, gpus.len());
-                format!("{name} has {all} GPUs, but {whole} are held whole and {shared} more are shared")
+                format!("{name} has {all} GPUs, but {whole} are allocated exclusively and {shared} more are shared")
             });
         }
     }
@@ -182,6 +182,6 @@ mod tests {
         let overfull = seen(vec![pod(0, Some((0, 500))), pod(0, Some((0, 750)))]);
         assert_eq!(overfull.unwrap(), "the pods that share a GPU on n1 use 125% of it");
         let twice = seen(vec![pod(2, None), pod(0, Some((0, 100)))]);
-        assert_eq!(twice.unwrap(), "n1 has 2 GPUs, but 2 are held whole and 1 more are shared");
+        assert_eq!(twice.unwrap(), "n1 has 2 GPUs, but 2 are allocated exclusively and 1 more are shared");
     }
 }

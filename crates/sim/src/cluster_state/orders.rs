@@ -70,7 +70,7 @@ pub enum OrderError {
     #[error("Replica {} is not a member of the control plane; add it instead.", .0.letter())]
     TakesNoPart(ReplicaId),
     /// Nobody could decide without it.
-    #[error("Too few replicas would be left without replica {}; add another one first.", .0.letter())]
+    #[error("Removing replica {} would leave too few replicas; add another one first.", .0.letter())]
     TooFewOthers(ReplicaId),
     /// It is as it should be.
     #[error("It is already in that state.")]

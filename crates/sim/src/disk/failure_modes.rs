@@ -95,10 +95,10 @@ impl DiskRule {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
 pub enum WriteError {
     /// No room.
-    #[error("found its disk full")]
+    #[error("found that its disk was full")]
     Full,
     /// No permission.
-    #[error("found its disk read-only")]
+    #[error("found that its disk was read-only")]
     ReadOnly,
     /// An fsync failed: nobody knows what is on the disk until it is read again.
     #[error("saw an fsync fail")]

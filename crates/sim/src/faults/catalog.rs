@@ -202,7 +202,7 @@ catalog! {
             begin: action("Pause process", "You paused {target}.", |fault| Some(Command::Pause(fault.host()))),
             end: action("Resume process", "You resumed {target}.", |fault| Some(Command::Resume(fault.host()))),
         }
-        LeafDown "fail_leaf" Rack "failed leaf switch" "The hosts in the rack can't reach any host, not even each other." {
+        LeafDown "fail_leaf" Rack "failed leaf switch" "The hosts in the rack can't reach any other host, even within the rack." {
             effect: World::set_leaf,
             is_active: |world, fault| fault.rack.is_some_and(|rack| world.network().dead_leaves().contains(&rack)),
             begin: action("Fail leaf switch", "You took down the leaf switch in rack {target}.", |fault| fault.rack.map(Command::FailLeaf)),
@@ -252,18 +252,18 @@ catalog! {
             end: repair("Repair GPU", REPAIRED),
             caption: Some(["{target} failed.", "Any job on it aborts and is requeued. The node's other GPUs keep working."]),
         }
-        GpuSlow "gpu_slow" Gpu "slow GPU" "The GPU runs at 70% of its speed, and its job's other GPUs wait for it." {
+        GpuSlow "gpu_slow" Gpu "slow GPU" "The GPU runs at 70% of full speed, and its job's other GPUs wait for it." {
             announced: false,
             assumed: true,
             health: Some(Degraded(70)),
             gpu_reading: |gpu| (gpu.software_slowdown, gpu.clock_mhz) = (true, gpu.clock_mhz.min(1_386)),
             logs: &[log(Node, "nv-hostengine", Once, "Detected clock throttling due to thermal violation in GPU {number}.")],
-            begin: inject("Slow down GPU", "You slowed {target} to 70% of its speed."),
+            begin: inject("Slow down GPU", "You slowed {target} to 70% of full speed."),
             end: repair("Restore GPU speed", RESTORED),
-            caption: Some(["{target} runs at 70% of its speed.", "In every step of a training job, all other GPUs wait for the slowest one."]),
+            caption: Some(["{target} runs at 70% of full speed.", "In every step of a training job, all other GPUs wait for the slowest one."]),
         }
         NvSwitchFailed "nvswitch_failed" NvSwitch "failed NVSwitch"
-            "Jobs that use NVLink abort. The node or NVL72 rack takes no GPU jobs until the repair." {
+            "Jobs that use NVLink abort. The node or NVL72 rack accepts no GPU jobs until it is repaired." {
             health: Some(Failed),
             logs: &[
                 log(Node, "kernel", Once, "{sxid} 20034, Fatal, Link 28 LTSSM Fault Up"),
@@ -276,17 +276,17 @@ catalog! {
                 "Jobs that use NVLink there abort with a GPU error (Xid 45) and are requeued. No GPU job can start there until it is repaired.",
             ]),
         }
-        NvLinkFailed "nvlink_failed" Gpu "failed NVLink" "A job that uses the link aborts. The GPU is out of service until the repair." {
+        NvLinkFailed "nvlink_failed" Gpu "failed NVLink" "A job that uses the link aborts. The GPU is out of service until the link is repaired." {
             health: Some(Failed),
             logs: &[
                 log(Node, "kernel", Once, "{xid} 74, NVLink: fatal error detected on link 0"),
                 log(Node, "kernel", OnAbort, "{xid} 45, Preemptive cleanup, due to previous errors"),
             ],
-            begin: inject("Fail NVLink", "You failed an NVLink of {target}."),
-            end: repair("Repair NVLink", "You repaired the NVLink of {target}."),
+            begin: inject("Fail NVLink", "You took down an NVLink on {target}."),
+            end: repair("Repair NVLink", "You repaired the NVLink on {target}."),
             caption: Some([
                 "An NVLink of {target} failed.",
-                "A job that uses it aborts and is requeued. This GPU takes no jobs, but the others keep their full speed.",
+                "A job that uses it aborts and is requeued. This GPU accepts no jobs, but the others still run at full speed.",
             ]),
         }
         NvLinkReplays "nvlink_replays" Gpu "NVLink replays" "The GPU's NVLinks retransmit packets and lose half their bandwidth." {

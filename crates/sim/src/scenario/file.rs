@@ -122,7 +122,7 @@ impl TryFrom<ScenarioFile> for Scenario {
             }
             (_, None, fleet) => fleet,
             (None, Some(_), _) => return Err("`nodes` needs `hardware`, such as \"dgx-h100\"".to_owned()),
-            (_, Some(_), Some(_)) => return Err("give either `nodes` or `fleet`, but not both".to_owned()),
+            (_, Some(_), Some(_)) => return Err("specify either `nodes` or `fleet`, but not both".to_owned()),
             (Some(hardware), Some(nodes), None) => {
                 Some(hardware.fleet(nodes).map_err(|error| error.to_string())?)
             }

@@ -203,8 +203,9 @@ impl World {
                 check_initial(initial, &fleet)?;
                 StepwiseReplay::resume(fleet, jobs, &policy, options, initial).map_err(|error| match error {
                     ReplayError::ImpossiblePlan { source, .. } => {
-                        let problem =
-                            format!("the initial state does not fit the jobs and the fleet: {source}");
+                        let problem = format!(
+                            "the initial state is inconsistent with the jobs and the cluster: {source}"
+                        );
                         ScenarioError::field("initial", &problem)
                     }
                     error => ScenarioError::field("workload", &error),
@@ -283,7 +284,7 @@ fn check_initial(initial: &InitialState, fleet: &Fleet) -> Result<(), ScenarioEr
             "a job that runs in the initial state needs at least one node",
         )
     } else if let Some(index) = initial.unavailable.iter().position(|out| fleet.node(out.node).is_none()) {
-        (format!("unavailable[{index}].node"), "the initial state names a node that is not in the fleet")
+        (format!("unavailable[{index}].node"), "the initial state names a node that is not in the cluster")
     } else {
         return Ok(());
     };

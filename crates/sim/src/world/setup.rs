@@ -199,7 +199,7 @@ impl World {
             None => Ok::<_, ScenarioError>(spec.build()?),
         };
         if scenario.hardware().is_some() && scenario.fleet.is_none() {
-            return Err(ScenarioError::field("hardware", &"give the number of `nodes`, or a `fleet`"));
+            return Err(ScenarioError::field("hardware", &"specify the number of `nodes`, or a `fleet`"));
         }
         let chosen = scenario.fleet.as_ref().map(on_hardware).transpose()?;
         let workload = match (scenario.jobs(), trace) {

@@ -105,7 +105,7 @@ fn errors_name_the_field() {
         (
             "/initial/held",
             json!([9]),
-            "initial: the initial state does not fit the jobs and the fleet: job 9",
+            "initial: the initial state is inconsistent with the jobs and the cluster: job 9",
         ),
     ] {
         let mut file = file();

@@ -120,7 +120,7 @@ pub enum SlurmConfError {
     },
     /// A `topology.yaml` that isn't one.
     #[error(
-        "{at}, column {column}: {problem}; expected a list of topologies, each with topology, cluster_default and one of tree, block and flat"
+        "{at}, column {column}: {problem}; expected a list of topologies, each with topology, cluster_default and one of tree, block or flat"
     )]
     TopologyYaml {
         at: Spot,

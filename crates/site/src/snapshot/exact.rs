@@ -129,7 +129,7 @@ impl Exact {
                 self.scarce.of(&requests).iter().find(|(name, _)| offered.get(name) == 0)
             {
                 // A replay would drop the request, as it does for a trace on another cluster.
-                assumptions.about("Pods that request a resource that no node has never start", name);
+                assumptions.about("Pods never start if they request a resource that no node has", name);
                 if !snapshot.initial.held.contains(&job.spec.id) {
                     snapshot.initial.held.push(job.spec.id);
                 }

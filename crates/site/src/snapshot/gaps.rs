@@ -65,7 +65,7 @@ impl Gaps {
         let mut key = (kind, sentence.to_owned(), command);
         if self.0.len() >= GAPS_MAX && !self.0.contains_key(&key) {
             key =
-                (kind, "The files have further requests or settings that can't be simulated".to_owned(), "");
+                (kind, "The files contain more requests or settings that can't be simulated".to_owned(), "");
         }
         let subjects = self.0.entry(key).or_default();
         match affects {

@@ -154,7 +154,7 @@ impl Node {
             assumptions.gap(
                 GapKind::Missing,
                 Affects::Node(&self.name),
-                "Some nodes are reserved, and the files don't say until when",
+                "Some nodes are reserved, but the files don't say for how long",
                 "scontrol show reservation",
             );
             assumptions.about(

@@ -180,7 +180,8 @@ pub(super) fn name_unknown_preemption(
     let Some(lowest) = lowest.filter(|_| input.settings.len() == 0) else { return };
     let has_higher_tier = partitions.iter().any(|one| tier(one) > lowest);
     for one in partitions.iter().filter(|one| !has_higher_tier || tier(one) > lowest) {
-        let sentence = "The job may be able to preempt others, but these files don't have the rules";
+        let sentence =
+            "The job may be able to preempt others, but these files don't include the preemption rules";
         let affects = Affects::Partition(one.record.get("PartitionName"));
         assumptions.gap(GapKind::Missing, affects, sentence, "scontrol show config");
     }

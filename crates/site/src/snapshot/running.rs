@@ -19,7 +19,8 @@ use super::values::{self, AMPLE_MIB, narrow};
 pub(super) const OVERCOMMITTED: &str =
     "If running jobs hold more resources than their node has, they get only what is left";
 
-pub(super) const UNACCOUNTED: &str = "Some nodes have more allocated than the listed jobs account for";
+pub(super) const UNACCOUNTED: &str =
+    "Some nodes have more resources allocated than the listed jobs account for";
 /// Memory is printed rounded, so only more than this fraction of a node's memory counts as a mismatch.
 const MEMORY_TOLERANCE: u64 = 20;
 
@@ -247,7 +248,7 @@ pub(super) fn check_reported<'a>(
         let cpus = cpus.div_ceil(node.jobs_per_cpu.unwrap_or(1));
         if node.used[CPUS].is_some_and(|used| used < cpus) || node.used[GPUS].is_some_and(|used| used < gpus)
         {
-            let sentence = "Some nodes report less allocated than their running jobs hold, so the lists may be from different times";
+            let sentence = "Some nodes report fewer allocated resources than their running jobs hold, so the lists may be from different times";
             assumptions.gap(GapKind::Allocation, Affects::Node(&node.name), sentence, "");
         }
     }
@@ -337,7 +338,7 @@ fn give_out(
                 assumptions.gap(
                     GapKind::Allocation,
                     Affects::Node(&nodes[share.node].name),
-                    "The running jobs add up to more than some nodes have",
+                    "On some nodes, the running jobs use more resources than the node has",
                     "",
                 );
             }

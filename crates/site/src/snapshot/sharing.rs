@@ -167,7 +167,7 @@ pub(super) fn check_exclusive(
         let is_open = row.record.has("MayBeExclusive") && !no_is_ordinary
             || json_omits_it && row.record.has("IsJson") && Exclusion::of(row.record) == Exclusion::Nobody;
         if is_open && row.state == State::Waiting {
-            let sentence = "This output of squeue doesn't say whether the job is exclusive, so it is assumed to share nodes";
+            let sentence = "This squeue output doesn't say whether the job is exclusive, so it is assumed to share nodes";
             assumptions.gap(GapKind::Missing, Affects::Job(&row.label), sentence, "scontrol -d show job");
         }
     }

@@ -243,10 +243,12 @@ pub(super) fn reservations(
                 || record.get("Users").starts_with('-')
                 || record.get("Accounts").starts_with('-'))
         {
-            unmodeled_on_nodes("magnetic reservations for groups, or for everyone but some");
+            unmodeled_on_nodes(
+                "magnetic reservations for groups, or for everyone except certain users or accounts",
+            );
         }
         if record.has("CoreIDs") {
-            unmodeled_on_nodes("reservations of single cores");
+            unmodeled_on_nodes("reservations of individual cores");
         }
         if members.is_empty() || record.has("CoreIDs") {
             assumptions.about("Reservations of cores, licenses or unknown nodes are ignored", name);

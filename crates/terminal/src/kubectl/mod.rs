@@ -104,6 +104,11 @@ fn kind_and_names<'a>(words: &[&'a str]) -> Option<(&'a str, Vec<&'a str>)> {
     Some((kind, name.into_iter().chain(rest.iter().copied()).collect()))
 }
 
+/// Splits `namespace/name`. The simulation's own objects have no namespace in their names.
+fn namespace_and_name(name: &str) -> (&str, &str) {
+    name.split_once('/').unwrap_or(("default", name))
+}
+
 fn missing(kind: &str, name: &str) -> Complaint {
     Complaint(format!("Error from server (NotFound): {kind} \"{name}\" not found\n"))
 }

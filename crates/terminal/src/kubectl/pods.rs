@@ -8,7 +8,7 @@ use switchyard_sim::{JobRecord, JobState};
 
 use super::super::context::Context;
 use super::super::options::Options;
-use super::{age, amounts, table};
+use super::{age, amounts, namespace_and_name, table};
 
 pub(super) struct Pod<'a> {
     pub(super) record: &'a JobRecord,
@@ -86,10 +86,6 @@ pub(super) fn named<'a>(context: &Context<'a>, name: &str) -> Option<Pod<'a>> {
 }
 
 impl Pod<'_> {
-    fn namespace_and_name(&self) -> (&str, &str) {
-        self.name.split_once('/').unwrap_or(("default", &self.name))
-    }
-
     fn node_name(&self, context: &Context<'_>) -> String {
         self.node.map_or_else(|| "<none>".to_owned(), |(node, _)| node_name(context.world.fleet(), node))
     }
@@ -114,7 +110,7 @@ impl Pod<'_> {
     }
 
     pub(super) fn describe(&self, context: &Context<'_>) -> String {
-        let (namespace, name) = self.namespace_and_name();
+        let (namespace, name) = namespace_and_name(&self.name);
         let spec = &self.record.spec;
         let state = match self.record.state {
             JobState::Pending if self.node.is_some() => {
@@ -153,7 +149,7 @@ fn list(
         if !all_namespaces {
             return row(pod, &pod.name);
         }
-        let (namespace, name) = pod.namespace_and_name();
+        let (namespace, name) = namespace_and_name(&pod.name);
         Some([vec![namespace.to_owned()], row(pod, name)?].concat())
     };
     let rows: Vec<Vec<String>> = all(context).iter().filter_map(cells).collect();

@@ -4,12 +4,14 @@
 
 use std::fmt::Write as _;
 
-use switchyard_queues::{JobState, Kind, QueueStatus};
+use switchyard_experiment::now::{DumpedQueues, LiveCluster};
+use switchyard_model::SimTime;
+use switchyard_queues::{JobState, JobStatus, Kind, QueueScheduler, QueueStatus};
 
 use super::super::context::Context;
 use super::super::options::Options;
 use super::super::{Complaint, Printed};
-use super::{missing, table, workloads};
+use super::{missing, namespace_and_name, table, workloads};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Resource {
@@ -36,7 +38,7 @@ impl Resource {
 
     /// The resource that a word such as `cq` or `queues.scheduling.run.ai` names under the current scheduler.
     pub(crate) fn named(context: &Context<'_>, word: &str) -> Option<(Kind, Resource)> {
-        let kind = context.world.policy().discipline.queue_kind()?;
+        let kind = scheduler(context)?;
         let (name, group) = word.split_once('.').unwrap_or((word, ""));
         let is_named = |names: &str| names.split(' ').any(|known| known.eq_ignore_ascii_case(name));
         let (resource, _) = Resource::of(kind).iter().find(|(_, names)| is_named(names))?;
@@ -45,13 +47,14 @@ impl Resource {
 
     /// The plurals of the current scheduler's resources.
     pub(crate) fn plurals(context: &Context<'_>) -> impl Iterator<Item = &'static str> {
-        let resources = context.world.policy().discipline.queue_kind().map_or(&[][..], Resource::of);
+        let resources = scheduler(context).map_or(&[][..], Resource::of);
         resources.iter().filter_map(|(_, names)| names.split(' ').next())
     }
 
     /// The names of all objects of this kind.
     pub(crate) fn names(self, context: &Context<'_>, kind: Kind) -> Vec<String> {
-        Listing::of(context, kind, self, false).rows.into_iter().map(|mut row| row.swap_remove(0)).collect()
+        let listing = Listing::of(context, &Queues::of(context), (kind, self), false);
+        listing.rows.into_iter().map(|mut row| row.swap_remove(0)).collect()
     }
 
     const fn is_namespaced(self) -> bool {
@@ -60,7 +63,7 @@ impl Resource {
 
     /// The first lines of `describe`.
     pub(super) fn heading(self, kind: Kind, name: &str) -> String {
-        let namespace = if self.is_namespaced() { "default" } else { "" };
+        let (namespace, name) = if self.is_namespaced() { namespace_and_name(name) } else { ("", name) };
         let version = match (kind, self) {
             (Kind::Kueue, _) => "v1beta2",
             (Kind::Kai, Resource::Queue) => "v2",
@@ -74,6 +77,15 @@ impl Resource {
             api_group(kind)
         )
     }
+}
+
+/// The dump that answers for the queues. Its scene has none, unless the visitor has switched it to a scheduler with queues.
+fn dump<'a>(context: &Context<'a>) -> Option<&'a LiveCluster> {
+    context.live.filter(|_| context.world.policy().discipline.queue_kind().is_none())
+}
+
+fn scheduler(context: &Context<'_>) -> Option<Kind> {
+    dump(context).map_or_else(|| context.world.policy().discipline.queue_kind(), LiveCluster::queue_manager)
 }
 
 const fn api_group(kind: Kind) -> &'static str {
@@ -94,7 +106,7 @@ pub(super) fn not_installed(word: &str) -> Option<Complaint> {
         [Kind::Kueue, Kind::Volcano, Kind::Kai].into_iter().filter(has_it).map(Kind::project).collect();
     (!projects.is_empty()).then(|| {
         Complaint(format!(
-            "error: the server doesn't have a resource type \"{word}\"\n(It exists when the scheduler is {}. For a dump's own queues, see the Queues view.)\n",
+            "error: the server doesn't have a resource type \"{word}\"\n(It exists when the scheduler is {}.)\n",
             projects.join(" or ")
         ))
     })
@@ -107,13 +119,17 @@ pub(super) struct Listing {
 }
 
 impl Listing {
-    fn of(context: &Context<'_>, kind: Kind, resource: Resource, wide: bool) -> Listing {
-        let queues = Queues::of(context);
+    fn of(
+        context: &Context<'_>,
+        queues: &Queues<'_>,
+        (kind, resource): (Kind, Resource),
+        wide: bool,
+    ) -> Listing {
         let mut listing = match resource {
-            Resource::Workload | Resource::PodGroup => return workloads::list(context, kind, &queues, wide),
-            Resource::ClusterQueue => queues.cluster_queues(context, wide),
+            Resource::Workload | Resource::PodGroup => return workloads::list(context, kind, queues, wide),
+            Resource::ClusterQueue => queues.cluster_queues(wide),
             Resource::LocalQueue => queues.local_queues(),
-            Resource::Queue => queues.tree(context, kind),
+            Resource::Queue => queues.tree(kind),
         };
         listing.rows.sort();
         listing
@@ -128,62 +144,83 @@ pub(super) fn answer(
     verb: &str,
     names: &[&str],
 ) -> Printed {
-    let Listing { heads, mut rows } = Listing::of(context, kind, resource, options.has("-o"));
-    if let Some(name) = names.iter().find(|name| rows.iter().all(|row| row[0] != **name)) {
+    let queues = Queues::of(context);
+    let Listing { heads, mut rows } = Listing::of(context, &queues, (kind, resource), options.has("-o"));
+    let is_named = |full: &str, name: &str| full == name || namespace_and_name(full).1 == name;
+    if let Some(name) = names.iter().find(|name| !rows.iter().any(|row| is_named(&row[0], name))) {
         let plural = format!("{resource:?}s.{}", api_group(kind)).to_lowercase();
         return Err(missing(&plural, name));
     }
-    rows.retain(|row| names.is_empty() || names.contains(&&*row[0]));
+    if queues.now != context.world.now() {
+        context.warn("(This is the state in the dump. The scene doesn't change it.)");
+    }
+    let is_wanted = |full: &str| names.is_empty() || names.iter().any(|name| is_named(full, name));
+    rows.retain(|row| is_wanted(&row[0]));
     let has_column = resource.is_namespaced() && options.has("-A");
     if rows.is_empty() {
         let place = if resource.is_namespaced() && !has_column { " in default namespace." } else { "" };
         return Ok(format!("No resources found{place}\n"));
     }
     if verb == "describe" {
-        let (queues, names) = (Queues::of(context), rows.iter().map(|row| &*row[0]));
         let pages: Vec<String> = match resource {
-            Resource::Workload | Resource::PodGroup => workloads::describe(context, kind, &queues, names),
-            _ => names.map(|name| queues.describe(kind, resource, name)).collect(),
+            Resource::Workload | Resource::PodGroup => {
+                workloads::describe(context, kind, &queues, &is_wanted)
+            }
+            _ => rows.iter().map(|row| queues.describe(kind, resource, &row[0])).collect(),
         };
         return Ok(pages.join("\n\n"));
     }
     if has_column {
-        rows.iter_mut().for_each(|row| row.insert(0, "default".to_owned()));
+        for row in &mut rows {
+            let full = row.remove(0);
+            let (namespace, name) = namespace_and_name(&full);
+            row.splice(..0, [namespace, name].map(str::to_owned));
+        }
         return Ok(table(&format!("NAMESPACE,{heads}"), &rows));
     }
     Ok(table(heads, &rows))
 }
 
-/// The leader's queues.
-pub(super) struct Queues {
+/// The leader's queues, or those of a dump.
+pub(super) struct Queues<'a> {
+    pub(super) dump: Option<DumpedQueues>,
+    /// The time of the simulation, or of the dump.
+    pub(super) now: SimTime,
+    declared: &'a switchyard_queues::Queues,
     status: Vec<QueueStatus>,
-    /// Each LocalQueue with its ClusterQueue.
+    /// Each LocalQueue with its ClusterQueue. Only in a dump does a name include its namespace.
     local: Vec<(String, String)>,
 }
 
-impl Queues {
-    fn of(context: &Context<'_>) -> Queues {
-        let world = context.world;
-        let status =
-            world.queue_scheduler().map(switchyard_queues::QueueScheduler::status).unwrap_or_default();
-        let declared = world.queues().objects.iter().filter(|object| object["kind"] == "LocalQueue");
-        let mut local: Vec<(String, String)> = declared
-            .filter_map(|object| {
-                object["metadata"]["name"].as_str().zip(object["spec"]["clusterQueue"].as_str())
-            })
-            .filter(|(_, target)| status.iter().any(|queue| *queue.name == **target))
-            .map(|(name, target)| (name.to_owned(), target.to_owned()))
-            .collect();
-        for queue in status.iter().filter(|queue| queue.is_leaf) {
+impl<'a> Queues<'a> {
+    fn of(context: &Context<'a>) -> Self {
+        let (world, live) = (context.world, dump(context));
+        let dump = live.and_then(LiveCluster::dumped_queues);
+        let status = match &dump {
+            Some(dump) => dump.chart.queues.clone(),
+            None => world.queue_scheduler().map(QueueScheduler::status).unwrap_or_default(),
+        };
+        let declared = live.and_then(LiveCluster::queues).unwrap_or(world.queues());
+        let mut local = Vec::new();
+        for object in declared.objects.iter().filter(|object| object["kind"] == "LocalQueue") {
+            let (metadata, target) = (&object["metadata"], object["spec"]["clusterQueue"].as_str());
+            let target = target.filter(|target| status.iter().any(|queue| *queue.name == **target));
+            let Some((name, target)) = metadata["name"].as_str().zip(target) else { continue };
+            let namespace = metadata["namespace"].as_str().filter(|_| dump.is_some());
+            let name = namespace.map_or_else(|| name.to_owned(), |namespace| format!("{namespace}/{name}"));
+            local.push((name, target.to_owned()));
+        }
+        for queue in status.iter().filter(|queue| queue.is_leaf && dump.is_none()) {
             if local.iter().all(|(_, target)| **target != *queue.name) {
                 local.push((queue.name.to_string(), queue.name.to_string()));
             }
         }
-        Queues { status, local }
+        let now = live.map_or(world.now(), |live| live.initial.at);
+        Queues { dump, now, declared, status, local }
     }
 
     /// The queue of an account's jobs. If there is only one, it takes all jobs.
-    pub(super) fn of_account<'a>(&'a self, account: &'a str) -> &'a str {
+    pub(super) fn of_account<'b>(&'b self, account: &'b str) -> &'b str {
         let mut leaves = self.status.iter().filter(|queue| queue.is_leaf);
         match (leaves.next(), leaves.next()) {
             (Some(only), None) => &only.name,
@@ -192,9 +229,19 @@ impl Queues {
         }
     }
 
-    /// The first LocalQueue that leads to a ClusterQueue.
-    pub(super) fn local_queue<'a>(&'a self, cluster_queue: &'a str) -> &'a str {
-        self.local.iter().find(|(_, target)| target == cluster_queue).map_or(cluster_queue, |(name, _)| name)
+    /// The first LocalQueue in a namespace that leads to a ClusterQueue.
+    pub(super) fn local_queue<'b>(&'b self, namespace: &str, cluster_queue: &'b str) -> &'b str {
+        let local = self.local.iter().filter(|(_, target)| target == cluster_queue);
+        let mut names = local.map(|(name, _)| namespace_and_name(name));
+        names.find(|(own, _)| *own == namespace).map_or(cluster_queue, |(_, name)| name)
+    }
+
+    /// A field in the `spec` of one of the user's objects.
+    fn spec_field(&self, kind: &str, name: &str, key: &str) -> Option<String> {
+        let mut objects = self.declared.objects.iter();
+        let value = &objects.find(|object| object["kind"] == kind && object["metadata"]["name"] == name)?["spec"]
+            [key];
+        value.as_str().map(str::to_owned).or_else(|| value.as_i64().map(|number| number.to_string()))
     }
 
     fn leaf(&self, name: &str) -> Option<&QueueStatus> {
@@ -205,12 +252,12 @@ impl Queues {
         queue.parent.map(|parent| self.status[parent].name.to_string()).unwrap_or_default()
     }
 
-    fn cluster_queues(&self, context: &Context<'_>, wide: bool) -> Listing {
+    fn cluster_queues(&self, wide: bool) -> Listing {
         let row = |queue: &QueueStatus| {
-            let [pending, admitted] = counts(queue);
+            let [pending, admitted] = counts(queue.jobs.iter());
             let mut row = vec![queue.name.to_string(), self.parent(queue), pending, admitted];
             if wide {
-                let strategy = spec_field(context, "ClusterQueue", &queue.name, "queueingStrategy");
+                let strategy = self.spec_field("ClusterQueue", &queue.name, "queueingStrategy");
                 row.insert(2, strategy.unwrap_or_else(|| "BestEffortFIFO".to_owned()));
             }
             row
@@ -232,11 +279,13 @@ impl Queues {
     }
 
     fn local_counts(&self, name: &str, target: &str) -> [String; 2] {
-        let queue = self.leaf(target).filter(|_| self.local_queue(target) == name);
-        queue.map_or_else(|| ["0".to_owned(), "0".to_owned()], counts)
+        let (namespace, name) = namespace_and_name(name);
+        let queue = self.leaf(target).filter(|_| self.local_queue(namespace, target) == name);
+        let jobs = queue.into_iter().flat_map(|queue| &queue.jobs);
+        counts(jobs.filter(|job| namespace_and_name(&job.name).0 == namespace))
     }
 
-    fn tree(&self, context: &Context<'_>, kind: Kind) -> Listing {
+    fn tree(&self, kind: Kind) -> Listing {
         let row = |(index, queue): (usize, &QueueStatus)| {
             if kind != Kind::Kai {
                 return vec![queue.name.to_string(), self.parent(queue)];
@@ -245,7 +294,7 @@ impl Queues {
             let children: Vec<String> = children.map(|child| format!("\"{}\"", child.name)).collect();
             let children =
                 if children.is_empty() { String::new() } else { format!("[{}]", children.join(",")) };
-            let field = |key| spec_field(context, "Queue", &queue.name, key).unwrap_or_default();
+            let field = |key| self.spec_field("Queue", &queue.name, key).unwrap_or_default();
             vec![
                 queue.name.to_string(),
                 field("priority"),
@@ -280,10 +329,10 @@ impl Queues {
     }
 
     fn describe_quota(&self, page: &mut String, kind: Kind, queue: &QueueStatus) {
-        let amount = |gpus: Option<f64>| gpus.map(|gpus| ((gpus * 100.0).round() / 100.0).to_string());
+        let amount = |gpus: Option<f64>| gpus.map(gpu_amount);
         let or_unset = |gpus| amount(gpus).unwrap_or_default();
         let (used, parent) = (or_unset(Some(queue.used)), self.parent(queue));
-        let [pending, admitted] = counts(queue);
+        let [pending, admitted] = counts(queue.jobs.iter());
         let reclaim = ("Reclaims Quota", queue.reclaims.to_string());
         let (spec, status) = match kind {
             Kind::Kueue => {
@@ -331,18 +380,15 @@ impl Queues {
     }
 }
 
-/// The numbers of a queue's pending and admitted jobs.
-fn counts(queue: &QueueStatus) -> [String; 2] {
-    let pending = queue.jobs.iter().filter(|job| job.state == JobState::Pending).count();
-    [pending, queue.jobs.len() - pending].map(|count| count.to_string())
+/// The numbers of pending and admitted jobs.
+fn counts<'a>(jobs: impl Iterator<Item = &'a JobStatus> + Clone) -> [String; 2] {
+    let pending = jobs.clone().filter(|job| job.state == JobState::Pending).count();
+    [pending, jobs.count() - pending].map(|count| count.to_string())
 }
 
-/// A field in the `spec` of one of the user's objects.
-fn spec_field(context: &Context<'_>, kind: &str, name: &str, key: &str) -> Option<String> {
-    let mut objects = context.world.queues().objects.iter();
-    let value =
-        &objects.find(|object| object["kind"] == kind && object["metadata"]["name"] == name)?["spec"][key];
-    value.as_str().map(str::to_owned).or_else(|| value.as_i64().map(|number| number.to_string()))
+/// A number of GPUs, which can be a fraction.
+pub(super) fn gpu_amount(gpus: f64) -> String {
+    ((gpus * 100.0).round() / 100.0).to_string()
 }
 
 /// Adds a section as `kubectl describe` aligns it. Fields without a value are left out.

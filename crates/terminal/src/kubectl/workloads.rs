@@ -1,115 +1,207 @@
 //! Jobs as Kueue's Workloads and as the PodGroups of Volcano and KAI. Their events are the scheduler's own steps.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use switchyard_actions::events::evictions::{who_evicted, why_evicted};
+use switchyard_experiment::now::DumpedJob;
 use switchyard_model::{JobId, SimTime};
 use switchyard_queues::volcano::Phase;
-use switchyard_queues::{Action, Kind, Step, StepKind};
+use switchyard_queues::{Action, Job, Kind, Step, StepKind};
 use switchyard_sim::{JobRecord, JobState, World};
 
 use super::super::context::Context;
-use super::queues::{Listing, Queues, Resource, section};
-use super::{age, table};
+use super::queues::{Listing, Queues, Resource, gpu_amount, section};
+use super::{age, namespace_and_name, table};
 
 /// An event's time, type, reason and message.
 type Event = (SimTime, &'static str, &'static str, String);
 
-fn pod_count(world: &World, record: &JobRecord) -> usize {
-    let job = world.queue_scheduler().and_then(|scheduler| scheduler.job(record.spec.id));
-    job.map_or(record.spec.shape.parts().0 as usize, |job| job.pods.len())
+/// A job that hasn't ended, from the simulated cluster or from a dump.
+struct Workload {
+    id: JobId,
+    /// `job-7`, or `namespace/name` in a dump.
+    name: String,
+    queue: String,
+    created: SimTime,
+    /// `None` while the scheduler doesn't know the job.
+    priority: Option<i32>,
+    pods: usize,
+    min_pods: usize,
+    running_pods: usize,
+    gpus: f64,
+    is_active: bool,
+    /// Whether Volcano has let it into the queue.
+    is_enqueued: bool,
+    /// The flavor in which Kueue has admitted it.
+    flavor: Option<Arc<str>>,
 }
 
-/// The phase of a Volcano PodGroup.
-fn phase(world: &World, record: &JobRecord) -> &'static str {
-    let job = world.queue_scheduler().and_then(|scheduler| scheduler.job(record.spec.id));
-    match record.state {
-        JobState::Running => "Running",
-        _ if job.is_some_and(|job| job.volcano.phase != Phase::Pending) => "Inqueue",
-        _ => "Pending",
+impl Workload {
+    /// All of them, by ID.
+    fn all(context: &Context<'_>, queues: &Queues<'_>) -> Vec<Workload> {
+        if let Some(dump) = &queues.dump {
+            return dump.jobs.iter().map(Workload::dumped).collect();
+        }
+        let records = context.world.cluster_state().jobs().values();
+        let active = records.filter(|record| !matches!(record.state, JobState::Finished(_)));
+        active.map(|record| Workload::simulated(context.world, queues, record)).collect()
     }
-}
 
-/// The jobs that haven't ended, by ID.
-pub(super) fn list(context: &Context<'_>, kind: Kind, queues: &Queues, wide: bool) -> Listing {
-    let (world, state) = (context.world, context.world.cluster_state());
-    let row = |record: &JobRecord| {
-        let (name, queue) = (format!("job-{}", record.spec.id), queues.of_account(&record.spec.account));
-        let age = age(world.now().since(record.spec.submit));
+    fn simulated(world: &World, queues: &Queues<'_>, record: &JobRecord) -> Workload {
+        let spec = &record.spec;
+        let job = world.queue_scheduler().and_then(|scheduler| scheduler.job(spec.id));
+        let pods = job.map_or(spec.shape.parts().0 as usize, |job| job.pods.len());
+        Workload {
+            id: spec.id,
+            name: format!("job-{}", spec.id),
+            queue: queues.of_account(&spec.account).to_owned(),
+            created: spec.submit,
+            priority: job.map(|job| job.priority),
+            pods,
+            min_pods: pods,
+            running_pods: if record.state == JobState::Running { pods } else { 0 },
+            gpus: f64::from(spec.shape.total().gpus),
+            is_active: !record.held,
+            is_enqueued: job.is_some_and(is_enqueued),
+            flavor: world.cluster_state().admission(spec.id).map(|admission| Arc::clone(&admission.flavor)),
+        }
+    }
+
+    fn dumped(DumpedJob { job, gpus, blocked }: &DumpedJob) -> Workload {
+        Workload {
+            id: job.id,
+            name: job.name.to_string(),
+            queue: job.queue.to_string(),
+            created: job.created,
+            priority: Some(job.priority),
+            pods: job.pods.len(),
+            min_pods: job.min_pods as usize,
+            running_pods: job.pods.iter().filter(|pod| pod.is_running()).count(),
+            gpus: *gpus,
+            is_active: blocked.is_none(),
+            is_enqueued: is_enqueued(job),
+            flavor: job.admission.as_ref().map(|admission| Arc::clone(&admission.flavor)),
+        }
+    }
+
+    const fn is_running(&self) -> bool {
+        self.running_pods >= self.min_pods
+    }
+
+    /// The phase of a Volcano PodGroup.
+    const fn phase(&self) -> &'static str {
+        match (self.is_running(), self.is_enqueued) {
+            (true, _) => "Running",
+            (false, true) => "Inqueue",
+            (false, false) => "Pending",
+        }
+    }
+
+    fn local_queue(&self, queues: &Queues<'_>) -> String {
+        queues.local_queue(namespace_and_name(&self.name).0, &self.queue).to_owned()
+    }
+
+    fn row(&self, kind: Kind, queues: &Queues<'_>) -> Vec<String> {
+        let (name, age) = (self.name.clone(), age(queues.now.since(self.created)));
         match kind {
             Kind::Kueue => {
-                let is_admitted = state.admission(record.spec.id).is_some();
                 let [reserved, admitted] =
-                    if is_admitted { [queue, "True"] } else { ["", ""] }.map(str::to_owned);
-                vec![name, queues.local_queue(queue).to_owned(), reserved, admitted, String::new(), age]
+                    if self.flavor.is_some() { [&*self.queue, "True"] } else { ["", ""] }.map(str::to_owned);
+                vec![name, self.local_queue(queues), reserved, admitted, String::new(), age]
             }
             Kind::Kai => vec![name, age],
             _ => {
-                let pods = pod_count(world, record).to_string();
-                let running = if record.state == JobState::Running { pods.clone() } else { String::new() };
-                vec![name, phase(world, record).to_owned(), pods, running, age, queue.to_owned()]
+                let running =
+                    if self.running_pods > 0 { self.running_pods.to_string() } else { String::new() };
+                vec![
+                    name,
+                    self.phase().to_owned(),
+                    self.min_pods.to_string(),
+                    running,
+                    age,
+                    self.queue.clone(),
+                ]
             }
         }
-    };
+    }
+
+    fn fields(&self, kind: Kind, queues: &Queues<'_>) -> String {
+        let priority = ("Priority", self.priority.map(|value| value.to_string()).unwrap_or_default());
+        let gpus = ("GPUs Requested", gpu_amount(self.gpus));
+        let resource = if kind == Kind::Kueue { Resource::Workload } else { Resource::PodGroup };
+        let mut page = resource.heading(kind, &self.name);
+        if kind == Kind::Kueue {
+            let (active, local) = (self.is_active.to_string(), self.local_queue(queues));
+            let pods = ("Pod Count", self.pods.to_string());
+            section(&mut page, "Spec", &[("Active", active), ("Queue Name", local), priority, pods, gpus]);
+            let status = |is_true: bool| if is_true { "True" } else { "False" }.to_owned();
+            let fields = [
+                ("Quota Reserved", status(self.flavor.is_some())),
+                ("Cluster Queue", self.flavor.as_ref().map(|_| self.queue.clone()).unwrap_or_default()),
+                ("Flavor", self.flavor.as_deref().unwrap_or_default().to_owned()),
+                ("Pods Ready", status(self.is_running())),
+            ];
+            section(&mut page, "Status", &fields);
+        } else {
+            let members = ("Min Member", self.min_pods.to_string());
+            section(&mut page, "Spec", &[members, ("Queue", self.queue.clone()), priority, gpus]);
+            if kind != Kind::Kai {
+                section(&mut page, "Status", &[("Phase", self.phase().to_owned())]);
+            }
+        }
+        page
+    }
+}
+
+fn is_enqueued(job: &Job) -> bool {
+    job.volcano.phase != Phase::Pending
+}
+
+pub(super) fn list(context: &Context<'_>, kind: Kind, queues: &Queues<'_>, wide: bool) -> Listing {
     let heads = match kind {
         Kind::Kueue => "NAME,QUEUE,RESERVED IN,ADMITTED,FINISHED,AGE",
         Kind::Kai => "NAME,AGE",
         _ if wide => "NAME,STATUS,MINMEMBER,RUNNINGS,AGE,QUEUE",
         _ => "NAME,STATUS,MINMEMBER,RUNNINGS,AGE",
     };
-    let active = state.jobs().values().filter(|record| !matches!(record.state, JobState::Finished(_)));
-    Listing { heads, rows: active.map(row).collect() }
+    Listing { heads, rows: Workload::all(context, queues).iter().map(|one| one.row(kind, queues)).collect() }
 }
 
-/// One page for each of these names from [`list`].
-pub(super) fn describe<'a>(
+/// One page for each workload that `is_wanted` accepts by name.
+pub(super) fn describe(
     context: &Context<'_>,
     kind: Kind,
-    queues: &Queues,
-    names: impl Iterator<Item = &'a str>,
+    queues: &Queues<'_>,
+    is_wanted: &dyn Fn(&str) -> bool,
 ) -> Vec<String> {
-    let world = context.world;
-    let steps = world.pending_steps();
-    let page = |name: &str| {
-        let record = world.cluster_state().job(JobId(name.strip_prefix("job-")?.parse().ok()?))?;
-        Some(fields(world, kind, queues, record, name) + &event_table(world, events(context, record, &steps)))
+    let pending = if queues.dump.is_some() { BTreeMap::new() } else { context.world.pending_steps() };
+    let page = |(index, workload): (usize, &Workload)| {
+        let events = match &queues.dump {
+            Some(dump) => dumped_events(&dump.jobs[index], &dump.chart.steps, queues.now),
+            None => events(context, workload.id, &pending),
+        };
+        workload.fields(kind, queues) + &event_table(queues.now, events)
     };
-    names.filter_map(page).collect()
+    Workload::all(context, queues)
+        .iter()
+        .enumerate()
+        .filter(|(_, one)| is_wanted(&one.name))
+        .map(page)
+        .collect()
 }
 
-fn fields(world: &World, kind: Kind, queues: &Queues, record: &JobRecord, name: &str) -> String {
-    let (id, queue) = (record.spec.id, queues.of_account(&record.spec.account));
-    let job = world.queue_scheduler().and_then(|scheduler| scheduler.job(id));
-    let priority = ("Priority", job.map(|job| job.priority.to_string()).unwrap_or_default());
-    let pods = pod_count(world, record).to_string();
-    let gpus = ("GPUs Requested", record.spec.shape.total().gpus.to_string());
-    let resource = if kind == Kind::Kueue { Resource::Workload } else { Resource::PodGroup };
-    let mut page = resource.heading(kind, name);
-    if kind == Kind::Kueue {
-        let local = queues.local_queue(queue).to_owned();
-        let active = ("Active", (!record.held).to_string());
-        section(&mut page, "Spec", &[active, ("Queue Name", local), priority, ("Pod Count", pods), gpus]);
-        let admission = world.cluster_state().admission(id);
-        let status = |is_true: bool| if is_true { "True" } else { "False" }.to_owned();
-        let fields = [
-            ("Quota Reserved", status(admission.is_some())),
-            ("Cluster Queue", admission.map(|_| queue.to_owned()).unwrap_or_default()),
-            ("Flavor", admission.map(|admission| admission.flavor.to_string()).unwrap_or_default()),
-            ("Pods Ready", status(record.state == JobState::Running)),
-        ];
-        section(&mut page, "Status", &fields);
-    } else {
-        section(&mut page, "Spec", &[("Min Member", pods), ("Queue", queue.to_owned()), priority, gpus]);
-        if kind != Kind::Kai {
-            section(&mut page, "Status", &[("Phase", phase(world, record).to_owned())]);
-        }
+/// Why a job was pending when the dump was taken.
+fn dumped_events(dumped: &DumpedJob, pending: &BTreeMap<JobId, Vec<Step>>, now: SimTime) -> Vec<Event> {
+    match &dumped.blocked {
+        Some(reason) => vec![(now, "Warning", "Pending", reason.clone())],
+        None => pending.get(&dumped.job.id).into_iter().flatten().map(|step| step_event(now, step)).collect(),
     }
-    page
 }
 
 /// The recent decisions about a job, and then why it is still pending.
-fn events(context: &Context<'_>, record: &JobRecord, pending: &BTreeMap<JobId, Vec<Step>>) -> Vec<Event> {
-    let (world, id) = (context.world, record.spec.id);
+fn events(context: &Context<'_>, id: JobId, pending: &BTreeMap<JobId, Vec<Step>>) -> Vec<Event> {
+    let world = context.world;
     let mut events = Vec::new();
     for (at, decision) in world.queue_decisions() {
         if decision.job == id {
@@ -122,7 +214,7 @@ fn events(context: &Context<'_>, record: &JobRecord, pending: &BTreeMap<JobId, V
             events.push((*at, "Warning", "Evicted", format!("{}. {why}", who_evicted(id, decision.job))));
         }
     }
-    if record.state == JobState::Pending {
+    if world.cluster_state().job(id).is_some_and(|record| record.state == JobState::Pending) {
         let is_looping = world.eviction_loop().is_some_and(|jobs| jobs.contains(&id));
         match (pending.get(&id).filter(|_| !is_looping), context.waiter(id)) {
             (Some(steps), _) => events.extend(steps.iter().map(|step| step_event(world.now(), step))),
@@ -149,12 +241,12 @@ fn step_event(at: SimTime, step: &Step) -> Event {
     (at, kind, reason, format!("{} {}", step.text, step.detail))
 }
 
-fn event_table(world: &World, events: Vec<Event>) -> String {
+fn event_table(now: SimTime, events: Vec<Event>) -> String {
     if events.is_empty() {
         return "Events:       <none>\n".to_owned();
     }
     let row = |(at, kind, reason, message): Event| {
-        vec![kind.to_owned(), reason.to_owned(), age(world.now().since(at)), message]
+        vec![kind.to_owned(), reason.to_owned(), age(now.since(at)), message]
     };
     let rule = ["----", "------", "---", "-------"].map(str::to_owned).to_vec();
     let rows: Vec<Vec<String>> = std::iter::once(rule).chain(events.into_iter().map(row)).collect();

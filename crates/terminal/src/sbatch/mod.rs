@@ -83,7 +83,7 @@ fn read_program(
         (true, _) => return refuse!("sbatch: error: Script arguments not permitted with --wrap option"),
         (false, []) => {
             return refuse!(
-                "sbatch: error: Batch script is empty!\nName a script, as in \"sbatch --gpus=8 train.sh\", or use --wrap 'sleep 600'."
+                "sbatch: error: Batch script is empty!\nSpecify a script, as in \"sbatch --gpus=8 train.sh\", or use --wrap 'sleep 600'."
             );
         }
         (false, script) => Some(script),

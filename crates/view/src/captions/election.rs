@@ -198,7 +198,7 @@ fn unaffected(world: &World, leader: ReplicaId, apart: &[ReplicaId]) -> Option<C
     let title = format!("{} {} {state}, but scheduling continues.", letters(missing), pronouns(missing).1);
     let reached = voters - dead.len() - apart.len();
     let body = format!(
-        "Leader {} still has {reached} of {voters} replicas, and Raft needs only {needed}.",
+        "Leader {} can still reach {reached} of {voters} replicas, and Raft needs only {needed}.",
         leader.letter()
     );
     let focus = Focus { secs: Some(RESULT_SECS), ..control_plane(world, Vec::new()) };

@@ -33,7 +33,7 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
         }
         Thing::Part(Part::NvSwitch(..)) => (
             "NVSwitch",
-            "NVSwitches let every GPU exchange data with every other at once, many times faster than PCIe or the network.",
+            "NVSwitches let every GPU exchange data with all the others at once, many times faster than PCIe or the network.",
         ),
         Thing::Part(Part::NvLink(..)) => {
             ("NVLink", "NVLinks are the fast connections between a GPU and the NVSwitches.")
@@ -43,7 +43,7 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
         }
         Thing::Part(Part::Leaf(_)) => (
             "Leaf switch",
-            "A leaf connects the NIC with the same number in many nodes, so it belongs to a rail and not to a rack.",
+            "A leaf switch connects the same-numbered NIC on many nodes, so it belongs to a rail rather than a rack.",
         ),
         Thing::Part(Part::Spine(_)) => {
             ("Spine switch", "Spines carry the traffic that goes from one leaf to another.")
@@ -156,7 +156,7 @@ const fn about_health(health: Health) -> (&'static str, &'static str) {
         ),
         Health::Drained => ("Drained node", "The cone means that this node was taken out of service."),
         Health::Down => {
-            ("Dead node", "The cross means that this node is down. Any work in progress on it was lost.")
+            ("Dead node", "The X means that this node is down. Any work in progress on it was lost.")
         }
     }
 }

@@ -12,11 +12,8 @@ const AT_SNAPSHOT: &str = "This is your cluster at the time of the snapshot.";
 
 /// For a dump of Kueue, Volcano or KAI, whose scene starts jobs in priority order.
 pub fn headline_without_quotas(world: &World) -> Caption {
-    let title = if is_at_snapshot(world) {
-        AT_SNAPSHOT
-    } else {
-        "This is how your cluster could continue without quotas."
-    };
+    let title =
+        if is_at_snapshot(world) { AT_SNAPSHOT } else { "This is what could happen next without quotas." };
     Caption::new(
         Topic::Headline,
         title,
@@ -38,12 +35,12 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     let key = format!("Each colored tile is a {unit} running a job.");
     if world.environment().initial.is_some() {
         let body =
-            "Press Play to see one way it could continue. The Forecast view shows the range of start times.";
+            "Press Play to see what could happen next. The Forecast view shows the range of start times.";
         if is_at_snapshot(world) {
             return Caption::new(Topic::Headline, AT_SNAPSHOT, body);
         }
         let body = "The Forecast view shows the range of start times.";
-        return Caption::new(Topic::Headline, "This is one way your cluster could continue.", body);
+        return Caption::new(Topic::Headline, "This is one possible outcome for your cluster.", body);
     }
     if controls == Controls::None {
         let counts = world.counts();

@@ -105,7 +105,7 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
             let each = SimDuration::from_secs_f64(lost * 3_600.0 / f64::from(only.units.max(1)))?;
             format!("{} × {} not yet saved", counted(only.units.into(), unit), exact_minutes(each))
         }
-        _ if has_checkpoints(world) => "Work that no checkpoint had saved".to_owned(),
+        _ if has_checkpoints(world) => "Work not saved by a checkpoint".to_owned(),
         [only] => {
             let ran = only.ran()?;
             let this_attempt = f64::from(only.units) * ran.as_secs_f64() / 3_600.0;
@@ -122,7 +122,7 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
         value: hours(lost),
         unit: format!("{unit}-hours"),
         detail,
-        about: "The work that the affected jobs had done since their last checkpoint. Without checkpoints, that is all of it.",
+        about: "The work that the affected jobs had done since their last checkpoint. Without checkpoints, all of their work is lost.",
         tone: Tone::Bad,
     })
 }

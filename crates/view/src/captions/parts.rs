@@ -95,7 +95,7 @@ fn slowed(world: &World, fabric: &Fabric, part: Part, happened: &str) -> Option<
         value: step_time(&traffic.now),
         unit: String::new(),
         detail: format!("Job {job}; {} without the fault", step_time(&traffic.repaired)),
-        about: "A job computes and then exchanges data between its GPUs, over and over. Its slowest part sets the pace for all of them.",
+        about: "A job computes and then exchanges data between its GPUs, over and over. The slowest component sets the pace for the whole job.",
         tone: Tone::Bad,
     };
     let offers = vec![Offer::new("Show traffic", Intent::Select(Some(Thing::Job(job))))];

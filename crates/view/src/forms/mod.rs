@@ -53,7 +53,7 @@ fn parse_duration(text: &str) -> Result<SimDuration, String> {
     let with_unit =
         || seconds_with_units(&text).map(|secs| SimDuration::from_secs(secs.min(1e9).round() as u64));
     match slurm_time(&text).or_else(with_unit) {
-        Some(duration) if duration > YEAR => Err("The most you can enter is 365 days.".to_owned()),
+        Some(duration) if duration > YEAR => Err("The maximum is 365 days.".to_owned()),
         Some(duration) => Ok(duration),
         None => Err("Enter a time such as 30 min, 2 h or 1:30:00.".to_owned()),
     }

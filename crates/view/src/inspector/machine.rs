@@ -113,7 +113,7 @@ fn explain_state(world: &World, id: NodeId, agent: &Agent, known: NodeState, vie
     let has_jobs = record.is_some_and(|record| !record.is_idle());
     let (predicate, detail) = match known {
         NodeState::Down if !agent.is_up() => {
-            ("is down".to_owned(), "It runs no jobs and gets no new ones until it restarts.".to_owned())
+            ("is down".to_owned(), "It can't run or accept jobs until it restarts.".to_owned())
         }
         _ if !agent.is_up() => {
             view.evidence = "A dead node looks the same as an unreachable one that is still running its jobs. Waiting for the lease to expire ensures that no job runs twice.".to_owned();
@@ -271,7 +271,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     } else if !agent.is_up() {
         view.chip("offline", Tone::Bad, Some(Mark::Cross));
         view.say(format!("{is} offline"));
-        view.detail = "The node is dead and runs nothing until it restarts.".to_owned();
+        view.detail = "The node is dead and can't run jobs until it restarts.".to_owned();
     } else if let Some((job, _)) = held {
         view.chip("allocated but idle", Tone::Warn, Some(Mark::HalfStarted));
         view.say(format!("{is} allocated but idle"));
@@ -331,7 +331,7 @@ pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {
         .sum();
     view.say(format!("has {up} of {} powered on", counted(rack.nodes.len() as u64, "node")));
     view.detail = in_use(busy, all, unit(world.fleet()));
-    view.evidence = "Its nodes share a power feed and the switch on top.".to_owned();
+    view.evidence = "Its nodes share a power feed and a top-of-rack switch.".to_owned();
     view.fact("In use", format!("{busy} of {}", counted(all.into(), unit(world.fleet()))));
     for node in &rack.nodes {
         let word = match world.node_state(*node) {

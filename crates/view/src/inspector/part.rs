@@ -144,7 +144,7 @@ fn describe(world: &World, fabric: &Fabric, part: Part, view: &mut InspectorView
             view.say(format!("connects its {gpus} to the other nodes"));
             let (bits, bytes) = (network.nic_gbit_per_s, network.nic_gbit_per_s / 8.0);
             view.detail = format!(
-                "It runs at {bits:.0} Gb/s, which is {bytes:.0} GB/s. Jobs use it between nodes that NVLink doesn't connect."
+                "It runs at {bits:.0} Gb/s, which is {bytes:.0} GB/s. It carries traffic between nodes not connected by NVLink."
             );
             if let Some(leaf) = fabric.leaf_of(node, nic) {
                 view.link("Cable to", format!("leaf {leaf}"), Thing::Part(Part::Leaf(leaf)));
@@ -174,7 +174,7 @@ fn describe(world: &World, fabric: &Fabric, part: Part, view: &mut InspectorView
             view.say("connects the leaves to each other");
             view.detail = format!("It carries 1/{} of the traffic between leaves.", fabric.spines());
             view.fact("Oversubscription", format!("{}:1", network.oversubscription));
-            view.about("The bandwidth from the nodes to a leaf, divided by the bandwidth from the leaf to the spines. At 1:1, crossing a spine costs no bandwidth.");
+            view.about("The bandwidth from the nodes to a leaf, divided by the bandwidth from the leaf to the spines. At 1:1, traffic crosses a spine at full bandwidth.");
         }
         _ => debug_assert!(false, "a GPU is inspected as a slot"),
     }

@@ -18,7 +18,7 @@ pub(super) fn complete(world: &World, job: JobId, view: &mut InspectorView) {
     view.opens = at_fault.and_then(Thing::node).or_else(|| record.placement.nodes().next());
     view.fact("Profile", traffic.profile.parallelism().title());
     view.fact("Time per step", format!("{} (at best {})", step_time(&traffic.now), step_time(&traffic.best)));
-    view.about("A job computes and then exchanges data between its GPUs, over and over. The best time is on the fewest nodes, without faults or neighbors.");
+    view.about("A job computes and then exchanges data between its GPUs, over and over. The best case assumes the fewest possible nodes, with no faults or competing jobs.");
     if let Some((bottleneck, thing)) = traffic.bottleneck.as_ref().zip(at_fault) {
         view.link("Bottleneck", &bottleneck.title, thing);
     }
@@ -38,7 +38,7 @@ pub(super) fn complete(world: &World, job: JobId, view: &mut InspectorView) {
             view.say(if is_stalled {
                 "is stalled".to_owned()
             } else {
-                format!("runs at {percent:.0}% of its best speed")
+                format!("runs at {percent:.0}% of full speed")
             });
             view.detail = bottleneck_sentence(bottleneck);
         }
@@ -66,7 +66,7 @@ fn progress(world: &World, job: JobId, view: &mut InspectorView) {
                 format!("{}, {}", moment(end, now), relative(now, end))
             }),
         );
-        view.about("At its current speed. The scheduler doesn't know this, and plans with the time limit.");
+        view.about("At its current speed. The scheduler doesn't know this and uses the time limit instead.");
     }
     if strip.checkpoints > 0 {
         view.fact("Checkpoints", strip.checkpoints.to_string());

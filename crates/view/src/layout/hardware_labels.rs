@@ -205,7 +205,7 @@ fn explanations(scene: &SceneState) -> Vec<Callout> {
         let switch = drawer.switch(last);
         let title = counted(drawer.build.links.len() as u64, "NVSwitch");
         let corner = switch.top() + Vec3::X * 0.45 * switch.size.x;
-        all.push(callout(corner, title, "Connect every GPU to every other at full speed".to_owned()));
+        all.push(callout(corner, title, "Connect all GPUs to each other at full speed".to_owned()));
     }
     if drawer.build.nics > 0 {
         let nic = drawer.nic(0);

@@ -56,7 +56,7 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
     };
     let reserved = format!("{} reserved", counted(reservation.nodes.len() as u64, "node"));
     let harmless = if ends <= reservation.at {
-        format!("Job {small} fits now, and it must end by {}, in time for {due}.", deadline(ends, now))
+        format!("Job {small} fits now and will end by {}, before the {due} reservation.", deadline(ends, now))
     } else {
         format!("Job {small} fits now, in space that job {first} won't need.")
     };

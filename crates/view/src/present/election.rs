@@ -41,7 +41,7 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
             ("Partition", format!("Leader {} is cut off from the majority.", leader.id().letter()))
         }
         (Command::CrashReplica(id), _) => {
-            ("Leader fails", format!("Replica {} is down, so no leader sends heartbeats.", id.letter()))
+            ("Leader fails", format!("Replica {} is down, so the leader's heartbeats stop.", id.letter()))
         }
         _ => ("No leader", "No leader can reach a majority of the replicas.".to_owned()),
     };

@@ -68,7 +68,7 @@ fn entry(job: &Value, line: u64, jobs: &mut Jobs<'_>) -> Outcome {
     let Some(start) = first_start else { return Ok(Err(SkipReason::NoRuntime)) };
     if attempts.len() > 1 {
         jobs.notes.add(
-            "several attempts; the runtime is their sum, and the wait ends with the first",
+            "several attempts; the runtime is their sum, and the wait ends when the first one starts",
             line,
             &id,
         );

@@ -24,7 +24,7 @@ use names::Meaning;
 pub(crate) use names::{is_standard, recognises, resembles};
 
 /// The note for a request like 0.25 GPUs.
-pub(crate) const FRACTIONS: &str = "part of a GPU or CPU counts as a whole one";
+pub(crate) const FRACTIONS: &str = "fractional GPUs and CPUs are rounded up to whole ones";
 
 /// The cluster for GPU jobs that say nothing about nodes.
 pub(crate) fn fleet_for_gpu_jobs(rows: &[Row], file: &str) -> Option<switchyard_model::FleetSpec> {

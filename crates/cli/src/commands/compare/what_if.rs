@@ -28,27 +28,27 @@ pub(crate) struct WhatIfArgs {
     /// QUESTION is nodes=+8, nodes=-4, nodes=72, hardware=PRESET, policy=NAME, backfill=on|off, checkpoint=TIME|off,
     /// failure-rate=RATE, spares=N, reclaim=on|off, quota:TEAM=GPUS or borrow:TEAM=GPUS|any.
     /// checkpoint=best searches for the best interval, and p95-wait=TIME for the fewest nodes
-    /// that keep the 95th percentile wait under TIME. --policies names the one baseline policy. Without --seeds, there are 10
+    /// that keep the 95th percentile wait under TIME. --policies sets the baseline policy. Without --seeds, there are 10
     /// runs, or 5 for a trace or more than 256 nodes.
     #[arg(long, value_name = "QUESTION", conflicts_with_all = ["html", "metrics", "slices", "repeats"])]
     pub(crate) what_if: Option<Question>,
 
     /// Generate jobs to fit the cluster: research, training, distributed or small
     ///
-    /// These are the workloads of the page's New cluster form. Set their load with --load, as in --load 90%gpu.
+    /// These are the workloads in the web page's New cluster form. Set their load with --load, as in --load 90%gpu.
     #[arg(long, value_name = "NAME", group = "workload", requires = "what_if")]
     #[arg(conflicts_with_all = ["limits", "scale", "slice", "shake", "partitions"])]
     mix: Option<MixKind>,
 
-    /// Nodes of the large job in --mix training [default: three quarters of the cluster]
+    /// Number of nodes for the large job in --mix training [default: three quarters of the cluster]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=i64::from(MOST_NODES)))]
     run_nodes: Option<u32>,
 
-    /// Days that the large job in --mix training computes [default: 30]
+    /// Days of compute time for the large job in --mix training [default: 30]
     #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u32).range(1..=i64::from(Mix::MOST_DAYS)))]
     run_days: Option<u32>,
 
-    /// First grow or shrink the cluster that files describe to N nodes
+    /// Resize the cluster from the input files to N nodes before applying the change
     #[arg(long, value_name = "N", requires = "what_if")]
     resize: Option<u32>,
 }

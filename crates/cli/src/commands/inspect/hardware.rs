@@ -184,8 +184,7 @@ fn one_collective(
         ("limited by", limit.to_owned()),
     ]);
     let mut text = format!("{}: {collective} of {} (modeled)\n\n{table}", hardware.name, format_bytes(bytes));
-    text +=
-        "\n\nPublished measurements differ from the model by about 10% on average, and by more below 64 MiB.";
+    text += "\n\nPublished measurements differ from the model by about 10% on average, and by more for messages under 64 MiB.";
     if hardware.interconnect.nvls_gb_per_s.is_some() && collective == Collective::AllReduce {
         text += "\nThis assumes that the NVSwitches reduce the data (NVLS). Add --no-nvls if yours don't.";
     }

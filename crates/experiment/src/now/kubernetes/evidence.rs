@@ -176,7 +176,7 @@ fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Outcome, found: &m
         }
         if let Some(&other) = outcome.guessed.get(&job) {
             let sentence = format!(
-                "The pod waits for pods without a deadline, such as {}, so its start is a guess and could be later.",
+                "The pod is waiting for pods that have no deadline, such as {}, so its start time is a guess and could be later.",
                 state.pods[other].label
             );
             found.add(UnknownKind::Missing, sentence, "", [job]);
@@ -210,8 +210,12 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     }
     for ((listed, (amounts, extended)), place) in state.nodes.iter().zip(&used).zip(0..) {
         if !listed.node.allocatable.covers(amounts) || !listed.node.extended().covers(extended) {
-            let sentence =
-                || format!("The pods on node {} request more than it has allocatable.", listed.node.name);
+            let sentence = || {
+                format!(
+                    "The pods on node {} request more than the node's allocatable resources.",
+                    listed.node.name
+                )
+            };
             problems
                 .entry((UnknownKind::Allocation, "over"))
                 .or_insert_with(|| (sentence(), GET_ALL, BTreeSet::new()))

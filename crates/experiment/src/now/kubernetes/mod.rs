@@ -24,7 +24,7 @@ use super::{LiveCluster, NowError};
 
 use play::{Outcome, profile_for};
 
-pub use queued::{Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
+pub use queued::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub(super) use queued::{JobRecord, QueuedCluster};
 
 /// The pods and nodes of a dump.
@@ -148,10 +148,12 @@ pub(super) fn attach(live: &mut LiveCluster, mut state: ClusterState) -> Result<
 fn assumptions(state: &ClusterState) -> [&'static str; 2] {
     let settings = match state.profile {
         _ if state.nodes.is_empty() => {
-            "Without a list of nodes, pods start in priority order on the nodes that running pods name."
+            "Without a list of nodes, pods start in priority order on the nodes that running pods are bound to."
         }
-        None => "kube-scheduler has its default settings. Add its KubeSchedulerConfiguration if it has one.",
-        Some(_) => "kube-scheduler has the settings of the KubeSchedulerConfiguration.",
+        None => {
+            "kube-scheduler is assumed to use its default settings. Add its KubeSchedulerConfiguration if it has one."
+        }
+        Some(_) => "kube-scheduler uses the settings from the KubeSchedulerConfiguration.",
     };
     ["Each pod is equally likely to end at any time between now and its activeDeadlineSeconds.", settings]
 }

@@ -91,7 +91,7 @@ impl<'a> Search<'a, '_> {
                 } else if my_share <= their_share && self.allows(strategy, my_share, theirs, holder) {
                     let reason = || {
                         format!(
-                            "The share of {their_name} is {their_share}, and {my_name}'s will be {my_share}."
+                            "Queue {their_name} has a share of {their_share}, and {my_name}'s will be {my_share}."
                         )
                     };
                     self.take(victims, holder, Cause::FairSharing, &reason);

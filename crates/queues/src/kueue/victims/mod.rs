@@ -123,7 +123,7 @@ impl<'a> Search<'a, '_> {
                 victims.remove(position);
                 let (cluster, job) = (self.cluster, self.job);
                 self.notes.spare(holder.id, &|| {
-                    let detail = format!("The other victims free enough for {}.", job.name);
+                    let detail = format!("Evicting the other victims frees enough for {}.", job.name);
                     (format!("Spare {}.", job_name(cluster, holder.id)), detail)
                 });
             } else {

@@ -86,8 +86,8 @@ impl Dump {
                 is_queued
             });
             let counts = [
-                (unqueued, "pods that are in no queue, which are left out"),
-                (fractions, "GPU fractions, which take whole GPUs"),
+                (unqueued, "pods that aren't in any queue, which are skipped"),
+                (fractions, "fractional GPU requests, which are rounded up to whole GPUs"),
             ];
             for (count, what) in counts.into_iter().filter(|(count, _)| *count > 0) {
                 queued.notes.push(format!("{name}: {NOT_MODELED}{what} (pods affected: {count})."));

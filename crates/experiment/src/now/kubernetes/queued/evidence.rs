@@ -12,7 +12,8 @@ use crate::now::UnknownKind;
 /// The scheduler has looked at a job long before it is this old.
 const EXAMINED: SimDuration = SimDuration::from_secs(300);
 /// The sentence for a start that follows the assumed end of a job.
-pub(super) const GUESSED: &str = "It waits for jobs that have no deadline, so its start time is a guess.";
+pub(super) const GUESSED: &str =
+    "It is waiting for jobs that have no deadline, so its start time is a guess.";
 
 /// What kind of obstacle a scheduler's message names, if that is clear.
 pub(super) fn reported_obstacle(message: &str) -> Option<StepKind> {
@@ -56,7 +57,7 @@ impl QueuedCluster<'_> {
             if self.has_configuration() {
                 format!("{name}'s settings come from the configuration in these files.")
             } else {
-                format!("{name} has its default settings. If yours differ, add the output of `{command}`.")
+                format!("{name} is assumed to use its default settings. If yours differ, add the output of `{command}`.")
             },
             "Each job is equally likely to end at any time between now and its deadline.".to_owned(),
             "An evicted pod uses its whole grace period and is then replaced. A job that loses a pod it needs starts \

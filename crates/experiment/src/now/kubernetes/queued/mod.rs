@@ -26,7 +26,7 @@ use crate::now::forecaster::Queued;
 use crate::now::{LiveCluster, NowError};
 use run::Run;
 
-pub use report::{Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
+pub use report::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub(in crate::now) use run::JobRecord;
 
 /// What the scheduler makes of the dump as it is.

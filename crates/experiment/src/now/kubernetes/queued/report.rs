@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::JobId;
-use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
+use switchyard_model::{JobId, SimTime};
+use switchyard_queues::{Cause, Job, Kind, PodKey, QueueStatus, Step};
+use switchyard_workload::kubernetes::QueuedJob;
 
 use super::super::play::Outcome;
 use super::QueuedCluster;
@@ -37,6 +38,24 @@ pub struct QueueChart {
     pub steps: BTreeMap<JobId, Vec<Step>>,
     /// The evictions that led here from the moment of the dump, oldest first.
     pub evictions: Vec<Eviction>,
+}
+
+/// The queues and jobs of a dump, as they were when it was taken.
+#[derive(Clone, Debug)]
+pub struct DumpedQueues {
+    pub chart: QueueChart,
+    /// Oldest first.
+    pub jobs: Vec<DumpedJob>,
+}
+
+/// A Workload or PodGroup in a dump.
+#[derive(Clone, Debug)]
+pub struct DumpedJob {
+    pub job: Job,
+    /// The GPUs that it requests, including fractions.
+    pub gpus: f64,
+    /// Why the scheduler doesn't consider it at all.
+    pub blocked: Option<String>,
 }
 
 /// Why jobs were evicted.
@@ -132,7 +151,7 @@ impl TeamCost {
         ("preempted", "Running jobs that are preempted right away"),
         ("GPU-hours lost", "The work that the preempted jobs have done so far"),
         ("mean wait", "The average remaining wait of its running and pending jobs, with sampled runtimes"),
-        ("change in wait", "Compared with the same runtimes on the cluster as it is"),
+        ("change in wait", "Compared with the unchanged cluster, using the same runtimes"),
     ];
 
     /// A row of a table. A value is followed by the one without the change, unless that is zero or the same.
@@ -169,16 +188,34 @@ fn hours(hours: f64) -> String {
 }
 
 impl QueuedCluster<'_> {
+    /// The queues at the moment of the dump.
+    fn chart(self) -> Option<QueueChart> {
+        let case = Case::of(self.live, &[]).ok()?;
+        let run = self.run((&case, self.kind()), None, None).ok()?;
+        Some(QueueChart::of(&run, self.pods.assessment.steps.clone()))
+    }
+
+    pub(in crate::now) fn dumped(self) -> Option<DumpedQueues> {
+        let chart = self.chart()?;
+        let counted: BTreeMap<JobId, f64> =
+            chart.queues.iter().flat_map(|queue| &queue.jobs).map(|job| (job.id, job.gpus)).collect();
+        let dumped = |queued: &QueuedJob| {
+            let job = queued.job_at(SimTime::from_secs(self.live.clock.unix_start), self.live.initial.at);
+            let whole_gpus = job.pods.iter().map(|pod| pod.spec.requests.gpus as f64).sum();
+            let gpus = counted.get(&job.id).map_or(whole_gpus, |gpus| gpus.max(whole_gpus));
+            DumpedJob { job, gpus, blocked: queued.blocked.clone() }
+        };
+        let jobs = self.state.jobs.iter().map(dumped).collect();
+        Some(DumpedQueues { chart, jobs })
+    }
+
     pub(in crate::now) fn report(
         self,
         findings: &Findings<'_>,
         what_ifs: &[(&[Change], &[Played])],
     ) -> Option<QueueReport> {
         let case = Case::of(self.live, &[]).ok()?;
-        let now = QueueChart::of(
-            &self.run((&case, self.kind()), None, None).ok()?,
-            self.pods.assessment.steps.clone(),
-        );
+        let now = self.chart()?;
         let costs = |(changes, runs): &(&[Change], &[Played])| {
             let before = self.settled((&case, self.kind())).ok()?.outcome;
             let changed = Case::of(self.live, changes).ok()?;

@@ -172,7 +172,7 @@ impl QueuedCluster<'_> {
         };
         if !self.steps(job.id).is_empty() {
             text += &format!(
-                " Only {running} of its {} pods have a node. {}",
+                " Only {running} of its {} pods are bound to a node. {}",
                 job.pods.len(),
                 self.obstacle(queued)
             );
@@ -263,8 +263,8 @@ impl QueuedCluster<'_> {
         let waited = span(self.live.initial.at.since(spec.submit));
         let own = self.verdict(spec.id);
         let verb = match reported_obstacle(&queued.message) {
-            Some(reported) if reported == own => "reports the same obstacle",
-            Some(_) if matches!(own, StepKind::NoQuota | StepKind::NoRoom) => "reports a different obstacle",
+            Some(reported) if reported == own => "reports the same reason",
+            Some(_) if matches!(own, StepKind::NoQuota | StepKind::NoRoom) => "reports a different reason",
             _ => "reports",
         };
         let mut message: String =
