@@ -42,7 +42,7 @@ fn a_question_is_kept_and_an_impossible_plan_is_refused() {
     let text = "v=1&hardware=pcie&what_if=more-nodes:8";
     assert_eq!(Writer::default().write(&Link::read(text).unwrap()).unwrap(), text);
     let refusal = |text| Link::read(text).unwrap_err().to_string();
-    assert!(refusal("v=1&nodes=4&spares=4").contains("spares is impossible"));
+    assert!(refusal("v=1&nodes=4&spares=4").contains("spares is invalid"));
     assert!(refusal("v=1&hardware=dgx-h100&nodes=99999").contains("from 1 to 2,048"));
 }
 

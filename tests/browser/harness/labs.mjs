@@ -1,5 +1,7 @@
 // A way through each lab up to its closing question, mostly with predictions that don't come true.
 
+import { TIMEOUT_MS } from './browser.mjs';
+
 /** @import { Visit } from './visit.mjs' */
 
 /** The region of the page that shows a step's text. Its tables, goals and replies are in the region "Lab". */
@@ -134,15 +136,19 @@ export const WAYS = {
  * @param {string} step
  */
 export async function reach(visited, name, step) {
-  await visited.frame.waitForFunction(([name, step]) => {
-    // Within the page, so that no frame passes between the look and the act.
+  // Within the page, so that no frame passes between the look and the act. Playwright would poll with the browser's own
+  // frames, which come only ten times a second while a page runs unthrottled.
+  await visited.frame.evaluate(async ({ name, step, timeoutMs }) => {
     const app = window.wasmBindings;
-    const { lab, playing } = JSON.parse(app.switchyard_state() || '{}');
-    if (!lab?.ready) return false;
-    const isThere = lab.name === name && lab.step === step;
-    if (playing && isThere) app.switchyard_act('"pause"');
-    else if (playing) app.switchyard_seek(1e12);
-    return isThere && !playing;
-  }, [name, step]);
+    for (const end = Date.now() + timeoutMs; Date.now() < end; await new Promise(requestAnimationFrame)) {
+      const { lab, playing } = JSON.parse(app.switchyard_state() || '{}');
+      if (!lab?.ready) continue;
+      const isThere = lab.name === name && lab.step === step;
+      if (isThere && !playing) return;
+      if (isThere) app.switchyard_act('"pause"');
+      else if (playing) app.switchyard_seek(1e12);
+    }
+    throw new Error(`the lab ${name} didn't reach the step ${step}`);
+  }, { name, step, timeoutMs: TIMEOUT_MS });
   return visited.state();
 }

@@ -179,7 +179,7 @@ fn totals(
         rows.push((label, format!("{:.1} ({})", part.as_hours_f64(), percent(part.share_of(time.total())))));
     }
     let energy = |kwh: f64| {
-        format!("{} kWh (estimated, excluding networking and cooling)", grouped(kwh.round() as u64))
+        format!("{} kWh (estimated, without network or cooling)", grouped(kwh.round() as u64))
     };
     rows.extend(goodput.energy_kwh.map(|kwh| ("energy", energy(kwh))));
     rows

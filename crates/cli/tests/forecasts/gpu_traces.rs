@@ -63,7 +63,7 @@ fn alibaba_amounts_are_rounded_up_with_a_note() {
         for text in [text.to_owned(), format!("\u{feff}{}", text.replace('\n', "\r\n"))] {
             let (jobs, report) = jobs(&text);
             assert_eq!(jobs, expected);
-            assert!(report.contains("counts as a whole one"), "{report}");
+            assert!(report.contains("rounded up to whole ones"), "{report}");
         }
     }
     let (workload, _) = read("f", spot.as_bytes(), &ReadOptions::default()).unwrap();

@@ -166,7 +166,7 @@ fn a_terminating_pod_holds_its_resources() {
 fn a_deadline_can_come_from_the_job_and_is_admitted_to_be_a_guess_otherwise() {
     let more = json!({"metadata": {"ownerReferences": [{"kind": "Job", "name": "j"}]}, "spec": {"activeDeadlineSeconds": null}});
     let items = [node("n1", gpus(1)), with(running("a", "n1", 13, gpus(1)), more), pending("next", gpus(1))];
-    assert_admits(&items, &["without a deadline, such as ml/a"]);
+    assert_admits(&items, &["no deadline, such as ml/a"]);
     let job = json!({
         "kind": "Job", "metadata": {"name": "j", "namespace": "ml"},
         "spec": {"activeDeadlineSeconds": 6 * 3600}, "status": {"startTime": "2026-03-10T09:00:00Z"},

@@ -132,7 +132,7 @@ fn failures_cost_the_same_whichever_side_has_them() {
     assert!(assumed.notes[0].contains("assumes 6.5 per 1,000 node-days"), "{assumed}");
     let unprotected = ask(&with, "checkpoint=off");
     assert_eq!(unprotected.headline, "Without checkpoints, the training run may never finish.");
-    assert!(unprotected.notes[0].contains("unfinished in 10 of 10 runs"), "{unprotected}");
+    assert!(unprotected.notes[0].contains("before it finished in 10 of 10 runs"), "{unprotected}");
 }
 
 #[test]

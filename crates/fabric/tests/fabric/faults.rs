@@ -17,7 +17,7 @@ fn one_bad_part_slows_all_32_gpus() {
     let cases = [
         (nic, 50, "0.527", "NIC 5 on n03: Running at 200 of 400 Gb/s."),
         (nic, 25, "0.599", "NIC 5 on n03: Running at 100 of 400 Gb/s."),
-        (gpu, 70, "0.719", "GPU 0 on n04: Running at 70% of its speed."),
+        (gpu, 70, "0.719", "GPU 0 on n04: Running at 70% of full speed."),
         (Part::Leaf(2), 50, "0.527", "Leaf 2: Running at 200 of 400 Gb/s."),
         (
             Part::NvLink(NodeId(0), 1),

@@ -111,7 +111,7 @@ fn illegal_layouts_name_their_field() {
         (r#"{"nodes": ["n9"], "layout": ["7g.80gb"]}"#, "\"mig[0].nodes\" names \"n9\""),
         (
             r#"{"layout": ["7g.80gb"]}, {"gpus": [3], "layout": ["7g.80gb"]}"#,
-            "\"mig[1].gpus\" gives GPU 3 of n1 a second",
+            "\"mig[1].gpus\" assigns a second MIG layout to GPU 3 of n1",
         ),
     ];
     for (entries, expected) in cases {

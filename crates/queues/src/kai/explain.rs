@@ -331,7 +331,7 @@ impl Session<'_> {
         let request = Amount::from(pod.whole);
         match request.excess(most) {
             Some(resource) => format!(
-                "A pod needs {}, but no suitable node has more than {} free.",
+                "A pod needs {}, but the emptiest suitable node has {} free.",
                 resource.describe(request[resource]),
                 resource.describe(most[resource].max(0))
             ),

@@ -84,7 +84,7 @@ fn without_reclaim_the_job_stays_pending() {
         [
             "Consolidation doesn't help. It needs 1 GPU, and the whole cluster has 0 GPUs free.",
             "Preemption doesn't help. No job of lower priority in climate may be evicted.",
-            "Job 2 doesn't fit on any node. A pod needs 1 GPU, and the most that a suitable node has free is 0 GPUs.",
+            "Job 2 doesn't fit on any node. A pod needs 1 GPU, but the emptiest suitable node has 0 GPUs free.",
         ]
     );
 }

@@ -84,7 +84,7 @@ fn turning_reclaim_on_wakes_the_owner_a_second_later() {
     assert_eq!(decisions, []);
     assert_eq!(
         why(&scheduler, 5)[2],
-        "NoQuota: Job 5 is short of quota by 4 GPUs. Reclaim is off, so climate can't take back what it lent."
+        "NoQuota: Job 5 needs quota for another 4 GPUs. Reclaim is off, so climate can't take back what it lent."
     );
     let mut queues = scheduler.as_teams();
     queues.reclaim = Some(true);
@@ -115,7 +115,7 @@ fn quota_without_room_is_explained_and_times_out() {
     );
     assert_eq!(
         why(&scheduler, 4)[2],
-        "NoQuota: Job 4 is short of quota by 3 GPUs. Jobs in default don't preempt one another."
+        "NoQuota: Job 4 needs quota for another 3 GPUs. Jobs in default don't preempt one another."
     );
     assert_eq!(scheduler.wake_at(SimTime::ZERO), Some(SimTime::from_secs(1800)));
     assert_eq!(
@@ -151,7 +151,7 @@ fn an_elastic_job_is_explained_by_its_smallest_size() {
     submit(&mut scheduler, elastic);
     let steps = why(&scheduler, 2);
     assert!(steps[0].starts_with("Check: Try job 2 with only 3 pods."), "{steps:?}");
-    assert!(steps[3].starts_with("NoQuota: Job 2 is short of quota by 2 GPUs."), "{steps:?}");
+    assert!(steps[3].starts_with("NoQuota: Job 2 needs quota for another 2 GPUs."), "{steps:?}");
 }
 
 #[test]

@@ -60,7 +60,7 @@ fn each_impossible_setting_is_explained_next_to_its_field() {
         (&[("spares", "32")], "Hot spares: This must be less than the number of nodes, which is 32."),
         (
             &[training, ("spares", "9")],
-            "Hot spares: The training run needs 24 nodes, and these spares leave 23.",
+            "Hot spares: The training run needs 24 nodes, but the spares leave only 23.",
         ),
         (&[training, ("run_nodes", "33")], "Run size: The training run can use at most 32 nodes."),
         (
@@ -158,7 +158,7 @@ fn teams_are_added_edited_and_given_the_jobs_of_the_mix() {
     assert_eq!(planner.plan.get(Field::Teams), "climate=85,genomics=85,language=85");
 
     planner.set("teams", &team_table(&planner).edited(1, 1, "")).unwrap();
-    assert!(problems(&planner)[0].starts_with("Teams: Team 2 needs a name, and whole numbers"));
+    assert!(problems(&planner)[0].starts_with("Teams: Team 2 needs a name, and its quota"));
     assert_eq!(team_table(&planner).rows[1], ["genomics", "", ""]);
     planner.set("teams", &team_table(&planner).edited(1, 1, "64")).unwrap();
     planner.set("teams", &team_table(&planner).edited(1, 2, "8")).unwrap();

@@ -64,7 +64,7 @@ fn invalid_settings_name_their_key() {
     for (keys, expected) in [
         (json!({"nodes": 4}), "`nodes` needs `hardware`"),
         (json!({"profiles": "mixed"}), "`profiles` needs `hardware`"),
-        (json!({"hardware": "dgx-h100"}), "give the number of `nodes`"),
+        (json!({"hardware": "dgx-h100"}), "specify the number of `nodes`"),
         (json!({"hardware": "dgx-h1000", "nodes": 4}), "dgx-h1000"),
         (json!({"hardware": "dgx-h100", "nodes": 4, "reliability": {"spares": 4}}), "reliability.spares"),
         (job(json!({"nodes": 1, "runs": 1, "limit": 1, "profile": "fast"})), "workload.jobs[0].profile"),
