@@ -4,7 +4,7 @@ mod draw;
 mod explain;
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{ImportIntent, Intent};
 use switchyard_lessons::lab::LabView;
 use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
@@ -108,6 +108,8 @@ fn notice_interruptions(
         selects |= matches!(intent, Intent::Select(_) | Intent::SelectAlso(_) | Intent::OpenNode(_));
         dismisses |=
             matches!(intent, Intent::Dismiss | Intent::Lab(_) | Intent::ExplainNext | Intent::ToggleCaptions);
+        // What was said about the dropped files is out of date once they run.
+        dismisses |= matches!(intent, Intent::Import(ImportIntent::Run(_) | ImportIntent::ToEnd(_)));
     }
     let now = Position {
         course: (simulation.run, simulation.time.history().current()),

@@ -105,3 +105,23 @@ test('a teacher records three steps, assigns them, and checks two hand-ins and a
   assert.match(await download('Download CSV'), /^"'=1\+1","Week 1","My lab","verified".*"'=Nothing \(incorrect\)"/m);
   assertNoErrors(visited);
 });
+
+test('an assigned lab ends with the way to the hand-in, not to the next lab of the course', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1', settings: {} });
+  const { page } = visited;
+  await visited.act({ teach: 'assign' });
+  await page.locator('#classroom').getByLabel('MIG', { exact: true }).check();
+  await page.locator('#classroom').getByLabel('Title', { exact: true }).fill('Week 2');
+  await page.getByRole('button', { name: 'Create link' }).click();
+  await page.goto(await page.locator('#classroom textarea').inputValue());
+  await page.getByRole('button', { name: 'Start: MIG' }).click();
+  await visited.until('the lab has begun', ({ lab }) => lab?.name === 'mig' && lab.ready);
+  await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig&step=answer'));
+  await visited.untilText(/All labs/);
+  await page.getByRole('button', { name: 'Hand in' }).waitFor();
+  assert.doesNotMatch(await visited.text(), /Next lab/);
+
+  await page.getByRole('button', { name: 'Close assignment' }).click();
+  await visited.untilText(/Next lab/);
+  assertNoErrors(visited);
+});

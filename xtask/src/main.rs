@@ -63,7 +63,7 @@ fn perform(task: &Task) -> Outcome {
         Task::Measure => measure::measure(),
         Task::Size { crates: false } => size::size(),
         Task::Size { crates: true } => size::crates(),
-        Task::CheckPackage => package::check().map(|_| ()),
+        Task::CheckPackage => package::check(),
         Task::CheckTrunk { release } => build::build(release).and_then(|_| trunk::check(release)),
         Task::Tidy => tidy::tidy(),
         Task::Test => test::test(),

@@ -1,6 +1,5 @@
 //! `cargo xtask test`: runs all checks, the quick ones first.
 
-use std::path::Path;
 use std::process::Stdio;
 use std::time::Instant;
 
@@ -36,8 +35,14 @@ fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     step("Linting the app", "about two minutes the first time", lint_page)?;
     // Much of the app's build uses only one core, so it runs alongside. Its errors are shown when `build` repeats it.
     let app = Background::start(build::app_build(true).stderr(Stdio::null()))?;
-    let native = step("Rust tests", "about fifteen minutes the first time", || test_crates(skipped))?;
-    let switchyard = package::check()?;
+    step("Compiling the Rust tests", "about ten minutes the first time", || {
+        run(&mut cargo(&["test", "--workspace", "--locked", "--no-run"]))
+    })?;
+    // The same goes for the install, since cargo runs only one test executable at a time.
+    let install = Background::start(package::install().stderr(Stdio::null()))?;
+    let native = step("Rust tests", "about five minutes", || test_crates(skipped))?;
+    package::check()?;
+    drop(install);
     // What is tested is what is published.
     build::build(true)?;
     drop(app);
@@ -45,7 +50,7 @@ fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     trunk::check(true)?;
     dist::package(None)?;
     size::size()?;
-    Ok((native, test_in_browser(&switchyard, skipped)?))
+    Ok((native, test_in_browser(skipped)?))
 }
 
 fn lint(arguments: &[&str]) -> Outcome {
@@ -75,13 +80,15 @@ fn test_crates(skipped: &mut Vec<Skipped>) -> Outcome<u32> {
     some(passed)
 }
 
-fn test_in_browser(switchyard: &Path, skipped: &mut Vec<Skipped>) -> Outcome<u32> {
+fn test_in_browser(skipped: &mut Vec<Skipped>) -> Outcome<u32> {
     let browser = browsers::ensure()?;
     install_hugo()?;
+    // The Rust tests have built it, and unlike the installed command, it is optimized.
+    let switchyard = paths::program(&paths::target().join("debug"), "switchyard");
     step("Browser tests", "about ten minutes", || {
         let mut passed = 0;
         let mut command = command("npm");
-        command.args(["run", "test:browser"]).env("CHROMIUM", &browser).env("SWITCHYARD", switchyard);
+        command.args(["run", "test:browser"]).env("CHROMIUM", &browser).env("SWITCHYARD", &switchyard);
         command.env("SITE", paths::site());
         run_reading(&mut command, |line| {
             passed += passed_browser_tests(line).unwrap_or(0);

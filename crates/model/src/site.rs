@@ -24,7 +24,8 @@ pub struct Site {
     pub qos: Vec<Qos>,
     /// Accounts and users with shares and limits. Who isn't listed has one share and no limits.
     pub associations: Vec<Association>,
-    /// How many there are of each licence.
+    /// How many there are of each license.
+    #[serde(alias = "licenses")]
     pub licences: BTreeMap<Arc<str>, u32>,
     /// Nodes kept for some for a while.
     pub reservations: Vec<AdvanceReservation>,

@@ -178,9 +178,8 @@ fn totals(
     for (label, part) in parts.into_iter().filter(|(_, part)| part.as_micros() > 0) {
         rows.push((label, format!("{:.1} ({})", part.as_hours_f64(), percent(part.share_of(time.total())))));
     }
-    let energy = |kwh: f64| {
-        format!("{} kWh (estimated, without network or cooling)", grouped(kwh.round() as u64))
-    };
+    let energy =
+        |kwh: f64| format!("{} kWh (estimated, without network or cooling)", grouped(kwh.round() as u64));
     rows.extend(goodput.energy_kwh.map(|kwh| ("energy", energy(kwh))));
     rows
 }

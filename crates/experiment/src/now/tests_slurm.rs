@@ -273,7 +273,11 @@ fn what_is_not_modeled_or_not_in_the_files_is_in_the_headline() {
         (node("n1", ""), "Reservation=class", "reservation \"class\" isn't in these files"),
         (node("n1", ""), "SegmentSize=2", "scontrol show topology"),
         (node("n1", "CPUAlloc=2"), "", "more resources allocated than the listed jobs account for (n1)"),
-        (node("n1", "CPUAlloc=1 Gres=gpu:2 GresUsed=gpu:1") + &running(1, 13, ""), "", "more resources allocated than"),
+        (
+            node("n1", "CPUAlloc=1 Gres=gpu:2 GresUsed=gpu:1") + &running(1, 13, ""),
+            "",
+            "more resources allocated than",
+        ),
         (node("n1", "CPUAlloc=0") + &running(1, 13, ""), "", "less allocated than their running jobs hold"),
         (
             in_maintenance,

@@ -8,7 +8,7 @@ use super::{SiteError, SiteFiles};
 /// Slurm's other files, which look like a `slurm.conf`.
 const OTHERS: &str =
     "acct_gather burst_buffer cgroup helpers job_container knl mpi oci plugstack slurmdbd slurmrestd";
-const SITE_MEMBERS: [&str; 5] = ["partitions", "qos", "associations", "licences", "reservations"];
+const SITE_MEMBERS: [&str; 6] = ["partitions", "qos", "associations", "licenses", "licences", "reservations"];
 
 /// What a file is used for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

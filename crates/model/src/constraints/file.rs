@@ -23,6 +23,7 @@ struct Fields {
     begin: SimTime,
     after: Vec<Dependency>,
     array: Option<ArrayTask>,
+    #[serde(alias = "licenses")]
     licences: Vec<LicenceAsk>,
     exclusive: bool,
     features: Vec<Arc<str>>,

@@ -155,9 +155,7 @@ impl<'s> Session<'s> {
             let detail = if short.is_some() {
                 let total = free.iter().map(|&free| Resources::from(free)[resource].max(0.0)).sum();
                 let (most, total) = (quantity(resource, most[resource]), quantity(resource, total));
-                format!(
-                    "A pod needs {size}. The cluster has {total} free, but the emptiest node has {most}."
-                )
+                format!("A pod needs {size}. The cluster has {total} free, but the emptiest node has {most}.")
             } else if free.iter().any(|free| fits(&request, free)) {
                 "The nodes with room are short on an extended resource, or can't be used yet.".to_owned()
             } else {

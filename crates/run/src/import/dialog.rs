@@ -136,7 +136,7 @@ impl Import {
                 let what = if *scope == Scope::Whole {
                     "A cluster snapshot".to_owned()
                 } else {
-                    format!("Part of a snapshot: {holds}")
+                    format!("Part of a snapshot, with {holds}")
                 };
                 match scope {
                     _ if in_snapshot => (Standing::Used, format!("{what}."), None),
