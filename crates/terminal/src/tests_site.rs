@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use serde_json::{Value, json};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::testing::{job, pass};
 use switchyard_experiment::now::LiveCluster;
@@ -248,37 +249,69 @@ fn a_snapshot_gives_names_and_local_times() {
     }
 }
 
+fn recorded(folder: &str) -> String {
+    switchyard_test_data::recording(&format!("schedulers/{folder}/cluster.json"))
+}
+
+/// Runs `kubectl` ten minutes after a dump, and returns its output with single spaces.
+fn kubectl_on(dump: &str) -> impl FnMut(&str) -> String + use<> {
+    let (mut world, mut session) = snapshot(dump);
+    pass(&mut world, 600);
+    move |line| {
+        session.enter(&world, "clear");
+        session.enter(&world, &format!("kubectl {line}"));
+        session.view().transcript.split_whitespace().collect::<Vec<_>>().join(" ")
+    }
+}
+
+#[track_caller]
+fn assert_has(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "no \"{part}\" in: {text}");
+    }
+}
+
 /// The expected counts and phases are those in the `status` of the recorded objects.
 #[test]
 fn kubectl_lists_a_dump_s_queues_as_the_real_cluster_did() {
-    let open = |folder: &str| {
-        let (mut world, mut session) =
-            snapshot(&switchyard_test_data::recording(&format!("schedulers/{folder}/cluster.json")));
-        pass(&mut world, 600);
-        move |line: &str| {
-            session.enter(&world, "clear");
-            session.enter(&world, &format!("kubectl {line}"));
-            session.view().transcript.split_whitespace().collect::<Vec<_>>().join(" ")
-        }
-    };
-    let mut kueue = open("kueue/dumps/teams_and_flavors");
-    let local = kueue("get localqueues -A");
-    assert!(
-        local
-            .contains("training infra infra 2 2 training research research 2 2 training trading trading 2 3"),
-        "{local}"
+    let mut kueue = kubectl_on(&recorded("kueue/dumps/teams_and_flavors"));
+    assert_has(
+        &kueue("get localqueues -A"),
+        &["training infra infra 2 2", "training trading trading 2 3", "when the dump was taken"],
     );
-    assert!(local.ends_with("(This is the state in the dump. The scene doesn't change it.)"), "{local}");
-    let admitted = kueue("describe workload training/j03");
-    assert!(admitted.contains("Name: j03 Namespace: training"), "{admitted}");
-    assert!(admitted.contains("Cluster Queue: research Flavor: a100"), "{admitted}");
-    let pending = kueue("describe workload j08");
-    assert!(pending.contains("Quota Reserved: False") && pending.contains("NoQuota"), "{pending}");
+    assert_has(
+        &kueue("describe workload job-j03-6faa6"),
+        &["Name: job-j03-6faa6 Namespace: training", "Cluster Queue: research Flavor: a100"],
+    );
+    assert_has(&kueue("describe workload training/j08"), &["Quota Reserved: False", "NoQuota"]);
+    assert_has(
+        &kubectl_on(&recorded("volcano/dumps/podgroups_capacity_tree"))("get podgroups"),
+        &["serving/chat Running 3 3", "speech/tts Inqueue 1", "vision/detector Running 2 2"],
+    );
+    assert_has(
+        &kubectl_on(&recorded("kai/dumps/fractions"))("describe podgroup j03-notebook"),
+        &["GPUs Requested: 0.75"],
+    );
+}
 
-    let groups = open("volcano/dumps/podgroups_capacity_tree")("get podgroups");
-    for row in ["serving/chat Running 3 3", "speech/tts Inqueue 1", "vision/detector Running 2 2"] {
-        assert!(groups.contains(row), "{groups}");
+#[test]
+fn a_dump_s_workloads_keep_their_local_queue_and_can_be_inactive() {
+    let mut dump: Value = serde_json::from_str(&recorded("kueue/dumps/teams_and_flavors")).unwrap();
+    let items = dump["items"].as_array_mut().unwrap();
+    for item in items.iter_mut() {
+        match item["metadata"]["name"].as_str() {
+            Some("job-j08-999be") => item["spec"]["queueName"] = json!("night"),
+            Some("job-j09-af502") => item["spec"]["active"] = json!(false),
+            _ => {}
+        }
     }
-    let fraction = open("kai/dumps/fractions")("describe podgroup j03-notebook");
-    assert!(fraction.contains("GPUs Requested: 0.75"), "{fraction}");
+    items.push(json!({
+        "apiVersion": "kueue.x-k8s.io/v1beta2", "kind": "LocalQueue",
+        "metadata": {"name": "night", "namespace": "training"},
+        "spec": {"clusterQueue": "research", "stopPolicy": "Hold"},
+    }));
+    let mut kubectl = kubectl_on(&dump.to_string());
+    assert_has(&kubectl("get lq"), &["infra infra 1 2", "night research 1 0", "research research 1 2"]);
+    assert_has(&kubectl("describe wl j08"), &["Active: true Queue Name: night", "night is stopped"]);
+    assert_has(&kubectl("describe wl j09"), &["Active: false"]);
 }

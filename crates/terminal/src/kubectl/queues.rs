@@ -6,11 +6,12 @@ use std::fmt::Write as _;
 
 use switchyard_experiment::now::{DumpedQueues, LiveCluster};
 use switchyard_model::SimTime;
-use switchyard_queues::{JobState, JobStatus, Kind, QueueScheduler, QueueStatus};
+use switchyard_queues::{JobState, Kind, QueueScheduler, QueueStatus};
 
 use super::super::context::Context;
 use super::super::options::Options;
 use super::super::{Complaint, Printed};
+use super::workloads::LocalCounts;
 use super::{missing, namespace_and_name, table, workloads};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,7 +80,7 @@ impl Resource {
     }
 }
 
-/// The dump that answers for the queues. Its scene has none, unless the visitor has switched it to a scheduler with queues.
+/// The open dump, unless the simulation itself runs a scheduler with queues.
 fn dump<'a>(context: &Context<'a>) -> Option<&'a LiveCluster> {
     context.live.filter(|_| context.world.policy().discipline.queue_kind().is_none())
 }
@@ -136,6 +137,11 @@ impl Listing {
     }
 }
 
+/// Whether `name` is this object's name, with or without its namespace.
+fn is_named(full: &str, name: &str) -> bool {
+    full == name || namespace_and_name(full).1 == name
+}
+
 /// Answers `get` or `describe`.
 pub(super) fn answer(
     context: &Context<'_>,
@@ -146,13 +152,15 @@ pub(super) fn answer(
 ) -> Printed {
     let queues = Queues::of(context);
     let Listing { heads, mut rows } = Listing::of(context, &queues, (kind, resource), options.has("-o"));
-    let is_named = |full: &str, name: &str| full == name || namespace_and_name(full).1 == name;
+    let is_job = matches!(resource, Resource::Workload | Resource::PodGroup);
+    let names: Vec<&str> =
+        names.iter().map(|&name| if is_job { queues.object_name(name) } else { name }).collect();
     if let Some(name) = names.iter().find(|name| !rows.iter().any(|row| is_named(&row[0], name))) {
         let plural = format!("{resource:?}s.{}", api_group(kind)).to_lowercase();
         return Err(missing(&plural, name));
     }
-    if queues.now != context.world.now() {
-        context.warn("(This is the state in the dump. The scene doesn't change it.)");
+    if queues.dump.is_some() {
+        context.warn("(This is the state when the dump was taken. It doesn't follow the simulation.)");
     }
     let is_wanted = |full: &str| names.is_empty() || names.iter().any(|name| is_named(full, name));
     rows.retain(|row| is_wanted(&row[0]));
@@ -190,6 +198,7 @@ pub(super) struct Queues<'a> {
     status: Vec<QueueStatus>,
     /// Each LocalQueue with its ClusterQueue. Only in a dump does a name include its namespace.
     local: Vec<(String, String)>,
+    local_counts: LocalCounts,
 }
 
 impl<'a> Queues<'a> {
@@ -216,7 +225,18 @@ impl<'a> Queues<'a> {
             }
         }
         let now = live.map_or(world.now(), |live| live.initial.at);
-        Queues { dump, now, declared, status, local }
+        let mut queues = Queues { dump, now, declared, status, local, local_counts: LocalCounts::new() };
+        queues.local_counts = workloads::counts_by_local_queue(context, &queues);
+        queues
+    }
+
+    /// Elsewhere on the page, a dump's job has the name of its owner, so that name finds its Workload or PodGroup too.
+    fn object_name<'b>(&'b self, name: &'b str) -> &'b str {
+        let jobs = || self.dump.iter().flat_map(|dump| &dump.jobs).map(|dumped| &dumped.queued);
+        if jobs().any(|queued| is_named(&queued.object_name, name)) {
+            return name;
+        }
+        jobs().find(|queued| is_named(&queued.job.name, name)).map_or(name, |queued| &queued.object_name)
     }
 
     /// The queue of an account's jobs. If there is only one, it takes all jobs.
@@ -229,11 +249,9 @@ impl<'a> Queues<'a> {
         }
     }
 
-    /// The first LocalQueue in a namespace that leads to a ClusterQueue.
-    pub(super) fn local_queue<'b>(&'b self, namespace: &str, cluster_queue: &'b str) -> &'b str {
-        let local = self.local.iter().filter(|(_, target)| target == cluster_queue);
-        let mut names = local.map(|(name, _)| namespace_and_name(name));
-        names.find(|(own, _)| *own == namespace).map_or(cluster_queue, |(_, name)| name)
+    /// The first LocalQueue that leads to a ClusterQueue.
+    pub(super) fn local_queue<'b>(&'b self, cluster_queue: &'b str) -> &'b str {
+        self.local.iter().find(|(_, target)| target == cluster_queue).map_or(cluster_queue, |(name, _)| name)
     }
 
     /// A field in the `spec` of one of the user's objects.
@@ -254,7 +272,7 @@ impl<'a> Queues<'a> {
 
     fn cluster_queues(&self, wide: bool) -> Listing {
         let row = |queue: &QueueStatus| {
-            let [pending, admitted] = counts(queue.jobs.iter());
+            let [pending, admitted] = counts(queue);
             let mut row = vec![queue.name.to_string(), self.parent(queue), pending, admitted];
             if wide {
                 let strategy = self.spec_field("ClusterQueue", &queue.name, "queueingStrategy");
@@ -271,18 +289,17 @@ impl<'a> Queues<'a> {
 
     fn local_queues(&self) -> Listing {
         let row = |(name, target): &(String, String)| {
-            let [pending, admitted] = self.local_counts(name, target);
+            let [pending, admitted] = self.local_counts(name);
             vec![name.clone(), target.clone(), pending, admitted]
         };
         let heads = "NAME,CLUSTERQUEUE,PENDING WORKLOADS,ADMITTED WORKLOADS";
         Listing { heads, rows: self.local.iter().map(row).collect() }
     }
 
-    fn local_counts(&self, name: &str, target: &str) -> [String; 2] {
+    fn local_counts(&self, name: &str) -> [String; 2] {
         let (namespace, name) = namespace_and_name(name);
-        let queue = self.leaf(target).filter(|_| self.local_queue(namespace, target) == name);
-        let jobs = queue.into_iter().flat_map(|queue| &queue.jobs);
-        counts(jobs.filter(|job| namespace_and_name(&job.name).0 == namespace))
+        let counts = self.local_counts.get(&(namespace.to_owned(), name.to_owned()));
+        counts.copied().unwrap_or_default().map(|count| count.to_string())
     }
 
     fn tree(&self, kind: Kind) -> Listing {
@@ -314,7 +331,7 @@ impl<'a> Queues<'a> {
         let local = self.local.iter().find(|(own, _)| own == name);
         match (resource, local, self.leaf(name).or_else(any)) {
             (Resource::LocalQueue, Some((_, target)), _) => {
-                let [pending, admitted] = self.local_counts(name, target);
+                let [pending, admitted] = self.local_counts(name);
                 section(&mut page, "Spec", &[("Cluster Queue", target.clone())]);
                 section(
                     &mut page,
@@ -332,7 +349,7 @@ impl<'a> Queues<'a> {
         let amount = |gpus: Option<f64>| gpus.map(gpu_amount);
         let or_unset = |gpus| amount(gpus).unwrap_or_default();
         let (used, parent) = (or_unset(Some(queue.used)), self.parent(queue));
-        let [pending, admitted] = counts(queue.jobs.iter());
+        let [pending, admitted] = counts(queue);
         let reclaim = ("Reclaims Quota", queue.reclaims.to_string());
         let (spec, status) = match kind {
             Kind::Kueue => {
@@ -380,10 +397,10 @@ impl<'a> Queues<'a> {
     }
 }
 
-/// The numbers of pending and admitted jobs.
-fn counts<'a>(jobs: impl Iterator<Item = &'a JobStatus> + Clone) -> [String; 2] {
-    let pending = jobs.clone().filter(|job| job.state == JobState::Pending).count();
-    [pending, jobs.count() - pending].map(|count| count.to_string())
+/// The numbers of a queue's pending and admitted jobs.
+fn counts(queue: &QueueStatus) -> [String; 2] {
+    let pending = queue.jobs.iter().filter(|job| job.state == JobState::Pending).count();
+    [pending, queue.jobs.len() - pending].map(|count| count.to_string())
 }
 
 /// A number of GPUs, which can be a fraction.

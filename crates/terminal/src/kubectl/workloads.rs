@@ -17,12 +17,15 @@ use super::{age, namespace_and_name, table};
 /// An event's time, type, reason and message.
 type Event = (SimTime, &'static str, &'static str, String);
 
+pub(super) type LocalCounts = BTreeMap<(String, String), [usize; 2]>;
+
 /// A job that hasn't ended, from the simulated cluster or from a dump.
 struct Workload {
     id: JobId,
     /// `job-7`, or `namespace/name` in a dump.
     name: String,
     queue: String,
+    local_queue: String,
     created: SimTime,
     /// `None` while the scheduler doesn't know the job.
     priority: Option<i32>,
@@ -33,8 +36,9 @@ struct Workload {
     is_active: bool,
     /// Whether Volcano has let it into the queue.
     is_enqueued: bool,
-    /// The flavor in which Kueue has admitted it.
+    /// The flavor in which Kueue has reserved quota for it.
     flavor: Option<Arc<str>>,
+    awaits_admission_checks: bool,
 }
 
 impl Workload {
@@ -52,10 +56,13 @@ impl Workload {
         let spec = &record.spec;
         let job = world.queue_scheduler().and_then(|scheduler| scheduler.job(spec.id));
         let pods = job.map_or(spec.shape.parts().0 as usize, |job| job.pods.len());
+        let queue = queues.of_account(&spec.account);
         Workload {
             id: spec.id,
             name: format!("job-{}", spec.id),
-            queue: queues.of_account(&spec.account).to_owned(),
+            queue: queue.to_owned(),
+            local_queue: queues.local_queue(queue).to_owned(),
+            awaits_admission_checks: false,
             created: spec.submit,
             priority: job.map(|job| job.priority),
             pods,
@@ -68,18 +75,21 @@ impl Workload {
         }
     }
 
-    fn dumped(DumpedJob { job, gpus, blocked }: &DumpedJob) -> Workload {
+    fn dumped(DumpedJob { queued, gpus }: &DumpedJob) -> Workload {
+        let job = &queued.job;
         Workload {
             id: job.id,
-            name: job.name.to_string(),
+            name: queued.object_name.clone(),
             queue: job.queue.to_string(),
+            local_queue: queued.local_queue.clone(),
+            awaits_admission_checks: queued.awaits_admission_checks,
             created: job.created,
             priority: Some(job.priority),
             pods: job.pods.len(),
-            min_pods: job.min_pods as usize,
+            min_pods: job.admission.as_ref().map_or(job.min_pods, |admission| admission.pods) as usize,
             running_pods: job.pods.iter().filter(|pod| pod.is_running()).count(),
             gpus: *gpus,
-            is_active: blocked.is_none(),
+            is_active: !job.kueue.is_deactivated,
             is_enqueued: is_enqueued(job),
             flavor: job.admission.as_ref().map(|admission| Arc::clone(&admission.flavor)),
         }
@@ -98,17 +108,17 @@ impl Workload {
         }
     }
 
-    fn local_queue(&self, queues: &Queues<'_>) -> String {
-        queues.local_queue(namespace_and_name(&self.name).0, &self.queue).to_owned()
+    const fn is_admitted(&self) -> bool {
+        self.flavor.is_some() && !self.awaits_admission_checks
     }
 
     fn row(&self, kind: Kind, queues: &Queues<'_>) -> Vec<String> {
         let (name, age) = (self.name.clone(), age(queues.now.since(self.created)));
         match kind {
             Kind::Kueue => {
-                let [reserved, admitted] =
-                    if self.flavor.is_some() { [&*self.queue, "True"] } else { ["", ""] }.map(str::to_owned);
-                vec![name, self.local_queue(queues), reserved, admitted, String::new(), age]
+                let reserved = if self.flavor.is_some() { self.queue.clone() } else { String::new() };
+                let admitted = if self.is_admitted() { "True" } else { "" }.to_owned();
+                vec![name, self.local_queue.clone(), reserved, admitted, String::new(), age]
             }
             Kind::Kai => vec![name, age],
             _ => {
@@ -126,13 +136,13 @@ impl Workload {
         }
     }
 
-    fn fields(&self, kind: Kind, queues: &Queues<'_>) -> String {
+    fn fields(&self, kind: Kind) -> String {
         let priority = ("Priority", self.priority.map(|value| value.to_string()).unwrap_or_default());
         let gpus = ("GPUs Requested", gpu_amount(self.gpus));
         let resource = if kind == Kind::Kueue { Resource::Workload } else { Resource::PodGroup };
         let mut page = resource.heading(kind, &self.name);
         if kind == Kind::Kueue {
-            let (active, local) = (self.is_active.to_string(), self.local_queue(queues));
+            let (active, local) = (self.is_active.to_string(), self.local_queue.clone());
             let pods = ("Pod Count", self.pods.to_string());
             section(&mut page, "Spec", &[("Active", active), ("Queue Name", local), priority, pods, gpus]);
             let status = |is_true: bool| if is_true { "True" } else { "False" }.to_owned();
@@ -158,6 +168,18 @@ fn is_enqueued(job: &Job) -> bool {
     job.volcano.phase != Phase::Pending
 }
 
+/// The numbers of pending and admitted Workloads, by the namespace and name of their LocalQueue.
+pub(super) fn counts_by_local_queue(context: &Context<'_>, queues: &Queues<'_>) -> LocalCounts {
+    let mut counts = LocalCounts::new();
+    for workload in Workload::all(context, queues) {
+        let key = (namespace_and_name(&workload.name).0.to_owned(), workload.local_queue.clone());
+        let [pending, admitted] = counts.entry(key).or_default();
+        *pending += usize::from(workload.is_active && workload.flavor.is_none());
+        *admitted += usize::from(workload.is_admitted());
+    }
+    counts
+}
+
 pub(super) fn list(context: &Context<'_>, kind: Kind, queues: &Queues<'_>, wide: bool) -> Listing {
     let heads = match kind {
         Kind::Kueue => "NAME,QUEUE,RESERVED IN,ADMITTED,FINISHED,AGE",
@@ -181,7 +203,7 @@ pub(super) fn describe(
             Some(dump) => dumped_events(&dump.jobs[index], &dump.chart.steps, queues.now),
             None => events(context, workload.id, &pending),
         };
-        workload.fields(kind, queues) + &event_table(queues.now, events)
+        workload.fields(kind) + &event_table(queues.now, events)
     };
     Workload::all(context, queues)
         .iter()
@@ -193,9 +215,14 @@ pub(super) fn describe(
 
 /// Why a job was pending when the dump was taken.
 fn dumped_events(dumped: &DumpedJob, pending: &BTreeMap<JobId, Vec<Step>>, now: SimTime) -> Vec<Event> {
-    match &dumped.blocked {
+    match &dumped.queued.blocked {
         Some(reason) => vec![(now, "Warning", "Pending", reason.clone())],
-        None => pending.get(&dumped.job.id).into_iter().flatten().map(|step| step_event(now, step)).collect(),
+        None => pending
+            .get(&dumped.queued.job.id)
+            .into_iter()
+            .flatten()
+            .map(|step| step_event(now, step))
+            .collect(),
     }
 }
 

@@ -86,6 +86,8 @@ pub(crate) struct Group {
     message: String,
     /// Why the scheduler doesn't consider it at all.
     pub(crate) blocked: Option<String>,
+    local_queue: String,
+    awaits_admission_checks: bool,
     /// The hostname that a topology has assigned to each pod.
     hosts: Vec<String>,
     caveats: Vec<Caveat>,
@@ -197,6 +199,8 @@ impl Group {
         Group {
             job: Job::new(JobId(0), &label, queue, created.unwrap_or(SimTime::MAX), Vec::new()),
             pods: Vec::new(),
+            local_queue: String::new(),
+            awaits_admission_checks: false,
             created,
             started: None,
             deadline_secs: None,

@@ -33,6 +33,12 @@ pub struct QueueState {
 pub struct QueuedJob {
     /// Its name is `namespace/name`. Its times are Unix times, and [`SimTime::MAX`] where the files have none.
     pub job: Job,
+    /// `namespace/name` of the Workload or PodGroup itself. The job has the name of its owner.
+    pub object_name: String,
+    /// The LocalQueue of a Workload; empty for a PodGroup.
+    pub local_queue: String,
+    /// Whether it has quota, but Kueue hasn't admitted it yet.
+    pub awaits_admission_checks: bool,
     /// For each of its pods, an index into [`ClusterState::pods`].
     pub pods: Vec<usize>,
     /// Whether it is expected to end, but nothing says by when.
@@ -121,6 +127,9 @@ impl Assembly {
         for group in &self.groups {
             let mut queued = QueuedJob {
                 job: Job::clone(&group.job),
+                object_name: format!("{}/{}", group.key.0, group.key.1),
+                local_queue: group.local_queue.clone(),
+                awaits_admission_checks: group.awaits_admission_checks,
                 pods: Vec::new(),
                 lacks_deadline: group.deadline_secs(listed).is_none() && !group.is_service(listed),
                 message: group.message.clone(),

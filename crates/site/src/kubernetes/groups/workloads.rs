@@ -212,6 +212,7 @@ impl Builder<'_> {
 
     fn find_cluster_queue(&self, workload: &Value, group: &mut Group) -> Result<(), KubernetesError> {
         let local = text(workload, "spec.queueName");
+        group.local_queue.clone_from(&local);
         let is_named =
             |queue: &&Value| at(queue, "metadata.name") == &*local && namespace(queue) == group.key.0;
         let local_queue = self.objects("LocalQueue").find(is_named);
@@ -290,6 +291,7 @@ impl Builder<'_> {
             group.caveats.push(Caveat::unmodeled("several flavors at once"));
         }
         if holds(workload, "Admitted").is_none() && !list(workload, "status.admissionChecks").is_empty() {
+            group.awaits_admission_checks = true;
             group.caveats.push(Caveat::unmodeled("admission checks"));
         }
         let reserved = holds(workload, "QuotaReserved").and_then(since).or(group.created);

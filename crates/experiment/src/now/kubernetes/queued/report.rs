@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, SimTime};
-use switchyard_queues::{Cause, Job, Kind, PodKey, QueueStatus, Step};
+use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
 use switchyard_workload::kubernetes::QueuedJob;
 
 use super::super::play::Outcome;
@@ -51,11 +51,10 @@ pub struct DumpedQueues {
 /// A Workload or PodGroup in a dump.
 #[derive(Clone, Debug)]
 pub struct DumpedJob {
-    pub job: Job,
+    /// Its times are on the snapshot's clock.
+    pub queued: QueuedJob,
     /// The GPUs that it requests, including fractions.
     pub gpus: f64,
-    /// Why the scheduler doesn't consider it at all.
-    pub blocked: Option<String>,
 }
 
 /// Why jobs were evicted.
@@ -200,10 +199,11 @@ impl QueuedCluster<'_> {
         let counted: BTreeMap<JobId, f64> =
             chart.queues.iter().flat_map(|queue| &queue.jobs).map(|job| (job.id, job.gpus)).collect();
         let dumped = |queued: &QueuedJob| {
-            let job = queued.job_at(SimTime::from_secs(self.live.clock.unix_start), self.live.initial.at);
-            let whole_gpus = job.pods.iter().map(|pod| pod.spec.requests.gpus as f64).sum();
-            let gpus = counted.get(&job.id).map_or(whole_gpus, |gpus| gpus.max(whole_gpus));
-            DumpedJob { job, gpus, blocked: queued.blocked.clone() }
+            let mut queued = queued.clone();
+            queued.job = queued.job_at(SimTime::from_secs(self.live.clock.unix_start), self.live.initial.at);
+            let whole_gpus = queued.job.pods.iter().map(|pod| pod.spec.requests.gpus as f64).sum();
+            let gpus = counted.get(&queued.job.id).map_or(whole_gpus, |gpus| gpus.max(whole_gpus));
+            DumpedJob { queued, gpus }
         };
         let jobs = self.state.jobs.iter().map(dumped).collect();
         Some(DumpedQueues { chart, jobs })
