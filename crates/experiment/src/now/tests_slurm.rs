@@ -278,7 +278,7 @@ fn what_is_not_modeled_or_not_in_the_files_is_in_the_headline() {
             "",
             "more resources allocated than",
         ),
-        (node("n1", "CPUAlloc=0") + &running(1, 13, ""), "", "less allocated than their running jobs hold"),
+        (node("n1", "CPUAlloc=0") + &running(1, 13, ""), "", "fewer allocated resources than their running"),
         (
             in_maintenance,
             "",
