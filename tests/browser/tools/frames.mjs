@@ -7,18 +7,17 @@ import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
 const FRAMES = 400;
-/** @type {(nodes: number) => typeof dropped} */
-const yard = (nodes) => async (visited) => {
-  await visited.page.evaluate((link) => window.wasmBindings.switchyard_open_link(link), `v=1&hardware=dgx-h100&nodes=${nodes}`);
+/** @type {(nodes: number, keys?: string) => typeof dropped} */
+const yard = (nodes, keys = '') => async (visited) => {
+  await visited.page.evaluate((link) => window.wasmBindings.switchyard_open_link(link), `v=1&hardware=dgx-h100&nodes=${nodes}${keys}`);
   await visited.until('the cluster', (state) => state.nodes.length === nodes);
   await visited.act('play');
   return nodes / 8;
 };
-/** @type {typeof dropped} */
-const withCharts = async (visited) => {
-  await visited.act({ open_tab: 'charts' });
-  return yard(128)(visited);
-};
+/** @type {(tab: string) => (visited: Visit) => Promise<unknown>} */
+const openTab = (tab) => (visited) => visited.act({ open_tab: tab });
+/** @param {string} policy */
+const withTeams = (policy) => yard(128, `&policy=${policy}&teams=vision:384,language:384,climate:256&reclaim=on`);
 /** @param {Visit} visited */
 const openNode = (visited) => visited.act({ open_node: 9 });
 /** Selects a job on several nodes, unless one is selected already. @param {Visit} visited */
@@ -31,9 +30,12 @@ async function showTraffic(visited) {
 /** @type {[string, typeof dropped, ((visited: Visit) => Promise<unknown>)?][]} A name, how the run begins, and what is looked at. */
 const RUNS = [
   ['1,024 GPUs', yard(128)],
-  ['1,024 GPUs, with Details open', withCharts],
+  ['1,024 GPUs, with Details open', yard(128), openTab('charts')],
   ['1,024 GPUs, with a node open', yard(128), openNode],
   ['1,024 GPUs, with traffic', yard(128), showTraffic],
+  ['1,024 GPUs under Kueue', withTeams('kueue'), openTab('queues')],
+  ['1,024 GPUs under Volcano', withTeams('volcano'), openTab('queues')],
+  ['1,024 GPUs under KAI', withTeams('kai'), openTab('queues')],
   ['16,384 GPUs', yard(2048)],
   ['16,384 GPUs, with a node open', yard(2048), openNode],
   ['16,384 GPUs, with traffic', yard(2048), showTraffic],
