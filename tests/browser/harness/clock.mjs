@@ -78,21 +78,31 @@ export function allowSkippingTime() {
   window.skipTime = (milliseconds) => { skipped += milliseconds; };
 }
 
-/** An init script: frames follow each other as fast as the processor allows, instead of 60 times a second. */
-export function unthrottleFrames() {
+/**
+ * An init script: `window.nextFrame()` runs the next frame at once, instead of waiting for the screen. While nothing calls
+ * it, frames come at the usual rate, so that the page doesn't take the processor from the test.
+ */
+export function allowHurryingFrames() {
   const { port1, port2 } = new MessageChannel();
   /** @type {Map<number, FrameRequestCallback>} */
   let waiting = new Map();
   let next = 1;
-  port1.onmessage = () => {
+  let timer = 0;
+  function runFrame() {
+    clearTimeout(timer);
     const due = waiting;
     waiting = new Map();
     for (const callback of due.values()) callback(performance.now());
-  };
+  }
+  port1.onmessage = runFrame;
   window.requestAnimationFrame = (callback) => {
-    if (waiting.size === 0) port2.postMessage(null);
+    if (waiting.size === 0) timer = window.setTimeout(runFrame, 16);
     waiting.set(next, callback);
     return next++;
   };
   window.cancelAnimationFrame = (id) => waiting.delete(id);
+  window.nextFrame = () => new Promise((resolve) => {
+    requestAnimationFrame(resolve);
+    port2.postMessage(null);
+  });
 }

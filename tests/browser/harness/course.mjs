@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { unthrottleFrames } from './clock.mjs';
+import { allowHurryingFrames } from './clock.mjs';
 import { reach, WAYS } from './labs.mjs';
 import { visitReady } from './visit.mjs';
 
@@ -24,7 +24,7 @@ export const LABS = read('index');
  * @param {VisitOptions} options
  */
 export function visitQuickly(t, { settings, ...options }) {
-  return visitReady(t, { ...options, settings: { ...settings, reducedMotion: 'reduce' }, prepare: (page) => page.addInitScript(unthrottleFrames) });
+  return visitReady(t, { ...options, settings: { ...settings, reducedMotion: 'reduce' }, prepare: (page) => page.addInitScript(allowHurryingFrames) });
 }
 
 /**
@@ -39,7 +39,7 @@ async function inspect({ hasDiagram, isFigure }) {
     app.switchyard_control('reveal', '', '');
     // The app publishes its state only while a script keeps asking for it.
     app.switchyard_state();
-    await new Promise(requestAnimationFrame);
+    await window.nextFrame?.();
   }
   const regions = [...document.querySelectorAll('#controls > *')];
   /** @param {string} name */
@@ -77,7 +77,7 @@ async function activate(name) {
   const button = buttons.find((one) => one.textContent === name);
   if (!(button instanceof HTMLElement)) throw new Error(`no button ${name} among: ${buttons.map((one) => one.textContent).join(' | ')}`);
   button.click();
-  for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
+  for (let frame = 0; frame < 3; frame += 1) await window.nextFrame?.();
 }
 
 /**

@@ -136,11 +136,10 @@ export const WAYS = {
  * @param {string} step
  */
 export async function reach(visited, name, step) {
-  // Within the page, so that no frame passes between the look and the act. Playwright would poll with the browser's own
-  // frames, which come only ten times a second while a page runs unthrottled.
+  // Within the page, so that no frame passes between the look and the act.
   await visited.frame.evaluate(async ({ name, step, timeoutMs }) => {
     const app = window.wasmBindings;
-    for (const end = Date.now() + timeoutMs; Date.now() < end; await new Promise(requestAnimationFrame)) {
+    for (const end = Date.now() + timeoutMs; Date.now() < end; await (window.nextFrame?.() ?? new Promise(requestAnimationFrame))) {
       const { lab, playing } = JSON.parse(app.switchyard_state() || '{}');
       if (!lab?.ready) continue;
       const isThere = lab.name === name && lab.step === step;

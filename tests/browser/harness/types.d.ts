@@ -77,6 +77,7 @@ declare global {
   interface Window {
     deferredDrawing?: { draw(): void };
     skipTime(milliseconds: number): void;
+    nextFrame?(): Promise<unknown>;
     heldClock: { tick(milliseconds: number): void };
     timedFrames: { ms: number; calls: number }[];
     got: unknown[];
