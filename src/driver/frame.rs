@@ -16,6 +16,8 @@ const HASTE_SECS: f64 = 0.04;
 /// A machine that draws more slowly than this has time to compute meanwhile: half of what it takes longer, up to a limit.
 const SLOW_SECS: f64 = 0.025;
 const SLOW_MOST_SECS: f64 = 0.3;
+/// Skipping more frames in a row than this would slow the simulation down too much.
+const MOST_RESTS: u32 = 2;
 /// The cost of the page follows the last so many frames.
 const FRAMES: f64 = 30.0;
 
@@ -31,6 +33,8 @@ pub(crate) struct FrameCost {
     owed: f64,
     /// How much unused time it may save up for such a pass, which makes `owed` negative.
     most_saved: f64,
+    /// How many frames in a row it has skipped.
+    rests: u32,
     /// All the rest, on average.
     page: f64,
 }
@@ -43,6 +47,13 @@ impl FrameCost {
         self.due = (frame - self.page).max(meanwhile).max(LEAST_SECS);
         self.most_saved = if is_large { LARGE_FRAME_SECS } else { 0.0 };
         (self.due - self.owed).max(if in_haste { HASTE_SECS } else { LEAST_SECS })
+    }
+
+    /// Whether the simulation should skip this frame, because earlier ones have used up its share. Call it after
+    /// [`budget`](Self::budget).
+    pub(super) fn should_rest(&mut self) -> bool {
+        self.rests = if self.owed > self.due && self.rests < MOST_RESTS { self.rests + 1 } else { 0 };
+        self.rests > 0
     }
 
     /// The simulation took so much of this frame.
@@ -61,6 +72,7 @@ pub(super) fn plugin(app: &mut App) {
         due: 0.0,
         owed: 0.0,
         most_saved: 0.0,
+        rests: 0,
         page,
     });
     app.add_systems(First, |mut cost: ResMut<FrameCost>| {

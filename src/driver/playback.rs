@@ -209,6 +209,10 @@ pub(crate) fn advance(
     let speed = playback.pace;
     let is_large = has_far_racks(line.world().fleet().racks().len());
     let budget = cost.budget(real_secs, is_large, playback.seek.is_some());
+    // A cycle of Kueue, Volcano or KAI can't be split, so a long one is made up for by skipping frames. At the default
+    // speed, that would look like a stutter.
+    let may_rest = line.world().queue_scheduler().is_some() && speed > FIRST_SPEED && playback.seek.is_none();
+    let until = if may_rest && cost.should_rest() { before } else { until };
     let began = Instant::now();
     // Slow motion keeps to the wall clock: its few events need no budget.
     let slice = if playback.slow.is_some() { u64::MAX } else { SLICE };
