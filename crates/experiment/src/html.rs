@@ -12,6 +12,11 @@ impl Tag {
     }
 }
 
+/// An entry of a definition list.
+pub(crate) fn term(name: &str, text: &str) -> String {
+    Tag("dt").with(name) + &Tag("dd").with(text)
+}
+
 /// Text that stands for itself.
 pub fn escaped(text: &str) -> String {
     let mut page = String::with_capacity(text.len());

@@ -70,6 +70,21 @@ pub fn grouped(n: u64) -> String {
     out
 }
 
+/// A list names this many items, and counts the rest.
+pub(crate) const NAMED: usize = 3;
+
+/// `a, b and c`, or `a, b, c or 2 more`.
+pub(crate) fn listed(mut names: Vec<String>, conjunction: &str) -> String {
+    if names.len() > NAMED + 1 {
+        let more = names.drain(NAMED..).count();
+        names.push(format!("{} more", grouped(more as u64)));
+    }
+    match names.split_last() {
+        Some((last, others @ [_, ..])) => format!("{} {conjunction} {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}
+
 /// `39% of the GPU-hours`: the share of the requested work that time limits cut off.
 pub fn cut_off_share(cut_off: &CutOff, fleet: &Fleet) -> String {
     let share = match cut_off.share() * 100.0 {

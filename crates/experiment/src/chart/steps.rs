@@ -6,10 +6,9 @@ use switchyard_scheduler::metrics::{Series, Step, Window};
 /// The corners (seconds, value) from 0 to `until`. Where there are more steps than `columns` of pixels, each column keeps
 /// its first, lowest, highest and last value, so that no peak is lost.
 pub(super) fn corners(steps: &[Step], until: SimTime, columns: u32) -> Vec<(f64, f64)> {
-    let secs = |at: SimTime| at.since(SimTime::ZERO).as_secs_f64();
-    let end = secs(until);
+    let end = until.as_secs_f64();
     let thin = steps.len() > 2 * columns as usize;
-    let column = |step: &Step| (secs(step.at) / end.max(1e-9) * f64::from(columns)) as u64;
+    let column = |step: &Step| (step.at.as_secs_f64() / end.max(1e-9) * f64::from(columns)) as u64;
     let mut kept: Vec<Step> = Vec::new();
     for group in steps.chunk_by(|a, b| thin && column(a) == column(b)) {
         let lowest = group.iter().min_by_key(|step| step.value);
@@ -23,7 +22,7 @@ pub(super) fn corners(steps: &[Step], until: SimTime, columns: u32) -> Vec<(f64,
     let mut line = vec![(0.0, 0.0)];
     for step in kept.iter().filter(|step| step.at <= until) {
         let before = line.last().map_or(0.0, |(_, value)| *value);
-        line.extend([(secs(step.at), before), (secs(step.at), step.value as f64)]);
+        line.extend([(step.at.as_secs_f64(), before), (step.at.as_secs_f64(), step.value as f64)]);
     }
     let last = line.last().map_or(0.0, |(_, value)| *value);
     line.push((end, last));
@@ -39,7 +38,7 @@ pub(super) fn means(series: &Series, until: SimTime, stretch: SimDuration) -> Ve
         let from = SimTime::from_micros(index * micros);
         let to = (from + stretch).min(until);
         let mean = series.mean(Window { from, to });
-        line.extend([from, to].map(|at| (at.since(SimTime::ZERO).as_secs_f64(), mean)));
+        line.extend([from, to].map(|at| (at.as_secs_f64(), mean)));
     }
     line
 }

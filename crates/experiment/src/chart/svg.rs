@@ -1,7 +1,5 @@
 //! Charts as SVG. Nothing here measures text, so that it needs no font and runs in a web worker too.
 
-use switchyard_model::SimTime;
-
 use super::axis::{Clock, tick, ticks};
 use super::theme::{FAINT, INK, LINE, curve};
 use super::{Chart, steps};
@@ -25,7 +23,7 @@ impl Chart<'_> {
     }
 
     fn drawn(&self, width: u32, from: f64, to: f64) -> String {
-        let until = self.until.since(SimTime::ZERO).as_secs_f64().max(60.0);
+        let until = self.until.as_secs_f64().max(60.0);
         let (top, right) = (self.top(), f64::from(width) - RIGHT);
         let x = |secs: f64| LEFT + secs / until * (right - LEFT);
         let y = |value: f64| to - BOTTOM - value / top * (to - from - BOTTOM - TOP);
@@ -103,6 +101,7 @@ pub fn text((x, y): (f64, f64), anchor: &str, size: u8, colour: &str, words: &st
 
 #[cfg(test)]
 mod tests {
+    use switchyard_model::SimTime;
     use switchyard_scheduler::metrics::Series;
 
     use super::*;

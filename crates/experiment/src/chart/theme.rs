@@ -24,12 +24,8 @@ pub const fn curve(index: usize) -> (&'static str, &'static str) {
 fn named() -> impl Iterator<Item = (String, &'static str, &'static str)> {
     let curves =
         CURVES.iter().enumerate().map(|(index, (light, dark))| (format!("--c{index}"), *light, *dark));
-    let rest = [
-        ("--ink".to_owned(), INK.0, INK.1),
-        ("--faint".to_owned(), FAINT.0, FAINT.1),
-        ("--grid".to_owned(), LINE.0, LINE.1),
-    ];
-    curves.chain(rest)
+    let rest = [("--ink", INK), ("--faint", FAINT), ("--grid", LINE)];
+    curves.chain(rest.map(|(name, (light, dark))| (name.to_owned(), light, dark)))
 }
 
 /// The colours as declarations in CSS, for light and for dark.

@@ -6,7 +6,7 @@ use super::configuration::Configuration;
 use super::figures::{Values, figures, notation};
 use crate::comparison::{Compared, ENOUGH, Row};
 use crate::figure::Figure;
-use crate::html::Tag;
+use crate::html::{Tag, term};
 use crate::report::Report;
 use crate::text::counted;
 
@@ -177,8 +177,8 @@ impl Results {
 
     /// The HTML report of `compare`, with these figures.
     pub fn report(&self, command: &str) -> String {
-        let about = |name: &String| Tag("dt").with(name) + &Tag("dd").with(&Configuration::about(name));
-        let schedulers: String = self.names.iter().map(about).collect();
+        let schedulers: String =
+            self.names.iter().map(|name| term(name, &Configuration::about(name))).collect();
         let notes: String = self.notes.iter().map(|note| Tag("p").with(note)).collect();
         let figures = self.columns.iter().map(|(compared, _)| compared);
         let report = Report {

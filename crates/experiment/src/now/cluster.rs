@@ -4,7 +4,9 @@ use std::fmt::Display;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Fleet, FleetSpec, InitialState, Job, JobId, JobSpec, SimDuration, SimTime, Site};
+use switchyard_model::{
+    Destination, Fleet, FleetSpec, InitialState, Job, JobId, JobSpec, Partition, SimDuration, SimTime, Site,
+};
 use switchyard_queues::{Kind, Queues};
 use switchyard_scheduler::{Charge, Order, Policy, ReplayOptions, StepwiseReplay};
 use thiserror::Error;
@@ -67,6 +69,12 @@ pub struct LiveCluster {
     pub(super) evidence: Evidence,
     /// For a Kubernetes dump with nodes.
     pub(super) pods: Option<Arc<Pods>>,
+}
+
+/// The partition that a job goes to, if the site has it.
+pub(super) fn partition_of<'a>(site: &'a Site, spec: &JobSpec) -> Option<&'a Partition> {
+    let Destination::Partition(index) = site.destination(&spec.terms) else { return None };
+    site.partitions.get(index)
 }
 
 impl LiveCluster {
@@ -146,35 +154,20 @@ impl LiveCluster {
 
     /// All but the jobs, for the way between a web worker and the page.
     pub fn to_json(&self) -> String {
-        let LiveCluster {
-            name,
-            files,
-            fleet_spec,
-            site,
-            policy,
-            initial,
-            clock,
-            assumptions,
-            reported,
-            limit_use,
-            evidence,
-            pods,
-            ..
-        } = self;
-        let clock = (clock.unix_start, clock.utc_offset);
+        let clock = (self.clock.unix_start, self.clock.utc_offset);
         let parts = (
-            name,
-            files,
-            fleet_spec,
-            site,
-            policy,
-            initial,
+            &self.name,
+            &self.files,
+            &self.fleet_spec,
+            &self.site,
+            &self.policy,
+            &self.initial,
             clock,
-            assumptions,
-            reported,
-            limit_use,
-            evidence,
-            pods,
+            &self.assumptions,
+            &self.reported,
+            &self.limit_use,
+            &self.evidence,
+            &self.pods,
         );
         serde_json::to_string(&parts).unwrap_or_default()
     }

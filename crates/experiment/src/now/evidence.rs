@@ -3,17 +3,18 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Destination, JobId, JobSpec, SimDuration, SimTime};
+use switchyard_model::{JobId, JobSpec, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 use switchyard_workload::snapshot::{ClusterSnapshot, GapKind, PartitionAccess};
 
+use super::cluster::partition_of;
 use super::forecaster::Queued;
 use super::range::AT_ONCE;
 use super::runtimes::UNLIMITED;
 use super::{LiveCluster, Start};
 
-/// A job that has been eligible for this long has been through several backfill cycles.
-const EXAMINED: SimDuration = SimDuration::from_secs(300);
+/// Any scheduler has tried a job that has been eligible for this long. In Slurm, that is several backfill cycles.
+pub(super) const EXAMINED: SimDuration = SimDuration::from_secs(300);
 /// How often Slurm looks for jobs that are past their time limit.
 const LIMIT_CHECK_PERIOD: SimDuration = SimDuration::from_secs(30);
 
@@ -274,10 +275,7 @@ pub(super) fn unexplained(live: &LiveCluster, reported: &str) -> Unknown {
 
 /// When the jobs that are running on the nodes of this job's partition reach their time limits, if all of them have one.
 pub(super) fn last_end(live: &LiveCluster, spec: &JobSpec) -> Option<SimTime> {
-    let members = match live.site.destination(&spec.terms) {
-        Destination::Partition(place) => live.site.partitions.get(place)?.nodes.as_ref(),
-        _ => None,
-    };
+    let members = partition_of(&live.site, spec).and_then(|partition| partition.nodes.as_ref());
     let limits: BTreeMap<_, _> = live.jobs.iter().map(|job| (job.spec.id, job.spec.limit)).collect();
     let mut last = None;
     for one in &live.initial.running {

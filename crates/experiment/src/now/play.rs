@@ -9,10 +9,10 @@ use super::budget::{Budget, HORIZON, Verdict};
 use super::change::Case;
 use super::{LiveCluster, NowError, Start, kubernetes};
 
-/// When the waiting jobs started.
-#[derive(Default)]
+/// When the pending jobs or pods started.
+#[derive(Clone, Default)]
 pub(super) struct Played {
-    starts: BTreeMap<JobId, SimTime>,
+    pub(super) starts: BTreeMap<JobId, SimTime>,
     never: BTreeSet<JobId>,
     /// Where it was stopped with jobs left that might start.
     pub(super) stopped: Option<SimTime>,
@@ -21,9 +21,13 @@ pub(super) struct Played {
     /// The work of the whole run, and up to each job's start.
     spent: u64,
     spent_until: BTreeMap<JobId, u64>,
+    /// The pods that started after preempting others.
+    pub(super) preemptors: BTreeSet<JobId>,
+    /// The pods whose start followed the assumed end of a pod without a deadline, with that pod's index.
+    pub(super) guessed: BTreeMap<JobId, usize>,
     /// The waits and losses of the jobs of Kueue, Volcano or KAI.
     pub(super) records: BTreeMap<JobId, kubernetes::JobRecord>,
-    /// Jobs that evicted each other over and over.
+    /// The first jobs that were seen to evict each other over and over.
     pub(super) eviction_loop: BTreeSet<JobId>,
 }
 
@@ -91,16 +95,9 @@ pub(super) fn play(
     if let Some(pods) = &live.pods
         && kubernetes::simulates(live, case)
     {
-        let outcome =
+        let played =
             kubernetes::play((live, pods), case, &case.jobs(live, seed, run), budget.effort, target)?;
-        return Ok(Played {
-            starts: outcome.starts,
-            never: never.clone(),
-            stopped: outcome.stopped,
-            records: outcome.records,
-            eviction_loop: outcome.eviction_loop,
-            ..Played::default()
-        });
+        return Ok(Played { never: never.clone(), ..played });
     }
     let mut replay = live.resume(&case.jobs(live, seed, run), &case.policy, &case.initial)?;
     let is_awaited = |job: &JobId| !never.contains(job) && target.is_none_or(|target| target == *job);

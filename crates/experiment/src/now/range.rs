@@ -77,7 +77,7 @@ impl Range {
         let about = self.about.words(live);
         match (self.about, self.latest) {
             (Start::Never, _) => "will not start unless something changes".to_owned(),
-            (Start::After(_), _) => format!("should start {about}, but this forecast can't say when"),
+            (Start::After(_), _) => format!("should start {about}, but this forecast can't say exactly when"),
             (_, Start::At(at)) if at <= live.initial.at + AT_ONCE => "should start immediately".to_owned(),
             (_, Start::At(_)) => {
                 format!("should start around {about} (by {} at the latest)", self.latest_words(live))
@@ -100,8 +100,8 @@ impl Range {
 }
 
 /// All runs but that by the limits, unless it is the only one.
-pub(super) fn draws(starts: &[Start]) -> &[Start] {
-    &starts[usize::from(starts.len() > 1)..]
+pub(super) fn draws<T>(runs: &[T]) -> &[T] {
+    &runs[usize::from(runs.len() > 1)..]
 }
 
 /// The start at this place in rising order. It is only a bound if a run was stopped before it.

@@ -6,10 +6,10 @@ use std::sync::Arc;
 use switchyard_model::{Job, JobId, JobSpec, Oracle, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Discipline, Policy, SlurmSettings};
 use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
-use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Status, Workload, kind_of, text_of};
+use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload, kind_of, text_of};
 
 use super::evidence::Evidence;
-use super::runtimes::{LimitUse, UNLIMITED};
+use super::runtimes::{LimitUse, is_telling};
 use super::words::counted;
 use super::{LiveCluster, LocalClock, NowError, Reported, kubernetes, order, unseen_limits};
 use crate::form::Form;
@@ -204,12 +204,10 @@ impl History {
         self.notes.extend(report.notes.iter().map(|note| format!("{name}: {note}")));
         let mut left_out = 0;
         for (place, job) in workload.jobs.iter().enumerate() {
-            let recorded = workload.recorded(place);
-            let was_cut_short = matches!(recorded.status, Status::Preempted | Status::NodeFailed);
-            if recorded.limit_assumed || job.spec.limit >= UNLIMITED || was_cut_short {
-                left_out += 1;
-            } else {
+            if is_telling(&job.spec, workload.recorded(place)) {
                 self.ended.push((Arc::clone(&job.spec), Oracle::new().runtime(&job.truth)));
+            } else {
+                left_out += 1;
             }
         }
         if left_out > 0 {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use rand::Rng as _;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobSpec, SimDuration, stream};
+use switchyard_workload::{Recorded, Status};
 
 use super::words::counted;
 
@@ -94,13 +95,19 @@ impl LimitUse {
             );
         }
         format!(
-            "Runtimes are sampled from the fraction of the time limit used by {}. Per-user history is used \
+            "Runtimes are sampled based on how much of their time limits {} used. Per-user history is used \
              for {} with at least {ENOUGH} finished jobs. A running job's runtime is sampled only from jobs that \
              used more of their time limit than it has so far.",
             counted(self.jobs, "finished job"),
             counted(self.by_user.values().filter(|shares| shares.len() >= ENOUGH).count(), "user")
         )
     }
+}
+
+/// Whether an ended job shows how much of a limit jobs use: it had one, and the cluster didn't cut it short.
+pub(super) fn is_telling(spec: &JobSpec, recorded: Recorded) -> bool {
+    let was_cut_short = matches!(recorded.status, Status::Preempted | Status::NodeFailed);
+    !recorded.limit_assumed && spec.limit < UNLIMITED && !was_cut_short
 }
 
 fn share(part: SimDuration, limit: SimDuration) -> u64 {

@@ -8,9 +8,9 @@ use crate::chart::theme::{declarations, variables};
 use crate::chart::{self, Chart};
 use crate::comparison::{Compared, Comparison, Row, interval, probability, signs};
 use crate::digest;
-use crate::html::{Forest, Tag, escaped};
+use crate::html::{Forest, Tag, escaped, term};
 use crate::teams::TeamTable;
-use crate::text::{capital, described};
+use crate::text::{capital, described, listed};
 use glance::{class, key, panel};
 
 const CSS: &str = include_str!("report.css");
@@ -49,9 +49,8 @@ pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
 
 impl Report<'_> {
     pub(crate) fn html(&self, command: &str) -> String {
-        let title = match self.names.split_last() {
-            Some((last, rest)) if (1..4).contains(&rest.len()) => format!("{} and {last}", rest.join(", ")),
-            Some((only, [])) => (*only).to_owned(),
+        let title = match self.names.len() {
+            1..=4 => listed(self.names.iter().map(|&name| name.to_owned()).collect(), "and"),
             _ => format!("{} scheduling policies", self.names.len()),
         };
         let body = [
@@ -159,7 +158,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
         format!(
             "<tr><td>{}<small>{}</small></td>{cells}</tr>",
             escaped(&name),
-            escaped(compared.figure.explanation())
+            escaped(&compared.figure.definition)
         )
     };
     let (shown, same): (Vec<&Compared>, Vec<&Compared>) =
@@ -212,16 +211,14 @@ fn curves(comparison: &Comparison<'_>) -> String {
 }
 
 fn definitions(report: &Report<'_>) -> String {
-    let figures = report.figures.iter().map(|compared| {
-        let name = capital(compared.figure.title());
-        format!("<dt>{}</dt><dd>{}</dd>", escaped(&name), escaped(compared.figure.explanation()))
-    });
+    let figures = report.figures.iter().map(|compared| &compared.figure);
+    let figures = figures.map(|figure| term(&capital(figure.title()), &figure.definition));
     let rest = [
         ("SD", "sample standard deviation across the runs (n - 1)"),
         ("95% interval", INTERVAL_RULE),
         ("p", SIGN_TEST_RULE),
     ];
-    let rest = rest.iter().map(|(name, text)| format!("<dt>{name}</dt><dd>{}</dd>", escaped(text)));
+    let rest = rest.iter().map(|(name, text)| term(name, text));
     format!("<h2>Definitions</h2>\n<dl>{}</dl>", figures.chain(rest).collect::<String>())
 }
 
@@ -244,8 +241,7 @@ fn setup(comparison: &Comparison<'_>) -> String {
         ("Time limits", design.limits.to_string()),
         ("Overrun", design.overrun.to_owned()),
     ];
-    let rows: String =
-        rows.iter().map(|(name, text)| format!("<dt>{name}</dt><dd>{}</dd>", escaped(text))).collect();
+    let rows: String = rows.iter().map(|(name, text)| term(name, text)).collect();
     let policies: String = design
         .policies
         .iter()

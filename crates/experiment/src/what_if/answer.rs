@@ -124,7 +124,7 @@ impl Bar {
         let has_enough_runs = baseline.len() >= ENOUGH;
         Bar {
             metric,
-            values: [baseline, changed].map(|values| values.iter().sum::<f64>() / values.len().max(1) as f64),
+            values: [baseline, changed].map(|values| mean(values, |value| *value)),
             interval: paired.interval.map(|interval| [interval.low, interval.high]),
             is_clear: has_enough_runs && stands_out,
             is_noise: has_enough_runs && !stands_out,
@@ -262,7 +262,7 @@ fn unfinished(runs: &[Measures]) -> usize {
     runs.iter().filter(|run| run.training.is_some_and(|training| !training.is_finished)).count()
 }
 
-pub(super) fn mean(runs: &[Measures], value: impl Fn(&Measures) -> f64) -> f64 {
+pub(super) fn mean<T>(runs: &[T], value: impl Fn(&T) -> f64) -> f64 {
     runs.iter().map(value).sum::<f64>() / runs.len().max(1) as f64
 }
 
@@ -309,7 +309,7 @@ pub(super) fn of_change(
         (Some(bar), _) => format!("In return, {}.", bar.movement()),
         (None, Some(bar)) => format!("{}.", capital(&bar.movement())),
         (None, None) if count < ENOUGH => String::new(),
-        (None, None) => "No other metric changes clearly.".to_owned(),
+        (None, None) => "No other metric shows a clear change.".to_owned(),
     };
     let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();
     match change {
@@ -399,7 +399,7 @@ pub(super) fn method(study: &Study, baseline: &[Measures]) -> String {
     let failures = if study.cluster.conditions.reliability.has_failures() { " and failures" } else { "" };
     match study.jobs {
         Jobs::Trace(_) => {
-            format!("Mean of {runs} of the same {jobs} jobs{failures}, with submit times varied.")
+            format!("Averaged over {runs} with the same {jobs} jobs{failures}, with submit times varied.")
         }
         _ => format!("Mean of {runs}, each with the same {jobs} jobs{failures} before and after the change."),
     }

@@ -4,14 +4,14 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use switchyard_model::{
-    Destination, GpuSet, InitialState, Job, JobSpec, NodeId, NodeShare, Oracle, Placement, Resources, Shape,
-    SimDuration, SimTime, StartedJob, Truth,
+    GpuSet, InitialState, Job, JobSpec, NodeId, NodeShare, Oracle, Placement, Resources, Shape, SimDuration,
+    SimTime, StartedJob, Truth,
 };
-use switchyard_workload::Status;
 
 use super::{Backtest, RECENT_STARTS};
+use crate::now::cluster::partition_of;
 use crate::now::evidence::Evidence;
-use crate::now::runtimes::{LimitUse, UNLIMITED};
+use crate::now::runtimes::{LimitUse, is_telling};
 use crate::now::{LiveCluster, Reported};
 
 const DAY: SimDuration = SimDuration::from_secs(86_400);
@@ -37,10 +37,8 @@ pub(super) fn rebuild(backtest: &Backtest, at: SimTime) -> Past {
         let runtime = Oracle::new().runtime(&job.truth);
         waits.extend(started.map(|start| (start, wait)));
         if let Some(end) = started.map(|start| start + runtime).filter(|end| *end <= at) {
-            let is_telling = !recorded.limit_assumed
-                && job.spec.limit < UNLIMITED
-                && !matches!(recorded.status, Status::Preempted | Status::NodeFailed);
-            ended.extend((is_telling && end + LOOKBACK > at).then(|| (Arc::clone(&job.spec), runtime)));
+            let counts = is_telling(&job.spec, recorded) && end + LOOKBACK > at;
+            ended.extend(counts.then(|| (Arc::clone(&job.spec), runtime)));
         } else if started.is_some() || job.spec.terms.begin <= at {
             // A later `Eligible` time says when a hold or dependency was lifted, which nobody knew yet.
             let elapsed = started.map_or(SimDuration::ZERO, |start| at.since(start));
@@ -105,12 +103,8 @@ fn as_known(backtest: &Backtest, spec: &JobSpec, is_limit_assumed: bool, elapsed
     let mut spec = spec.clone();
     // The readers put the real runtime in place of a missing limit.
     if is_limit_assumed {
-        let of_partition = match backtest.site.destination(&spec.terms) {
-            Destination::Partition(index) => {
-                backtest.site.partitions.get(index).and_then(|one| one.default_time.or(one.max_time))
-            }
-            _ => None,
-        };
+        let of_partition =
+            partition_of(&backtest.site, &spec).and_then(|one| one.default_time.or(one.max_time));
         spec.limit = of_partition.unwrap_or(DAY.max(elapsed.saturating_mul(2)));
     }
     if spec.limit <= elapsed {
@@ -135,12 +129,7 @@ fn reported(spec: &JobSpec, started: Option<SimTime>) -> Reported {
 
 /// Puts a running job on the first nodes of its partition that have room.
 fn place(backtest: &Backtest, spec: &JobSpec, free: &mut [(Resources, GpuSet)]) -> Option<Placement> {
-    let members = match backtest.site.destination(&spec.terms) {
-        Destination::Partition(index) => {
-            backtest.site.partitions.get(index).and_then(|one| one.nodes.as_ref())
-        }
-        _ => None,
-    };
+    let members = partition_of(&backtest.site, spec).and_then(|one| one.nodes.as_ref());
     let (mut left, each) = spec.shape.parts();
     let most = if matches!(spec.shape, Shape::Nodes { .. }) { 1 } else { u32::MAX };
     let mut shares = Vec::new();
@@ -165,8 +154,7 @@ fn place(backtest: &Backtest, spec: &JobSpec, free: &mut [(Resources, GpuSet)]) 
     }
     for share in &shares {
         let (room, gpus) = &mut free[share.node.index()];
-        (room.cpus, room.gpus) = (room.cpus - share.cpus, room.gpus - share.gpus.len());
-        (room.memory_mib, *gpus) = (room.memory_mib - share.memory_mib, gpus.minus(share.gpus));
+        (*room, *gpus) = (room.minus(&share.resources()), gpus.minus(share.gpus));
     }
     Some(Placement(shares))
 }

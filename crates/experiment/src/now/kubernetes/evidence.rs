@@ -3,12 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_kube::{Amounts, PodSpec};
-use switchyard_model::{JobId, NamedResources, SimDuration};
+use switchyard_model::{JobId, NamedResources};
 use switchyard_queues::Kind;
 use switchyard_workload::kubernetes::{Caveat, PodState, dump_command};
 
 use super::Pods;
-use super::play::{Outcome, removal};
+use super::play::removal;
+use crate::now::evidence::EXAMINED;
+use crate::now::play::Played;
 use crate::now::range::AT_ONCE;
 use crate::now::words::counted;
 use crate::now::{LiveCluster, Unknown, UnknownKind};
@@ -16,8 +18,6 @@ use crate::now::{LiveCluster, Unknown, UnknownKind};
 const GET_NODES: &str = "kubectl get nodes -o json";
 const GET_ALL: &str = "kubectl get nodes,pods -A -o json";
 const GET_EVENTS: &str = "kubectl get events -A -o json";
-/// kube-scheduler has tried a pod long before it is this old.
-const EXAMINED: SimDuration = SimDuration::from_secs(300);
 /// A reported message is cut to this length.
 const QUOTED_CHARS: usize = 120;
 
@@ -55,7 +55,7 @@ impl Found {
 pub(super) fn unknowns(
     live: &LiveCluster,
     pods: &Pods,
-    outcome: Option<&Outcome>,
+    outcome: Option<&Played>,
     mut found: Found,
 ) -> Vec<(Unknown, Vec<JobId>)> {
     about_cluster(live, pods, &mut found);
@@ -118,7 +118,7 @@ fn about_pod(pod: &PodState, job: JobId, found: &mut Found) {
 }
 
 /// Compares each pod's `FailedScheduling` message with the model's.
-fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Outcome, found: &mut Found) {
+fn about_obstacles(live: &LiveCluster, pods: &Pods, outcome: &Played, found: &mut Found) {
     let (state, messages) = (&pods.state, pods.messages(live));
     let submitted: BTreeMap<JobId, _> = live.waiting().map(|spec| (spec.id, spec.submit)).collect();
     for (pod, job) in pods.pending().filter(|(pod, _)| pod.gates.is_empty()) {
@@ -190,37 +190,28 @@ fn about_nodes(live: &LiveCluster, pods: &Pods, found: &mut Found) {
     let mut used = vec![(Amounts::default(), NamedResources::new()); state.nodes.len()];
     // The first example of each problem, and the nodes that have it.
     let mut problems: BTreeMap<(UnknownKind, &str), (String, &str, BTreeSet<u32>)> = BTreeMap::new();
+    let mut note = |problem, sentence, command, node| {
+        problems.entry(problem).or_insert((sentence, command, BTreeSet::new())).2.insert(node);
+    };
     for (pod, node) in state.pods.iter().filter_map(|pod| Some((pod, pod.node?))) {
         let (amounts, extended) = &mut used[node as usize];
         *amounts = amounts.plus(pods.spec(pod).requests);
         extended.add_all(&pods.spec(pod).extended());
         if pod.deleted.is_some_and(|deleted| removal(live, deleted).is_none()) {
-            let sentence = || {
-                format!(
-                    "The pod {} is stuck terminating, and holds its resources until it is gone.",
-                    pod.label
-                )
-            };
-            problems
-                .entry((UnknownKind::Missing, "stuck"))
-                .or_insert_with(|| (sentence(), "", BTreeSet::new()))
-                .2
-                .insert(node);
+            let sentence = format!(
+                "The pod {} is stuck terminating, and holds its resources until it is gone.",
+                pod.label
+            );
+            note((UnknownKind::Missing, "stuck"), sentence, "", node);
         }
     }
     for ((listed, (amounts, extended)), place) in state.nodes.iter().zip(&used).zip(0..) {
         if !listed.node.allocatable.covers(amounts) || !listed.node.extended().covers(extended) {
-            let sentence = || {
-                format!(
-                    "The pods on node {} request more than the node's allocatable resources.",
-                    listed.node.name
-                )
-            };
-            problems
-                .entry((UnknownKind::Allocation, "over"))
-                .or_insert_with(|| (sentence(), GET_ALL, BTreeSet::new()))
-                .2
-                .insert(place);
+            let sentence = format!(
+                "The pods on node {} request more than the node's allocatable resources.",
+                listed.node.name
+            );
+            note((UnknownKind::Allocation, "over"), sentence, GET_ALL, place);
         }
     }
     for ((kind, _), (sentence, command, nodes)) in problems {

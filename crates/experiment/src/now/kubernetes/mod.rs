@@ -19,10 +19,11 @@ use switchyard_workload::kubernetes::{ClusterState, PodState};
 use super::answer::Findings;
 use super::change::Case;
 use super::forecaster::Queued;
+use super::play::Played;
 use super::read::KUBERNETES;
 use super::{LiveCluster, NowError};
 
-use play::{Outcome, profile_for};
+use play::profile_for;
 
 pub use queued::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub(super) use queued::{JobRecord, QueuedCluster};
@@ -91,7 +92,7 @@ pub(super) fn play(
     jobs: &[Job],
     effort: u64,
     target: Option<JobId>,
-) -> Result<Outcome, NowError> {
+) -> Result<Played, NowError> {
     match QueuedCluster::with(live, pods) {
         Some(cluster) => {
             cluster.play((case, cluster.kind_in(case).unwrap_or(cluster.kind())), jobs, effort, target)
@@ -218,7 +219,7 @@ pub(super) fn container_problem(live: &LiveCluster, job: JobId) -> Option<String
         .all()
         .find(|(pod, own)| *own == Some(job) && !pod.container_problem.is_empty())?;
     Some(format!(
-        "Job {} is bound to a node and holds its resources, but a container is waiting with {}. Run `{}` for details.",
+        "Job {} is bound to a node and holds its resources, but a container is waiting with reason {}. Run `{}` for details.",
         pod.label,
         pod.container_problem,
         evidence::describe_command(&pod.label)

@@ -11,32 +11,16 @@ use switchyard_scheduler::Discipline;
 use switchyard_workload::kubernetes::PodState;
 
 use super::Pods;
-use super::queued::JobRecord;
 use crate::now::LiveCluster;
 use crate::now::budget::HORIZON;
 use crate::now::change::Case;
+use crate::now::play::Played;
 use crate::now::runtimes::UNLIMITED;
 
 /// How many scheduling attempts one run may make.
 const ATTEMPTS: u64 = 1_000_000;
 /// A pod that is still there this long after its grace period is stuck, and nothing says when it will go.
 const STUCK: SimDuration = SimDuration::from_secs(300);
-
-/// When the pending pods, or the jobs of a queue manager, started.
-#[derive(Clone, Default)]
-pub(in crate::now) struct Outcome {
-    pub(in crate::now) starts: BTreeMap<JobId, SimTime>,
-    /// Where the run was stopped, if more pods might have started.
-    pub(in crate::now) stopped: Option<SimTime>,
-    /// The pods that started after preempting others.
-    pub(super) preemptors: BTreeSet<JobId>,
-    /// The pods whose start followed the assumed end of a pod without a deadline, with that pod's index.
-    pub(super) guessed: BTreeMap<JobId, usize>,
-    /// The waits and losses of a queue manager's jobs.
-    pub(in crate::now) records: BTreeMap<JobId, JobRecord>,
-    /// The first jobs that were seen to evict each other over and over.
-    pub(in crate::now) eviction_loop: BTreeSet<JobId>,
-}
 
 /// A scheduler, and the pods that are going to end.
 pub(super) trait Simulation {
@@ -124,7 +108,7 @@ struct Run<'a> {
     awaited: BTreeSet<JobId>,
     /// The pod without a deadline on whose assumed end the present moment depends.
     guess: Option<usize>,
-    outcome: Outcome,
+    outcome: Played,
 }
 
 /// Plays until all pods have started that can, or the `target` has. `jobs` have the runtimes of this run.
@@ -135,7 +119,7 @@ pub(super) fn play(
     jobs: &[Job],
     effort: u64,
     target: Option<JobId>,
-) -> Outcome {
+) -> Played {
     // Every change that could help a pod is an event here, so the timed retries would only repeat failures.
     let profile = Profile { max_unschedulable_secs: u32::MAX, ..profile };
     let scheduler = KubeScheduler::new(profile, nodes(live, pods, &case.initial));
@@ -143,8 +127,8 @@ pub(super) fn play(
     let mut run = Run { pods, scheduler, known, ends, awaited, guess: None, outcome };
     run.awaited = run.load(live, case, jobs);
     run.awaited.retain(|job| target.is_none_or(|target| target == *job));
-    let stopped = drive(&mut run, live, effort);
-    Outcome { stopped, ..run.outcome }
+    run.outcome.stopped = drive(&mut run, live, effort);
+    run.outcome
 }
 
 impl Simulation for Run<'_> {

@@ -1,16 +1,15 @@
 //! Checks the model against what Kueue, Volcano or KAI reported about each job, and names what the model leaves out.
 
-use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_model::{JobId, SimTime};
 use switchyard_queues::{Kind, StepKind};
 use switchyard_workload::kubernetes::{QueuedJob, dump_command};
 
 use super::super::evidence::{Found, quoted};
-use super::super::play::Outcome;
 use super::QueuedCluster;
 use crate::now::UnknownKind;
+use crate::now::evidence::EXAMINED;
+use crate::now::play::Played;
 
-/// The scheduler has looked at a job long before it is this old.
-const EXAMINED: SimDuration = SimDuration::from_secs(300);
 /// The sentence for a start that follows the assumed end of a job.
 pub(super) const GUESSED: &str =
     "It is waiting for jobs that have no deadline, so its start time is a guess.";
@@ -69,8 +68,8 @@ impl QueuedCluster<'_> {
     /// `at_once` is what happens before any job ends, and `by_deadlines` is the run in which all jobs use their deadlines.
     pub(in crate::now::kubernetes) fn add_unknowns(
         self,
-        at_once: &Outcome,
-        by_deadlines: &Outcome,
+        at_once: &Played,
+        by_deadlines: &Played,
         found: &mut Found,
     ) {
         let (name, all) = (self.kind().project(), || self.live.waiting().map(|spec| spec.id));
@@ -79,8 +78,7 @@ impl QueuedCluster<'_> {
         }
         // Volcano's default configuration ignores `deserved` and never reclaims, so its queues alone say little.
         if self.kind() == Kind::Volcano && !self.has_configuration() {
-            let sentence =
-                "The files lack Volcano's configuration, which decides how queues share the cluster.";
+            let sentence = "The files don't include Volcano's configuration, which determines how queues share the cluster.";
             found.add(UnknownKind::Missing, sentence.to_owned(), configuration_command(self.kind()), all());
         }
 

@@ -20,9 +20,10 @@ use switchyard_scheduler::Reason;
 use switchyard_workload::kubernetes::{QueueState, QueuedJob};
 
 use super::Pods;
-use super::play::{Outcome, drive};
+use super::play::drive;
 use crate::now::change::Case;
 use crate::now::forecaster::Queued;
+use crate::now::play::Played;
 use crate::now::{LiveCluster, NowError};
 use run::Run;
 
@@ -87,26 +88,16 @@ impl<'a> QueuedCluster<'a> {
         self.pods.assessment.steps.get(&job).map_or(&[], Vec::as_slice)
     }
 
-    /// A run that hasn't begun. `drawn` has its runtimes; without them, no job ends by itself.
-    fn run(
-        self,
-        case: (&Case, Kind),
-        drawn: Option<&[Job]>,
-        target: Option<JobId>,
-    ) -> Result<Run<'a>, NowError> {
-        Run::new((self.live, self.pods, self.state), case, drawn, target)
-    }
-
     /// The cluster once the scheduler has done all it can without any job ending.
     fn settled(self, case: (&Case, Kind)) -> Result<Run<'a>, NowError> {
-        let mut run = self.run(case, None, None)?;
+        let mut run = Run::new(self, case, None, None)?;
         drive(&mut run, self.live, 1);
         Ok(run)
     }
 
     /// The same, with the reasoning behind each eviction.
     fn explained(self, case: (&Case, Kind)) -> Result<Run<'a>, NowError> {
-        let mut run = self.run(case, None, None)?;
+        let mut run = Run::new(self, case, None, None)?;
         run.scheduler.set_explains(true);
         drive(&mut run, self.live, 1);
         run.scheduler.set_explains(false);
@@ -120,15 +111,15 @@ impl<'a> QueuedCluster<'a> {
         drawn: &[Job],
         effort: u64,
         target: Option<JobId>,
-    ) -> Result<Outcome, NowError> {
-        let mut run = self.run(case, Some(drawn), target)?;
-        let stopped = drive(&mut run, self.live, effort);
-        Ok(Outcome { stopped, ..run.outcome })
+    ) -> Result<Played, NowError> {
+        let mut run = Run::new(self, case, Some(drawn), target)?;
+        run.outcome.stopped = drive(&mut run, self.live, effort);
+        Ok(run.outcome)
     }
 
     /// Also returns what happens before any job ends.
-    pub(super) fn assess(self, case: &Case) -> Result<(Assessment, Outcome), NowError> {
-        let mut run = self.run((case, self.kind()), None, None)?;
+    pub(super) fn assess(self, case: &Case) -> Result<(Assessment, Played), NowError> {
+        let mut run = Run::new(self, (case, self.kind()), None, None)?;
         let steps = run.scheduler.explain_pending(run.now, &mut run.draws.clone());
         drive(&mut run, self.live, 1);
         let (unmodeled, eviction_loop) =

@@ -6,6 +6,7 @@ use switchyard_model::JobId;
 
 use super::super::play::drive;
 use super::QueuedCluster;
+use super::run::Run;
 use crate::now::change::Case;
 
 /// How many running jobs are tried one by one.
@@ -30,7 +31,7 @@ pub(super) enum Prerequisites {
 impl QueuedCluster<'_> {
     pub(super) fn prerequisites(self, job: JobId) -> Option<Prerequisites> {
         let case = Case::of(self.live, &[]).ok()?;
-        let before = self.run((&case, self.kind()), None, Some(job)).ok()?;
+        let before = Run::new(self, (&case, self.kind()), None, Some(job)).ok()?;
         let starts_after = |ended: &[JobId]| {
             let mut run = before.clone();
             ended.iter().for_each(|id| run.finish(*id));

@@ -8,15 +8,15 @@ use switchyard_model::{JobId, SimTime};
 use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
 use switchyard_workload::kubernetes::QueuedJob;
 
-use super::super::play::Outcome;
 use super::QueuedCluster;
 use super::run::Run;
-use super::sentences::listed;
 use crate::now::Change;
 use crate::now::answer::Findings;
 use crate::now::change::Case;
 use crate::now::play::Played;
+use crate::now::range::draws;
 use crate::now::words::{counted, shift, span};
+use crate::text::listed;
 use crate::trial::QueueNotes;
 
 /// The queues of a dump from Kueue, Volcano or KAI.
@@ -190,7 +190,7 @@ impl QueuedCluster<'_> {
     /// The queues at the moment of the dump.
     fn chart(self) -> Option<QueueChart> {
         let case = Case::of(self.live, &[]).ok()?;
-        let run = self.run((&case, self.kind()), None, None).ok()?;
+        let run = Run::new(self, (&case, self.kind()), None, None).ok()?;
         Some(QueueChart::of(&run, self.pods.assessment.steps.clone()))
     }
 
@@ -242,9 +242,8 @@ impl QueuedCluster<'_> {
     }
 
     /// `at_once` is what happens before any job ends, and `runs` have sampled runtimes.
-    fn team_costs(self, at_once: [&Outcome; 2], runs: [&[Played]; 2]) -> Vec<TeamCost> {
-        // The first run has every job use its whole deadline, and only counts if it is the only one.
-        let runs = runs.map(|runs| &runs[usize::from(runs.len() > 1)..]);
+    fn team_costs(self, at_once: [&Played; 2], runs: [&[Played]; 2]) -> Vec<TeamCost> {
+        let runs = runs.map(draws);
         let mut teams: BTreeMap<&Arc<str>, (TeamCost, u64)> = BTreeMap::new();
         for job in self.state.jobs.iter().map(|queued| &queued.job) {
             let (cost, waits) = teams.entry(&job.queue).or_default();
@@ -276,7 +275,7 @@ impl QueuedCluster<'_> {
         teams.into_iter().map(finish).collect()
     }
 
-    fn summary(self, teams: &[TeamCost], at_once: &Outcome, [baseline, runs]: [&[Played]; 2]) -> String {
+    fn summary(self, teams: &[TeamCost], at_once: &Played, [baseline, runs]: [&[Played]; 2]) -> String {
         let started: usize = teams.iter().map(|team| team.started[1]).sum();
         let victims = at_once.records.iter().filter(|(_, record)| record.preemptions > 0).map(|(job, _)| job);
         let (preempted, victims) = (victims.clone().count(), self.names(victims, "and"));
@@ -299,7 +298,7 @@ impl QueuedCluster<'_> {
             [0, 1].map(|side| teams.iter().map(|team| team.mean_preemptions[side]).sum::<f64>());
         if (after > preempted as f64 || before > 0.0) && (after - before).abs() >= 0.1 {
             text += &format!(
-                " The whole forecast has {after:.1} preemptions on average, compared with {before:.1} without the change."
+                " Over the whole forecast, there are {after:.1} preemptions on average, compared with {before:.1} without the change."
             );
         }
         // The headline already names the loops that happen without the change.

@@ -7,12 +7,14 @@ use std::sync::Arc;
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{Job, JobId, Oracle, SimDuration, SimTime, Stream, stream};
 use switchyard_queues::{Action, Cause, Kind, PodKey, QueueScheduler};
-use switchyard_workload::kubernetes::{QueueState, QueuedJob};
+use switchyard_workload::kubernetes::QueuedJob;
 
 use super::super::Pods;
-use super::super::play::{Outcome, Simulation, nodes, removal};
+use super::super::play::{Simulation, nodes, removal};
+use super::QueuedCluster;
 use super::report::Eviction;
 use crate::now::change::Case;
+use crate::now::play::Played;
 use crate::now::runtimes::UNLIMITED;
 use crate::now::{LiveCluster, NowError};
 
@@ -80,15 +82,15 @@ pub(super) struct Run<'a> {
     evictions: BTreeMap<PodKey, (u32, JobId)>,
     is_paused: bool,
     guess: Option<usize>,
-    pub(super) outcome: Outcome,
+    pub(super) outcome: Played,
     /// Empty unless the scheduler is explaining.
     pub(super) explained_evictions: Vec<Eviction>,
 }
 
 impl<'a> Run<'a> {
-    /// `drawn` has the runtimes of this run, and is `None` if no job is to end.
+    /// A run that hasn't begun. `drawn` has its runtimes; without them, no job ends by itself.
     pub(super) fn new(
-        (live, pods, state): (&LiveCluster, &'a Pods, &QueueState),
+        QueuedCluster { live, pods, state }: QueuedCluster<'a>,
         (case, kind): (&Case, Kind),
         drawn: Option<&[Job]>,
         target: Option<JobId>,
@@ -116,7 +118,7 @@ impl<'a> Run<'a> {
             evictions: BTreeMap::new(),
             is_paused: false,
             guess: None,
-            outcome: Outcome::default(),
+            outcome: Played::default(),
             explained_evictions: Vec::new(),
         };
         let runtime = |job: &Job| (job.spec.id, Oracle::new().runtime(&job.truth));

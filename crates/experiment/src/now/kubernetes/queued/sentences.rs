@@ -14,23 +14,10 @@ use crate::now::answer::Findings;
 use crate::now::runtimes::UNLIMITED;
 use crate::now::words::{counted, grouped, span};
 use crate::now::{Start, sentences};
+use crate::text::{NAMED, listed};
 
-/// A list names this many jobs or settings, and counts the rest.
-const NAMED: usize = 3;
 /// The scheduler's own message is cut to this length.
 const MESSAGE_CHARS: usize = 400;
-
-/// `a, b and c`, or `a, b, c or 2 more`.
-pub(super) fn listed(mut names: Vec<String>, conjunction: &str) -> String {
-    if names.len() > NAMED + 1 {
-        let more = names.drain(NAMED..).count();
-        names.push(format!("{} more", grouped(more)));
-    }
-    match names.split_last() {
-        Some((last, others @ [_, ..])) => format!("{} {conjunction} {last}", others.join(", ")),
-        _ => names.concat(),
-    }
-}
 
 impl QueuedCluster<'_> {
     pub(super) fn names<'j>(self, jobs: impl IntoIterator<Item = &'j JobId>, conjunction: &str) -> String {
