@@ -1,7 +1,6 @@
 //! Finds what can't be meant in a site file: names given twice or nowhere, nodes that the fleet doesn't have, time that runs
 //! backwards.
 
-use std::fmt;
 use std::sync::Arc;
 
 use switchyard_model::{Association, Fleet, NodeId, Partition, SimTime, Site};
@@ -9,24 +8,13 @@ use thiserror::Error;
 
 /// Where in the file, and what is wrong there.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("{place}: {fault}")]
+#[error("{list}, entry {number} (\"{name}\"): {fault}")]
 pub struct SiteProblem {
-    place: Place,
-    fault: Fault,
-}
-
-/// An entry of one of the file's lists, counted from 1.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Place {
     list: &'static str,
+    /// The entry of that list, counted from 1.
     number: usize,
     name: String,
-}
-
-impl fmt::Display for Place {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}, entry {} (\"{}\")", self.list, self.number, self.name)
-    }
+    fault: Fault,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -155,6 +143,5 @@ fn unique(list: &'static str, names: &[&str]) -> Result<(), SiteProblem> {
 }
 
 fn fail(list: &'static str, index: usize, name: &str, fault: Fault) -> Result<(), SiteProblem> {
-    let place = Place { list, number: index + 1, name: name.to_owned() };
-    Err(SiteProblem { place, fault })
+    Err(SiteProblem { list, number: index + 1, name: name.to_owned(), fault })
 }

@@ -3,6 +3,7 @@
 pub mod constraints;
 pub mod entries;
 pub mod json;
+pub mod json_problem;
 mod slurm_dates;
 pub(crate) mod yaml;
 
@@ -19,6 +20,15 @@ pub fn shown(text: &str) -> String {
         short.push('…');
     }
     short
+}
+
+/// `n1, n2 and 3 more`: the first `count` names, and how many are left.
+pub(crate) fn first_of(names: &[impl AsRef<str>], count: usize) -> String {
+    let shown: Vec<&str> = names.iter().take(count).map(AsRef::as_ref).collect();
+    match names.len().saturating_sub(count) {
+        0 => shown.join(", "),
+        more => format!("{} and {more} more", shown.join(", ")),
+    }
 }
 
 /// Splits at a separator where it stands in no brackets.

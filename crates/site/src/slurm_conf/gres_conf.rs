@@ -12,7 +12,7 @@ use super::error::SlurmConfError;
 use super::gres::only;
 use super::hosts::hosts;
 use super::nodes::{NodeLine, expand};
-use super::notes::{Note, Notes, some};
+use super::notes::{LineReader, Note, Notes, some};
 use super::walk::{Include, walk};
 
 /// What a `gres.conf` says.
@@ -46,7 +46,7 @@ impl GresConf {
     pub fn read(name: &str, text: &str, include: &mut Include<'_>) -> Result<GresConf, SlurmConfError> {
         let (mut gpus, mut notes) = (Vec::new(), Notes::on("gres.conf(5)"));
         walk(name, text, include, &mut |at, pairs| {
-            gpus.extend(LineReader { at, notes: &mut notes }.read(pairs)?);
+            gpus.extend(LineReader { at, notes: &mut notes }.read_gpus(pairs)?);
             Ok(())
         })?;
         Ok(GresConf { name: name.into(), gpus, notes })
@@ -125,7 +125,7 @@ fn complete(line: &mut NodeLine, found: &[&GpuLine], notes: &mut Notes) {
     } else if said.gpus != count {
         let drained = if count < said.gpus { " (Slurm would drain these nodes)" } else { "" };
         let text = format!(
-            "{nodes}: {count} {gpus}, but {} in {there}, which takes precedence{drained}.",
+            "{nodes}: {count} {gpus} here but {} in {there}, which takes precedence{drained}.",
             said.gpus
         );
         notes.add(&at, text);
@@ -134,7 +134,7 @@ fn complete(line: &mut NodeLine, found: &[&GpuLine], notes: &mut Notes) {
         (Some(known), Some(model)) if known != model => {
             notes.add(
                 &at,
-                format!("{nodes}: the GPU model is {model}, but {known} in {there}, which takes precedence."),
+                format!("{nodes}: the GPU model is {model} here but {known} in {there}, which takes precedence."),
             );
         }
         (None, _) if !said.mixed => {
@@ -154,15 +154,9 @@ fn complete(line: &mut NodeLine, found: &[&GpuLine], notes: &mut Notes) {
     }
 }
 
-/// Reads one line.
-struct LineReader<'a> {
-    at: &'a Spot,
-    notes: &'a mut Notes,
-}
-
 impl LineReader<'_> {
-    /// `None` for a line that is about something else than GPUs.
-    fn read(&mut self, pairs: &[(&str, &str)]) -> Result<Option<GpuLine>, SlurmConfError> {
+    /// Reads a line of a `gres.conf`. `None` if it isn't about GPUs.
+    fn read_gpus(&mut self, pairs: &[(&str, &str)]) -> Result<Option<GpuLine>, SlurmConfError> {
         let at = self.at;
         let mut line = GpuLine { at: at.clone(), nodes: None, model: None, count: 0 };
         let (mut name, mut count, mut files, mut detects) = (None, None, None, false);
@@ -205,7 +199,7 @@ impl LineReader<'_> {
         if !value.eq_ignore_ascii_case("off") {
             let said =
                 format!("AutoDetect={value} needs the real hardware, so the values in the files are used.");
-            self.notes.add(self.at, said);
+            self.say(said);
         }
     }
 

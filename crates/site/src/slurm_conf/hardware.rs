@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 
 use super::error::SlurmConfError;
 use super::hosts::hosts;
-use super::nodes::{AMPLE_MEMORY_MIB, NodeReader};
+use super::nodes::AMPLE_MIB;
+use super::notes::LineReader;
 use super::pairs::{last, whole};
 
-impl NodeReader<'_> {
+impl LineReader<'_> {
     /// The CPUs that are not kept for the system, and how many of them make a core.
     pub(super) fn cpus(&mut self, pairs: &[(String, String)]) -> Result<(u32, u32), SlurmConfError> {
         let number = |key| {
@@ -34,15 +35,13 @@ impl NodeReader<'_> {
             let said = format!(
                 "CPUs={cpus} is used, but Slurm would use {all}, based on the sockets, cores and threads."
             );
-            self.notes.add(self.at, said);
+            self.say(said);
         }
         let per_core = if cores >= cpus { 1 } else { threads };
         let kept = self.kept_cores(pairs, cpus, per_core)?.saturating_mul(per_core);
         if kept >= cpus {
-            self.notes.add(
-                self.at,
-                "the cores reserved for the system would leave none for jobs, so at most one is reserved."
-                    .to_owned(),
+            self.say(
+                "the cores reserved for the system would leave none for jobs, so at most one is reserved.",
             );
             return Ok((cpus.saturating_sub(per_core).max(1), per_core));
         }
@@ -62,12 +61,9 @@ impl NodeReader<'_> {
             if let Some(cores) = ids.and_then(|ids| ids.iter().map(core).collect::<Option<BTreeSet<u32>>>()) {
                 return Ok(cores.len() as u32);
             }
-            self.notes.add(
-                self.at,
-                format!(
-                    "CpuSpecList={list} is not a list of CPU IDs below {cpus}. As in Slurm, it is ignored."
-                ),
-            );
+            self.say(format!(
+                "CpuSpecList={list} is not a list of CPU IDs below {cpus}. As in Slurm, it is ignored."
+            ));
         }
         let count = last(pairs, &["CoreSpecCount"]).unwrap_or("0");
         whole(count).ok_or_else(|| self.at.wrong("CoreSpecCount", "a whole number", count))
@@ -78,17 +74,14 @@ impl NodeReader<'_> {
         let megabytes = |key| {
             let read = |text| {
                 whole::<u64>(text)
-                    .filter(|n| *n <= AMPLE_MEMORY_MIB)
+                    .filter(|n| *n <= AMPLE_MIB)
                     .ok_or_else(|| self.at.wrong(key, "a number of megabytes", text))
             };
             last(pairs, &[key]).map(read).transpose()
         };
         let (all, kept) = (megabytes("RealMemory")?, megabytes("MemSpecLimit")?.unwrap_or(0));
         if kept > 0 && all.is_none_or(|all| kept >= all) {
-            self.notes.add(
-                self.at,
-                format!("MemSpecLimit={kept} is not less than RealMemory. As in Slurm, it is ignored."),
-            );
+            self.say(format!("MemSpecLimit={kept} is not less than RealMemory. As in Slurm, it is ignored."));
             return Ok(all);
         }
         Ok(all.map(|all| all - kept))

@@ -42,6 +42,7 @@ pub use error::SlurmConfError;
 pub use gres_conf::{GpuLine, GresConf};
 pub use hosts::expand_hosts;
 pub(crate) use keys::is_neutral;
+pub(crate) use nodes::AMPLE_MIB;
 pub use notes::Note;
 pub use topology::{Switch, TopologyConf};
 

@@ -3,18 +3,17 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_model::{Domains, FleetSpec, Naming, NodeClass, Resources};
+use switchyard_model::{FleetSpec, NodeClass, Resources};
 
 use super::error::SlurmConfError;
 use super::gres::{Gres, gres};
 use super::hosts::{HOSTS_MAX, NoHosts, hosts};
-use super::notes::Notes;
+use super::notes::LineReader;
 use super::pairs::{last, whole};
 use super::{Spot, keys};
 
 /// More than any job asks for, where memory isn't counted or not given; a fleet's sum still fits in 64 bits.
-pub(super) const AMPLE_MEMORY_MIB: u64 = 1 << 40;
-const NODES_PER_RACK: u32 = 4;
+pub(crate) const AMPLE_MIB: u64 = 1 << 40;
 
 /// Equal nodes.
 #[derive(Clone, Debug)]
@@ -44,21 +43,15 @@ pub(super) struct NodeSetLine {
     pub(super) feature: Option<Arc<str>>,
 }
 
-/// A line that begins with `NodeName`, with its defaults in front.
-pub(super) struct NodeReader<'a> {
-    pub(super) at: &'a Spot,
-    pub(super) notes: &'a mut Notes,
-}
-
-impl NodeReader<'_> {
-    /// `None` for machines that don't exist yet.
-    pub(super) fn read(
+impl LineReader<'_> {
+    /// Reads a line that begins with `NodeName`, with its defaults in front. `None` for nodes that don't exist yet.
+    pub(super) fn read_nodes(
         &mut self,
         list: &str,
         pairs: &[(String, String)],
     ) -> Result<Option<NodeLine>, SlurmConfError> {
         if list.trim().is_empty() {
-            self.notes.add(self.at, "NodeName is empty, so the line is ignored.".to_owned());
+            self.say("NodeName is empty, so the line is ignored.");
             return Ok(None);
         }
         let names = expand(self.at, "NodeName", list)?.into_iter().map(Into::into).collect();
@@ -93,16 +86,11 @@ impl NodeReader<'_> {
         let state = state.to_ascii_uppercase();
         match state.as_str() {
             "FUTURE" => {
-                self.notes.add(
-                    self.at,
-                    format!("skipping {list}, because State=FUTURE marks nodes that don't exist yet."),
-                );
+                self.say(format!("skipping {list}, because State=FUTURE marks nodes that don't exist yet."));
                 return false;
             }
             "UNKNOWN" | "IDLE" | "CLOUD" => {}
-            _ => self
-                .notes
-                .add(self.at, format!("State={state} is ignored for {list}; all nodes start in service.")),
+            _ => self.say(format!("State={state} is ignored for {list}; all nodes start in service.")),
         }
         true
     }
@@ -113,7 +101,7 @@ impl NodeReader<'_> {
         if read.mixed {
             let said =
                 "mixed GPU models on a node are treated as identical, and jobs can't request them by model.";
-            self.notes.add(self.at, said.to_owned());
+            self.say(said);
         }
         for other in read.others.drain(..) {
             self.notes.not_modelled(self.at, &format!("Gres={other}"));
@@ -170,16 +158,12 @@ pub(super) fn fleet(name: &Arc<str>, lines: &[NodeLine], counts_memory: bool) ->
 
 fn class(line: &NodeLine, counts_memory: bool) -> NodeClass {
     let spec = &line.spec;
-    let memory_mib = spec.memory_mib.filter(|_| counts_memory).unwrap_or(AMPLE_MEMORY_MIB);
+    let memory_mib = spec.memory_mib.filter(|_| counts_memory).unwrap_or(AMPLE_MIB);
+    let node = Resources { cpus: spec.cpus, gpus: spec.gres.gpus, memory_mib };
     NodeClass {
-        name: line.names.first().cloned().unwrap_or_default(),
-        naming: Naming::default(),
         names: line.names.clone(),
-        count: 0,
-        node: Resources { cpus: spec.cpus, gpus: spec.gres.gpus, memory_mib },
-        nodes_per_rack: NODES_PER_RACK,
-        domains: Domains::Node,
         gpu_model: spec.gres.model.clone(),
         features: spec.features.clone(),
+        ..NodeClass::new(line.names.first().map_or("", |name| name), 0, node)
     }
 }

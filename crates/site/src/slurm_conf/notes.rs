@@ -5,6 +5,7 @@ use std::fmt;
 
 use super::Spot;
 use super::keys::{Concern, is_neutral};
+use crate::parse::first_of;
 
 /// Lines of one key in a remark, before it says "and so on".
 const SPOTS_SHOWN: usize = 3;
@@ -32,11 +33,16 @@ pub(super) fn some(names: &[impl AsRef<str>]) -> String {
     first_of(names, NAMES_SHOWN)
 }
 
-fn first_of(names: &[impl AsRef<str>], count: usize) -> String {
-    let shown: Vec<&str> = names.iter().take(count).map(AsRef::as_ref).collect();
-    match names.len().saturating_sub(count) {
-        0 => shown.join(", "),
-        more => format!("{} and {more} more", shown.join(", ")),
+/// Reads the pairs of one line. Each kind of line has its methods in its own module.
+pub(super) struct LineReader<'a> {
+    pub(super) at: &'a Spot,
+    pub(super) notes: &'a mut Notes,
+}
+
+impl LineReader<'_> {
+    /// Adds a remark about the line.
+    pub(super) fn say(&mut self, said: impl Into<String>) {
+        self.notes.add(self.at, said.into());
     }
 }
 
@@ -120,7 +126,7 @@ impl Notes {
         };
         let mut list: Vec<Note> = self.single.into_iter().map(say).collect();
         if let Some((at, _)) = self.elsewhere.first() {
-            let said = format!("of no concern to a schedule, with their lines: {}.", keys(&self.elsewhere));
+            let said = format!("these settings don't affect scheduling (line numbers in parentheses): {}.", keys(&self.elsewhere));
             list.push(Note { at: at.clone(), said });
         }
         list

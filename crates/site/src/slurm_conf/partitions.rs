@@ -8,7 +8,7 @@ use switchyard_model::{Fleet, NodeId, Partition, PreemptMode, SimDuration, slurm
 use super::error::SlurmConfError;
 use super::keys::{self, Concern};
 use super::nodes::{NodeSetLine, expand};
-use super::notes::{Notes, some};
+use super::notes::{LineReader, Notes, some};
 use super::pairs::{last, whole};
 use super::{Setting, SlurmConf, Spot};
 
@@ -31,14 +31,9 @@ impl SlurmConf {
     }
 }
 
-/// Reads a line that begins with `PartitionName`, with its defaults in front.
-pub(super) struct PartitionReader<'a> {
-    pub(super) at: &'a Spot,
-    pub(super) notes: &'a mut Notes,
-}
-
-impl PartitionReader<'_> {
-    pub(super) fn read(
+impl LineReader<'_> {
+    /// Reads a line that begins with `PartitionName`, with its defaults in front.
+    pub(super) fn read_partition(
         &mut self,
         name: &str,
         pairs: &[(String, String)],
@@ -64,10 +59,9 @@ impl PartitionReader<'_> {
             let both = self.small("Priority", value)?;
             (line.partition.tier, line.partition.job_factor) = (both, both);
             if last(pairs, &["PriorityTier", "PriorityJobFactor"]).is_some() {
-                self.notes.add(
-                    self.at,
-                    format!("Priority={both} overrides PriorityTier and PriorityJobFactor, as in Slurm."),
-                );
+                self.say(format!(
+                    "Priority={both} overrides PriorityTier and PriorityJobFactor, as in Slurm."
+                ));
             }
         }
         Ok(line)
@@ -115,10 +109,9 @@ impl PartitionReader<'_> {
     fn down(&mut self, value: &str) -> bool {
         let upper = value.to_ascii_uppercase();
         if upper != "UP" && upper != "DOWN" {
-            self.notes.add(
-                self.at,
-                format!("State={upper} rejects new jobs in Slurm. In the simulation they stay pending, as with DOWN."),
-            );
+            self.say(format!(
+                "State={upper} rejects new jobs in Slurm. In the simulation they stay pending, as with DOWN."
+            ));
         }
         upper != "UP"
     }
@@ -133,7 +126,7 @@ impl PartitionReader<'_> {
                 "SUSPEND" | "ON" => {
                     mode = Some(PreemptMode::Off);
                     let said = "PreemptMode=SUSPEND is not modeled for partitions. This partition's jobs keep running, and other jobs wait.";
-                    self.notes.add(self.at, said.to_owned());
+                    self.say(said);
                 }
                 _ => self.notes.not_modelled(self.at, &format!("PreemptMode={word} on a partition")),
             }

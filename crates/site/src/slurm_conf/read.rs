@@ -7,9 +7,8 @@ use std::sync::Arc;
 
 use super::error::SlurmConfError;
 use super::keys::{self, Concern};
-use super::nodes::{NodeReader, NodeSetLine, expand, remember};
-use super::notes::Notes;
-use super::partitions::PartitionReader;
+use super::nodes::{NodeSetLine, expand, remember};
+use super::notes::{LineReader, Notes};
 use super::walk::{Include, walk};
 use super::{NodeChoice, Setting, SlurmConf, Spot, lines, printed};
 use down::DownNodes;
@@ -105,8 +104,8 @@ impl Reader {
         if !list.trim().is_empty() && self.down.add(at, ("NodeName", list), &pairs, "UNKNOWN")? {
             pairs.retain(|(key, _)| !key.eq_ignore_ascii_case("State"));
         }
-        let mut reader = NodeReader { at, notes: &mut self.conf.notes };
-        let Some(line) = reader.read(list, &pairs)? else { return Ok(()) };
+        let mut reader = LineReader { at, notes: &mut self.conf.notes };
+        let Some(line) = reader.read_nodes(list, &pairs)? else { return Ok(()) };
         remember(&mut self.names, &line, at)?;
         self.conf.nodes.push(line);
         Ok(())
@@ -132,7 +131,7 @@ impl Reader {
             return Err(SlurmConfError::PartitionTwice { at: at.clone(), partition: name.to_owned() });
         }
         let pairs: Defaults = self.of_partitions.iter().cloned().chain(pairs).collect();
-        let line = PartitionReader { at, notes: &mut self.conf.notes }.read(name, &pairs)?;
+        let line = LineReader { at, notes: &mut self.conf.notes }.read_partition(name, &pairs)?;
         if line.partition.default
             && let Some(old) = self.conf.partitions.iter_mut().rfind(|old| old.partition.default)
         {
@@ -204,12 +203,7 @@ impl Reader {
         }
         for item in value.split([',', ';']).map(str::trim).filter(|item| !item.is_empty()) {
             let (name, count) = item.split_once([':', '*', '=']).unwrap_or((item, "1"));
-            let count = count.parse().map_err(|_| SlurmConfError::Value {
-                at: at.clone(),
-                key: "Licenses".to_owned(),
-                expected: "a list of name:count",
-                found: item.to_owned(),
-            })?;
+            let count = count.parse().map_err(|_| at.wrong("Licenses", "a list of name:count", item))?;
             let all = self.conf.licences.entry(name.into()).or_default();
             *all = all.saturating_add(count);
         }

@@ -15,7 +15,7 @@ use super::nodes::expand;
 use super::notes::{Note, Notes, some};
 use super::pairs::whole;
 use super::topology_yaml;
-use super::tree::{Tops, tops};
+use super::tree::{Top, tops};
 use super::walk::{Include, walk};
 
 /// What a `topology.conf` says.
@@ -30,7 +30,7 @@ pub struct TopologyConf {
     /// `BlockSizes`; empty if it is not given.
     block_sizes: Vec<u32>,
     /// The switch above each, by its place in `switches`, with its levels and the topmost one.
-    tops: Tops,
+    tops: Vec<Top>,
     pub(super) notes: Notes,
 }
 

@@ -17,11 +17,10 @@ pub(super) struct Top {
     pub(super) levels: u32,
 }
 
-/// For each switch, in the order of the file.
-pub(super) type Tops = Vec<Top>;
-
-/// Finds them. A switch below several others (two spines of a fat tree) belongs to the first.
-pub(super) fn tops(switches: &[Switch], notes: &mut Notes) -> Result<Tops, SlurmConfError> {
+/// What is above each switch, in the order of the file.
+///
+/// A switch below several others (two spines of a fat tree) belongs to the first.
+pub(super) fn tops(switches: &[Switch], notes: &mut Notes) -> Result<Vec<Top>, SlurmConfError> {
     let mut by_name: BTreeMap<&str, usize> = BTreeMap::new();
     for (place, switch) in switches.iter().enumerate() {
         if let Some(first) = by_name.insert(&switch.name, place).and_then(|first| switches.get(first)) {
@@ -53,7 +52,7 @@ pub(super) fn tops(switches: &[Switch], notes: &mut Notes) -> Result<Tops, Slurm
 }
 
 /// Goes up from each switch until something is known.
-fn climb(switches: &[Switch], parents: &[Option<usize>]) -> Result<Tops, SlurmConfError> {
+fn climb(switches: &[Switch], parents: &[Option<usize>]) -> Result<Vec<Top>, SlurmConfError> {
     let mut tops: Vec<Option<Top>> = vec![None; switches.len()];
     let mut on_the_way = vec![false; switches.len()];
     for start in 0..switches.len() {

@@ -57,6 +57,11 @@ impl Assumptions {
         self.gaps.add(kind, affects, sentence, command);
     }
 
+    /// A fact that the files lack. `command` supplies it, and may be empty.
+    pub(super) fn missing(&mut self, affects: Affects<'_>, sentence: &str, command: &'static str) {
+        self.gap(GapKind::Missing, affects, sentence, command);
+    }
+
     /// A request or setting that the simulation doesn't follow. `what` continues "The simulation doesn't model".
     pub(super) fn unmodeled(&mut self, affects: Affects<'_>, what: &str) {
         self.gap(GapKind::Unmodeled, affects, &format!("The simulation doesn't model {what}"), "");

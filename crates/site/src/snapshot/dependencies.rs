@@ -6,7 +6,7 @@ use switchyard_model::{Dependency, DependencyKind, JobOption, JobSpec, SimDurati
 
 use super::Result;
 use super::assumptions::Assumptions;
-use super::gaps::{Affects, GapKind};
+use super::gaps::Affects;
 use super::queue::{Queue, State};
 use super::values;
 
@@ -79,12 +79,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
                         &entry.label,
                     );
                     let sentence = "The job's dependency is truncated or unrecognized";
-                    assumptions.gap(
-                        GapKind::Missing,
-                        Affects::Job(&row.label),
-                        sentence,
-                        "scontrol show job",
-                    );
+                    assumptions.missing(Affects::Job(&row.label), sentence, "scontrol show job");
                     continue;
                 }
             };
@@ -134,7 +129,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
                 assumptions
                     .about_job("Jobs that depend on an unlisted job are treated as held", &entry.label);
                 let sentence = "The job depends on a job that isn't in these files";
-                assumptions.gap(GapKind::Missing, Affects::Job(&row.label), sentence, "scontrol -a show job");
+                assumptions.missing(Affects::Job(&row.label), sentence, "scontrol -a show job");
             }
             if count > DEPENDENCIES_MAX && condition.jobs.len() > 1 {
                 assumptions.about_job(

@@ -6,6 +6,7 @@ use switchyard_model::{Fleet, JobId, NodeId, Site};
 
 use super::ClusterSnapshot;
 use super::queue::Queue;
+use crate::parse::{first_of, shown};
 
 /// A reason to distrust the forecast for some jobs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,10 +123,6 @@ impl Gaps {
 
 /// ` (n1, n2, n3 and 4 more)`, or nothing.
 fn listed(nodes: &BTreeSet<String>) -> String {
-    let names: Vec<String> = nodes.iter().take(NODES_NAMED).map(|name| crate::parse::shown(name)).collect();
-    match nodes.len() - names.len() {
-        _ if names.is_empty() => String::new(),
-        0 => format!(" ({})", names.join(", ")),
-        more => format!(" ({} and {more} more)", names.join(", ")),
-    }
+    let names: Vec<String> = nodes.iter().map(|name| shown(name)).collect();
+    if names.is_empty() { String::new() } else { format!(" ({})", first_of(&names, NODES_NAMED)) }
 }

@@ -146,7 +146,7 @@ impl Ledger {
             if !self.simulated.contains(name) {
                 let sentence =
                     format!("The job requests the GRES \"{name}\", which no node in these files has");
-                assumptions.gap(GapKind::Missing, job, &sentence, "scontrol show node");
+                assumptions.missing(job, &sentence, "scontrol show node");
             } else if &**name == "mps" {
                 assumptions.unmodeled(job, "how MPS jobs share a GPU");
             }
@@ -155,7 +155,10 @@ impl Ledger {
             assumptions.unmodeled(job, "which GPU each running job's shards are on");
         }
         if row.request.models.len() > 1 {
-            assumptions.unmodeled(job, "a request for several GPU models at once, and accepts any of them");
+            assumptions.unmodeled(
+                job,
+                "requests for several GPU models at once, so any of those models is accepted",
+            );
         }
         let added = spec.add_resources(&self.simulated_part(row));
         debug_assert!(added.is_ok(), "only GPU models can conflict with a job's shape");

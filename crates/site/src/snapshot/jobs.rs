@@ -77,12 +77,7 @@ impl Planner<'_> {
         {
             self.assumptions.about("Jobs in unknown reservations are scheduled like any other job", &name);
             let sentence = format!("The job's reservation \"{}\" isn't in these files", shown(&name));
-            self.assumptions.gap(
-                GapKind::Missing,
-                Affects::Job(&row.label),
-                &sentence,
-                "scontrol show reservation",
-            );
+            self.assumptions.missing(Affects::Job(&row.label), &sentence, "scontrol show reservation");
         }
         terms.licences.retain(|ask| {
             let known = site.licences.contains_key(&ask.name);
@@ -90,12 +85,7 @@ impl Planner<'_> {
                 self.assumptions.about("Licenses with an unknown count are treated as unlimited", &ask.name);
                 let sentence =
                     format!("The files don't say how many \"{}\" licenses exist", shown(&ask.name));
-                self.assumptions.gap(
-                    GapKind::Missing,
-                    Affects::Job(&row.label),
-                    &sentence,
-                    "scontrol show licenses",
-                );
+                self.assumptions.missing(Affects::Job(&row.label), &sentence, "scontrol show licenses");
             }
             known
         });
@@ -320,12 +310,7 @@ impl Planner<'_> {
                 || reason == "begintime" && !has_begin =>
             {
                 let sentence = "Slurm reports a dependency or begin time that these files don't list";
-                self.assumptions.gap(
-                    GapKind::Missing,
-                    Affects::Job(&row.label),
-                    sentence,
-                    "scontrol show job",
-                );
+                self.assumptions.missing(Affects::Job(&row.label), sentence, "scontrol show job");
                 "Jobs whose dependency or begin time isn't listed are treated as held"
             }
             () if self.offers.refuses_all(spec) => {
@@ -365,7 +350,7 @@ impl Planner<'_> {
             let possible = self.pools.fit(pool, row, &mut spec, self.options.one_task_per_core)
                 && (!several || self.offers.within(&spec, partition));
             if self.pools.could_split_unevenly(pool, row, &spec) {
-                let what = "an uneven split of the job across nodes, which could start it sooner";
+                let what = "an uneven split of the job across nodes, which could let it start sooner";
                 self.assumptions.unmodeled(Affects::Job(&row.label), what);
             }
             self.gres.request(row, &mut spec, self.assumptions);

@@ -8,7 +8,7 @@ use switchyard_model::{Fleet, NamedResources};
 
 use super::Result;
 use super::assumptions::Assumptions;
-use super::gaps::{Affects, GapKind};
+use super::gaps::Affects;
 use super::input::{Input, Kind};
 use super::record::Record;
 use super::request::{Amounts, CPUS, GPUS, Known, MEMORY, amounts};
@@ -151,8 +151,7 @@ impl Node {
         };
         self.is_blocked = is("block");
         if reserved {
-            assumptions.gap(
-                GapKind::Missing,
+            assumptions.missing(
                 Affects::Node(&self.name),
                 "Some nodes are reserved, but the files don't say for how long",
                 "scontrol show reservation",
@@ -228,8 +227,8 @@ impl Nodes {
             for name in names {
                 if is_unequal && !seen.index.contains_key(name.as_str()) {
                     let sentence =
-                        "sinfo lists nodes of different sizes together, so they all count as the smallest";
-                    assumptions.gap(GapKind::Missing, Affects::Node(&name), sentence, "scontrol show node");
+                        "sinfo lists nodes of different sizes together, so they are all assumed to be the smallest size";
+                    assumptions.missing(Affects::Node(&name), sentence, "scontrol show node");
                 }
                 let mut node = Node { name: name.into(), ..described.clone() };
                 node.set_state(record.get("State"), !input.all(Kind::Reservation).is_empty(), assumptions);

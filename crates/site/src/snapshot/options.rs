@@ -4,7 +4,7 @@ use switchyard_model::{JobOption, JobSpec, SimDuration, SimTime, Site};
 
 use super::access::PartitionAccess;
 use super::assumptions::Assumptions;
-use super::gaps::{Affects, GapKind};
+use super::gaps::Affects;
 use super::input::{Input, Kind};
 use super::node_needs::SmallestNode;
 use super::queue::Row;
@@ -65,11 +65,14 @@ impl<'a> Options<'a> {
         }
     }
 
+    fn partition_of(&self, spec: &JobSpec) -> Option<&SeenPartition> {
+        let name = spec.terms.partition.as_deref()?;
+        self.partitions.iter().find(|one| one.record.get("PartitionName") == name)
+    }
+
     /// The job's own, or else its partition's.
     fn exclusion(&self, row: &Row<'_>, spec: &JobSpec) -> Exclusion {
-        let is_own =
-            |one: &&SeenPartition| Some(one.record.get("PartitionName")) == spec.terms.partition.as_deref();
-        match (Exclusion::of(row.record), self.partitions.iter().find(is_own)) {
+        match (Exclusion::of(row.record), self.partition_of(spec)) {
             (Exclusion::Nobody, Some(partition)) => Exclusion::of(&partition.record),
             (own, _) => own,
         }
@@ -77,14 +80,10 @@ impl<'a> Options<'a> {
 
     /// Whether the job's partition doesn't allow its account or QOS. That takes a listing that shows both.
     pub(super) fn is_denied(&self, row: &Row<'_>, spec: &JobSpec) -> bool {
-        let is_own =
-            |one: &&SeenPartition| Some(one.record.get("PartitionName")) == spec.terms.partition.as_deref();
         row.record.has("Account")
             && row.record.has("QOS")
             && self
-                .partitions
-                .iter()
-                .find(is_own)
+                .partition_of(spec)
                 .is_some_and(|own| PartitionAccess::of(&own.record).denies(spec, self.site))
     }
 
@@ -125,7 +124,7 @@ impl<'a> Options<'a> {
         for (applies, what) in [
             (
                 self.exclusion(row, spec) == Exclusion::OtherGroups,
-                "--exclusive=mcs, and treats it as --exclusive=user",
+                "--exclusive=mcs, so it is treated as --exclusive=user",
             ),
             (is_set("Contiguous") && row.request.nodes > 1, "--contiguous"),
             (is_set("Deadline"), "--deadline, after which Slurm cancels the job"),
@@ -133,7 +132,7 @@ impl<'a> Options<'a> {
             (is_set("BurstBuffer"), "burst buffers"),
             (record.says("GresEnforceBind", "YES"), "--gres-flags=enforce-binding"),
             (outlasts, "a job that outlasts its reservation, which Slurm may start and then cancel"),
-            (record.get("QOS").contains(','), "a choice among several QOS, and uses the first"),
+            (record.get("QOS").contains(','), "jobs with multiple QOS values, so the first one is used"),
         ] {
             if applies {
                 assumptions.unmodeled(job, what);
@@ -150,8 +149,7 @@ impl<'a> Options<'a> {
         if !self.has_topology {
             if segment.or(switches).is_some() || is_exclusive {
                 let sentence = "The job's options depend on the topology, which these files don't describe";
-                assumptions.gap(
-                    GapKind::Missing,
+                assumptions.missing(
                     Affects::Job(&row.label),
                     sentence,
                     "scontrol show config; scontrol show topology",
@@ -183,7 +181,7 @@ pub(super) fn name_unknown_preemption(
         let sentence =
             "The job may be able to preempt others, but these files don't include the preemption rules";
         let affects = Affects::Partition(one.record.get("PartitionName"));
-        assumptions.gap(GapKind::Missing, affects, sentence, "scontrol show config");
+        assumptions.missing(affects, sentence, "scontrol show config");
     }
 }
 
@@ -208,6 +206,6 @@ pub(super) fn name_unmodeled(
     }
     if input.settings.get("TopologyPlugin").ends_with("block") && !has_topology {
         let sentence = "The cluster uses topology/block, and these files don't describe its blocks";
-        assumptions.gap(GapKind::Missing, Affects::All, sentence, "scontrol show topology");
+        assumptions.missing(Affects::All, sentence, "scontrol show topology");
     }
 }

@@ -1,7 +1,7 @@
 //! Sorts out the jobs that can't be read, so that one odd job doesn't make a whole snapshot unreadable.
 
 use super::assumptions::Assumptions;
-use super::gaps::{Affects, GapKind};
+use super::gaps::Affects;
 use super::input::{Input, Kind};
 use super::queue::{Row, State};
 use super::record::Record;
@@ -45,7 +45,7 @@ pub(super) fn rows<'a>(input: &'a Input, assumptions: &mut Assumptions) -> Resul
         let partitions = values::items(record.get("Partition"));
         let all = partitions.is_empty().then_some(Affects::All);
         for affects in partitions.into_iter().map(Affects::Partition).chain(all) {
-            assumptions.gap(GapKind::Missing, affects, &sentence, "");
+            assumptions.missing(affects, &sentence, "");
         }
     }
     Ok(rows)
@@ -61,11 +61,9 @@ fn checked(row: Row<'_>) -> Result<Row<'_>> {
     for key in ["NodeList", "ReqNodeList", "ExcNodeList"].into_iter().filter(|key| record.has(key)) {
         Hosts::default().check(record.get(key), record)?;
     }
-    for (_, share) in record.pairs().filter(|&(key, _)| key == "Share") {
-        let mut parts = share.split(' ');
-        Hosts::default().check(parts.next().unwrap_or_default(), record)?;
-        values::tres(parts.nth(2).unwrap_or_default())
-            .ok_or_else(|| record.error("expected GPUs like gpu:a100:2(IDX:0-1)"))?;
+    for [list, _, _, gres] in record.shares() {
+        Hosts::default().check(list, record)?;
+        values::tres(gres).ok_or_else(|| record.error("expected GPUs like gpu:a100:2(IDX:0-1)"))?;
     }
     row.check_tasks()?;
     Ok(row)

@@ -77,6 +77,14 @@ impl Record {
         values::items(self.get(key)).into_iter().map(Arc::from).collect()
     }
 
+    /// What a running job holds on some of its nodes: their list, and the CPUs, memory and GRES on each.
+    pub(super) fn shares(&self) -> impl Iterator<Item = [&str; 4]> {
+        self.pairs().filter(|&(key, _)| key == "Share").map(|(_, share)| {
+            let mut parts = share.split(' ');
+            std::array::from_fn(|_| parts.next().unwrap_or_default())
+        })
+    }
+
     /// Whether a word stands in the value, in any case.
     pub(super) fn says(&self, key: &str, word: &str) -> bool {
         self.get(key).split([',', '+']).any(|one| one.eq_ignore_ascii_case(word))

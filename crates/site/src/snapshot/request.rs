@@ -43,7 +43,7 @@ pub(super) struct Request {
     /// Its tasks, if they may run on any number of nodes.
     pub(super) loose_tasks: Option<u64>,
     /// Whether it may get more nodes than the least number.
-    may_grow: bool,
+    pub(super) may_grow: bool,
     pub(super) memory_per_cpu: Option<u64>,
     /// `--threads-per-core`, and how many threads that applies to.
     threads_per_core: Option<(u64, u64)>,
@@ -92,10 +92,9 @@ fn last_part(record: &Record, key: &str) -> Option<u64> {
 
 /// The GPUs that a running job's details list, on all of its nodes.
 fn listed_gpus(record: &Record) -> Option<u64> {
-    let shares = record.pairs().filter(|&(key, _)| key == "Share").filter_map(|(_, share)| {
-        let mut parts = share.split(' ');
-        let nodes = values::size_of_list(parts.next()?)?;
-        Some(values::tres(parts.nth(2)?)?.gpus?.saturating_mul(nodes))
+    let shares = record.shares().filter_map(|[list, _, _, gres]| {
+        let nodes = values::size_of_list(list)?;
+        Some(values::tres(gres)?.gpus?.saturating_mul(nodes))
     });
     shares.reduce(u64::saturating_add).map(|gpus| narrow(gpus).into())
 }
@@ -217,11 +216,6 @@ impl Request {
             && !self.has_tasks_per_node
             && self.per_node[kind].is_none()
             && pieces > Some(self.nodes)
-    }
-
-    /// Whether it may get more nodes than it needs at least.
-    pub(super) const fn may_grow(&self) -> bool {
-        self.may_grow
     }
 
     /// Its shape on nodes of these sizes, which give out CPUs in cores of so many threads.

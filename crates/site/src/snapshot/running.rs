@@ -66,9 +66,7 @@ impl<'a> Allocation<'a> {
     pub(super) fn read(row: &'a Row<'a>, nodes: &mut Nodes) -> Result<Allocation<'a>> {
         let record = row.record;
         let mut listed = Vec::new();
-        for (_, share) in record.pairs().filter(|&(key, _)| key == "Share") {
-            let mut parts = share.split(' ');
-            let [list, cpus, memory, gres] = std::array::from_fn(|_| parts.next().unwrap_or_default());
+        for [list, cpus, memory, gres] in record.shares() {
             let gres =
                 values::tres(gres).ok_or_else(|| record.error("expected GPUs like gpu:a100:2(IDX:0-1)"))?;
             let amounts = [values::count(cpus), gres.gpus, values::mebibytes(memory)];

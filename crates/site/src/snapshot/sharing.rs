@@ -6,7 +6,7 @@ use switchyard_model::Site;
 
 use super::Result;
 use super::assumptions::Assumptions;
-use super::gaps::{Affects, GapKind};
+use super::gaps::Affects;
 use super::input::{Input, Kind};
 use super::nodes::{Load, Node, Nodes, Service};
 use super::queue::{Queue, State};
@@ -139,7 +139,7 @@ pub(super) fn block(
             let command =
                 if owners.is_empty() { "scontrol -a -d show job" } else { "scontrol show topology" };
             let sentence = "Some nodes are BLOCKED, and the files don't say by which job";
-            assumptions.gap(GapKind::Missing, Affects::Node(&node.name), sentence, command);
+            assumptions.missing(Affects::Node(&node.name), sentence, command);
         }
     }
     Ok(())
@@ -168,7 +168,7 @@ pub(super) fn check_exclusive(
             || json_omits_it && row.record.has("IsJson") && Exclusion::of(row.record) == Exclusion::Nobody;
         if is_open && row.state == State::Waiting {
             let sentence = "This squeue output doesn't say whether the job is exclusive, so it is assumed to share nodes";
-            assumptions.gap(GapKind::Missing, Affects::Job(&row.label), sentence, "scontrol -d show job");
+            assumptions.missing(Affects::Job(&row.label), sentence, "scontrol -d show job");
         }
     }
 }

@@ -8,7 +8,7 @@ use switchyard_model::{AdvanceReservation, NodeId, Partition, PreemptMode, SimDu
 use super::Result;
 use super::assumptions::Assumptions;
 use super::clock::Clock;
-use super::gaps::{Affects, GapKind};
+use super::gaps::Affects;
 use super::input::{Input, Kind};
 use super::nodes::Nodes;
 use super::queue::{Queue, Row, State};
@@ -190,13 +190,13 @@ pub(super) fn add_licences(
         };
         for row in queue.rows.iter().filter(|row| (outside > 0 || reserved > 0) && requests_it(row)) {
             if reserved > 0 {
-                assumptions.unmodeled(Affects::Job(&row.label), "reservations of licenses");
+                assumptions.unmodeled(Affects::Job(&row.label), "license reservations");
             } else {
                 let sentence = format!(
                     "Of the {total} \"{}\" licenses, {outside} are in use outside Slurm, and are assumed to stay in use",
                     shown(name)
                 );
-                assumptions.gap(GapKind::Missing, Affects::Job(&row.label), &sentence, "");
+                assumptions.missing(Affects::Job(&row.label), &sentence, "");
             }
         }
     }
@@ -216,8 +216,7 @@ pub(super) fn reservations(
         queue.rows.iter().filter(waits_for_maintenance).filter(|_| input.all(Kind::Reservation).is_empty())
     {
         let partition = row.record.get("Partition").split(',').next().filter(|name| !name.is_empty());
-        assumptions.gap(
-            GapKind::Missing,
+        assumptions.missing(
             partition.map_or(Affects::All, Affects::Partition),
             "Nodes are reserved for maintenance, and the files don't say when",
             "scontrol show reservation",

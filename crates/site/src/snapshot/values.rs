@@ -7,13 +7,12 @@ use switchyard_model::{GpuSet, NamedResources, SimDuration, slurm_time};
 use super::record::Record;
 use super::{Result, SnapshotError};
 pub(super) use crate::parse::{items, split_outside};
+pub(super) use crate::slurm_conf::AMPLE_MIB;
 
 pub(super) const UNLIMITED: u64 = u64::MAX;
 pub(super) const DAY: u64 = 86_400;
 /// Slurm's backfill plans a job without a limit for so long.
 pub(super) const YEAR: u64 = 365 * DAY;
-/// Memory that no job uses up; what the reader of `slurm.conf` gives nodes whose memory isn't counted.
-pub(super) const AMPLE_MIB: u64 = 1 << 40;
 pub(super) const NODES_MAX: usize = 100_000;
 /// The names in all lists of hosts together.
 const NAMES_MAX: u64 = 2_000_000;

@@ -8,7 +8,7 @@ use switchyard_model::{JobSpec, Partition, SimDuration};
 
 use super::Result;
 use super::assumptions::Assumptions;
-use super::gaps::{Affects, GapKind};
+use super::gaps::Affects;
 use super::nodes::{Node, Nodes, Service};
 use super::queue::Row;
 use super::request::{Amounts, CPUS, GPUS, amounts, resources};
@@ -163,7 +163,7 @@ impl<'a> Pools<'a> {
         [CPUS, GPUS].into_iter().filter(|&kind| request.may_be_uneven(kind)).any(|kind| {
             let each = amounts(per_node)[kind];
             let can_make_up =
-                request.may_grow() || *nodes > 1 && pool.sizes.iter().any(|size| size[kind] > each);
+                request.may_grow || *nodes > 1 && pool.sizes.iter().any(|size| size[kind] > each);
             can_make_up && pool.least_room[kind].is_some_and(|room| room < each)
         })
     }
@@ -235,7 +235,7 @@ impl Offers {
                 label,
             );
             let sentence = "The job requests a feature or GPU model that no node in these files has";
-            assumptions.gap(GapKind::Missing, Affects::Job(label), sentence, "scontrol show node");
+            assumptions.missing(Affects::Job(label), sentence, "scontrol show node");
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::{Input, Kind};
 use crate::snapshot::assumptions::Assumptions;
-use crate::snapshot::gaps::{Affects, GapKind};
+use crate::snapshot::gaps::Affects;
 use crate::snapshot::record::Record;
 use crate::snapshot::{Result, queue, values};
 
@@ -161,7 +161,7 @@ impl Header {
                     "sacctmgr -P show assoc tree"
                 };
                 let sentence = "sacctmgr has truncated some values, so limits may be missing";
-                assumptions.gap(GapKind::Missing, Affects::All, sentence, command);
+                assumptions.missing(Affects::All, sentence, command);
             }
             match () {
                 // A shortened name matches nothing, but still keeps its row apart from the others.
