@@ -268,6 +268,19 @@ impl ReadError {
     }
 }
 
+/// A [`ReadError::Field`], with `found` shortened for the message.
+pub(crate) fn wrong_field(
+    file: &str,
+    line: u64,
+    number: usize,
+    name: &str,
+    expected: &'static str,
+    found: &str,
+) -> ReadError {
+    let (file, name) = (file.to_owned(), name.to_owned());
+    ReadError::Field { file, line, number: number as u64, name, expected, found: shown(found) }
+}
+
 impl From<EntriesError> for ReadError {
     fn from(error: EntriesError) -> Self {
         match error {

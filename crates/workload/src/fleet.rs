@@ -6,7 +6,6 @@ use crate::workload::{Row, Workload};
 
 /// A node in the arithmetic of shares: a job that needs a k-th of a node counts 1/k of it.
 const WHOLE_NODE: u64 = 1_000_000;
-const NODES_PER_RACK: u32 = 4;
 
 /// What the jobs of a trace used when they were recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,10 +38,7 @@ pub(crate) fn from_jobs(workload: &Workload, declared_procs: Option<u32>) -> Fle
     let node = Resources { cpus: largest.node.cpus.max(1), ..largest.node };
     let for_tasks = largest.task_cpus.div_ceil(node.cpus);
     let peak = workload.recorded.map_or(0, |recorded| recorded.peak_nodes);
-    let class = NodeClass {
-        nodes_per_rack: NODES_PER_RACK,
-        ..NodeClass::new("n", largest.nodes.max(for_tasks).max(peak), node)
-    };
+    let class = NodeClass::new("n", largest.nodes.max(for_tasks).max(peak), node);
     FleetSpec::of(&workload.name, vec![class])
 }
 

@@ -146,11 +146,7 @@ impl<'a> Rule<'a> {
     /// `shape`, or the largest of its kind that the empty fleet holds.
     fn cut(&self, shape: Shape) -> Shape {
         let (parts, each) = shape.parts();
-        let each = Resources {
-            cpus: each.cpus.min(self.node.cpus),
-            gpus: each.gpus.min(self.node.gpus),
-            memory_mib: each.memory_mib.min(self.node.memory_mib),
-        };
+        let each = each.min(&self.node);
         let nodes = self.fleet.nodes().iter().map(|node| node.capacity.times(&each));
         match shape {
             Shape::Nodes { .. } => {

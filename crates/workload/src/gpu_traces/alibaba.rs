@@ -3,7 +3,7 @@
 use switchyard_model::{Resources, Shape, SimDuration, SimTime};
 
 use super::{Entry, Jobs, Outcome};
-use crate::error::{ReadError, shown};
+use crate::error::{ReadError, wrong_field};
 use crate::report::SkipReason;
 use crate::source::Source;
 use crate::table::FRACTIONS;
@@ -103,14 +103,9 @@ impl Row<'_> {
     }
 
     fn wrong(&self, place: usize, expected: &'static str) -> ReadError {
-        ReadError::Field {
-            file: self.file.to_owned(),
-            line: self.line,
-            number: place as u64 + 1,
-            name: self.layout.names.get(place).cloned().unwrap_or_default(),
-            expected,
-            found: shown(self.cells.get(place).copied().unwrap_or_default()),
-        }
+        let name = self.layout.names.get(place).map_or("", String::as_str);
+        let found = self.cells.get(place).copied().unwrap_or_default();
+        wrong_field(self.file, self.line, place + 1, name, expected, found)
     }
 
     fn number(&self, name: &str) -> Result<Option<f64>, ReadError> {

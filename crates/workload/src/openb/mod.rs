@@ -22,7 +22,7 @@ mod table;
 use switchyard_model::{PodNode, PodRecord};
 
 use crate::ReadError;
-use crate::report::{Place, Unmodelled};
+use crate::report::{Place, Tally, Unmodelled};
 
 pub use report::{Remark, TableReport};
 
@@ -52,7 +52,7 @@ fn read<T>(
     optional: &'static [&'static str],
     row_of: impl Fn(&table::Row<'_>, &mut TableReport) -> Result<T, ReadError>,
 ) -> Result<(Vec<T>, TableReport), ReadError> {
-    let mut report = TableReport::new(of);
+    let mut report = TableReport { of, rows: 0, remarks: Tally::default(), unmodelled: Vec::new() };
     let mut table = Table::open(name, bytes, of, columns, optional)?;
     if let Some((lines, first)) = table.not_utf8 {
         report.remarks.add_many(Remark::NotUtf8, lines, Place::Line(first), None);

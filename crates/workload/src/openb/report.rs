@@ -48,12 +48,6 @@ pub struct TableReport {
     pub unmodelled: Vec<Unmodelled>,
 }
 
-impl TableReport {
-    pub(super) fn new(of: &'static str) -> TableReport {
-        TableReport { of, rows: 0, remarks: Tally::default(), unmodelled: Vec::new() }
-    }
-}
-
 impl fmt::Display for TableReport {
     /// One sentence in each line; the last one without a line break.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

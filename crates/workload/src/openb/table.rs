@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use csv::StringRecord;
 
-use crate::error::{ReadError, shown};
+use crate::error::{ReadError, shown, wrong_field};
 use crate::report::Unmodelled;
 use crate::source::Source;
 
@@ -77,13 +77,9 @@ fn records(file: &str, text: &str) -> Result<Vec<(u64, StringRecord)>, ReadError
     let mut records = Vec::new();
     for record in reader.records() {
         // The text is UTF-8 and rows may have any length, so that nothing is left that could be wrong.
-        let record = record.map_err(|error| ReadError::Field {
-            file: file.to_owned(),
-            line: error.position().map_or(0, csv::Position::line),
-            number: 1,
-            name: "row".to_owned(),
-            expected: "comma-separated fields",
-            found: shown(&error.to_string()),
+        let record = record.map_err(|error| {
+            let line = error.position().map_or(0, csv::Position::line);
+            wrong_field(file, line, 1, "row", "comma-separated fields", &error.to_string())
         })?;
         let line = record.position().map_or(0, csv::Position::line);
         records.push((line, record));
@@ -133,13 +129,7 @@ impl Row<'_> {
 
     /// The error of a field that isn't what it should be.
     pub(super) fn wrong(&self, column: &str, expected: &'static str) -> ReadError {
-        ReadError::Field {
-            file: self.table.file.clone(),
-            line: self.line,
-            number: self.place(column).map_or(0, |at| at as u64 + 1),
-            name: column.to_owned(),
-            expected,
-            found: shown(self.text(column)),
-        }
+        let number = self.place(column).map_or(0, |at| at + 1);
+        wrong_field(&self.table.file, self.line, number, column, expected, self.text(column))
     }
 }

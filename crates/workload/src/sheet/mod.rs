@@ -23,7 +23,7 @@ pub(crate) use notation::{Dialect, Role};
 pub(crate) use notes::Notes;
 pub(crate) use rows::is_no_data;
 
-use crate::error::{ReadError, shown};
+use crate::error::{ReadError, shown, wrong_field};
 use crate::report::Report;
 use crate::source::Source;
 use crate::workload::JOBS_MAX;
@@ -108,14 +108,9 @@ impl<'s, 'a> Sheet<'s, 'a> {
         let (line, expected, found) = (row.line, self.layout.names.len() as u64, row.len() as u64);
         if row.has_open_quote {
             let last = row.len().saturating_sub(1);
-            return Err(ReadError::Field {
-                file: self.file.clone(),
-                line,
-                number: found,
-                name: shown(self.layout.name(last)),
-                expected: "a closing quote for the quote that opens here",
-                found: shown(row.get(last)),
-            });
+            let (name, expected) =
+                (shown(self.layout.name(last)), "a closing quote to match the opening quote");
+            return Err(wrong_field(&self.file, line, row.len(), &name, expected, row.get(last)));
         }
         if found != expected {
             return Err(ReadError::FieldCount { file: self.file.clone(), line, expected, found });

@@ -16,7 +16,7 @@ use std::sync::Arc;
 use switchyard_model::{JobConstraints, JobId, JobSpec, Resources, Shape, SimDuration, SimTime};
 
 use crate::ReadOptions;
-use crate::error::{ReadError, shown};
+use crate::error::{ReadError, wrong_field};
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::sheet::{Notes, is_no_data};
@@ -134,11 +134,11 @@ impl Reader {
             report.change(ChangeKind::ExtraFields, line);
         }
         for index in field::UNMODELLED {
-            if let (Some(count), Some(value)) = (self.filled.get_mut(index), values.0.get(index)) {
+            if let (Some(count), Some(value)) = (self.filled.get_mut(index), values.numbers.get(index)) {
                 *count += u64::from(*value >= 0.0);
             }
         }
-        let Some(mut row) = values.row(file, line, &self.header, &mut self.names, report)? else {
+        let Some(mut row) = values.row(&self.header, &mut self.names, report)? else {
             return Ok(());
         };
         if self.rows.len() as u64 >= JOBS_MAX {
@@ -201,11 +201,15 @@ fn in_order_of_submission(rows: &[Row], rest: Vec<SwfFields>) -> Vec<SwfFields> 
     pairs.into_iter().map(|(_, fields)| fields).collect()
 }
 
-/// The 18 numbers of a row.
-struct Values([f64; FIELDS.len()]);
+/// The 18 numbers of a row, and where it stands.
+struct Values<'a> {
+    file: &'a str,
+    line: u64,
+    numbers: [f64; FIELDS.len()],
+}
 
-impl Values {
-    fn parse<'t>(file: &str, line: u64, fields: impl Iterator<Item = &'t str>) -> Result<Values, ReadError> {
+impl<'a> Values<'a> {
+    fn parse<'t>(file: &'a str, line: u64, fields: impl Iterator<Item = &'t str>) -> Result<Self, ReadError> {
         let mut values = [0.0; FIELDS.len()];
         let mut found = 0;
         for (index, token) in fields.take(FIELDS.len()).enumerate() {
@@ -216,26 +220,19 @@ impl Values {
             *value = integer
                 .or_else(|| token.parse().ok())
                 .filter(|number: &f64| number.is_finite())
-                .ok_or_else(|| bad(file, line, index, expected(index), token))?;
+                .ok_or_else(|| bad(file, line, index, token))?;
         }
         let expected = FIELDS.len() as u64;
         if found < expected {
             return Err(ReadError::FieldCount { file: file.to_owned(), line, expected, found });
         }
-        Ok(Values(values))
+        Ok(Values { file, line, numbers: values })
     }
 
     /// The job of this row, or `None` after counting why there is none.
-    fn row(
-        &self,
-        file: &str,
-        line: u64,
-        header: &Header,
-        names: &mut Names,
-        report: &mut Report,
-    ) -> Result<Option<Row>, ReadError> {
-        let value = |index: usize| self.0[index];
-        let status = status_of(value(field::STATUS));
+    fn row(&self, header: &Header, names: &mut Names, report: &mut Report) -> Result<Option<Row>, ReadError> {
+        let value = |index: usize| self.numbers[index];
+        let (line, status) = (self.line, status_of(value(field::STATUS)));
         if let Some(reason) = self.skipped() {
             let found = match reason {
                 SkipReason::NegativeSubmitTime => Some(value(field::SUBMIT).to_string()),
@@ -245,21 +242,17 @@ impl Values {
             report.skipped.add_many(reason, 1, Place::Line(line), found.as_deref());
             return Ok(None);
         }
-        let Some(procs) = self.procs(file, line, report)? else { return Ok(None) };
-        let submit = SimTime::ZERO + self.seconds(file, line, field::SUBMIT)?;
-        let runtime = self.seconds(file, line, field::RUN)?;
+        let Some(procs) = self.procs(report)? else { return Ok(None) };
+        let submit = SimTime::ZERO + self.seconds(field::SUBMIT)?;
+        let runtime = self.seconds(field::RUN)?;
         let limit_given = value(field::LIMIT) > 0.0;
         let limit = if limit_given {
-            self.seconds(file, line, field::LIMIT)?
+            self.seconds(field::LIMIT)?
         } else {
             report.change(ChangeKind::NoLimit, line);
             runtime.max(LEAST_LIMIT)
         };
-        let start = if value(field::WAIT) >= 0.0 {
-            Some(submit + self.seconds(file, line, field::WAIT)?)
-        } else {
-            None
-        };
+        let start = if value(field::WAIT) >= 0.0 { Some(submit + self.seconds(field::WAIT)?) } else { None };
         let number = |index: usize| whole(value(index));
         let terms = JobConstraints {
             partition: number(field::PARTITION).and_then(|number| header.partitions.get(number)),
@@ -267,11 +260,11 @@ impl Values {
             ..JobConstraints::default()
         };
         let spec = JobSpec {
-            user: self.name(file, line, field::USER, 'u', &header.users, names)?,
-            account: self.name(file, line, field::GROUP, 'g', &header.groups, names)?,
+            user: self.name(field::USER, 'u', &header.users, names)?,
+            account: self.name(field::GROUP, 'g', &header.groups, names)?,
             terms,
             ..JobSpec::new(
-                JobId(self.whole(file, line, field::ID)?),
+                JobId(self.whole(field::ID)?),
                 submit,
                 limit,
                 Shape::Tasks { tasks: procs, per_task: Resources::cpus(1) },
@@ -282,7 +275,7 @@ impl Values {
 
     /// Why this row is no job.
     fn skipped(&self) -> Option<SkipReason> {
-        let value = |index: usize| self.0[index];
+        let value = |index: usize| self.numbers[index];
         let status = value(field::STATUS);
         if (2.0..=4.0).contains(&status) {
             Some(SkipReason::Burst)
@@ -303,7 +296,7 @@ impl Values {
 
     /// What the job has no place for.
     fn rest(&self) -> SwfFields {
-        let value = |index: usize| self.0[index];
+        let value = |index: usize| self.numbers[index];
         SwfFields {
             allocated: value(field::ALLOCATED),
             requested: value(field::REQUESTED),
@@ -318,50 +311,48 @@ impl Values {
         }
     }
 
-    fn procs(&self, file: &str, line: u64, report: &mut Report) -> Result<Option<u32>, ReadError> {
-        let (requested, allocated) = (self.0[field::REQUESTED], self.0[field::ALLOCATED]);
+    fn procs(&self, report: &mut Report) -> Result<Option<u32>, ReadError> {
+        let (requested, allocated) = (self.numbers[field::REQUESTED], self.numbers[field::ALLOCATED]);
         let index = if requested > 0.0 { field::REQUESTED } else { field::ALLOCATED };
-        if self.0[index] > 0.0 {
+        if self.numbers[index] > 0.0 {
             if requested > 0.0 && allocated > 0.0 && !is(requested, allocated) {
-                report.change(ChangeKind::AllocationDiffers, line);
+                report.change(ChangeKind::AllocationDiffers, self.line);
             }
-            let procs = u32::try_from(self.whole(file, line, index)?);
-            return procs.map(Some).map_err(|_| self.wrong(file, line, index));
+            let procs = u32::try_from(self.whole(index)?);
+            return procs.map(Some).map_err(|_| self.wrong(index));
         }
         if is(requested, 0.0) || is(allocated, 0.0) {
-            report.skip(SkipReason::NoProcessors, line);
+            report.skip(SkipReason::NoProcessors, self.line);
             return Ok(None);
         }
-        report.change(ChangeKind::ProcessorsUnknown, line);
+        report.change(ChangeKind::ProcessorsUnknown, self.line);
         Ok(Some(1))
     }
 
-    fn seconds(&self, file: &str, line: u64, index: usize) -> Result<SimDuration, ReadError> {
-        SimDuration::from_secs_f64(self.0[index]).ok_or_else(|| self.wrong(file, line, index))
+    fn seconds(&self, index: usize) -> Result<SimDuration, ReadError> {
+        SimDuration::from_secs_f64(self.numbers[index]).ok_or_else(|| self.wrong(index))
     }
 
-    fn whole(&self, file: &str, line: u64, index: usize) -> Result<u64, ReadError> {
-        whole(self.0[index]).ok_or_else(|| self.wrong(file, line, index))
+    fn whole(&self, index: usize) -> Result<u64, ReadError> {
+        whole(self.numbers[index]).ok_or_else(|| self.wrong(index))
     }
 
     fn name(
         &self,
-        file: &str,
-        line: u64,
         index: usize,
         letter: char,
         named: &Numbered,
         names: &mut Names,
     ) -> Result<Arc<str>, ReadError> {
-        if self.0[index] < 0.0 {
+        if self.numbers[index] < 0.0 {
             return Ok(names.get("unknown"));
         }
-        let number = self.whole(file, line, index)?;
+        let number = self.whole(index)?;
         Ok(named.get(number).unwrap_or_else(|| names.get(&format!("{letter}{number}"))))
     }
 
-    fn wrong(&self, file: &str, line: u64, index: usize) -> ReadError {
-        bad(file, line, index, expected(index), &self.0[index].to_string())
+    fn wrong(&self, index: usize) -> ReadError {
+        bad(self.file, self.line, index, &self.numbers[index].to_string())
     }
 }
 
@@ -396,13 +387,6 @@ fn expected(index: usize) -> &'static str {
     }
 }
 
-fn bad(file: &str, line: u64, index: usize, expected: &'static str, found: &str) -> ReadError {
-    ReadError::Field {
-        file: file.to_owned(),
-        line,
-        number: index as u64 + 1,
-        name: FIELDS.get(index).copied().unwrap_or_default().to_owned(),
-        expected,
-        found: shown(found),
-    }
+fn bad(file: &str, line: u64, index: usize, found: &str) -> ReadError {
+    wrong_field(file, line, index + 1, FIELDS[index], expected(index), found)
 }

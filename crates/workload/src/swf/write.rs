@@ -10,7 +10,7 @@ use std::sync::Arc;
 use switchyard_model::{Job, JobSpec, Oracle, SimDuration};
 
 use crate::workload::{Recorded, Status, SwfFields, Workload};
-use crate::write::{Lost, WriteReport, clean, seconds};
+use crate::write::{Lost, WriteReport, given_limit, seconds};
 
 /// Comments that are written anew.
 const OWN_LABELS: [&str; 2] = ["maxjobs", "maxrecords"];
@@ -45,7 +45,7 @@ fn header(workload: &Workload, numbers: &Numbers, out: &mut dyn Write) -> io::Re
     };
     say("Version", "2.2")?;
     if comments.is_empty() {
-        say("Conversion", &format!("switchyard, from {}", clean(&workload.name)))?;
+        say("Conversion", &format!("switchyard, from {}", workload.name.replace(char::is_control, " ")))?;
     }
     say("MaxJobs", &jobs.to_string())?;
     say("MaxRecords", &jobs.to_string())?;
@@ -63,7 +63,7 @@ fn header(workload: &Workload, numbers: &Numbers, out: &mut dyn Write) -> io::Re
         ("Group", &numbers.groups),
     ] {
         for (named, number) in list.named() {
-            writeln!(out, "; {name}: {number} {}", clean(named))?;
+            writeln!(out, "; {name}: {number} {}", named.replace(char::is_control, " "))?;
         }
     }
     Ok(())
@@ -94,33 +94,35 @@ fn row(workload: &Workload, index: usize, job: &Job, numbers: &Numbers) -> Strin
         SimDuration::from_micros(workload.origin.as_micros().saturating_sub(offset(workload).as_micros()));
     let runtime = Oracle::new().runtime(&job.truth);
     let (allocated, requested) = procs(spec, rest);
-    let number = |number: Option<u64>| number.map_or_else(|| UNKNOWN.to_owned(), |number| number.to_string());
-    let field = |value: Option<f64>| value.map_or_else(|| UNKNOWN.to_owned(), |value| value.to_string());
-    let partition = number(numbers.partitions.number(spec.terms.partition.as_ref()));
-    let queue = number(numbers.qos.number(spec.terms.qos.as_ref()));
+    let partition = or_unknown(numbers.partitions.number(spec.terms.partition.as_ref()));
+    let queue = or_unknown(numbers.qos.number(spec.terms.qos.as_ref()));
     let fields = [
         spec.id.0.to_string(),
         seconds((spec.submit + origin).as_micros()),
-        recorded.wait.map_or_else(|| UNKNOWN.to_owned(), |wait| seconds(wait.as_micros())),
+        or_unknown(recorded.wait.map(|wait| seconds(wait.as_micros()))),
         seconds(runtime.as_micros()),
         allocated,
-        field(rest.map(|rest| rest.cpu_secs)),
-        field(rest.map(|rest| rest.used_memory)),
+        or_unknown(rest.map(|rest| rest.cpu_secs)),
+        or_unknown(rest.map(|rest| rest.used_memory)),
         requested,
-        limit(spec, recorded, runtime),
+        or_unknown(given_limit(spec, recorded, runtime)),
         rest.map_or_else(|| memory(spec), |rest| rest.memory.to_string()),
         status(recorded).to_owned(),
-        number(numbers.users.number(Some(&spec.user))),
-        number(numbers.groups.number(Some(&spec.account))),
-        field(rest.map(|rest| rest.executable)),
+        or_unknown(numbers.users.number(Some(&spec.user))),
+        or_unknown(numbers.groups.number(Some(&spec.account))),
+        or_unknown(rest.map(|rest| rest.executable)),
         rest.map(|rest| rest.queue).filter(|_| queue == UNKNOWN).map_or(queue, |queue| queue.to_string()),
         rest.map(|rest| rest.partition)
             .filter(|_| partition == UNKNOWN)
             .map_or(partition, |partition| partition.to_string()),
-        field(rest.map(|rest| rest.preceding)),
-        field(rest.map(|rest| rest.think_secs)),
+        or_unknown(rest.map(|rest| rest.preceding)),
+        or_unknown(rest.map(|rest| rest.think_secs)),
     ];
     fields.join(" ") + "\n"
+}
+
+fn or_unknown(value: Option<impl ToString>) -> String {
+    value.map_or_else(|| UNKNOWN.to_owned(), |value| value.to_string())
 }
 
 /// Allocated and requested processors: as they stood where they still give the job's number, else that number.
@@ -134,16 +136,6 @@ fn procs(spec: &JobSpec, rest: Option<&SwfFields>) -> (String, String) {
         (rest.allocated.to_string(), rest.requested.to_string())
     } else {
         both()
-    }
-}
-
-/// The limit, but for one that only stands in.
-fn limit(spec: &JobSpec, recorded: Recorded, runtime: SimDuration) -> String {
-    let stand_in = runtime.max(crate::limits::LEAST_LIMIT);
-    if recorded.limit_assumed && spec.limit == stand_in {
-        UNKNOWN.to_owned()
-    } else {
-        seconds(spec.limit.as_micros())
     }
 }
 

@@ -10,7 +10,7 @@ use switchyard_model::{
 use super::columns::Columns;
 use super::names::Meaning;
 use super::{size, values};
-use crate::error::{ReadError, shown};
+use crate::error::{ReadError, wrong_field};
 use crate::generate::K8sJob;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
@@ -46,14 +46,8 @@ impl TableRow<'_> {
     }
 
     fn wrong_value(&self, meaning: Meaning, expected: &'static str, found: &str) -> ReadError {
-        ReadError::Field {
-            file: self.file.to_owned(),
-            line: self.line,
-            number: self.columns.place(meaning).map_or(0, |place| place as u64 + 1),
-            name: self.columns.column_name(meaning).to_owned(),
-            expected,
-            found: shown(found),
-        }
+        let number = self.columns.place(meaning).map_or(0, |place| place + 1);
+        wrong_field(self.file, self.line, number, self.columns.column_name(meaning), expected, found)
     }
 
     /// What stands there, read by `reader`; `None` if it is missing or empty.
@@ -388,10 +382,9 @@ fn limit(row: &TableRow<'_>, remarks: &mut Vec<ChangeKind>) -> Result<Option<Sim
     if row.negative(Meaning::LimitMinutes).is_some() {
         return Ok(None);
     }
-    let minutes = row.read(Meaning::LimitMinutes, "a number of minutes", |text| {
+    row.read(Meaning::LimitMinutes, "a number of minutes", |text| {
         SimDuration::from_secs_f64(text.parse::<f64>().ok()? * 60.0)
-    })?;
-    Ok(minutes)
+    })
 }
 
 /// How long it runs; -1 where there is a limit means until it is stopped.

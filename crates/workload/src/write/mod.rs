@@ -12,13 +12,14 @@ use std::fmt;
 use std::io;
 use std::str::FromStr;
 
+use switchyard_model::{JobSpec, SimDuration};
 use thiserror::Error;
 
+use crate::limits::LEAST_LIMIT;
 use crate::swf;
-use crate::workload::Workload;
+use crate::workload::{Recorded, Workload};
 
 pub use formula::text_cell;
-pub(crate) use report::clean;
 pub use report::{Lost, WriteReport};
 
 pub(crate) use json::{FORMAT as JSON_FORMAT, JsonFile, JsonJob};
@@ -84,6 +85,12 @@ pub fn write(workload: &Workload, format: WriteFormat, out: &mut dyn io::Write) 
     out.flush()?;
     report.machine = machine::lost(workload, format);
     Ok(report)
+}
+
+/// A job's time limit in seconds, unless it only stands in for one that the trace doesn't give.
+pub(crate) fn given_limit(spec: &JobSpec, recorded: Recorded, runtime: SimDuration) -> Option<String> {
+    let is_assumed = recorded.limit_assumed && spec.limit == runtime.max(LEAST_LIMIT);
+    (!is_assumed).then(|| seconds(spec.limit.as_micros()))
 }
 
 /// Seconds of so many microseconds, with decimals only where there are some.

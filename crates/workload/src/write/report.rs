@@ -96,8 +96,3 @@ impl fmt::Display for WriteReport {
         }
     }
 }
-
-/// A name that stays in its line.
-pub(crate) fn clean(name: &str) -> String {
-    name.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
-}

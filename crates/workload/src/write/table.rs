@@ -4,8 +4,7 @@ use std::io;
 
 use switchyard_model::{Oracle, Resources, Shape, SimDuration};
 
-use super::{Lost, WriteReport, seconds, text_cell};
-use crate::limits::LEAST_LIMIT;
+use super::{Lost, WriteReport, given_limit, seconds, text_cell};
 use crate::workload::{Status, Workload};
 
 const HEADER: &str = "job_id,submit,runtime,limit,nodes,tasks,cpus,gpus,memory_mib,user,account,partition,qos,qos_factor,status,wait";
@@ -36,9 +35,7 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
         let named = |status: Status| if status == Status::Unknown { "" } else { status.name() };
         let factor = if spec.qos.0 == 0 { String::new() } else { spec.qos.as_factor().to_string() };
         let runtime = oracle.runtime(&job.truth);
-        // Nothing, where it only stands in for one.
-        let assumed = recorded.limit_assumed && spec.limit == runtime.max(LEAST_LIMIT);
-        let limit = if assumed { String::new() } else { seconds(spec.limit.as_micros()) };
+        let limit = given_limit(spec, recorded, runtime).unwrap_or_default();
         let profile = has_profiles.then(|| oracle.profile(&job.truth).map(String::from).unwrap_or_default());
         let cells = [
             spec.id.0.to_string(),
