@@ -29,7 +29,7 @@ pub(crate) struct NodeState {
 impl NodeState {
     /// What the pods that no queue manages take.
     pub(crate) fn other_usage(&self) -> Usage {
-        self.other_pods.iter().fold(Usage::default(), |sum, pod| sum + Usage::of_pod(pod.requests))
+        self.other_pods.iter().map(|pod| Usage::of_pod(pod.requests)).sum()
     }
 
     /// What a pod can use right now.
@@ -66,6 +66,14 @@ impl<'a> NodeFilter<'a> {
                 .iter()
                 .all(|(name, count)| count <= node.extended.get(name).saturating_sub(used(name)))
     }
+}
+
+/// Whether two pods have the same selectors and tolerations.
+pub(crate) fn select_same_nodes(one: &PodSpec, other: &PodSpec) -> bool {
+    one.node_selector == other.node_selector
+        && one.required_nodes == other.required_nodes
+        && one.only_nodes == other.only_nodes
+        && one.tolerations == other.tolerations
 }
 
 fn tolerates_cordon(toleration: &Toleration) -> bool {
@@ -108,13 +116,7 @@ impl Load {
 
     fn add(&mut self, pod: &Pod, binding: &Binding, sign: i64) {
         self.add_requests(&pod.spec, sign);
-        for gpu in &binding.shared_gpus {
-            let used = self.shared_gpus.entry(*gpu).or_default();
-            *used += i64::from(binding.shared_gpu_mib) * sign;
-            if *used == 0 {
-                self.shared_gpus.remove(gpu);
-            }
-        }
+        binding.count_shared(&mut self.shared_gpus, sign);
     }
 }
 

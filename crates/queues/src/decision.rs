@@ -70,8 +70,8 @@ pub struct Step {
 }
 
 impl Step {
-    pub(crate) const fn new(kind: StepKind, job: JobId, text: String, detail: String) -> Step {
-        Step { kind, job, text, detail }
+    pub(crate) fn new(kind: StepKind, job: JobId, text: String, detail: String) -> Step {
+        Step { kind, job, text: sentence(text), detail: sentence(detail) }
     }
 }
 
@@ -99,6 +99,10 @@ pub enum StepKind {
 #[derive(Debug, Default)]
 pub(crate) struct Log {
     pub(crate) explains: bool,
+    /// The cycle only runs to find out why jobs are pending.
+    pub(crate) explains_pending: bool,
+    /// The latest reason why each job is pending, which becomes its last step. Empty unless `explains_pending` is set.
+    pub(crate) verdicts: BTreeMap<JobId, Step>,
     pub(crate) decisions: Vec<Decision>,
     /// The steps that haven't led to a decision, by the job being scheduled.
     pub(crate) steps: BTreeMap<JobId, Vec<Step>>,
@@ -130,13 +134,6 @@ impl Log {
 }
 
 /// Capitalizes a sentence that starts with "job 5". Names from manifests are left as they are.
-pub(crate) fn sentence(text: String) -> String {
+fn sentence(text: String) -> String {
     text.strip_prefix("job ").map(|rest| format!("Job {rest}")).unwrap_or(text)
-}
-
-/// "1 GPU", "8 GPUs" or "0.5 GPUs".
-pub(crate) fn gpus(count: f64) -> String {
-    let rounded = (count * 100.0).round() / 100.0;
-    let unit = if (rounded - 1.0).abs() < f64::EPSILON { "GPU" } else { "GPUs" };
-    format!("{rounded} {unit}")
 }

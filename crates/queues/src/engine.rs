@@ -1,5 +1,6 @@
 //! The interface that each scheduler implements.
 
+use std::any::Any;
 use std::fmt::Debug;
 
 use serde::{Deserialize, Serialize};
@@ -104,7 +105,7 @@ pub(crate) struct Quota {
 }
 
 /// One scheduler's rules, and whatever it keeps between cycles.
-pub(crate) trait Engine: Debug + Send + Sync {
+pub(crate) trait Engine: Any + Debug + Send + Sync {
     fn observe(&mut self, event: Event<'_>, cluster: &mut Cluster, now: SimTime);
 
     /// Runs one cycle.
@@ -125,9 +126,13 @@ pub(crate) trait Engine: Debug + Send + Sync {
     fn inherit(&mut self, _previous: &dyn Engine, _now: SimTime) {}
 
     fn clone_box(&self) -> Box<dyn Engine>;
+}
 
+impl dyn Engine {
     /// For what only one scheduler has, such as its shares.
-    fn as_any(&self) -> &dyn std::any::Any;
+    pub(crate) fn downcast<T: Engine>(&self) -> Option<&T> {
+        (self as &dyn Any).downcast_ref()
+    }
 }
 
 impl Clone for Box<dyn Engine> {

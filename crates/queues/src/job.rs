@@ -1,5 +1,6 @@
 //! Jobs and their pods. A job is a Workload in Kueue, and a PodGroup in Volcano and KAI.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -57,6 +58,22 @@ impl Job {
     /// Sorts older jobs first.
     pub(crate) const fn age(&self) -> (SimTime, JobId) {
         (self.created, self.id)
+    }
+
+    /// The bindings of its running and terminating pods.
+    pub fn bindings(&self) -> impl Iterator<Item = &Binding> + Clone {
+        self.pods.iter().filter_map(|pod| pod.bound.as_ref())
+    }
+
+    /// When the first of those pods was bound.
+    pub(crate) fn bound_since(&self) -> Option<SimTime> {
+        self.bindings().map(|binding| binding.since).min()
+    }
+
+    /// The nodes that its pods are bound to, and then those that its admission assigns.
+    pub fn nodes(&self) -> impl Iterator<Item = u32> {
+        let assigned = self.admission.iter().flat_map(|admission| admission.nodes.iter().copied());
+        self.bindings().map(|binding| binding.node).chain(assigned)
     }
 
     /// Its pods with their keys.
@@ -160,5 +177,16 @@ impl Binding {
     /// A binding without shared GPUs.
     pub fn new(node: u32, since: SimTime) -> Binding {
         Binding { node, since, ..Binding::default() }
+    }
+
+    /// Adds its MiB to those in use on each shared GPU, or subtracts them if the sign is negative.
+    pub(crate) fn count_shared(&self, in_use: &mut BTreeMap<u32, i64>, sign: i64) {
+        for gpu in &self.shared_gpus {
+            let used = in_use.entry(*gpu).or_default();
+            *used += i64::from(self.shared_gpu_mib) * sign;
+            if *used == 0 {
+                in_use.remove(gpu);
+            }
+        }
     }
 }

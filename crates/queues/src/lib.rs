@@ -19,6 +19,7 @@ mod transaction;
 mod tree;
 mod usage;
 pub mod volcano;
+mod words;
 
 pub use decision::{Action, Cause, Decision, Step, StepKind};
 pub use draws::{Draws, Subject};

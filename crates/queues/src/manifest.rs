@@ -2,6 +2,22 @@
 
 use serde_json::Value;
 
+/// The name of the resource for whole GPUs.
+pub(crate) const GPU: &str = "nvidia.com/gpu";
+
+/// The units of durations, in seconds.
+const UNITS: [(&str, f64); 9] = [
+    ("ns", 1e-9),
+    ("us", 1e-6),
+    ("µs", 1e-6),
+    ("ms", 1e-3),
+    ("s", 1.0),
+    ("m", 60.0),
+    ("h", 3600.0),
+    ("d", 86_400.0),
+    ("w", 604_800.0),
+];
+
 /// Why a set of queues or a job can't be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
@@ -83,6 +99,11 @@ impl<'a> Field<'a> {
         Ok(self.read("text", Value::as_str)?.filter(|text| !text.is_empty()))
     }
 
+    /// Text that must be there. `problem` is the error if it isn't.
+    pub(crate) fn required(&self, problem: &str) -> Result<&'a str, QueueError> {
+        self.text()?.ok_or_else(|| self.error(problem))
+    }
+
     pub(crate) fn flag(&self) -> Result<Option<bool>, QueueError> {
         self.read("true or false", |value| value.as_bool().or_else(|| value.as_str()?.parse().ok()))
     }
@@ -96,6 +117,13 @@ impl<'a> Field<'a> {
             };
             value.as_f64().or_else(|| text(value.as_str()?))
         })
+    }
+
+    pub(crate) fn non_negative(&self) -> Result<Option<f64>, QueueError> {
+        match self.number()? {
+            Some(number) if number < 0.0 => Err(self.error("it can't be negative")),
+            number => Ok(number),
+        }
     }
 
     /// The value that goes with the word in this field.
@@ -136,4 +164,21 @@ impl<'a> Field<'a> {
 pub(crate) fn api_group(object: &Value) -> &str {
     let version = object["apiVersion"].as_str().unwrap_or_default();
     version.split_once('/').map_or("", |(group, _)| group)
+}
+
+/// The names in a list such as `enqueue, allocate`.
+pub(crate) fn comma_separated(text: &str) -> impl Iterator<Item = &str> {
+    text.split(',').map(str::trim).filter(|name| !name.is_empty())
+}
+
+/// The seconds of a duration in Go's syntax, such as `1h30m`, if `allows` accepts all its units.
+pub(crate) fn go_seconds(mut text: &str, allows: fn(&str) -> bool) -> Option<f64> {
+    let mut seconds = 0.0;
+    while !text.is_empty() {
+        let (number, rest) = text.split_at(text.find(char::is_alphabetic)?);
+        let (unit, length) = UNITS.into_iter().find(|(unit, _)| rest.starts_with(unit) && allows(unit))?;
+        seconds += number.parse::<f64>().ok()? * length;
+        text = &rest[unit.len()..];
+    }
+    Some(seconds)
 }

@@ -35,7 +35,7 @@ impl QueueScheduler {
     /// # Errors
     /// If an object is invalid, or refers to one that doesn't exist.
     pub fn new(kind: Kind, queues: &Queues, nodes: Vec<Node>, now: SimTime) -> Result<Self, QueueError> {
-        let capacity = nodes.iter().fold(Usage::default(), |sum, node| sum + node.allocatable.into());
+        let capacity = nodes.iter().map(|node| Usage::from(node.allocatable)).sum();
         let mut setup =
             Setup { objects: &queues.objects, teams: &queues.teams, reclaim: queues.reclaim, capacity };
         let translated;
@@ -120,10 +120,7 @@ impl QueueScheduler {
         let error = |problem: String| QueueError::new(format!("Can't add {}: {problem}.", job.name));
         let queue = self.default_queue.or_else(|| self.cluster.tree.find(&job.queue));
         let queue = queue.ok_or_else(|| error(format!("there is no queue named \"{}\"", job.queue)))?;
-        let bound = job.pods.iter().filter_map(|pod| Some(pod.bound.as_ref()?.node));
-        let mut nodes =
-            bound.chain(job.admission.iter().flat_map(|admission| admission.nodes.iter().copied()));
-        if let Some(node) = nodes.find(|&node| self.node(node).is_none()) {
+        if let Some(node) = job.nodes().find(|&node| self.node(node).is_none()) {
             return Err(error(format!("there is no node {node}")));
         }
         let id = job.id;
@@ -185,7 +182,7 @@ impl QueueScheduler {
 
     /// Why each job with pending pods is waiting, from a cycle on a copy of this scheduler.
     pub fn explain_pending(&self, now: SimTime, draws: &mut dyn Draws) -> BTreeMap<JobId, Vec<Step>> {
-        let mut log = Log { explains: true, ..Log::default() };
+        let mut log = Log { explains: true, explains_pending: true, ..Log::default() };
         self.engine.clone().explain_pending(&mut self.cluster.clone(), now, draws, &mut log);
         let mut steps: BTreeMap<JobId, Vec<Step>> = BTreeMap::new();
         let decided = log.decisions.into_iter().filter(|decision| decision.action != Action::Enqueue);
@@ -213,8 +210,7 @@ impl QueueScheduler {
             .collect();
         let mut entries: Vec<&JobEntry> = self.cluster.jobs.values().collect();
         entries.sort_by_cached_key(|JobEntry { job, .. }| {
-            let bound = || job.pods.iter().filter_map(|pod| Some(pod.bound.as_ref()?.since)).min();
-            match job.admission.as_ref().map(|admission| admission.since).or_else(bound) {
+            match job.admission.as_ref().map(|admission| admission.since).or_else(|| job.bound_since()) {
                 Some(since) => (since, 0, job.age()),
                 None => (SimTime::MAX, -i64::from(job.priority), job.age()),
             }

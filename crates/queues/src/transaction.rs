@@ -65,6 +65,11 @@ impl<'a> Transaction<'a> {
         &self.changes[checkpoint.0..]
     }
 
+    pub(crate) fn evicted_since(&self, checkpoint: Checkpoint) -> Vec<PodKey> {
+        let changes = self.changes_since(checkpoint).iter();
+        changes.filter(|change| change.operation == Operation::Evict).map(|change| change.pod).collect()
+    }
+
     pub(crate) fn roll_back(&mut self, checkpoint: Checkpoint) {
         for change in self.changes.drain(checkpoint.0..).rev() {
             self.cluster.restore_pod(change.pod, change.before);

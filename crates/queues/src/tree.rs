@@ -24,6 +24,29 @@ pub(crate) struct Declared {
     pub(crate) can_have_jobs: bool,
 }
 
+/// Adds one of Volcano's or KAI's queues, with its settings. As with `kubectl apply`, it replaces an earlier one of the
+/// same name, but keeps that one's age.
+pub(crate) fn declare<Spec>(
+    queues: &mut Vec<(Declared, Spec)>,
+    name: &str,
+    parent_field: &'static str,
+    parent: Option<&str>,
+    spec: Spec,
+) {
+    let queue = Declared {
+        kind: "Queue",
+        name: name.into(),
+        parent: parent.map(Arc::from),
+        parent_field,
+        can_have_children: true,
+        can_have_jobs: true,
+    };
+    match queues.iter_mut().find(|(earlier, _)| earlier.name == queue.name) {
+        Some(earlier) => *earlier = (queue, spec),
+        None => queues.push((queue, spec)),
+    }
+}
+
 /// A queue or cohort.
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {

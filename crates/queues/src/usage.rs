@@ -1,9 +1,47 @@
 //! Amounts that count against a queue's quota.
 
-use std::ops::{Add, AddAssign, Mul, Sub, SubAssign};
+use std::ops::Mul;
 
 use serde::{Deserialize, Serialize};
 use switchyard_kube::Amounts;
+
+/// Implements `+`, `-`, `+=`, `-=` and `Sum` for a vector of resources that has a `combine` method.
+macro_rules! vector_arithmetic {
+    ($vector:ty, $add:expr, $sub:expr) => {
+        impl std::ops::Add for $vector {
+            type Output = Self;
+            fn add(self, other: Self) -> Self {
+                self.combine(other, $add)
+            }
+        }
+
+        impl std::ops::Sub for $vector {
+            type Output = Self;
+            fn sub(self, other: Self) -> Self {
+                self.combine(other, $sub)
+            }
+        }
+
+        impl std::ops::AddAssign for $vector {
+            fn add_assign(&mut self, other: Self) {
+                *self = *self + other;
+            }
+        }
+
+        impl std::ops::SubAssign for $vector {
+            fn sub_assign(&mut self, other: Self) {
+                *self = *self - other;
+            }
+        }
+
+        impl std::iter::Sum for $vector {
+            fn sum<I: Iterator<Item = Self>>(vectors: I) -> Self {
+                vectors.fold(Self::default(), |sum, vector| sum + vector)
+            }
+        }
+    };
+}
+pub(crate) use vector_arithmetic;
 
 /// What some pods use or request. GPUs are in thousandths, because KAI can divide them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -38,6 +76,15 @@ impl Usage {
             && self.pods >= need.pods
     }
 
+    /// How many times a pod's request fits in it.
+    pub(crate) fn holds(&self, pod: &Usage) -> i64 {
+        let times = |free: i64, request: i64| free.checked_div(request).unwrap_or(i64::MAX);
+        let copies = times(self.gpu_milli, pod.gpu_milli)
+            .min(times(self.cpu_milli, pod.cpu_milli))
+            .min(times(self.memory_bytes, pod.memory_bytes));
+        copies.min(self.pods).max(0)
+    }
+
     /// Adds `other`, or subtracts it if the sign is negative.
     pub(crate) fn count(&mut self, other: Usage, sign: i64) {
         *self = if sign < 0 { *self - other } else { *self + other };
@@ -65,36 +112,12 @@ impl From<Amounts> for Usage {
     }
 }
 
-impl Add for Usage {
-    type Output = Usage;
-    fn add(self, other: Usage) -> Usage {
-        self.combine(other, i64::saturating_add)
-    }
-}
-
-impl Sub for Usage {
-    type Output = Usage;
-    fn sub(self, other: Usage) -> Usage {
-        self.combine(other, i64::saturating_sub)
-    }
-}
+vector_arithmetic!(Usage, i64::saturating_add, i64::saturating_sub);
 
 impl Mul<i64> for Usage {
     type Output = Usage;
     fn mul(self, factor: i64) -> Usage {
         let factors = Usage { gpu_milli: factor, cpu_milli: factor, memory_bytes: factor, pods: factor };
         self.combine(factors, i64::saturating_mul)
-    }
-}
-
-impl AddAssign for Usage {
-    fn add_assign(&mut self, other: Usage) {
-        *self = *self + other;
-    }
-}
-
-impl SubAssign for Usage {
-    fn sub_assign(&mut self, other: Usage) {
-        *self = *self - other;
     }
 }

@@ -46,7 +46,7 @@ impl Session<'_> {
     /// A quick check that never rejects a job that fits. An explanation needs the real attempt.
     fn is_worth_trying(&mut self, waiting: &Waiting) -> bool {
         let gpus = waiting.smallest.size.gpu();
-        self.verdicts.is_some()
+        self.log.explains_pending
             || (gpus == 0 || self.free.slots(gpus) >= waiting.smallest.count)
                 && self.exceeded(waiting.ticket.queue, waiting.is_preemptible, waiting.limited_cost).is_none()
     }

@@ -1,10 +1,9 @@
 //! Amounts of the three resources that KAI's queues divide.
 
-use std::iter::Sum;
-use std::ops::{Add, AddAssign, Index, Sub, SubAssign};
+use std::ops::Index;
 
-use crate::Usage;
-use crate::decision::gpus;
+use crate::usage::{Usage, vector_arithmetic};
+use crate::words::{cpus, gpus, memory};
 
 /// One GPU. A pending request for GPU memory can be any fraction, so thousandths would be too coarse.
 pub(super) const ONE_GPU: i64 = 1_000_000;
@@ -30,12 +29,10 @@ impl Resource {
 
     /// "8 GPUs", "0.5 CPUs" or "64 GiB of memory".
     pub(super) fn describe(self, amount: i64) -> String {
-        let scaled = |unit: f64| (amount as f64 / unit * 100.0).round() / 100.0;
         match self {
             Resource::Gpu => gpus(amount as f64 / ONE_GPU as f64),
-            Resource::Cpu if amount == 1000 => "1 CPU".to_owned(),
-            Resource::Cpu => format!("{} CPUs", scaled(1e3)),
-            Resource::Memory => format!("{} GiB of memory", scaled(f64::from(1 << 30))),
+            Resource::Cpu => cpus(amount.into()),
+            Resource::Memory => memory(amount as f64),
         }
     }
 }
@@ -95,34 +92,4 @@ impl Index<Resource> for Amount {
     }
 }
 
-impl Add for Amount {
-    type Output = Amount;
-    fn add(self, other: Amount) -> Amount {
-        self.combine(other, i64::saturating_add)
-    }
-}
-
-impl Sub for Amount {
-    type Output = Amount;
-    fn sub(self, other: Amount) -> Amount {
-        self.combine(other, i64::saturating_sub)
-    }
-}
-
-impl AddAssign for Amount {
-    fn add_assign(&mut self, other: Amount) {
-        *self = *self + other;
-    }
-}
-
-impl SubAssign for Amount {
-    fn sub_assign(&mut self, other: Amount) {
-        *self = *self - other;
-    }
-}
-
-impl Sum for Amount {
-    fn sum<I: Iterator<Item = Amount>>(amounts: I) -> Amount {
-        amounts.fold(Amount::default(), Add::add)
-    }
-}
+vector_arithmetic!(Amount, i64::saturating_add, i64::saturating_sub);

@@ -6,7 +6,7 @@ use switchyard_model::SimDuration;
 use super::API_GROUP;
 use super::options::{grace_period, parse_seconds, read_period};
 use crate::QueueError;
-use crate::manifest::Field;
+use crate::manifest::{Field, comma_separated};
 
 /// The model always behaves as if these plugins were on.
 const ASSUMED_PLUGINS: [&str; 8] = [
@@ -144,7 +144,7 @@ impl Config {
     fn read_actions(&mut self, field: &Field<'_>) -> Result<(), QueueError> {
         let Some(names) = field.text()? else { return Ok(()) };
         self.stages.clear();
-        for name in names.split(',').map(str::trim).filter(|name| !name.is_empty()) {
+        for name in comma_separated(names) {
             let Some(&(_, stage)) = STAGES.iter().find(|(known, _)| *known == name) else {
                 let known = STAGES.map(|(known, _)| known).join(", ");
                 return Err(field.error(&format!("expected one of {known}, found \"{name}\"")));
@@ -161,8 +161,7 @@ impl Config {
         let mut names = Vec::new();
         for tier in tiers.items()? {
             for plugin in tier.get("plugins").items()? {
-                let name = plugin.get("name");
-                let name = name.text()?.ok_or_else(|| name.error("a plugin needs a name"))?;
+                let name = plugin.get("name").required("a plugin needs a name")?;
                 self.read_plugin(name, &plugin.get("arguments"), unmodeled)?;
                 names.push(name);
             }

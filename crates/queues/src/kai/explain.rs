@@ -11,23 +11,15 @@ use super::search::{Failure, Solution};
 use super::session::{Exceeded, Session};
 use super::trial::{Fate, Rejection, Victim};
 use crate::cluster::NodeFilter;
-use crate::decision::sentence;
 use crate::tree::QueueId;
+use crate::words::{count, list};
 use crate::{Binding, PodKey, Step, StepKind};
 
 /// Longer lists of nodes are cut short.
 const MAX_NAMED_NODES: usize = 3;
 
-fn step(kind: StepKind, job: JobId, text: String, detail: String) -> Step {
-    Step::new(kind, job, sentence(text), sentence(detail))
-}
-
 fn gpus(amount: Amount) -> String {
     Resource::Gpu.describe(amount.gpu())
-}
-
-fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 impl Session<'_> {
@@ -53,7 +45,7 @@ impl Session<'_> {
                 format!("The queue now uses {}, and its quota is {}.", gpus(used), gpus(quota)),
             ),
         };
-        step(StepKind::Check, ticket.job(), text, detail)
+        Step::new(StepKind::Check, ticket.job(), text, detail)
     }
 
     pub(super) fn start_step(&self, id: JobId, started: &[(PodKey, Binding)]) -> Step {
@@ -63,11 +55,11 @@ impl Session<'_> {
         let text = format!("Start {}{}.", if is_extra { "an extra pod of " } else { "" }, job.name);
         let packing = if self.entry(id).held.gpu_milli > 0 { config.gpu_pods } else { config.cpu_pods };
         let rule = match packing {
-            _ if job.kai.topology.is_some() => "Topology prefers the fullest domain that fits",
+            _ if job.kai.topology.is_some() => "Topology-aware placement prefers the fullest domain with room",
             Packing::Binpack => "Bin packing prefers the fullest node with room",
             Packing::Spread => "Spreading prefers the emptiest node",
         };
-        step(StepKind::Start, id, text, format!("{rule}, so it runs on {nodes}."))
+        Step::new(StepKind::Start, id, text, format!("{rule}, so it runs on {nodes}."))
     }
 
     pub(super) fn pipelined_step(&self, id: JobId) -> Step {
@@ -76,17 +68,17 @@ impl Session<'_> {
             self.node_names(&mut job.pods.iter().filter_map(|pod| Some(pod.pipelined.as_ref()?.node)));
         let detail =
             format!("It will fit on {nodes} once they are gone, unless another job gets there first.");
-        step(StepKind::Wait, id, format!("{} is waiting for pods to terminate.", job.name), detail)
+        Step::new(StepKind::Wait, id, format!("{} is waiting for pods to terminate.", job.name), detail)
     }
 
     pub(super) fn stale_step(&self, id: JobId, since: SimTime) -> Step {
         let job = &self.entry(id).job;
         let (placed, time) = (self.roster.placed_pods(job), self.now.since(since));
         let detail = format!(
-            "Only {placed} of its {} required pods have been placed, and it has been that way for {time}.",
+            "Only {placed} of its {} required pods have been placed, and the gang has been incomplete for {time}.",
             minimum(job)
         );
-        step(StepKind::Evict, id, format!("Evict {} as a stale gang.", job.name), detail)
+        Step::new(StepKind::Evict, id, format!("Evict {} as a stale gang.", job.name), detail)
     }
 
     /// The verdict for a job that the allocate action never tried.
@@ -101,12 +93,12 @@ impl Session<'_> {
             ("is in a parent queue", detail)
         } else if !waiting.is_ready {
             let detail =
-                format!("It needs {}, and the rest are terminating or missing.", count(minimum(job), "pod"));
+                format!("It needs {}, but too many of its pods are terminating or missing.", count(minimum(job), "pod"));
             ("has too few pods to start", detail)
         } else {
             ("can't be started", "The scheduler's configuration has no allocate action.".to_owned())
         };
-        step(StepKind::Wait, id, format!("{} {problem}.", job.name), detail)
+        Step::new(StepKind::Wait, id, format!("{} {problem}.", job.name), detail)
     }
 
     /// The verdict for a job that the allocate action couldn't place.
@@ -138,23 +130,23 @@ impl Session<'_> {
                     "There is room for {placed} of the {} pods that must start together.",
                     pods.len()
                 );
-                (StepKind::NoRoom, "doesn't fit as a whole".to_owned(), detail)
+                (StepKind::NoRoom, "doesn't fit as a gang".to_owned(), detail)
             }
         };
-        step(kind, id, format!("{} {problem}.", job.name), detail)
+        Step::new(kind, id, format!("{} {problem}.", job.name), detail)
     }
 
     pub(super) fn failure_step(&self, action: Eviction, asker: &Waiting, failure: Failure) -> Step {
         let Ticket { queue, cost, .. } = asker.ticket;
         let detail = match (failure, action) {
             (Failure::Delayed, _) => {
-                format!("Its preemption delay lasts another {}.", asker.may_evict_at.since(self.now))
+                format!("Its preemption delay ends in {}.", asker.may_evict_at.since(self.now))
             }
             (Failure::OverShare, _) => {
                 let (total, share) = (self.used(queue) + cost, self.shares[queue].fair);
                 match total.excess(share) {
                     Some(resource) => format!(
-                        "With it, {} would use {}, and its fair share is {}.",
+                        "With this job, {} would use {}, and its fair share is {}.",
                         self.queue_name(queue),
                         resource.describe(total[resource]),
                         resource.describe(share[resource])
@@ -192,7 +184,7 @@ impl Session<'_> {
             Eviction::Reclaim => "Reclaim doesn't help.",
             Eviction::Preempt => "Preemption doesn't help.",
         };
-        step(StepKind::Check, asker.ticket.job(), text.to_owned(), detail)
+        Step::new(StepKind::Check, asker.ticket.job(), text.to_owned(), detail)
     }
 
     /// Writes the steps of a valid trial, before it is kept.
@@ -219,7 +211,7 @@ impl Session<'_> {
             Eviction::Consolidation => (
                 format!("{job} would fit if other jobs moved."),
                 format!(
-                    "It needs {}, and the cluster has {} free, but spread across several nodes.",
+                    "It needs {}, and the cluster has {} free, but the free GPUs are spread across several nodes.",
                     gpus(asker.cost),
                     self.free_gpus()
                 ),
@@ -227,7 +219,7 @@ impl Session<'_> {
             Eviction::Reclaim => (
                 format!("{job} is within {queue}'s fair share."),
                 format!(
-                    "With it, the queue uses {}, and its fair share is {}.",
+                    "With this job, the queue uses {}, and its fair share is {}.",
                     gpus(solution.used[asker.queue] + asker.cost),
                     gpus(self.shares[asker.queue].fair)
                 ),
@@ -237,7 +229,7 @@ impl Session<'_> {
                 format!("It needs {}, and has priority {}.", gpus(asker.cost), asker.rank.priority.0),
             ),
         };
-        step(StepKind::Check, asker.job(), text, detail)
+        Step::new(StepKind::Check, asker.job(), text, detail)
     }
 
     fn victim_step(&self, action: Eviction, asker: &Ticket, pods: &[&Victim], solution: &Solution) -> Step {
@@ -247,7 +239,7 @@ impl Session<'_> {
         let leaving = fates.iter().filter(|&&fate| fate != Fate::Spared).count();
         if leaving == 0 {
             let detail = "It still fits where it is.".to_owned();
-            return step(StepKind::Spare, job.id, format!("Spare {}.", job.name), detail);
+            return Step::new(StepKind::Spare, job.id, format!("Spare {}.", job.name), detail);
         }
         let some_stay = job
             .keyed_pods()
@@ -260,8 +252,8 @@ impl Session<'_> {
         if !fates.contains(&Fate::Evicted) {
             let moved = |fate: &Fate| if let Fate::Moved(node) = fate { Some(*node) } else { None };
             let nodes = self.node_names(&mut fates.iter().filter_map(moved));
-            let detail = format!("It is evicted, and there is room for it to restart on {nodes}.");
-            return step(StepKind::Evict, job.id, format!("Move {subject}."), detail);
+            let detail = format!("It is evicted and can restart on {nodes}.");
+            return Step::new(StepKind::Evict, job.id, format!("Move {subject}."), detail);
         }
         let detail = if action == Eviction::Preempt {
             format!("Its priority, {}, is lower than {}.", job.priority, asker.rank.priority.0)
@@ -277,11 +269,11 @@ impl Session<'_> {
             let [before, bound, after] =
                 [used, bound, self.used(queue)].map(|amount| resource.describe(amount[resource]));
             format!(
-                "Queue {} uses {before}, and its {name} is {bound}. It is left with {after}.",
+                "Queue {} uses {before}, and its {name} is {bound}. After the eviction, it uses {after}.",
                 self.queue_name(queue)
             )
         };
-        step(StepKind::Evict, job.id, format!("Evict {subject}."), detail)
+        Step::new(StepKind::Evict, job.id, format!("Evict {subject}."), detail)
     }
 
     fn describe_rejection(&self, rejection: Rejection) -> String {
@@ -354,19 +346,16 @@ impl Session<'_> {
 
     /// "n0", "n0 and n1", or "n0, n1, n2 and 5 more nodes".
     fn node_names(&self, nodes: &mut dyn Iterator<Item = u32>) -> String {
-        let mut names: Vec<&str> = Vec::new();
-        for name in nodes.map(|node| &*self.transaction.nodes[node as usize].node.name) {
+        let mut names: Vec<String> = Vec::new();
+        for name in nodes.map(|node| self.transaction.nodes[node as usize].node.name.to_string()) {
             if !names.contains(&name) {
                 names.push(name);
             }
         }
-        match names.split_last() {
-            _ if names.len() > MAX_NAMED_NODES => {
-                let more = count(names.len() - MAX_NAMED_NODES, "more node");
-                format!("{} and {more}", names[..MAX_NAMED_NODES].join(", "))
-            }
-            Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
-            _ => names.concat(),
+        if names.len() > MAX_NAMED_NODES {
+            let more = names.drain(MAX_NAMED_NODES..).count();
+            names.push(count(more, "more node"));
         }
+        list(&names)
     }
 }

@@ -7,7 +7,7 @@ use serde_json::Value;
 use switchyard_kube::Node;
 use switchyard_model::{SimDuration, SimTime};
 
-use crate::manifest::Field;
+use crate::manifest::{Field, GPU, go_seconds};
 use crate::{Binding, QueueError};
 
 /// A node with this label offers its GPUs in ResourceSlices, so only pods with claims can use them. The value is ignored.
@@ -88,7 +88,7 @@ impl JobOptions {
             preemptible: spec.get("preemptibility").choice(&preemptibility)?,
             priority_class: spec.get("priorityClassName").text()?.map(Arc::from),
             preemption_delay: read_period(&delay)?.unwrap_or_default(),
-            staleness_grace_period: read_grace_period(&spec.get("stalenessGracePeriod"))?,
+            staleness_grace_period: read_seconds(&spec.get("stalenessGracePeriod"))?.map(grace_period),
             topology: TopologyConstraint::read(&spec.get("topologyConstraint"))?,
             shared_gpus: SharedGpus::read(&pod.get("metadata.annotations"))?,
             uses_claims: uses_gpu_claims(&pod.get("spec"))?,
@@ -182,7 +182,7 @@ pub(super) fn gpu_memory_mib(node: &Node) -> Option<u32> {
 fn uses_gpu_claims(spec: &Field<'_>) -> Result<bool, QueueError> {
     let requests_gpus = |container: &Field<'_>| {
         let resources = &container.value["resources"];
-        ["requests", "limits"].iter().any(|list| !resources[list]["nvidia.com/gpu"].is_null())
+        ["requests", "limits"].iter().any(|list| !resources[list][GPU].is_null())
     };
     let has_claims = !spec.get("resourceClaims").items()?.is_empty();
     Ok(has_claims && !spec.get("containers").items()?.iter().any(requests_gpus))
@@ -191,10 +191,6 @@ fn uses_gpu_claims(spec: &Field<'_>) -> Result<bool, QueueError> {
 /// A duration, in which a negative one counts as 0.
 pub(super) fn read_period(field: &Field<'_>) -> Result<Option<SimDuration>, QueueError> {
     Ok(read_seconds(field)?.map(|seconds| SimDuration::from_secs_f64(seconds).unwrap_or_default()))
-}
-
-fn read_grace_period(field: &Field<'_>) -> Result<Option<SimDuration>, QueueError> {
-    Ok(read_seconds(field)?.map(grace_period))
 }
 
 /// A negative grace period never ends.
@@ -210,29 +206,12 @@ fn read_seconds(field: &Field<'_>) -> Result<Option<f64>, QueueError> {
 
 /// The seconds of a duration in Go's syntax, such as `1h30m` or `-1s`.
 pub(super) fn parse_seconds(text: &str) -> Option<f64> {
-    const UNITS: [(&str, f64); 9] = [
-        ("ns", 1e-9),
-        ("us", 1e-6),
-        ("µs", 1e-6),
-        ("ms", 1e-3),
-        ("s", 1.0),
-        ("m", 60.0),
-        ("h", 3600.0),
-        ("d", 86_400.0),
-        ("w", 604_800.0),
-    ];
-    let (sign, mut rest) = text.trim().strip_prefix('-').map_or((1.0, text.trim()), |rest| (-1.0, rest));
+    let (sign, rest) = text.trim().strip_prefix('-').map_or((1.0, text.trim()), |rest| (-1.0, rest));
     if rest == "0" {
         return Some(0.0);
     }
-    let mut seconds = 0.0;
-    loop {
-        let (number, after) = rest.split_at(rest.find(|c: char| !c.is_ascii_digit() && c != '.')?);
-        let (after, unit) = UNITS.iter().find_map(|(name, unit)| Some((after.strip_prefix(name)?, unit)))?;
-        seconds += number.parse::<f64>().ok()? * unit;
-        rest = after;
-        if rest.is_empty() {
-            return Some(sign * seconds);
-        }
+    if rest.is_empty() || rest.contains(['+', '-']) {
+        return None;
     }
+    Some(sign * go_seconds(rest, |_| true)?)
 }

@@ -1,7 +1,5 @@
 //! KAI's Queue objects, and the queues that stand for teams.
 
-use std::sync::Arc;
-
 use switchyard_model::SimDuration;
 
 use super::API_GROUP;
@@ -9,7 +7,7 @@ use super::amount::{Amount, ONE_GPU, UNLIMITED};
 use super::options::read_period;
 use crate::engine::Setup;
 use crate::manifest::Field;
-use crate::tree::{Declared, QueueId, QueueTree};
+use crate::tree::{Declared, QueueId, QueueTree, declare};
 use crate::{QueueError, Team};
 
 const DEFAULT_PRIORITY: i32 = 100;
@@ -86,37 +84,22 @@ fn read_bound(field: &Field<'_>, unit: f64) -> Result<i64, QueueError> {
 pub(super) fn read_queues(
     setup: &Setup<'_>,
 ) -> Result<(QueueTree, Vec<QueueSpec>, Option<QueueId>), QueueError> {
-    let (mut declared, mut specs) = (Vec::<Declared>::new(), Vec::new());
-    // As with `kubectl apply`, a later object replaces an earlier one of the same name, but keeps its age.
-    let mut declare = |name: &str, parent: Option<&str>, spec: QueueSpec| {
-        let queue = Declared {
-            kind: "Queue",
-            name: name.into(),
-            parent: parent.map(Arc::from),
-            parent_field: "spec.parentQueue",
-            can_have_children: true,
-            can_have_jobs: true,
-        };
-        if let Some(id) = declared.iter().position(|earlier| earlier.name == queue.name) {
-            (declared[id], specs[id]) = (queue, spec);
-        } else {
-            declared.push(queue);
-            specs.push(spec);
-        }
-    };
+    let mut queues = Vec::new();
+    let mut add =
+        |name: &str, parent: Option<&str>, spec| declare(&mut queues, name, "spec.parentQueue", parent, spec);
     let objects = if setup.teams.is_empty() { setup.objects } else { &[] };
     let objects = Field::objects(objects, API_GROUP, "Queue");
     for object in &objects {
-        let name = object.get("metadata.name");
-        let name = name.text()?.ok_or_else(|| name.error("a queue needs a name"))?;
-        declare(name, object.get("spec.parentQueue").text()?, QueueSpec::read(&object.get("spec"))?);
+        let name = object.get("metadata.name").required("a queue needs a name")?;
+        add(name, object.get("spec.parentQueue").text()?, QueueSpec::read(&object.get("spec"))?);
     }
     for team in setup.teams {
-        declare(&team.name, None, QueueSpec::of_team(team));
+        add(&team.name, None, QueueSpec::of_team(team));
     }
     let default_queue = (objects.is_empty() && setup.teams.is_empty()).then(|| {
-        declare("default-queue", None, QueueSpec::UNLIMITED);
+        add("default-queue", None, QueueSpec::UNLIMITED);
         0
     });
+    let (declared, specs): (Vec<Declared>, _) = queues.into_iter().unzip();
     Ok((QueueTree::new(&declared)?, specs, default_queue))
 }

@@ -3,20 +3,13 @@
 use std::collections::BTreeMap;
 
 use super::amount::{Amount, Resource, UNLIMITED};
+use super::request::Request;
 use super::roster::{Ticket, Waiting, minimum};
+use super::search::Search;
 use super::session::Session;
 use super::trial::{Fate, Rejection, Victim};
 use crate::tree::QueueId;
 use crate::{PodKey, Subject};
-
-/// A trial of reclaim in which the asking job has been placed.
-pub(super) struct Reclaim<'a> {
-    pub(super) asker: PodKey,
-    pub(super) queue: QueueId,
-    pub(super) cost: Amount,
-    /// Each queue's use before the trial.
-    pub(super) used: &'a [Amount],
-}
 
 /// What is subtracted from a queue at once: a job's minimum, or one of its extra pods.
 struct Loss {
@@ -50,47 +43,50 @@ impl Session<'_> {
     /// Checks the victims that the trial didn't place again. They are sorted by job.
     pub(super) fn check_reclaim(
         &mut self,
-        reclaim: &Reclaim<'_>,
+        search: &Search,
+        pods: &[Request],
         victims: &[&Victim],
     ) -> Result<(), Rejection> {
-        let tree = &self.transaction.tree;
-        let mut left = reclaim.used.to_vec();
+        let (tree, cost) = (&self.transaction.tree, self.ticket_cost(pods));
+        let mut left = search.used.clone();
         let mut losses: BTreeMap<(QueueId, QueueId), Vec<Loss>> = BTreeMap::new();
-        for pods in victims.chunk_by(|one, other| one.key.job == other.key.job) {
-            let entry = self.entry(pods[0].key.job);
+        for own in victims.chunk_by(|one, other| one.key.job == other.key.job) {
+            let entry = self.entry(own[0].key.job);
             // Victims are piled from the last pod down, and KAI takes the first of them for the minimum.
-            let (extra, core) = pods.split_at(pods.len().saturating_sub(minimum(&entry.job)));
+            let (extra, core) = own.split_at(own.len().saturating_sub(minimum(&entry.job)));
             for group in extra.chunks(1).chain([core]) {
                 let gone = group.iter().filter(|victim| self.fate(victim) == Fate::Evicted);
                 let Some(first) = gone.clone().next() else { continue };
                 let size: Amount = gone.map(|victim| victim.cost).sum();
                 tree.path(entry.queue).for_each(|queue| left[queue] -= size);
-                let list = losses.entry(tree.branches(reclaim.queue, entry.queue)).or_default();
+                let list = losses.entry(tree.branches(search.asker.queue, entry.queue)).or_default();
                 let place = list.partition_point(|other| other.size.0 >= size.0);
                 list.insert(place, Loss { first_pod: first.key, size });
             }
         }
         for &(ours, theirs) in losses.keys() {
-            if self.is_more_saturated(ours, left[ours] + reclaim.cost, theirs, left[theirs]) {
+            if self.is_more_saturated(ours, left[ours] + cost, theirs, left[theirs]) {
                 return Err(Rejection::Unfair(theirs));
             }
         }
         for (&(ours, theirs), list) in &losses {
-            self.check_losses(reclaim, (ours, theirs), left[theirs], list)?;
+            let is_owed = (search.used[ours] + cost).is_within(self.rules.queues[ours].quota);
+            self.check_losses(pods[0].key, is_owed, theirs, left[theirs], list)?;
         }
         Ok(())
     }
 
     /// A queue must be over its bound before each subtraction. KAI subtracts in random order, and since the queue's use
     /// only falls, all that matters is which loss comes last. The largest, which is the first here, is the most lenient.
+    /// `is_owed` says that the asking side stays within its quota.
     fn check_losses(
         &mut self,
-        reclaim: &Reclaim<'_>,
-        (ours, theirs): (QueueId, QueueId),
+        asker: PodKey,
+        is_owed: bool,
+        theirs: QueueId,
         left: Amount,
         losses: &[Loss],
     ) -> Result<(), Rejection> {
-        let is_owed = (reclaim.used[ours] + reclaim.cost).is_within(self.rules.queues[ours].quota);
         let (allowed, quota) = (self.shares[theirs].allowed, self.rules.queues[theirs].quota);
         let may_be_last = |loss: &Loss| {
             let before = left + loss.size;
@@ -101,7 +97,7 @@ impl Session<'_> {
         }
         if losses.iter().any(may_be_last) {
             let pods: Vec<PodKey> = losses.iter().map(|loss| loss.first_pod).collect();
-            if may_be_last(&losses[self.draws.pick(Subject::Victim(reclaim.asker, &pods), pods.len())]) {
+            if may_be_last(&losses[self.draws.pick(Subject::Victim(asker, &pods), pods.len())]) {
                 return Ok(());
             }
             self.outlook.was_unlucky = true;

@@ -11,7 +11,7 @@ use super::amount::Amount;
 use super::nodes::NodeTable;
 use super::options::TopologyConstraint;
 use super::request::{Request, Smallest};
-use crate::cluster::{Cluster, JobEntry};
+use crate::cluster::{Cluster, JobEntry, select_same_nodes};
 use crate::tree::{QueueId, QueueTree};
 use crate::{Job, Pod, PodKey};
 
@@ -112,10 +112,7 @@ impl Constraints {
         self.priority == job.priority
             && self.priority_class == job.kai.priority_class
             && self.topology == job.kai.topology
-            && self.spec.node_selector == spec.node_selector
-            && self.spec.required_nodes == spec.required_nodes
-            && self.spec.only_nodes == spec.only_nodes
-            && self.spec.tolerations == spec.tolerations
+            && select_same_nodes(&self.spec, spec)
     }
 }
 
@@ -157,7 +154,7 @@ impl Roster {
             rank: None,
             non_preemptible: Amount::default(),
             signature: (self.share_constraints(job), 0),
-            started: job.pods.iter().filter_map(|pod| Some(pod.bound.as_ref()?.since)).min(),
+            started: job.bound_since(),
         };
         self.records.insert(job.id, record);
         self.changed.insert(job.id);

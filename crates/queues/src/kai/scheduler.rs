@@ -17,7 +17,7 @@ use crate::cluster::Cluster;
 use crate::decision::Log;
 use crate::engine::{Engine, Event, Quota};
 use crate::transaction::Transaction;
-use crate::{Action, Decision, Draws, Pod, QueueScheduler, Step};
+use crate::{Action, Decision, Draws, Pod, QueueScheduler};
 
 /// The time between two cycles of the real scheduler.
 const PERIOD: SimDuration = SimDuration::from_secs(1);
@@ -76,63 +76,6 @@ impl Kai {
         fair_shares(&cluster.tree, &self.rules.queues, &self.roster.requests(cluster), nodes.total)
     }
 
-    fn run(
-        &mut self,
-        cluster: &mut Cluster,
-        now: SimTime,
-        draws: &mut dyn Draws,
-        log: &mut Log,
-        verdicts: Option<BTreeMap<JobId, Step>>,
-    ) {
-        let nodes = self.catch_up(cluster);
-        if cluster.waiting.is_empty() && self.roster.below_minimum.is_empty() {
-            self.stale_since.clear();
-            self.next_cycle = None;
-            return;
-        }
-        let mut session = Session {
-            shares: self.shares(cluster, &nodes),
-            free: FreeGpus::new(cluster, &nodes),
-            transaction: Transaction::new(cluster),
-            rules: &self.rules,
-            nodes: &nodes,
-            roster: &mut self.roster,
-            ghosts: Vec::new(),
-            dead_ends: DeadEnds::default(),
-            now,
-            draws,
-            log,
-            verdicts,
-            outlook: Outlook::default(),
-        };
-        let standstill = self.standstill.take().filter(|standstill| {
-            session.verdicts.is_none() && standstill.until.is_none_or(|until| session.is_before(until))
-        });
-        let mut unlucky = Vec::new();
-        for stage in &self.rules.config.stages {
-            let would_repeat =
-                standstill.as_ref().is_some_and(|standstill| !standstill.unlucky.contains(stage));
-            if would_repeat && !session.has_changes() {
-                continue;
-            }
-            match *stage {
-                Stage::Allocate => session.allocate(),
-                Stage::Evict(action) => session.evict_for_pending_jobs(action),
-                Stage::StaleGangEviction => session.evict_stale_gangs(&mut self.stale_since),
-            }
-            if std::mem::take(&mut session.outlook.was_unlucky) {
-                unlucky.push(*stage);
-            }
-        }
-        session.write_verdicts();
-        session.outlook.was_unlucky = !unlucky.is_empty();
-        self.standstill =
-            (!session.has_changes()).then_some(Standstill { unlucky, until: session.outlook.timer });
-        let Session { transaction, outlook, .. } = session;
-        transaction.commit();
-        self.plan_next_cycle(cluster, &outlook, &log.decisions, now);
-    }
-
     fn plan_next_cycle(
         &mut self,
         cluster: &Cluster,
@@ -156,7 +99,10 @@ impl Kai {
 impl Session<'_> {
     /// Ends the explanation of every job that still has pending pods.
     fn write_verdicts(&mut self) {
-        let Some(mut verdicts) = self.verdicts.take() else { return };
+        if !self.log.explains_pending {
+            return;
+        }
+        let mut verdicts = std::mem::take(&mut self.log.verdicts);
         for waiting in self.roster.waiting.iter().flatten() {
             verdicts.entry(waiting.ticket.job()).or_insert_with(|| self.untried_step(waiting));
         }
@@ -183,11 +129,52 @@ impl Engine for Kai {
     }
 
     fn cycle(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {
-        self.run(cluster, now, draws, log, None);
-    }
-
-    fn explain_pending(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {
-        self.run(cluster, now, draws, log, Some(BTreeMap::new()));
+        let nodes = self.catch_up(cluster);
+        if cluster.waiting.is_empty() && self.roster.below_minimum.is_empty() {
+            self.stale_since.clear();
+            self.next_cycle = None;
+            return;
+        }
+        let mut session = Session {
+            shares: self.shares(cluster, &nodes),
+            free: FreeGpus::new(cluster, &nodes),
+            transaction: Transaction::new(cluster),
+            rules: &self.rules,
+            nodes: &nodes,
+            roster: &mut self.roster,
+            ghosts: Vec::new(),
+            dead_ends: DeadEnds::default(),
+            now,
+            draws,
+            log,
+            outlook: Outlook::default(),
+        };
+        let standstill = self.standstill.take().filter(|standstill| {
+            !session.log.explains_pending && standstill.until.is_none_or(|until| session.is_before(until))
+        });
+        let mut unlucky = Vec::new();
+        for stage in &self.rules.config.stages {
+            let would_repeat =
+                standstill.as_ref().is_some_and(|standstill| !standstill.unlucky.contains(stage));
+            if would_repeat && !session.has_changes() {
+                continue;
+            }
+            match *stage {
+                Stage::Allocate => session.allocate(),
+                Stage::Evict(action) => session.evict_for_pending_jobs(action),
+                Stage::StaleGangEviction => session.evict_stale_gangs(&mut self.stale_since),
+            }
+            if std::mem::take(&mut session.outlook.was_unlucky) {
+                unlucky.push(*stage);
+            }
+        }
+        session.write_verdicts();
+        session.outlook.was_unlucky = !unlucky.is_empty();
+        self.standstill =
+            (!session.has_changes()).then_some(Standstill { unlucky, until: session.outlook.timer });
+        let Session { transaction, outlook, .. } = session;
+        transaction.commit();
+        self.plan_next_cycle(cluster, &outlook, &log.decisions, now);
     }
 
     fn wake_at(&self, _: &Cluster, now: SimTime) -> Option<SimTime> {
@@ -211,10 +198,6 @@ impl Engine for Kai {
     fn clone_box(&self) -> Box<dyn Engine> {
         Box::new(self.clone())
     }
-
-    fn as_any(&self) -> &dyn std::any::Any {
-        self
-    }
 }
 
 /// What the next cycle will compute for a queue.
@@ -231,7 +214,7 @@ pub struct QueueShare {
 
 /// The fair share of each queue, in the order of [`QueueScheduler::status`], or `None` if the scheduler isn't KAI.
 pub fn queue_shares(scheduler: &QueueScheduler) -> Option<Vec<QueueShare>> {
-    let mut kai = scheduler.engine.as_any().downcast_ref::<Kai>()?.clone();
+    let mut kai = scheduler.engine.downcast::<Kai>()?.clone();
     let cluster = &scheduler.cluster;
     let nodes = kai.catch_up(cluster);
     let share = |(share, requested): (Share, Amount)| QueueShare {

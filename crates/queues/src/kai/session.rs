@@ -1,7 +1,5 @@
 //! The state of one cycle, which all actions share.
 
-use std::collections::BTreeMap;
-
 use switchyard_model::{JobId, SimTime};
 
 use super::Rules;
@@ -65,8 +63,6 @@ pub(super) struct Session<'a> {
     pub(super) now: SimTime,
     pub(super) draws: &'a mut dyn Draws,
     pub(super) log: &'a mut Log,
-    /// The last step of each pending job's explanation. It is `None` unless pending jobs are being explained.
-    pub(super) verdicts: Option<BTreeMap<JobId, Step>>,
     pub(super) outlook: Outlook,
 }
 
@@ -152,16 +148,16 @@ impl Session<'_> {
 
     /// Adds a step about something that failed. Ordinary cycles skip these, since nothing would read them.
     pub(super) fn note_failure(&mut self, job: JobId, step: &dyn Fn(&Self) -> Step) {
-        if self.verdicts.is_some() {
+        if self.log.explains_pending {
             self.note(job, step);
         }
     }
 
     /// Says why a job stays pending, replacing any earlier reason.
     pub(super) fn conclude(&mut self, job: JobId, step: &dyn Fn(&Self) -> Step) {
-        if let Some(mut verdicts) = self.verdicts.take() {
-            verdicts.insert(job, step(self));
-            self.verdicts = Some(verdicts);
+        if self.log.explains_pending {
+            let step = step(self);
+            self.log.verdicts.insert(job, step);
         }
     }
 }

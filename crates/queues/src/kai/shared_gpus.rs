@@ -76,13 +76,7 @@ impl Session<'_> {
     fn occupied_mib(&self, node: u32) -> BTreeMap<u32, i64> {
         let mut occupied = self.transaction.nodes[node as usize].occupied.shared_gpus.clone();
         for Ghost { binding, sign, .. } in self.ghosts_on(node) {
-            for &gpu in &binding.shared_gpus {
-                let used = occupied.entry(gpu).or_default();
-                *used += sign * i64::from(binding.shared_gpu_mib);
-                if *used == 0 {
-                    occupied.remove(&gpu);
-                }
-            }
+            binding.count_shared(&mut occupied, *sign);
         }
         occupied
     }

@@ -30,8 +30,7 @@ pub(super) fn read_topologies(objects: &[Value]) -> Result<Vec<Topology>, QueueE
     for object in Field::objects(objects, "kai.scheduler", "Topology") {
         let mut levels = Vec::new();
         for level in object.get("spec.levels").items()? {
-            let label = level.get("nodeLabel");
-            levels.push(label.text()?.ok_or_else(|| label.error("a level needs a node label"))?.into());
+            levels.push(level.get("nodeLabel").required("a level needs a node label")?.into());
         }
         if levels.is_empty() {
             return Err(object.get("spec.levels").error("a topology needs at least one level"));

@@ -6,7 +6,6 @@ use super::amount::Amount;
 use super::config::Eviction;
 use super::line::Line;
 use super::placement::Purpose;
-use super::reclaim::Reclaim;
 use super::request::Request;
 use super::roster::{Ticket, active_pods, minimum};
 use super::search::Search;
@@ -169,7 +168,7 @@ impl Session<'_> {
         Ok(())
     }
 
-    fn ticket_cost(&self, pods: &[Request]) -> Amount {
+    pub(super) fn ticket_cost(&self, pods: &[Request]) -> Amount {
         pods.iter().map(|pod| pod.cost(self.nodes.smallest_gpu_mib)).sum()
     }
 
@@ -194,8 +193,6 @@ impl Session<'_> {
         if search.action == Eviction::Preempt {
             return Ok(());
         }
-        let cost = self.ticket_cost(pods);
-        let reclaim = Reclaim { asker: pods[0].key, queue: search.asker.queue, cost, used: &search.used };
-        self.check_reclaim(&reclaim, victims)
+        self.check_reclaim(search, pods, victims)
     }
 }

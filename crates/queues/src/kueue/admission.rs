@@ -10,10 +10,11 @@ use super::claim::FlavorId;
 use super::config::Flavor;
 use super::demand::{Demand, live_pods};
 use super::engine::Kueue;
-use super::notes::{job_name, node_names, note, pods, unbound_pods};
+use super::notes::{job_name, node_names, note, unbound_pods};
 use super::plan::Plan;
 use crate::cluster::{Cluster, JobEntry};
 use crate::decision::Log;
+use crate::words::count;
 use crate::{Action, Admission, Cause, Job, Pod, PodKey, StepKind, Usage};
 
 impl Kueue {
@@ -38,7 +39,11 @@ impl Kueue {
             let detail = match &*plan.nodes {
                 [] => "Kueue only counts quota, so kube-scheduler still has to find nodes.".to_owned(),
                 nodes => {
-                    format!("Kueue assigns its {} to {}.", pods(nodes.len()), node_names(cluster, nodes))
+                    format!(
+                        "Kueue assigns its {} to {}.",
+                        count(nodes.len(), "pod"),
+                        node_names(cluster, nodes)
+                    )
                 }
             };
             (format!("Admit {}.", job_name(cluster, id)), detail)
@@ -76,21 +81,18 @@ impl Kueue {
         let total = Demand::of(job, u32::MAX).map_or_else(Usage::default, |demand| demand.total);
         let choices = self.rules.choices(*queue, total).iter().copied();
         let flavors = &self.rules.flavors;
-        let bindings = job.pods.iter().filter_map(|pod| pod.bound.as_ref());
         let is_named = |&flavor: &FlavorId| {
             job.admission.as_ref().is_some_and(|held| held.flavor == flavors[flavor].name)
         };
         let has_pods = |&flavor: &FlavorId| {
-            bindings
-                .clone()
-                .all(|binding| flavors[flavor].includes(&cluster.nodes[binding.node as usize].node))
+            job.bindings().all(|binding| flavors[flavor].includes(&cluster.nodes[binding.node as usize].node))
         };
         // The last resort is for a queue without flavors, where the job counts against nothing.
         let flavor = (choices.clone().find(is_named).or_else(|| choices.clone().find(has_pods)))
             .or_else(|| choices.clone().next())
             .unwrap_or(FlavorId::MAX);
         let mut admission = job.admission.clone().unwrap_or_else(|| {
-            let since = bindings.clone().map(|binding| binding.since).min().unwrap_or(now);
+            let since = job.bound_since().unwrap_or(now);
             let last_bound =
                 job.pods.iter().rposition(|pod| pod.bound.is_some()).map_or(0, |index| index + 1);
             Admission::new("", job.min_pods.max(last_bound as u32), since)

@@ -34,7 +34,7 @@ impl Seat {
     }
 
     pub(super) fn total(seats: &[Seat]) -> Usage {
-        seats.iter().fold(Usage::default(), |sum, seat| sum + seat.request)
+        seats.iter().map(|seat| seat.request).sum()
     }
 }
 

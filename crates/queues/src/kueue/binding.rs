@@ -8,9 +8,10 @@ use switchyard_model::SimTime;
 
 use super::admitted::{Holder, Seat};
 use super::engine::Kueue;
-use super::notes::{job_name, node_names, note, pods};
+use super::notes::{job_name, node_names, note};
 use crate::cluster::Cluster;
 use crate::decision::Log;
+use crate::words::count;
 use crate::{Action, Binding, Draws, Job, PodKey, StepKind, Subject, Usage};
 
 #[derive(Clone, Copy, Debug)]
@@ -175,7 +176,11 @@ impl Kueue {
                     if unbound == 0 { format!("Start {name}.") } else { format!("Start part of {name}.") };
                 (
                     text,
-                    format!("kube-scheduler binds {} to {}.", pods(nodes.len()), node_names(cluster, &nodes)),
+                    format!(
+                        "kube-scheduler binds {} to {}.",
+                        count(nodes.len(), "pod"),
+                        node_names(cluster, &nodes)
+                    ),
                 )
             });
             log.decide(id, Action::Bind(bindings.to_vec()));

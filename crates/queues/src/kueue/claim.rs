@@ -1,15 +1,14 @@
 //! The resources that count against quota, and how much of them a job takes from which flavor.
 
 use crate::Usage;
-use crate::decision::gpus;
+use crate::manifest::GPU;
+use crate::words::{GIB, cpus, gpus, memory, rounded};
 
 /// In the units of [`Usage`]. It is wide enough that no sum of quotas or requests overflows.
 pub(super) type Amount = i128;
 
 /// The index of a ResourceFlavor.
 pub(super) type FlavorId = usize;
-
-const GIB: f64 = (1 << 30) as f64;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Resource {
@@ -28,7 +27,7 @@ impl Resource {
 
     pub(super) const fn name(self) -> &'static str {
         match self {
-            Resource::Gpu => "nvidia.com/gpu",
+            Resource::Gpu => GPU,
             Resource::Cpu => "cpu",
             Resource::Memory => "memory",
             Resource::Pods => "pods",
@@ -55,18 +54,17 @@ impl Resource {
     /// An amount in the unit that explanations use.
     pub(super) fn number(self, amount: Amount) -> f64 {
         let unit = if self == Resource::Memory { GIB } else { self.unit() };
-        (amount as f64 / unit * 100.0).round() / 100.0
+        rounded(amount as f64 / unit)
     }
 
     /// "4 GPUs" or "1.5 GiB of memory".
     pub(super) fn describe(self, amount: Amount) -> String {
         let number = self.number(amount);
-        let plural = if amount == self.unit() as Amount { "" } else { "s" };
         match self {
             Resource::Gpu => gpus(number),
-            Resource::Cpu => format!("{number} CPU{plural}"),
-            Resource::Memory => format!("{number} GiB of memory"),
-            Resource::Pods => format!("{number} pod{plural}"),
+            Resource::Cpu => cpus(amount),
+            Resource::Memory => memory(amount as f64),
+            Resource::Pods => format!("{number} pod{}", if amount == 1 { "" } else { "s" }),
         }
     }
 }

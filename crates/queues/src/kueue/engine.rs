@@ -1,6 +1,5 @@
 //! Kueue's state, and how it reacts to events and to the passing of time.
 
-use std::any::Any;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -238,7 +237,7 @@ impl Engine for Kueue {
     }
 
     fn inherit(&mut self, previous: &dyn Engine, now: SimTime) {
-        if let Some(previous) = previous.as_any().downcast_ref::<Kueue>() {
+        if let Some(previous) = previous.downcast::<Kueue>() {
             self.pending.inherit(&previous.pending);
             self.timers.wake_ups.clear();
             self.wake_all_soon(now);
@@ -247,9 +246,5 @@ impl Engine for Kueue {
 
     fn clone_box(&self) -> Box<dyn Engine> {
         Box::new(self.clone())
-    }
-
-    fn as_any(&self) -> &dyn Any {
-        self
     }
 }

@@ -4,11 +4,12 @@ use switchyard_model::{JobId, SimTime};
 
 use super::admitted::Holder;
 use super::engine::Kueue;
-use super::notes::{Notes, job_name, note, pods, unbound_pods};
+use super::notes::{Notes, job_name, note, unbound_pods};
 use super::pending::Entry;
 use super::plan::{Outcome, Plan};
 use crate::cluster::Cluster;
 use crate::decision::Log;
+use crate::words::count;
 use crate::{Job, Step, StepKind};
 
 impl Kueue {
@@ -78,7 +79,7 @@ impl Kueue {
         } else if plan.outcome == Outcome::Preempts {
             return plan.note_waiting_for_victims(cluster);
         } else {
-            (format!("{name} goes next."), "Kueue admits it in the next cycle.".to_owned())
+            (format!("{name} goes next."), "Kueue will admit it in the next cycle.".to_owned())
         };
         plan.notes.drop_evictions();
         plan.notes.add(StepKind::Wait, id, &|| words.clone());
@@ -86,7 +87,7 @@ impl Kueue {
 
     fn explain_admitted(&self, job: &Job, holder: &Holder, now: SimTime, log: &mut Log) {
         let (name, mut notes) = (&job.name, Notes::new(true));
-        let all = pods(holder.seats.len());
+        let all = count(holder.seats.len(), "pod");
         if holder.is_evicted() {
             let detail = || "It keeps its quota until all its pods are gone.".to_owned();
             notes.add(StepKind::Wait, job.id, &|| (format!("{name} is being evicted."), detail()));
@@ -94,7 +95,7 @@ impl Kueue {
             notes.add(StepKind::Check, job.id, &|| {
                 let detail = match self.timers.deadlines.get(job.id) {
                     Some(at) => {
-                        format!("Kueue evicts it in {} unless all its pods have started.", at.since(now))
+                        format!("Kueue will evict it in {} unless all its pods have started.", at.since(now))
                     }
                     None => "It keeps the quota no matter how long its pods are pending.".to_owned(),
                 };
@@ -126,7 +127,7 @@ fn explain_absent(job: &Job, now: SimTime, log: &mut Log) {
         } else if status.timeouts > 0 {
             (
                 format!("{name} was deactivated."),
-                "It timed out more often than backoffLimitCount allows.".to_owned(),
+                "It timed out more times than backoffLimitCount allows.".to_owned(),
             )
         } else {
             (format!("{name} is deactivated."), "Its Workload has spec.active set to false.".to_owned())

@@ -36,8 +36,7 @@ pub(crate) const API_GROUP: &str = "kueue.x-k8s.io";
 /// The `weightedShare` of each queue and cohort, in the order of [`QueueScheduler::status`]. An infinite share is `i64::MAX`.
 /// Returns `None` unless the scheduler is Kueue with fair sharing.
 pub fn weighted_shares(scheduler: &QueueScheduler) -> Option<Vec<i64>> {
-    let kueue =
-        scheduler.engine.as_any().downcast_ref::<Kueue>().filter(|kueue| kueue.rules.settings.is_fair())?;
+    let kueue = scheduler.engine.downcast::<Kueue>().filter(|kueue| kueue.rules.settings.is_fair())?;
     let shares = (0..kueue.rules.queues.len()).map(|queue| kueue.ledger.share(queue));
     Some(shares.map(|share| if share.is_infinite { i64::MAX } else { share.value.ceil() as i64 }).collect())
 }

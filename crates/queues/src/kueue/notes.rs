@@ -4,7 +4,7 @@ use switchyard_model::JobId;
 
 use super::admitted::Holder;
 use crate::cluster::Cluster;
-use crate::decision::{Log, sentence};
+use crate::decision::Log;
 use crate::{Job, Step, StepKind};
 
 /// Writes a step's text and detail. It is only called when explaining.
@@ -74,16 +74,11 @@ pub(super) fn note(log: &mut Log, kind: StepKind, job: JobId, words: Words<'_>) 
 
 fn step(kind: StepKind, job: JobId, words: Words<'_>) -> Step {
     let (text, detail) = words();
-    Step::new(kind, job, sentence(text), sentence(detail))
+    Step::new(kind, job, text, detail)
 }
 
 pub(super) fn job_name(cluster: &Cluster, id: JobId) -> &str {
     cluster.jobs.get(&id).map_or("another job", |entry| &entry.job.name)
-}
-
-/// "1 pod" or "3 pods".
-pub(super) fn pods(count: usize) -> String {
-    if count == 1 { "1 pod".to_owned() } else { format!("{count} pods") }
 }
 
 /// The admitted pods that have no node: "its pod", "its 3 pods" or "1 of its 3 pods".

@@ -6,13 +6,14 @@ use super::admitted::Admitted;
 use super::claim::{Claim, FlavorId};
 use super::config::Rules;
 use super::demand::Demand;
-use super::notes::{Notes, job_name, pods};
+use super::notes::{Notes, job_name};
 use super::pending::{Entry, Rank};
 use super::quota::Ledger;
 use super::topology::{Rooms, Topologies};
 use super::victims::{Failure, Search, Victims};
 use crate::cluster::Cluster;
 use crate::tree::QueueId;
+use crate::words::count;
 use crate::{Cause, StepKind, Usage};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +59,7 @@ impl Plan {
     pub(super) fn note_waiting_for_victims(&mut self, cluster: &Cluster) {
         let id = self.id();
         self.notes.add(StepKind::Wait, id, &|| {
-            let detail = "It is admitted once the evicted pods are gone, if it still fits.".to_owned();
+            let detail = "It will be admitted once the evicted pods are gone, if it still fits.".to_owned();
             (format!("{} goes next.", job_name(cluster, id)), detail)
         });
     }
@@ -102,7 +103,7 @@ impl<'a> Planner<'a> {
                     "Not all {} pods fit, but it can run with as few as {}.",
                     whole.pods, job.min_pods
                 );
-                (format!("Try {} with only {}.", job.name, pods(part.pods as usize)), detail)
+                (format!("Try {} with only {}.", job.name, count(part.pods as usize, "pod")), detail)
             });
             let trial = self.plan_for(&part, notes);
             if trial.is_viable() {

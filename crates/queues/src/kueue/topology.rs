@@ -228,13 +228,5 @@ impl Rooms<'_> {
 
 /// How many pods with this request fit in the free resources.
 pub(super) fn pods_fitting(pod: Usage, free: Usage) -> i64 {
-    if !free.covers(&pod) {
-        return 0;
-    }
-    let pairs = [
-        (free.gpu_milli, pod.gpu_milli),
-        (free.cpu_milli, pod.cpu_milli),
-        (free.memory_bytes, pod.memory_bytes),
-    ];
-    pairs.into_iter().filter_map(|(free, request)| free.checked_div(request)).fold(free.pods, i64::min)
+    if free.covers(&pod) { free.holds(&pod) } else { 0 }
 }

@@ -7,11 +7,12 @@ use super::claim::{Amount, Claim, FlavorId, Key, Resource};
 use super::config::{Mismatch, Policy};
 use super::demand::Demand;
 use super::flavor_choice::{Choice, Fit, Verdict};
-use super::notes::{Notes, pods};
+use super::notes::Notes;
 use super::plan::Planner;
 use super::topology::Rooms;
 use super::victims::Failure;
 use crate::StepKind;
+use crate::words::{count, list};
 
 impl Planner<'_> {
     fn queue_name(&self) -> &str {
@@ -37,9 +38,11 @@ impl Planner<'_> {
         let job = demand.job;
         let detail = match (mismatch, job.kueue.topology.as_ref().and_then(TopologyRequest::level)) {
             (Mismatch::Taint, _) => format!("{} doesn't tolerate its taints.", job.name),
-            (Mismatch::Selector, _) => format!("{} selects other nodes.", job.name),
+            (Mismatch::Selector, _) => {
+                format!("{} has a node selector that doesn't match this flavor.", job.name)
+            }
             (Mismatch::Topology, Some(level)) => format!("It has no topology with the level {level}."),
-            (Mismatch::Topology, None) => format!("It has no topology, and {} asks for one.", job.name),
+            (Mismatch::Topology, None) => format!("It has no topology, but {} requests one.", job.name),
         };
         (format!("Skip flavor {}.", self.rules.flavors[flavor].name), detail)
     }
@@ -54,7 +57,8 @@ impl Planner<'_> {
             Fit::Fits => "has enough quota",
         };
         let (wanted, available) = (key.resource.describe(amount), key.resource.number(self.available(key)));
-        let detail = format!("The job asks for {wanted}, and {} can get {available}.", self.queue_name());
+        let detail =
+            format!("The job asks for {wanted}, and {} has {available} available.", self.queue_name());
         (format!("Flavor {} {finding}.", self.rules.flavors[choice.flavor].name), detail)
     }
 
@@ -69,10 +73,7 @@ impl Planner<'_> {
         let (id, job, queue) = (demand.job.id, &demand.job.name, self.queue_name());
         let Some(choice) = best else {
             let words = || {
-                (
-                    format!("No flavor matches {job}."),
-                    format!("It can't use any flavor that {queue} has quota in."),
-                )
+                (format!("No flavor matches {job}."), format!("It can't use any of the flavors in {queue}."))
             };
             return notes.add(StepKind::NoQuota, id, &words);
         };
@@ -137,7 +138,7 @@ impl Planner<'_> {
         let text = match self.available(key) {
             0 if key.resource == Resource::Gpu => "No GPU quota is free.".to_owned(),
             0 => format!("No {} quota is free.", key.resource.name()),
-            available => format!("The free quota is only {}.", key.resource.describe(available)),
+            available => format!("Available quota is only {}.", key.resource.describe(available)),
         };
         let is_capped = self.ledger.usage(id, key) + amount > self.ledger.bounds(id, key).ceiling;
         let detail = if self.rules.tree[id].parent.is_none() {
@@ -197,7 +198,7 @@ impl Planner<'_> {
     }
 
     pub(super) fn lacks_room(&self, demand: &Demand<'_>, rooms: &Rooms<'_>) -> (String, String) {
-        let (job, wanted, most) = (&demand.job.name, pods(demand.pods as usize), rooms.capacity());
+        let (job, wanted, most) = (&demand.job.name, count(demand.pods as usize, "pod"), rooms.capacity());
         match required_domain(demand) {
             Some(domain) => (
                 format!("No {domain} has room for {job}."),
@@ -205,7 +206,7 @@ impl Planner<'_> {
             ),
             None if demand.pods == 1 => (format!("No node has room for {job}."), needs_on_one_node(demand)),
             None => (
-                format!("The nodes have no room for {job}."),
+                format!("The nodes don't have enough room for {job}."),
                 format!("Only {most} of its {wanted} would fit."),
             ),
         }
@@ -235,9 +236,8 @@ fn needs_on_one_node(demand: &Demand<'_>) -> String {
     let requested = Resource::ALL[..3].iter().filter(|resource| resource.of(demand.largest) > 0);
     let needs: Vec<String> =
         requested.map(|resource| resource.describe(resource.of(demand.largest))).collect();
-    match needs.split_last() {
-        None => "No matching node has room for another pod.".to_owned(),
-        Some((only, [])) => format!("A pod needs {only} on one node."),
-        Some((last, others)) => format!("A pod needs {} and {last} on one node.", others.join(", ")),
+    if needs.is_empty() {
+        return "No matching node has room for another pod.".to_owned();
     }
+    format!("A pod needs {} on one node.", list(&needs))
 }

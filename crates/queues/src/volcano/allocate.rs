@@ -68,7 +68,7 @@ impl Session<'_> {
             self.block_by_queue(id, refusal, request);
         } else if vacancies.may_fit(&self.cluster, spec, needed.into()) {
             return false;
-        } else if self.reasons.is_some() {
+        } else if self.log.explains_pending {
             let spec = Arc::clone(spec);
             let room = vacancies.count_room(&self.cluster, &spec, needed.into());
             self.block_by_nodes(id, &spec, room as u32, needed);

@@ -5,10 +5,10 @@ use switchyard_model::SimDuration;
 
 use super::options::{SLA_WAITING_TIME, duration};
 use super::resources::GPUS;
-use super::{API_GROUP, GPU, amount, setting};
+use super::{API_GROUP, amount, setting};
 use crate::QueueError;
 use crate::engine::Setup;
-use crate::manifest::Field;
+use crate::manifest::{Field, GPU, comma_separated};
 
 /// One pass of a cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -157,9 +157,7 @@ impl Config {
 
     fn read_actions(&mut self, root: &Field<'_>, unmodeled: &mut Vec<String>) -> Result<(), QueueError> {
         let actions = root.get("actions");
-        let names =
-            actions.text()?.ok_or_else(|| actions.error("expected actions such as \"enqueue, allocate\""))?;
-        for name in names.split(',').map(str::trim).filter(|name| !name.is_empty()) {
+        for name in comma_separated(actions.required("expected actions such as \"enqueue, allocate\"")?) {
             match ACTIONS.iter().find(|(known, _)| *known == name) {
                 Some((_, Some(pass))) => self.passes.push(*pass),
                 Some((_, None)) => unmodeled.push(format!("Volcano's {name} action")),
@@ -185,8 +183,7 @@ impl Config {
         for tier in tiers.items()? {
             self.add_tier();
             for entry in tier.get("plugins").items()? {
-                let field = entry.get("name");
-                let name = field.text()?.ok_or_else(|| field.error("expected the name of a plugin"))?;
+                let name = entry.get("name").required("expected the name of a plugin")?;
                 let Some(&(_, mut plugin)) = PLUGINS.iter().find(|(known, _)| *known == name) else {
                     unmodeled.push(format!("Volcano's {name} plugin"));
                     continue;
@@ -319,7 +316,7 @@ fn packing(
     let number = |name: &str| Ok::<_, QueueError>(amount(&arguments.key(name))?.unwrap_or(1.0));
     let mut resources = [number(&format!("{prefix}.cpu"))?, number(&format!("{prefix}.memory"))?, 0.0];
     let listed = arguments.key(&format!("{prefix}.resources"));
-    for name in listed.text()?.unwrap_or_default().split(',').map(str::trim).filter(|name| !name.is_empty()) {
+    for name in comma_separated(listed.text()?.unwrap_or_default()) {
         if name == GPU {
             resources[GPUS] = number(&format!("{prefix}.resources.{GPU}"))?;
         } else {

@@ -62,7 +62,7 @@ impl Session<'_> {
     }
 
     fn promises(&self) -> Promises {
-        let used = self.cluster.nodes.iter().fold(Usage::default(), |sum, node| sum + node.occupied.requests);
+        let used: Usage = self.cluster.nodes.iter().map(|node| node.occupied.requests).sum();
         let mut promises = Promises {
             room: self.total * self.config.overcommit_factor - used.into(),
             total: Resources::ZERO,
@@ -72,11 +72,11 @@ impl Session<'_> {
             let (minimum, held) = (self.minimum(job), Resources::from(entry.held));
             let mut promised = Resources::ZERO - held.above(minimum);
             if entry.job.volcano.phase == Phase::Inqueue {
-                promises.total = promises.total + minimum;
-                promised = promised + minimum.above(held);
+                promises.total += minimum;
+                promised += minimum.above(held);
             }
             for queue in self.cluster.tree.path(entry.queue) {
-                promises.queues[queue] = promises.queues[queue] + promised;
+                promises.queues[queue] += promised;
             }
         }
         promises
@@ -99,7 +99,7 @@ impl Session<'_> {
         });
         match verdict {
             Ok(()) => {
-                promises.total = promises.total + minimum;
+                promises.total += minimum;
                 let reason = if was_waived {
                     "It has waited longer than its SLA allows."
                 } else {
@@ -135,7 +135,7 @@ impl Session<'_> {
         if let Some(refusal) = self.blockage(queue).or_else(|| path.clone().find_map(exceeded)) {
             return Err(refusal);
         }
-        path.for_each(|queue| promises.queues[queue] = promises.queues[queue] + minimum);
+        path.for_each(|queue| promises.queues[queue] += minimum);
         Ok(())
     }
 

@@ -154,9 +154,7 @@ impl Session<'_> {
 
     /// Logs the evictions since a checkpoint, or drops the job's steps after the first `steps` if there were none.
     fn keep(&mut self, job: JobId, scope: Scope, checkpoint: Checkpoint, steps: usize) {
-        let changes = self.cluster.changes_since(checkpoint).iter();
-        let victims: Vec<PodKey> =
-            changes.filter(|change| change.operation == Operation::Evict).map(|change| change.pod).collect();
+        let victims = self.cluster.evicted_since(checkpoint);
         if victims.is_empty() {
             self.log.truncate(job, steps);
         } else {

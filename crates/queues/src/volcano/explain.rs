@@ -10,9 +10,9 @@ use super::resources::{CPU, GPUS, MEMORY, Resources, fits};
 use super::session::{Refusal, Session, Tally};
 
 use crate::cluster::NodeFilter;
-use crate::decision::{gpus, sentence};
 use crate::transaction::Operation;
 use crate::tree::QueueId;
+use crate::words::{count, gpus, memory};
 use crate::{PodKey, Step, StepKind, Usage};
 
 /// The nodes of a larger gang's other pods are left out.
@@ -26,17 +26,13 @@ pub(super) fn quantity(resource: usize, amount: f64) -> String {
     match resource {
         GPUS => gpus(amount / 1000.0),
         CPU => gpus(amount / 1000.0).replace("GPU", "CPU"),
-        _ => format!("{} GiB of memory", (amount / f64::from(1 << 30) * 100.0).round() / 100.0),
+        _ => memory(amount),
     }
 }
 
 /// GPUs if there are any, since that is what users of a GPU cluster count.
 fn main_resource(request: Resources) -> usize {
     [GPUS, CPU, MEMORY].into_iter().find(|&resource| request[resource] > 0.0).unwrap_or(GPUS)
-}
-
-fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 impl Refusal {
@@ -48,7 +44,7 @@ impl Refusal {
 impl<'s> Session<'s> {
     fn step(&self, kind: StepKind, about: JobId, wording: Wording<'_, 's>) -> Step {
         let (text, detail) = wording(self, &self.job(about).name);
-        Step::new(kind, about, sentence(text), sentence(detail))
+        Step::new(kind, about, text, detail)
     }
 
     /// Adds a step about the job `about` to the reasoning for `job`.
@@ -61,9 +57,9 @@ impl<'s> Session<'s> {
 
     /// Records why a job can't go on. The last such reason becomes its last step.
     pub(super) fn block(&mut self, job: JobId, kind: StepKind, wording: Wording<'_, 's>) {
-        let step = self.reasons.is_some().then(|| self.step(kind, job, wording));
-        if let Some((reasons, step)) = self.reasons.as_mut().zip(step) {
-            reasons.insert(job, step);
+        if self.log.explains_pending {
+            let step = self.step(kind, job, wording);
+            self.log.verdicts.insert(job, step);
         }
     }
 
@@ -87,7 +83,7 @@ impl<'s> Session<'s> {
         let listed = Resources(deserved.0.map(|amount| if amount > 0.0 { amount } else { f64::INFINITY }));
         let resource = held.excess(listed, held).unwrap_or_else(|| main_resource(held + deserved));
         let (held, deserved) = (quantity(resource, held[resource]), quantity(resource, deserved[resource]));
-        format!("Queue {} uses {held} and deserves {deserved}.", self.queue_name(queue))
+        format!("Queue {} uses {held}, and its deserved share is {deserved}.", self.queue_name(queue))
     }
 
     /// `counted` gives what already counts against a queue.
@@ -113,7 +109,9 @@ impl<'s> Session<'s> {
                     .map(|amount| quantity(resource, amount));
                 (
                     format!("Queue {} would exceed its {bound}.", self.queue_name(queue)),
-                    format!("The job needs {request} on top of {counted}, and the queue's {bound} is {cap}."),
+                    format!(
+                        "The job needs {request} on top of the {counted} already counted, and the queue's {bound} is {cap}."
+                    ),
                 )
             }
         }
@@ -166,14 +164,13 @@ impl<'s> Session<'s> {
     }
 
     pub(super) fn block_by_topology(&mut self, job: JobId, highest: u32) {
-        let reason = self.reasons.as_ref().and_then(|reasons| reasons.get(&job));
-        if reason.is_some_and(|step| step.kind != StepKind::NoRoom) {
+        if self.log.verdicts.get(&job).is_some_and(|step| step.kind != StepKind::NoRoom) {
             return;
         }
         self.block(job, StepKind::NoRoom, &|_, name| {
             let tiers =
                 if highest == u32::MAX { "any tier".to_owned() } else { format!("tier {highest} or lower") };
-            let detail = format!("It needs one of {tiers} with room for all of its pending pods.");
+            let detail = format!("It needs a HyperNode in {tiers} with room for all of its pending pods.");
             (format!("No HyperNode has room for {name}."), detail)
         });
     }
@@ -184,7 +181,7 @@ impl<'s> Session<'s> {
             let tally = Tally::of(session.entry(job));
             if tally.missing() == 0 {
                 let detail =
-                    "It holds their resources for this cycle only, so another job may still take them.";
+                    "Their resources are held for it only during this cycle, so another job may still take them.";
                 return (format!("{name} is waiting for pods to terminate."), detail.to_owned());
             }
             let held = count((tally.ready + tally.pipelined) as usize, "pod");
@@ -198,14 +195,16 @@ impl<'s> Session<'s> {
 
     /// Gives every job with pending pods its last step.
     pub(super) fn note_pending_jobs(&mut self) {
-        let Some(mut reasons) = self.reasons.take() else { return };
+        if !self.log.explains_pending {
+            return;
+        }
         let holding = self.cluster.changes_since(Default::default()).iter().filter(|change| {
             change.operation == Operation::Pipeline || self.placed.get(&change.pod) == Some(&false)
         });
         let mut jobs = self.cluster.waiting.clone();
         jobs.extend(holding.map(|change| change.pod.job));
         for job in jobs {
-            let step = reasons.remove(&job).unwrap_or_else(|| {
+            let step = self.log.verdicts.remove(&job).unwrap_or_else(|| {
                 self.step(StepKind::Wait, job, &|_, name| {
                     (format!("{name} isn't scheduled yet."), self.why_skipped(job))
                 })
@@ -230,7 +229,7 @@ impl<'s> Session<'s> {
         } else if tally.best_effort > 0 && !self.config.has(Pass::Backfill) {
             "Pods that request nothing need the backfill action.".to_owned()
         } else {
-            "It is considered in the next cycle.".to_owned()
+            "It will be considered in the next cycle.".to_owned()
         }
     }
 
@@ -255,10 +254,10 @@ impl<'s> Session<'s> {
                 let (queue, used) = (session.queue_name(queue), quantity(resource, held));
                 let share = quantity(resource, deserved);
                 if held > deserved {
-                    let detail = format!("With it, queue {queue} uses {used}. That is over the {share} it deserves, but within its limit.");
+                    let detail = format!("With this job, queue {queue} uses {used}. That is over its deserved share of {share}, but within its limit.");
                     (format!("{name} borrows idle resources."), detail)
                 } else {
-                    (format!("{name} is within {queue}'s share."), format!("With it, the queue uses {used} of the {share} it deserves."))
+                    (format!("{name} is within {queue}'s share."), format!("With this job, the queue uses {used}, and its deserved share is {share}."))
                 }
             });
         }
@@ -326,13 +325,13 @@ impl<'s> Session<'s> {
                 (format!("{name} tries to reclaim."), format!("It needs room for {missing}. {standing}"))
             } else {
                 let detail = format!("It has priority {} and needs room for {missing}.", entry.job.priority);
-                (format!("{name} tries to preempt in its queue."), detail)
+                (format!("{name} tries to preempt jobs in its queue."), detail)
             }
         });
     }
 
     pub(super) fn note_failure(&mut self, job: JobId, scope: Scope, failure: Failure) {
-        if self.reasons.is_none() {
+        if !self.log.explains_pending {
             return;
         }
         self.note(job, StepKind::Check, job, &|session, name| {
@@ -384,7 +383,9 @@ impl<'s> Session<'s> {
             self.note(pod.job, StepKind::Spare, spared.job, &|session, _| {
                 let entry = session.entry(spared.job);
                 let detail = match plugin {
-                    Plugin::Priority => format!("Its priority, {}, isn't lower.", entry.job.priority),
+                    Plugin::Priority => {
+                        format!("Its priority, {}, isn't lower than the preemptor's.", entry.job.priority)
+                    }
                     Plugin::Gang => {
                         format!("Its job would fall below its minMember of {}.", entry.job.min_pods)
                     }
@@ -423,7 +424,8 @@ impl<'s> Session<'s> {
                     )
                 }
                 Some(Plugin::Drf) => {
-                    "Without it, its job still has at least the preemptor's share.".to_owned()
+                    "Even without this pod, its job's share is at least as large as the preemptor's."
+                        .to_owned()
                 }
                 Some(Plugin::Proportion | Plugin::Capacity) => session.standing(entry.queue),
                 _ => "The conformance plugin allows any pod that isn't system-critical.".to_owned(),

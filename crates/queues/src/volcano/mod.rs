@@ -30,7 +30,7 @@ use self::config::{Config, Pass, Plugin};
 use self::hypernodes::HyperNodes;
 use self::nodes::are_alike;
 pub use self::options::{JobOptions, NetworkTopology, Phase};
-use self::queue_specs::{QueueSpec, QueueSpecs};
+use self::queue_specs::QueueSpec;
 use self::resources::Resources;
 use self::session::{Outcome, Session, is_best_effort};
 use self::shares::Entitlement;
@@ -42,7 +42,6 @@ use crate::tree::QueueId;
 use crate::{Draws, Job, Pod, PodKey, QueueError, Usage};
 
 pub(crate) const API_GROUP: &str = "volcano.sh";
-const GPU: &str = "nvidia.com/gpu";
 
 /// Volcano starts a cycle every second. Here one runs only if it could decide something.
 const PERIOD: SimDuration = SimDuration::from_secs(1);
@@ -52,7 +51,7 @@ const MAX_RETRIES: u32 = 8;
 pub(crate) fn build(setup: &Setup<'_>, packs_gpus: bool) -> Result<Built, QueueError> {
     let mut unmodeled = Vec::new();
     let config = Config::read(setup, packs_gpus, &mut unmodeled)?;
-    let QueueSpecs { tree, specs, is_default } = queue_specs::read(setup, &config, &mut unmodeled)?;
+    let (tree, specs, default_queue) = queue_specs::read(setup, &config, &mut unmodeled)?;
     let hypernodes = config.topology.map(|_| HyperNodes::read(setup.objects, &mut unmodeled)).transpose()?;
     let engine = Volcano {
         config: Arc::new(config),
@@ -65,7 +64,7 @@ pub(crate) fn build(setup: &Setup<'_>, packs_gpus: bool) -> Result<Built, QueueE
         retries: 0,
         retry_at: None,
     };
-    Ok(Built { engine: Box::new(engine), tree, default_queue: is_default.then_some(0), unmodeled })
+    Ok(Built { engine: Box::new(engine), tree, default_queue, unmodeled })
 }
 
 /// What lasts from one cycle to the next, besides the status in each job's [`JobOptions`].
@@ -88,7 +87,7 @@ struct Volcano {
 
 impl Volcano {
     fn total(&self, cluster: &Cluster) -> Resources {
-        let sum = || cluster.nodes.iter().fold(Usage::default(), |sum, node| sum + node.capacity).into();
+        let sum = || cluster.nodes.iter().map(|node| node.capacity).sum::<Usage>().into();
         self.total.unwrap_or_else(sum)
     }
 
@@ -113,37 +112,6 @@ impl Volcano {
     /// When the sla plugin starts to treat a job as overdue.
     fn deadline(&self, job: &Job) -> Option<SimTime> {
         Some(job.created + job.volcano.sla_waiting_time.or(self.config.sla_waiting_time)?)
-    }
-
-    fn run(
-        &mut self,
-        cluster: &mut Cluster,
-        now: SimTime,
-        draws: &mut dyn Draws,
-        log: &mut Log,
-        explains_pending: bool,
-    ) {
-        if self.total.is_none() {
-            self.total = Some(self.total(cluster));
-            if let Some(hypernodes) = &mut self.hypernodes {
-                hypernodes.assign(&cluster.nodes);
-            }
-        }
-        let mut session = Session::open(self, cluster, now, draws, log, explains_pending);
-        if !self.config.has(Pass::Enqueue) {
-            session.enqueue_all();
-        }
-        for pass in &self.config.passes {
-            match pass {
-                Pass::Enqueue => session.enqueue(),
-                Pass::Allocate => session.allocate(),
-                Pass::Backfill => session.backfill(),
-                Pass::Preempt => session.preempt(),
-                Pass::Reclaim => session.reclaim(),
-            }
-        }
-        let outcome = session.close();
-        self.write_status(outcome, cluster, now);
     }
 
     /// Writes what a cycle found to the jobs and their pods.
@@ -231,11 +199,27 @@ impl Engine for Volcano {
     }
 
     fn cycle(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {
-        self.run(cluster, now, draws, log, false);
-    }
-
-    fn explain_pending(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {
-        self.run(cluster, now, draws, log, true);
+        if self.total.is_none() {
+            self.total = Some(self.total(cluster));
+            if let Some(hypernodes) = &mut self.hypernodes {
+                hypernodes.assign(&cluster.nodes);
+            }
+        }
+        let mut session = Session::open(self, cluster, now, draws, log);
+        if !self.config.has(Pass::Enqueue) {
+            session.enqueue_all();
+        }
+        for pass in &self.config.passes {
+            match pass {
+                Pass::Enqueue => session.enqueue(),
+                Pass::Allocate => session.allocate(),
+                Pass::Backfill => session.backfill(),
+                Pass::Preempt => session.preempt(),
+                Pass::Reclaim => session.reclaim(),
+            }
+        }
+        let outcome = session.close();
+        self.write_status(outcome, cluster, now);
     }
 
     fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
@@ -271,16 +255,11 @@ impl Engine for Volcano {
     fn clone_box(&self) -> Box<dyn Engine> {
         Box::new(self.clone())
     }
-
-    fn as_any(&self) -> &dyn std::any::Any {
-        self
-    }
 }
 
 /// Reads a quantity that can't be negative.
 fn amount(field: &Field<'_>) -> Result<Option<f64>, QueueError> {
-    match field.number()? {
-        Some(number) if number < 0.0 => Err(field.error("it can't be negative")),
+    match field.non_negative()? {
         Some(number) if !(0.0..1e19).contains(&number) => Err(field.error("it is too large")),
         number => Ok(number),
     }

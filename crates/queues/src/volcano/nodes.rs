@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use switchyard_kube::PodSpec;
 
-use super::resources::{copies, fits};
+use super::resources::fits;
 use super::session::Session;
-use crate::cluster::{Cluster, NodeFilter};
+use crate::cluster::{Cluster, NodeFilter, select_same_nodes};
 use crate::transaction::Operation;
 use crate::{PodKey, Subject, Usage};
 
@@ -64,7 +64,7 @@ impl Vacancies {
             let node = &cluster.nodes[index as usize];
             let free = node.future_idle();
             if fits(&request, &free) && filter.passes(index, node, Some(&node.held)) {
-                room += copies(&request, &free);
+                room += free.holds(&request);
                 if room >= needed {
                     break;
                 }
@@ -74,12 +74,8 @@ impl Vacancies {
     }
 }
 
-pub(super) fn has_same_filters(one: &PodSpec, other: &PodSpec) -> bool {
-    one.node_selector == other.node_selector
-        && one.required_nodes == other.required_nodes
-        && one.only_nodes == other.only_nodes
-        && one.tolerations == other.tolerations
-        && (one.labels == other.labels || one.extended() == other.extended())
+fn has_same_filters(one: &PodSpec, other: &PodSpec) -> bool {
+    select_same_nodes(one, other) && (one.labels == other.labels || one.extended() == other.extended())
 }
 
 /// Whether two pods fit in exactly the same places.

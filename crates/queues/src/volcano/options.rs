@@ -8,9 +8,8 @@ use serde_json::Value;
 use switchyard_kube::Amounts;
 use switchyard_model::{SimDuration, SimTime};
 
-use super::GPU;
 use crate::QueueError;
-use crate::manifest::{Field, api_group};
+use crate::manifest::{Field, GPU, api_group, go_seconds};
 
 pub(super) const SLA_WAITING_TIME: &str = "sla-waiting-time";
 const JOB_API_GROUP: &str = "batch.volcano.sh";
@@ -167,15 +166,9 @@ pub(super) fn duration(field: &Field<'_>) -> Result<Option<SimDuration>, QueueEr
     Ok(Some(parsed).filter(|duration| !duration.is_zero()))
 }
 
-fn seconds(mut text: &str) -> Option<f64> {
-    let mut total = 0.0;
-    while !text.is_empty() && text != "0" {
-        let (number, rest) = text.split_at(text.find(char::is_alphabetic)?);
-        let (unit, rest) =
-            rest.split_at(rest.find(|letter: char| !letter.is_alphabetic()).unwrap_or(rest.len()));
-        let units = [("h", 3600.0), ("m", 60.0), ("s", 1.0), ("ms", 1e-3), ("us", 1e-6), ("ns", 1e-9)];
-        total += number.parse::<f64>().ok()? * units.iter().find(|(name, _)| *name == unit)?.1;
-        text = rest;
-    }
-    Some(total)
+fn seconds(text: &str) -> Option<f64> {
+    // A final 0 needs no unit.
+    let without_zero =
+        text.strip_suffix('0').filter(|rest| rest.is_empty() || rest.ends_with(char::is_alphabetic));
+    go_seconds(without_zero.unwrap_or(text), |unit| !matches!(unit, "µs" | "d" | "w"))
 }

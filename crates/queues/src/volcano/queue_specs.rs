@@ -1,13 +1,11 @@
 //! Reads Queue objects, or makes queues for teams.
 
-use std::sync::Arc;
-
 use super::config::Config;
 use super::resources::{CPU, GPUS, MEMORY, Resources};
-use super::{API_GROUP, GPU, amount, setting};
+use super::{API_GROUP, amount, setting};
 use crate::engine::Setup;
-use crate::manifest::Field;
-use crate::tree::{Declared, QueueTree};
+use crate::manifest::{Field, GPU};
+use crate::tree::{Declared, QueueId, QueueTree, declare};
 use crate::{QueueError, Team};
 
 /// The parent of all other queues. It has no limits and takes no jobs, so it is left out of the tree.
@@ -35,32 +33,19 @@ const DEFAULT_SPEC: QueueSpec = QueueSpec {
     deserved: Resources::ZERO,
 };
 
-/// All queues, oldest first.
-pub(super) struct QueueSpecs {
-    pub(super) tree: QueueTree,
-    pub(super) specs: Vec<QueueSpec>,
-    /// Whether none were declared, so that there is only the default queue.
-    pub(super) is_default: bool,
-}
-
+/// The tree, the settings of each queue, and the queue that takes every job if none was declared.
 pub(super) fn read(
     setup: &Setup<'_>,
     config: &Config,
     unmodeled: &mut Vec<String>,
-) -> Result<QueueSpecs, QueueError> {
-    let mut queues: Vec<(Declared, QueueSpec)> = Vec::new();
-    let mut add = |name: &str, parent: Option<&str>, spec: QueueSpec| {
-        // As with `kubectl apply`, a later object replaces an earlier one of the same name.
-        match queues.iter_mut().find(|(queue, _)| *queue.name == *name) {
-            Some(queue) => *queue = (declare(name, parent), spec),
-            None => queues.push((declare(name, parent), spec)),
-        }
-    };
+) -> Result<(QueueTree, Vec<QueueSpec>, Option<QueueId>), QueueError> {
+    let mut queues = Vec::new();
+    let mut add =
+        |name: &str, parent: Option<&str>, spec| declare(&mut queues, name, "spec.parent", parent, spec);
     setup.teams.iter().for_each(|team| add(&team.name, None, team_spec(team)));
     let objects = if setup.teams.is_empty() { setup.objects } else { &[] };
     for queue in Field::objects(objects, API_GROUP, "Queue") {
-        let name = queue.get("metadata.name");
-        if name.text()?.ok_or_else(|| name.error("expected a name"))? == ROOT {
+        if queue.get("metadata.name").required("expected a name")? == ROOT {
             continue;
         }
         let mut spec = read_spec(&queue, unmodeled)?;
@@ -73,7 +58,7 @@ pub(super) fn read(
     }
     let is_default = queues.is_empty();
     if is_default {
-        queues.push((declare("default", None), DEFAULT_SPEC));
+        declare(&mut queues, "default", "spec.parent", None, DEFAULT_SPEC);
     }
 
     let (mut declared, specs): (Vec<Declared>, Vec<QueueSpec>) = queues.into_iter().unzip();
@@ -82,18 +67,7 @@ pub(super) fn read(
         declared.iter_mut().for_each(|queue| queue.parent = None);
         tree = QueueTree::new(&declared)?;
     }
-    Ok(QueueSpecs { tree, specs, is_default })
-}
-
-fn declare(name: &str, parent: Option<&str>) -> Declared {
-    Declared {
-        kind: "Queue",
-        name: name.into(),
-        parent: parent.map(Arc::from),
-        parent_field: "spec.parent",
-        can_have_children: true,
-        can_have_jobs: true,
-    }
+    Ok((tree, specs, is_default.then_some(0)))
 }
 
 fn team_spec(team: &Team) -> QueueSpec {

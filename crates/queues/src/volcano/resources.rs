@@ -1,8 +1,8 @@
 //! Amounts of resources in floating point, which is how Volcano computes shares.
 
-use std::ops::{Add, Index, Mul, Sub};
+use std::ops::{Index, Mul};
 
-use crate::Usage;
+use crate::usage::{Usage, vector_arithmetic};
 
 pub(super) const CPU: usize = 0;
 pub(super) const MEMORY: usize = 1;
@@ -84,19 +84,7 @@ impl Index<usize> for Resources {
     }
 }
 
-impl Add for Resources {
-    type Output = Resources;
-    fn add(self, other: Resources) -> Resources {
-        self.combine(other, |one, other| one + other)
-    }
-}
-
-impl Sub for Resources {
-    type Output = Resources;
-    fn sub(self, other: Resources) -> Resources {
-        self.combine(other, |one, other| one - other)
-    }
-}
+vector_arithmetic!(Resources, |one, other| one + other, |one, other| one - other);
 
 impl Mul<f64> for Resources {
     type Output = Resources;
@@ -111,13 +99,4 @@ pub(super) const fn fits(request: &Usage, free: &Usage) -> bool {
         && (request.cpu_milli <= free.cpu_milli || request.cpu_milli == 0)
         && (request.memory_bytes <= free.memory_bytes || request.memory_bytes == 0)
         && request.pods <= free.pods
-}
-
-/// How many times a pod's request fits in what is free.
-pub(super) fn copies(request: &Usage, free: &Usage) -> i64 {
-    let times = |free: i64, request: i64| free.checked_div(request).unwrap_or(i64::MAX);
-    let copies = times(free.gpu_milli, request.gpu_milli)
-        .min(times(free.cpu_milli, request.cpu_milli))
-        .min(times(free.memory_bytes, request.memory_bytes));
-    copies.min(free.pods).max(0)
 }

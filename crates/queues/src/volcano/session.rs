@@ -18,7 +18,7 @@ use crate::cluster::{Cluster, JobEntry};
 use crate::decision::Log;
 use crate::transaction::{Checkpoint, Operation, Transaction};
 use crate::tree::QueueId;
-use crate::{Action, Binding, Draws, Job, Pod, PodKey, Step, Subject, Usage};
+use crate::{Action, Binding, Draws, Job, Pod, PodKey, Subject, Usage};
 
 /// One cycle.
 pub(super) struct Session<'a> {
@@ -49,8 +49,6 @@ pub(super) struct Session<'a> {
     pub(super) examined: BTreeSet<PodKey>,
     /// The HyperNodes that jobs were placed in.
     pub(super) hypernodes: BTreeMap<JobId, HyperNodeId>,
-    /// Why each job is still pending, if that was asked for.
-    pub(super) reasons: Option<BTreeMap<JobId, Step>>,
     /// Whether a job was stopped by something that depends on the draws.
     pub(super) was_unlucky: Cell<bool>,
 }
@@ -158,7 +156,6 @@ impl<'a> Session<'a> {
         now: SimTime,
         draws: &'a mut dyn Draws,
         log: &'a mut Log,
-        explains_pending: bool,
     ) -> Session<'a> {
         let config = &*engine.config;
         let is_parent_with_jobs =
@@ -184,7 +181,6 @@ impl<'a> Session<'a> {
             nominations: BTreeMap::new(),
             examined: BTreeSet::new(),
             hypernodes: BTreeMap::new(),
-            reasons: explains_pending.then(BTreeMap::new),
             was_unlucky: Cell::new(false),
             cluster: Transaction::new(cluster),
         };
@@ -370,11 +366,7 @@ impl<'a> Session<'a> {
 
     pub(super) fn close(mut self) -> Outcome {
         self.note_pending_jobs();
-        let evictions = self.cluster.changes_since(Checkpoint::default()).iter();
-        let evicted: Vec<PodKey> = evictions
-            .filter(|change| change.operation == Operation::Evict)
-            .map(|change| change.pod)
-            .collect();
+        let evicted = self.cluster.evicted_since(Checkpoint::default());
         let placed =
             |is_bound: bool| self.placed.iter().filter(move |pod| *pod.1 == is_bound).map(|pod| *pod.0);
         let changed: BTreeSet<JobId> =

@@ -28,7 +28,7 @@ pub(super) fn entitlements(
     let roots: Vec<QueueId> = tree.roots().collect();
     let mut families = vec![(&roots, if config.has_hierarchy { Resources::UNLIMITED } else { total })];
     while let Some((siblings, room)) = families.pop() {
-        let guaranteed = siblings.iter().fold(Resources::ZERO, |sum, &queue| sum + specs[queue].guarantee);
+        let guaranteed: Resources = siblings.iter().map(|&queue| specs[queue].guarantee).sum();
         for &queue in siblings {
             let spec = &specs[queue];
             let limit = (room.above(guaranteed) + spec.guarantee).min(spec.capability);
@@ -64,7 +64,7 @@ fn divide_by_weight(
             let offered = before + remaining * (specs[queue].weight / weights);
             let deserved = offered.min(limit).min(request).max(specs[queue].guarantee);
             queues[queue].deserved = deserved;
-            handed_out = handed_out + (deserved - before);
+            handed_out += deserved - before;
             !request.fits_in(deserved) && deserved != before
         });
         let before = remaining;

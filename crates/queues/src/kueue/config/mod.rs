@@ -130,14 +130,7 @@ fn latest<'a>(setup: &Setup<'a>, kind: &str) -> Result<Vec<Field<'a>>, QueueErro
 }
 
 fn required<'a>(field: &Field<'a>) -> Result<&'a str, QueueError> {
-    field.text()?.ok_or_else(|| field.error("it is missing"))
-}
-
-fn non_negative(field: &Field<'_>) -> Result<Option<f64>, QueueError> {
-    match field.number()? {
-        Some(number) if number < 0.0 => Err(field.error("it can't be negative")),
-        number => Ok(number),
-    }
+    field.required("it is missing")
 }
 
 /// Names a setting for the list of those that aren't modeled.

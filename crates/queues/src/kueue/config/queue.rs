@@ -1,6 +1,6 @@
 //! Reads a ClusterQueue or Cohort, in v1beta2 or v1beta1.
 
-use super::{Flavor, non_negative, required, setting};
+use super::{Flavor, required, setting};
 use crate::QueueError;
 use crate::kueue::claim::{Amount, FlavorId, Key, Resource};
 use crate::kueue::quota::UNLIMITED;
@@ -101,7 +101,7 @@ impl QueueRules {
     ) -> Result<QueueRules, QueueError> {
         let spec = object.key("spec");
         let mut rules = QueueRules { is_cohort_object: is_cohort, ..QueueRules::empty(is_cohort) };
-        rules.weight = non_negative(&spec.get("fairSharing.weight"))?.unwrap_or(1.0);
+        rules.weight = spec.get("fairSharing.weight").non_negative()?.unwrap_or(1.0);
         for group in spec.key("resourceGroups").items()? {
             for name in rules.read_group(&group, flavors)? {
                 unmodeled.push(setting(object, &format!("the {name} quota")));
@@ -165,7 +165,7 @@ impl QueueRules {
     fn read_limit(&self, quota: &Field<'_>, key: Key) -> Result<Limit, QueueError> {
         let amount = |name: &str| -> Result<Option<Amount>, QueueError> {
             let scaled = |number: f64| Amount::from((number * key.resource.unit()).round() as i64);
-            Ok(non_negative(&quota.key(name))?.map(scaled))
+            Ok(quota.key(name).non_negative()?.map(scaled))
         };
         let nominal =
             amount("nominalQuota")?.ok_or_else(|| quota.key("nominalQuota").error("it is missing"))?;

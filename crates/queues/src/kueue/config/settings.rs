@@ -3,11 +3,11 @@
 use serde_json::Value;
 use switchyard_model::SimDuration;
 
-use super::{non_negative, required};
+use super::required;
 use crate::QueueError;
 use crate::kueue::API_GROUP;
 use crate::kueue::claim::Resource;
-use crate::manifest::Field;
+use crate::manifest::{Field, go_seconds};
 
 const DISABLE_PODS_READY: &str = "DisableWaitForPodsReady";
 
@@ -48,7 +48,7 @@ impl PodsReady {
     fn read(field: &Field<'_>, is_v1beta1: bool) -> Result<PodsReady, QueueError> {
         let requeuing = field.key("requeuingStrategy");
         let whole = |key: &str, default: u32| {
-            non_negative(&requeuing.key(key)).map(|number| number.map_or(default, |number| number as u32))
+            requeuing.key(key).non_negative().map(|number| number.map_or(default, |number| number as u32))
         };
         let timeout = field.key("timeout");
         let invalid = || timeout.error("expected a duration of at least 1s, such as 30m or 1h30m");
@@ -142,14 +142,7 @@ fn read_strategies(fair_sharing: &Field<'_>) -> Result<Vec<Strategy>, QueueError
 }
 
 /// Parses a Go duration of at least a second, such as `1h30m`.
-fn duration(mut text: &str) -> Option<SimDuration> {
-    let mut seconds = 0.0;
-    while !text.is_empty() {
-        let (number, rest) = text.split_at(text.find(char::is_alphabetic)?);
-        let units = [("ms", 0.001), ("s", 1.0), ("m", 60.0), ("h", 3600.0)];
-        let (unit, length) = units.into_iter().find(|(unit, _)| rest.starts_with(unit))?;
-        seconds += number.parse::<f64>().ok()? * length;
-        text = &rest[unit.len()..];
-    }
+fn duration(text: &str) -> Option<SimDuration> {
+    let seconds = go_seconds(text, |unit| matches!(unit, "ms" | "s" | "m" | "h"))?;
     SimDuration::from_secs_f64(seconds).filter(|_| seconds >= 1.0)
 }

@@ -174,7 +174,7 @@ pub(super) fn is_leaving(job: &Running) -> bool {
 pub(super) fn fitted(mut admission: Admission, job: &Job) -> Admission {
     admission.pods = job.pods.len() as u32;
     if !admission.nodes.is_empty() {
-        admission.nodes = job.pods.iter().filter_map(|pod| Some(pod.bound.as_ref()?.node)).collect();
+        admission.nodes = job.bindings().map(|binding| binding.node).collect();
     }
     admission
 }

@@ -264,9 +264,7 @@ impl State {
             let id = pending.spec.id;
             self.watched.insert(id);
             let Some(job) = self.scheduler.job(id) else { continue };
-            let bound = job.pods.iter().filter_map(|pod| Some(pod.bound.as_ref()?.node));
-            let assigned = job.admission.iter().flat_map(|admission| admission.nodes.iter().copied());
-            if bound.chain(assigned).any(is_lost) {
+            if job.nodes().any(is_lost) {
                 let (admission, pods) = (job.admission.clone(), self.bound.remove(&id));
                 self.add(pending, admission, pods.unwrap_or_default(), pass);
             }

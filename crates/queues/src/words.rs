@@ -1,0 +1,38 @@
+//! Numbers and lists in the steps of all three schedulers.
+
+pub(crate) const GIB: f64 = (1 << 30) as f64;
+
+/// Rounds to two decimal places.
+pub(crate) fn rounded(number: f64) -> f64 {
+    (number * 100.0).round() / 100.0
+}
+
+/// "1 pod" or "3 pods".
+pub(crate) fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
+
+/// "1 GPU", "8 GPUs" or "0.5 GPUs".
+pub(crate) fn gpus(count: f64) -> String {
+    let count = rounded(count);
+    let unit = if (count - 1.0).abs() < f64::EPSILON { "GPU" } else { "GPUs" };
+    format!("{count} {unit}")
+}
+
+/// "1 CPU" or "0.5 CPUs".
+pub(crate) fn cpus(milli: i128) -> String {
+    format!("{} CPU{}", rounded(milli as f64 / 1000.0), if milli == 1000 { "" } else { "s" })
+}
+
+/// "1.5 GiB of memory".
+pub(crate) fn memory(bytes: f64) -> String {
+    format!("{} GiB of memory", rounded(bytes / GIB))
+}
+
+/// "a", "a and b" or "a, b and c".
+pub(crate) fn list(items: &[String]) -> String {
+    match items.split_last() {
+        Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+        _ => items.concat(),
+    }
+}
