@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use switchyard_model::{Fleet, GpuSet, JobId, JobSpec, NodeId, Parallelism, Placement, Profile, Rate};
 
+use crate::collective::Speeds;
 use crate::layout::Layout;
 use crate::links::{Loads, Network, Tracking, fair_share};
 use crate::part::Faults;
-use crate::plan::{Plan, ranks};
+use crate::plan::{Phase, Plan, ranks};
 use crate::routes::Rank;
 use crate::step::{Step, Work};
 use crate::{Device, Hardware, HardwareError, Health, MigProfile, Part, PartError};
@@ -189,9 +190,11 @@ impl Fabric {
     }
 
     pub(crate) fn step(&self, plan: &Plan) -> Step {
-        plan.step(self.hardware(), plan.gpu.speed, |phase| {
-            phase.speeds(self.network(), |link| self.loads.load(link))
-        })
+        plan.step(self.hardware(), plan.gpu.speed, |phase| self.current_speeds(phase))
+    }
+
+    pub(crate) fn current_speeds(&self, phase: &Phase) -> Speeds {
+        phase.speeds(self.network(), |link| self.loads.load(link))
     }
 
     pub(crate) fn network(&self) -> Network<'_> {

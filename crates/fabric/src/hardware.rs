@@ -92,11 +92,6 @@ impl Hardware {
         self.with(&json!({ "network": { "oversubscription": ratio } }))
     }
 
-    /// The preset that it is, or was derived from.
-    pub const fn base(&self) -> Option<&'static str> {
-        self.base
-    }
-
     /// Whether it is a built-in preset without changes.
     pub fn is_preset(&self) -> bool {
         self.base.and_then(Self::preset).is_some_and(|preset| preset == *self)

@@ -98,10 +98,6 @@ pub struct Bottleneck {
     pub part: Option<Part>,
     /// What is wrong with it.
     pub cause: Cause,
-    /// What the job gets: Gb/s per GPU from the network, GB/s from NVLink, or else a percentage of full speed.
-    pub available: f64,
-    /// What it would get without the bottleneck, in the same unit.
-    pub nominal: f64,
     /// A label, such as "NIC 5 on n23".
     pub title: String,
     /// One or two sentences with the figures.
@@ -139,10 +135,6 @@ impl Fabric {
             .slowest_part(model, &job.ranks, gpus)
             .or_else(|| self.poor_placement(model, &job.ranks, &traffic));
         Some(traffic)
-    }
-
-    fn current_speeds(&self, phase: &Phase) -> Speeds {
-        phase.speeds(self.network(), |link| self.loads.load(link))
     }
 
     fn add_flows(&self, model: &JobModel, ranks: &[Rank], traffic: &mut Traffic) {
@@ -210,7 +202,7 @@ impl Fabric {
         } else if by_gpu >= worst {
             let percent = plan.gpu.speed * 100.0;
             let detail = format!("Running at {percent:.0}% of full speed.{everyone}");
-            Some(self.blame(plan.gpu.part?, Cause::Degraded, percent, 100.0, detail))
+            Some(self.blame(plan.gpu.part?, Cause::Degraded, detail))
         } else if by_nvlink >= worst {
             let phases = plan.phases.iter().flatten();
             let slowest =
@@ -218,7 +210,7 @@ impl Fabric {
             let nominal = f64::from(hardware.nvlinks()) * hardware.interconnect.link_gb_per_s;
             let available = nominal * slowest.speed;
             let detail = format!("NVLink is running at {available:.0} of {nominal:.0} GB/s.{everyone}");
-            Some(self.blame(slowest.part?, Cause::Degraded, available, nominal, detail))
+            Some(self.blame(slowest.part?, Cause::Degraded, detail))
         } else {
             let share = plan.phases.iter().flatten().map(|phase| ideal(phase).network).fold(1.0, f64::min);
             self.slowest_link(plan, ranks, share, &everyone)
@@ -278,7 +270,7 @@ impl Fabric {
                 }
             }
         };
-        Some(self.blame(part, cause, available, nominal, detail))
+        Some(self.blame(part, cause, detail))
     }
 
     /// A NIC, or its leaf if that is slower.
@@ -287,9 +279,9 @@ impl Fabric {
         if self.health(leaf).speed() < self.health(nic).speed() { leaf } else { nic }
     }
 
-    fn blame(&self, part: Part, cause: Cause, available: f64, nominal: f64, detail: String) -> Bottleneck {
+    fn blame(&self, part: Part, cause: Cause, detail: String) -> Bottleneck {
         let title = self.part_name(part);
-        Bottleneck { part: Some(part), cause, available, nominal, title, detail, assumed: true }
+        Bottleneck { part: Some(part), cause, title, detail, assumed: true }
     }
 
     fn poor_placement(&self, model: &JobModel, ranks: &[Rank], traffic: &Traffic) -> Option<Bottleneck> {
@@ -316,8 +308,6 @@ impl Fabric {
         Some(Bottleneck {
             part: None,
             cause: Cause::Placement,
-            available: 100.0 * traffic.best.total() / traffic.repaired.total(),
-            nominal: 100.0,
             title: "Placement".to_owned(),
             detail,
             assumed: is_instance,
