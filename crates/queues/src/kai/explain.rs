@@ -55,7 +55,9 @@ impl Session<'_> {
         let text = format!("Start {}{}.", if is_extra { "an extra pod of " } else { "" }, job.name);
         let packing = if self.entry(id).held.gpu_milli > 0 { config.gpu_pods } else { config.cpu_pods };
         let rule = match packing {
-            _ if job.kai.topology.is_some() => "Topology-aware placement prefers the fullest domain with room",
+            _ if job.kai.topology.is_some() => {
+                "Topology-aware placement prefers the fullest domain with room"
+            }
             Packing::Binpack => "Bin packing prefers the fullest node with room",
             Packing::Spread => "Spreading prefers the emptiest node",
         };
@@ -92,8 +94,10 @@ impl Session<'_> {
             );
             ("is in a parent queue", detail)
         } else if !waiting.is_ready {
-            let detail =
-                format!("It needs {}, but too many of its pods are terminating or missing.", count(minimum(job), "pod"));
+            let detail = format!(
+                "It needs {}, but too many of its pods are terminating or missing.",
+                count(minimum(job), "pod")
+            );
             ("has too few pods to start", detail)
         } else {
             ("can't be started", "The scheduler's configuration has no allocate action.".to_owned())
