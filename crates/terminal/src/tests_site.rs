@@ -295,6 +295,32 @@ fn kubectl_lists_a_dump_s_queues_as_the_real_cluster_did() {
 }
 
 #[test]
+fn kubectl_filters_a_dump_by_namespace() {
+    let mut volcano = kubectl_on(&recorded("volcano/dumps/podgroups_capacity_tree"));
+    let groups = volcano("get podgroups -n serving");
+    assert!(groups.contains(" chat Running 3 3") && !groups.contains("detector"), "{groups}");
+    assert_has(&volcano("describe podgroup chat --namespace serving"), &["Name: chat Namespace: serving"]);
+    assert_has(&volcano("describe podgroup chat -n vision"), &["(NotFound)"]);
+    assert_has(&volcano("get podgroups -n web"), &["No resources found in web namespace."]);
+    assert_has(&volcano("get podgroups -n web -A"), &["serving chat Running", "vision detector Running"]);
+    assert_has(&volcano("get queues -n web"), &["NAME PARENT"]);
+
+    let (mut world, mut session) = snapshot(&recorded("volcano/dumps/podgroups_capacity_tree"));
+    pass(&mut world, 10);
+    let mut last_line = |line: &str| {
+        session.enter(&world, &format!("kubectl {line}"));
+        session.view().transcript.lines().last().unwrap().to_owned()
+    };
+    let pod = last_line("get pods -n serving | awk '{print $1}'");
+    assert!(["chat", "embedder", "podgroup", "ranker"].iter().any(|name| pod.starts_with(name)), "{pod}");
+    assert_eq!(
+        last_line(&format!("describe pod -n serving {pod} | grep Namespace:")),
+        "Namespace:    serving"
+    );
+    assert_has(&last_line(&format!("describe pod -n vision {pod}")), &["(NotFound)"]);
+}
+
+#[test]
 fn a_dump_s_workloads_keep_their_local_queue_and_can_be_inactive() {
     let mut dump: Value = serde_json::from_str(&recorded("kueue/dumps/teams_and_flavors")).unwrap();
     let items = dump["items"].as_array_mut().unwrap();

@@ -1,5 +1,6 @@
 //! `kubectl`: the same nodes and jobs in the words of Kubernetes.
 
+mod namespaces;
 mod nodes;
 mod orders;
 mod pods;
@@ -13,11 +14,13 @@ use switchyard_model::{Resources, SimDuration};
 use super::context::Context;
 use super::options::Options;
 use super::{Complaint, Printed};
+use namespaces::{Scope, namespace_and_name};
 
 pub(super) use pods::pod_name;
 pub(super) use queues::Resource;
 
-pub(super) const OPTIONS: &str = "-A --all-namespaces, --delete-emptydir-data, --force, --ignore-daemonsets, --no-headers, -o --output=wide";
+pub(super) const OPTIONS: &str = "-A --all-namespaces, --delete-emptydir-data, --force, --ignore-daemonsets, \
+    -n --namespace=NAMESPACE, --no-headers, -o --output=wide";
 /// What the API server's absence looks like.
 const REFUSED: &str =
     "The connection to the server login:6443 was refused - did you specify the right host or port?\n";
@@ -40,12 +43,12 @@ pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
     }
     let (verb, rest) = options.operands.split_first().ok_or_else(usage)?;
     context.controller("").map_err(|_| Complaint(REFUSED.to_owned()))?;
-    let world = context.world;
+    let (world, scope) = (context.world, Scope::of(options));
     let node = |name: &str| {
         let mut nodes = world.fleet().nodes().iter().zip(world.cluster_state().nodes());
         nodes.find(|(node, _)| *node.name == *name).ok_or_else(|| missing("nodes", name))
     };
-    let pod = |name: &str| pods::named(context, name).ok_or_else(|| missing("pods", name));
+    let pod = |name: &str| pods::named(context, scope, name).ok_or_else(|| missing("pods", name));
     let listed = |table: String| match table.split_once('\n') {
         Some((_, rows)) if options.has("--no-headers") => Ok(rows.to_owned()),
         _ => Ok(table),
@@ -72,8 +75,8 @@ pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
             each(&|name| pod(name).map(|_| String::new()))?;
             listed(pods::get(context, options, &names))
         }
-        ("get", "event", true) => listed(pods::events(context, options)),
-        ("top", "pod", true) => listed(pods::top(context, options)),
+        ("get", "event", true) => listed(pods::events(context, scope)),
+        ("top", "pod", true) => listed(pods::top(context, scope)),
         ("describe", "node", false) => {
             each(&|name| node(name).map(|(node, record)| nodes::describe(context, node, record)))
         }
@@ -82,8 +85,8 @@ pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
             each(&|name| Ok(orders::cordon(context, node(name)?, *verb == "cordon")))
         }
         ("drain", _, false) => each(&|name| Ok(orders::drain(context, node(name)?))),
-        ("delete", "pod", false) => each(&|name| orders::delete_pod(context, name)),
-        ("delete", "job", false) => each(&|name| orders::delete_job(context, name)),
+        ("delete", "pod", false) => each(&|name| orders::delete_pod(context, &pod(name)?, name)),
+        ("delete", "job", false) => each(&|name| orders::delete_job(context, scope, name)),
         _ => Err(usage()),
     }
 }
@@ -102,11 +105,6 @@ fn kind_and_names<'a>(words: &[&'a str]) -> Option<(&'a str, Vec<&'a str>)> {
     let (first, rest) = words.split_first()?;
     let (kind, name) = first.split_once('/').map_or((*first, None), |(kind, name)| (kind, Some(name)));
     Some((kind, name.into_iter().chain(rest.iter().copied()).collect()))
-}
-
-/// Splits `namespace/name`. The simulation's own objects have no namespace in their names.
-fn namespace_and_name(name: &str) -> (&str, &str) {
-    name.split_once('/').unwrap_or(("default", name))
 }
 
 fn missing(kind: &str, name: &str) -> Complaint {
@@ -246,6 +244,23 @@ mod tests {
         assert!(top("kubectl get events -A").starts_with("NAMESPACE LAST SEEN TYPE "));
         assert!(top("kubectl top pods --all-namespaces").starts_with("NAMESPACE NAME CPU(cores) "));
         assert_eq!(answer(&empty, "kubectl get pods -A").text, "No resources found\n");
+    }
+
+    #[test]
+    fn simulated_pods_are_in_the_default_namespace() {
+        let world = torn();
+        let said = |line: &str| answer(&world, &format!("kubectl {line}")).text;
+        for list in ["get pods", "get events", "top pods"] {
+            assert_eq!(said(&format!("{list} -n default")), said(list));
+            assert_eq!(said(&format!("-n web {list}")), "No resources found in web namespace.\n");
+            assert_eq!(said(&format!("{list} -n web -A")), said(&format!("{list} -A")));
+        }
+        assert_eq!(said("get nodes --namespace=web"), said("get nodes"));
+        assert!(said("describe pod -n default job-7-0").starts_with("Name:         job-7-0\n"));
+        for line in ["get pod job-7-0", "describe pod job-7-0", "delete pod job-7-0", "delete job job-7"] {
+            let refused = answer(&world, &format!("kubectl {line} -n web"));
+            assert!(refused.text.contains("(NotFound)") && refused.intents.is_empty(), "{line}");
+        }
     }
 
     #[test]

@@ -6,7 +6,7 @@ use switchyard_sim::{JobState, NodeRecord, Order};
 
 use super::super::context::Context;
 use super::super::{Printed, refuse};
-use super::{missing, pods};
+use super::{Scope, missing, pods};
 
 pub(super) fn cordon(context: &Context<'_>, (node, record): (&Node, &NodeRecord), on: bool) -> String {
     if record.drained != on {
@@ -29,10 +29,9 @@ pub(super) fn drain(context: &Context<'_>, node: (&Node, &NodeRecord)) -> String
     out + &format!("node/{} drained\n", node.0.name)
 }
 
-pub(super) fn delete_pod(context: &Context<'_>, name: &str) -> Printed {
-    let record = pods::named(context, name).ok_or_else(|| missing("pods", name))?.record;
-    let job = record.spec.id;
-    match record.state {
+pub(super) fn delete_pod(context: &Context<'_>, pod: &pods::Pod<'_>, name: &str) -> Printed {
+    let job = pod.record.spec.id;
+    match pod.record.state {
         JobState::Running => order_once(context, Order::Requeue(job)),
         JobState::Pending => {
             return refuse!(
@@ -45,9 +44,9 @@ pub(super) fn delete_pod(context: &Context<'_>, name: &str) -> Printed {
     Ok(format!("pod \"{name}\" deleted\n"))
 }
 
-pub(super) fn delete_job(context: &Context<'_>, name: &str) -> Printed {
-    let order =
-        name.strip_prefix("job-").unwrap_or(name).parse().ok().map(|number| Order::Cancel(JobId(number)));
+pub(super) fn delete_job(context: &Context<'_>, scope: Scope<'_>, name: &str) -> Printed {
+    let job = name.strip_prefix("job-").unwrap_or(name).parse().ok().map(JobId);
+    let order = job.filter(|job| scope.contains(&pods::pod_name(context, *job, 0))).map(Order::Cancel);
     let order = order.filter(|order| context.world.cluster_state().order_error(*order).is_none());
     order_once(context, order.ok_or_else(|| missing("jobs.batch", name))?);
     Ok(format!("job.batch \"{name}\" deleted\n"))

@@ -8,7 +8,7 @@ use switchyard_sim::{JobRecord, JobState};
 
 use super::super::context::Context;
 use super::super::options::Options;
-use super::{age, amounts, namespace_and_name, table};
+use super::{Scope, age, amounts, namespace_and_name};
 
 pub(super) struct Pod<'a> {
     pub(super) record: &'a JobRecord,
@@ -76,13 +76,13 @@ pub(super) fn all<'a>(context: &Context<'a>) -> Vec<Pod<'a>> {
     pods
 }
 
-pub(super) fn named<'a>(context: &Context<'a>, name: &str) -> Option<Pod<'a>> {
+pub(super) fn named<'a>(context: &Context<'a>, scope: Scope<'_>, name: &str) -> Option<Pod<'a>> {
     let number = name.rsplit('-').next()?.parse().unwrap_or(0);
     let is_its = |record: &&JobRecord| {
-        [0, number].into_iter().any(|part| pod_name(context, record.spec.id, part) == name)
+        [0, number].into_iter().any(|part| scope.finds(name, &pod_name(context, record.spec.id, part)))
     };
     let records = context.world.cluster_state().jobs().values().filter(is_its);
-    records.flat_map(|record| of_job(context, record)).find(|pod| pod.name == name)
+    records.flat_map(|record| of_job(context, record)).find(|pod| scope.finds(name, &pod.name))
 }
 
 impl Pod<'_> {
@@ -135,36 +135,22 @@ impl Pod<'_> {
     }
 }
 
-/// A row for each pod that `row` returns one for. `row` also gets the name to print.
-///
-/// With `-A` the namespace has a column of its own. Otherwise it stays part of the name, unless it is the default one.
+/// A row for each pod in the scope that `row` returns one for. `row` also gets the name to print.
 fn list(
     context: &Context<'_>,
-    options: &Options<'_>,
+    scope: Scope<'_>,
     heads: &str,
     row: &dyn Fn(&Pod<'_>, &str) -> Option<Vec<String>>,
 ) -> String {
-    let all_namespaces = options.has("-A");
-    let cells = |pod: &Pod<'_>| {
-        if !all_namespaces {
-            return row(pod, &pod.name);
-        }
-        let (namespace, name) = namespace_and_name(&pod.name);
-        Some([vec![namespace.to_owned()], row(pod, name)?].concat())
-    };
-    let rows: Vec<Vec<String>> = all(context).iter().filter_map(cells).collect();
-    match (rows.is_empty(), all_namespaces) {
-        (true, true) => "No resources found\n".to_owned(),
-        (true, false) => "No resources found in default namespace.\n".to_owned(),
-        (false, true) => table(&format!("NAMESPACE,{heads}"), &rows),
-        (false, false) => table(heads, &rows),
-    }
+    let pods = all(context).into_iter().filter(|pod| scope.contains(&pod.name));
+    let cells = |pod: Pod<'_>| Some(scope.row(&pod.name, row(&pod, scope.shown(&pod.name))?));
+    scope.table(heads, &pods.filter_map(cells).collect::<Vec<_>>())
 }
 
 pub(super) fn get(context: &Context<'_>, options: &Options<'_>, names: &[&str]) -> String {
-    let wide = options.has("-o");
+    let (wide, scope) = (options.has("-o"), Scope::of(options));
     let heads = if wide { "NAME,READY,STATUS,RESTARTS,AGE,NODE" } else { "NAME,READY,STATUS,RESTARTS,AGE" };
-    list(context, options, heads, &|pod, name| {
+    list(context, scope, heads, &|pod, name| {
         let (ready, status) = match (pod.record.state, pod.node) {
             (JobState::Running, _) => ("1/1", "Running"),
             // As with an init container that waits for the job's other pods.
@@ -181,12 +167,12 @@ pub(super) fn get(context: &Context<'_>, options: &Options<'_>, names: &[&str]) 
             old,
             pod.node_name(context),
         ];
-        (names.is_empty() || names.contains(&&*pod.name)).then_some(row)
+        (names.is_empty() || names.iter().any(|name| scope.finds(name, &pod.name))).then_some(row)
     })
 }
 
-pub(super) fn events(context: &Context<'_>, options: &Options<'_>) -> String {
-    list(context, options, "LAST SEEN,TYPE,REASON,OBJECT,MESSAGE", &|pod, name| {
+pub(super) fn events(context: &Context<'_>, scope: Scope<'_>) -> String {
+    list(context, scope, "LAST SEEN,TYPE,REASON,OBJECT,MESSAGE", &|pod, name| {
         let (kind, why, said) = pod.event(context);
         Some(vec![
             age(context.world.now().since(pod.since)),
@@ -199,8 +185,8 @@ pub(super) fn events(context: &Context<'_>, options: &Options<'_>) -> String {
 }
 
 /// A job that runs uses all that it has asked for; a pod that waits for the others uses nothing.
-pub(super) fn top(context: &Context<'_>, options: &Options<'_>) -> String {
-    list(context, options, "NAME,CPU(cores),MEMORY(bytes),GPUS(used/held)", &|pod, name| {
+pub(super) fn top(context: &Context<'_>, scope: Scope<'_>) -> String {
+    list(context, scope, "NAME,CPU(cores),MEMORY(bytes),GPUS(used/held)", &|pod, name| {
         let (_, holds) = pod.node?;
         let uses = if pod.record.state == JobState::Running { holds } else { Resources::default() };
         let gpus = format!("{}/{}", uses.gpus, holds.gpus);

@@ -12,7 +12,7 @@ use super::super::context::Context;
 use super::super::options::Options;
 use super::super::{Complaint, Printed};
 use super::workloads::LocalCounts;
-use super::{missing, namespace_and_name, table, workloads};
+use super::{Scope, missing, namespace_and_name, workloads};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Resource {
@@ -152,24 +152,23 @@ pub(super) fn answer(
 ) -> Printed {
     let queues = Queues::of(context);
     let Listing { heads, mut rows } = Listing::of(context, &queues, (kind, resource), options.has("-o"));
+    let scope = if resource.is_namespaced() { Scope::of(options) } else { Scope::Cluster };
+    rows.retain(|row| scope.contains(&row[0]));
     let is_job = matches!(resource, Resource::Workload | Resource::PodGroup);
     let names: Vec<&str> =
-        names.iter().map(|&name| if is_job { queues.object_name(name) } else { name }).collect();
+        names.iter().map(|&name| if is_job { queues.object_name(scope, name) } else { name }).collect();
     if let Some(name) = names.iter().find(|name| !rows.iter().any(|row| is_named(&row[0], name))) {
         let plural = format!("{resource:?}s.{}", api_group(kind)).to_lowercase();
         return Err(missing(&plural, name));
     }
     if queues.dump.is_some() {
-        context.warn("(This is the state when the dump was taken. It doesn't follow the simulation.)");
+        context.warn("(This is the state at the time of the dump. It isn't updated as the simulation runs.)");
     }
-    let is_wanted = |full: &str| names.is_empty() || names.iter().any(|name| is_named(full, name));
+    let is_wanted = |full: &str| {
+        scope.contains(full) && (names.is_empty() || names.iter().any(|name| is_named(full, name)))
+    };
     rows.retain(|row| is_wanted(&row[0]));
-    let has_column = resource.is_namespaced() && options.has("-A");
-    if rows.is_empty() {
-        let place = if resource.is_namespaced() && !has_column { " in default namespace." } else { "" };
-        return Ok(format!("No resources found{place}\n"));
-    }
-    if verb == "describe" {
+    if verb == "describe" && !rows.is_empty() {
         let pages: Vec<String> = match resource {
             Resource::Workload | Resource::PodGroup => {
                 workloads::describe(context, kind, &queues, &is_wanted)
@@ -178,15 +177,12 @@ pub(super) fn answer(
         };
         return Ok(pages.join("\n\n"));
     }
-    if has_column {
-        for row in &mut rows {
-            let full = row.remove(0);
-            let (namespace, name) = namespace_and_name(&full);
-            row.splice(..0, [namespace, name].map(str::to_owned));
-        }
-        return Ok(table(&format!("NAMESPACE,{heads}"), &rows));
-    }
-    Ok(table(heads, &rows))
+    let cells = |mut row: Vec<String>| {
+        let full = std::mem::take(&mut row[0]);
+        row[0] = scope.shown(&full).to_owned();
+        scope.row(&full, row)
+    };
+    Ok(scope.table(heads, &rows.into_iter().map(cells).collect::<Vec<_>>()))
 }
 
 /// The leader's queues, or those of a dump.
@@ -231,8 +227,9 @@ impl<'a> Queues<'a> {
     }
 
     /// Elsewhere on the page, a dump's job has the name of its owner, so that name finds its Workload or PodGroup too.
-    fn object_name<'b>(&'b self, name: &'b str) -> &'b str {
-        let jobs = || self.dump.iter().flat_map(|dump| &dump.jobs).map(|dumped| &dumped.queued);
+    fn object_name<'b>(&'b self, scope: Scope<'_>, name: &'b str) -> &'b str {
+        let all = || self.dump.iter().flat_map(|dump| &dump.jobs).map(|dumped| &dumped.queued);
+        let jobs = || all().filter(|queued| scope.contains(&queued.object_name));
         if jobs().any(|queued| is_named(&queued.object_name, name)) {
             return name;
         }
