@@ -2,7 +2,7 @@
 
 use super::commands::{Body, PROGRAMS, Program};
 use super::context::{Context, user_name};
-use super::options::{entry, names};
+use super::options::{begins_with, entry, names};
 use super::selection::named;
 use super::{inject, kubectl, nccl, remote, reservations, sbatch, scontrol, show};
 
@@ -18,14 +18,15 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
     let mut offer = |word: &str| {
         // Slurm's keys may be written in any case.
-        let is_key = word.ends_with('=')
-            && word.get(..typed.len()).is_some_and(|head| head.eq_ignore_ascii_case(typed));
+        let is_key = word.ends_with('=') && begins_with(word, typed);
         if (word.starts_with(typed) || is_key) && !word.is_empty() {
             found.push(format!("{before}{word}"));
         }
     };
     let world = context.world;
-    if let ["kubectl", "get" | "describe", rest @ ..] = &words[..] {
+    if let ["kubectl", "get" | "describe", rest @ ..] = &words[..]
+        && !matches!(rest, [.., "-n" | "--namespace"])
+    {
         match rest.first().map(|word| kubectl::Resource::named(context, word)) {
             None => kubectl::Resource::plurals(context).for_each(&mut offer),
             Some(Some((kind, resource))) => resource.names(context, kind).iter().for_each(|name| offer(name)),

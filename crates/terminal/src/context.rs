@@ -10,7 +10,7 @@ use switchyard_experiment::now::LiveCluster;
 use switchyard_fabric::Fabric;
 use switchyard_model::{JobId, NodeId, Partition, Resources, SimTime};
 use switchyard_sim::operations::FaultKind;
-use switchyard_sim::{Endpoint, LeaderController, World};
+use switchyard_sim::{Command, Endpoint, LeaderController, World};
 use switchyard_workload::slurm_conf::expand_hosts;
 
 use super::hostlist::hostlist;
@@ -69,6 +69,19 @@ impl<'a> Context<'a> {
         self.aside.borrow_mut().intents.push(intent);
     }
 
+    /// Sends a command, unless the world would refuse it. The error says why.
+    pub(super) fn give(&self, command: Command) -> Result<(), String> {
+        self.world.clone().apply(command.clone()).map_err(|refusal| refusal.to_string())?;
+        self.send(Intent::Do(command));
+        Ok(())
+    }
+
+    /// Whether the login host can talk to it, in both directions.
+    pub(super) fn reaches(&self, at: Endpoint) -> bool {
+        let network = self.world.network();
+        !network.is_cut(Endpoint::Login, at) && !network.is_cut(at, Endpoint::Login)
+    }
+
     /// The line gets no answer for now.
     pub(super) fn hang(&self) -> Printed {
         self.aside.borrow_mut().hangs = true;
@@ -90,11 +103,8 @@ impl<'a> Context<'a> {
     /// The leader, if it acts and the login host can talk to it. `asked` begins the complaint.
     pub(super) fn controller(&self, asked: &str) -> Result<&'a LeaderController, Complaint> {
         self.was_slow.set(self.lasted(FaultKind::RpcFlood, None).is_some());
-        let net = self.world.network();
-        let reachable = self.world.leader().filter(|(leader, _)| {
-            let at = Endpoint::Replica(leader.id());
-            !net.is_cut(Endpoint::Login, at) && !net.is_cut(at, Endpoint::Login)
-        });
+        let reachable =
+            self.world.leader().filter(|(leader, _)| self.reaches(Endpoint::Replica(leader.id())));
         match reachable.and_then(|(leader, _)| leader.controller()) {
             Some(controller) if controller.acts() => Ok(controller),
             _ => refuse!("{asked}: Unable to contact slurm controller (connect failure)"),

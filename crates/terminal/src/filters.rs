@@ -41,7 +41,7 @@ pub(super) fn grep(options: &Options<'_>, lines: &[&str]) -> Printed {
         .map_err(|why| Complaint(format!("grep: {why}")))?;
     let context = |key| options.number(options.value(key).or(options.value("-C")).unwrap_or("0"));
     let (before, after) = (context("-B")?, context("-A")?);
-    let most = options.value("-m").map_or(Ok(usize::MAX), |most| options.number(most))?;
+    let most = options.number_of("-m")?.unwrap_or(usize::MAX);
     let selected = |place: &usize| pattern.find(lines[*place], 0).is_some() != options.has("-v");
     let hits: Vec<usize> = (0..lines.len()).filter(selected).take(most).collect();
     if options.has("-c") {

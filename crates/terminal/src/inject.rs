@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::words::node_name;
 use switchyard_model::JobId;
 use switchyard_sim::Command;
@@ -68,11 +67,8 @@ fn fault(context: &Context<'_>, options: &Options<'_>) -> Result<Option<Fault>, 
     Ok(Some(fault))
 }
 
-/// Gives the command, unless the world would refuse it.
 fn give(context: &Context<'_>, command: Command) -> Printed {
-    context.world.clone().apply(command.clone()).map_err(|refusal| Complaint(refusal.to_string()))?;
-    context.send(Intent::Do(command));
-    Ok(String::new())
+    context.give(command).map(|()| String::new()).map_err(Complaint)
 }
 
 pub(super) fn inject(context: &Context<'_>, options: &Options<'_>) -> Printed {

@@ -116,11 +116,7 @@ pub(super) fn run(context: &Context<'_>, hosts: &[(&Node, u32)], options: &Optio
 
 /// The sizes to measure, and how the first line describes them.
 fn sizes(options: &Options<'_>) -> Result<(Vec<u64>, String), Complaint> {
-    let size = |key, default| {
-        options
-            .value(key)
-            .map_or(Ok(default), |text| bytes(text).ok_or_else(|| options.invalid("size", text)))
-    };
+    let size = |key, default| options.parsed(key, "size", bytes).map(|size| size.unwrap_or(default));
     let (least, most, step) =
         (size("-b", DEFAULT_BYTES)?, size("-e", DEFAULT_BYTES)?, size("-i", DEFAULT_STEP)?);
     if least > most {

@@ -120,11 +120,23 @@ impl<'a> Options<'a> {
         text.parse::<u32>().map(|number| number as usize).map_err(|_| self.invalid("number", text))
     }
 
+    /// What `read` makes of an option's value, if the option is given. `what` names the value if it is invalid.
+    pub(super) fn parsed<T>(
+        &self,
+        key: &str,
+        what: &str,
+        read: impl FnOnce(&str) -> Option<T>,
+    ) -> Result<Option<T>, Complaint> {
+        self.value(key).map(|text| read(text).ok_or_else(|| self.invalid(what, text))).transpose()
+    }
+
+    pub(super) fn number_of(&self, key: &str) -> Result<Option<usize>, Complaint> {
+        self.value(key).map(|text| self.number(text)).transpose()
+    }
+
     /// The value of an option that counts something, if it is given. Zero is invalid.
     pub(super) fn count(&self, key: &str, what: &str) -> Result<Option<u32>, Complaint> {
-        let read =
-            |text: &str| text.parse().ok().filter(|count| *count > 0).ok_or_else(|| self.invalid(what, text));
-        self.value(key).map(read).transpose()
+        self.parsed(key, what, |text| text.parse().ok().filter(|count| *count > 0))
     }
 
     /// Whether no other options than these are given.
@@ -135,6 +147,11 @@ impl<'a> Options<'a> {
     pub(super) fn invalid(&self, what: &str, found: &str) -> Complaint {
         Complaint(format!("{}: error: Invalid {what}: {found}", self.tool))
     }
+}
+
+/// Whether a word begins with what was typed, in any case.
+pub(super) fn begins_with(word: &str, typed: &str) -> bool {
+    word.get(..typed.len()).is_some_and(|head| head.eq_ignore_ascii_case(typed))
 }
 
 /// Splits at the commas outside brackets.

@@ -1,7 +1,7 @@
 //! The tables of the accounting tools: `--format=JobID,State%20`, and their parsable forms (Slurm's `src/common/print_fields.c`).
 
 use super::context::Context;
-use super::options::{Options, items};
+use super::options::{Options, begins_with, items};
 use super::table::{Column, Values, check_size, printable};
 use super::{Printed, refuse};
 
@@ -18,8 +18,7 @@ pub(super) fn print(
     let mut columns = Vec::new();
     for item in items(if format.eq_ignore_ascii_case("all") { fields } else { &format }) {
         let (name, width) = item.trim().split_once('%').unwrap_or((item.trim(), ""));
-        let begins =
-            |entry: &&str| entry.get(..name.len()).is_some_and(|head| head.eq_ignore_ascii_case(name));
+        let begins = |entry: &&str| begins_with(entry, name);
         let Some((field, usual)) = fields.split(", ").find(begins).and_then(|entry| entry.split_once('%'))
         else {
             return refuse!(

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::Intent;
 use switchyard_actions::requests::Availability;
 use switchyard_model::{AdvanceReservation, NodeId, SimDuration, SimTime, slurm_time};
 use switchyard_sim::Command;
@@ -78,7 +77,7 @@ pub(super) fn create(context: &Context<'_>, words: &[&str]) -> Printed {
 
 fn busy<T>() -> Result<T, Complaint> {
     refuse!(
-        "{FAILED}: Requested nodes are busy\n(Jobs may still be running on them then. Start later, or add Flags=IGNORE_JOBS.)"
+        "{FAILED}: Requested nodes are busy\n(Jobs may still be running on those nodes at that time. Start later, or add Flags=IGNORE_JOBS.)"
     )
 }
 
@@ -150,9 +149,6 @@ pub(super) fn delete(context: &Context<'_>, words: &[&str]) -> Printed {
     Ok(String::new())
 }
 
-/// Sends the command, unless the world would refuse it.
 fn give(context: &Context<'_>, command: Command, failed: &str) -> Result<(), Complaint> {
-    context.world.clone().apply(command.clone()).map_err(|why| Complaint(format!("{failed}\n({why})")))?;
-    context.send(Intent::Do(command));
-    Ok(())
+    context.give(command).map_err(|why| Complaint(format!("{failed}\n({why})")))
 }

@@ -7,7 +7,7 @@ use switchyard_sim::{Command, Op, Order, OrderError, World};
 
 use super::context::Context;
 use super::job::JobRow;
-use super::options::Options;
+use super::options::{Options, begins_with};
 use super::selection::{JobName, filter, named, states};
 use super::squeue::FILTERS;
 use super::{Complaint, Printed, refuse, reservations, show};
@@ -22,8 +22,7 @@ const TIME_FORMATS: &str = "Use MIN, MIN:SEC, H:MIN:SEC or DAYS-H[:MIN[:SEC]]. P
 
 /// The first of these words that begins with what was typed, in any case.
 pub(super) fn keyword(known: &'static str, typed: &str) -> Option<&'static str> {
-    let begins = |word: &&str| word.get(..typed.len()).is_some_and(|head| head.eq_ignore_ascii_case(typed));
-    known.split(' ').find(begins).filter(|_| typed.len() > 1)
+    known.split(' ').find(|word| begins_with(word, typed)).filter(|_| typed.len() > 1)
 }
 
 pub(super) fn scancel(context: &Context<'_>, options: &Options<'_>) -> Printed {

@@ -33,7 +33,7 @@ pub(super) fn run(context: &Context<'_>, node: &Node, name: &str, words: &[&str]
     let flag = |word: &&str| word.starts_with('-') && !word.starts_with("-i") && !word.starts_with("--id");
     let (flags, rest): (Vec<&str>, Vec<&str>) = words.iter().copied().partition(flag);
     let options = Options::parse("nvidia-smi", "-i --id=GPU", &rest)?;
-    let only = options.value("-i").map(|gpu| options.number(gpu)).transpose()?;
+    let only = options.number_of("-i")?;
     let installed = fabric.hardware().node.gpus.min(node.capacity.gpus);
     let gpus: Vec<u32> = (0..installed).filter(|gpu| only.is_none_or(|only| only == *gpu as usize)).collect();
     if gpus.is_empty() {

@@ -81,7 +81,7 @@ pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Option
             && since.is_none_or(|since| *at >= since)
             && (is_error || !options.has("-p"))
     });
-    let last = options.value("-n").map_or(Ok(usize::MAX), |count| options.number(count))?;
+    let last = options.number_of("-n")?.unwrap_or(usize::MAX);
     let mut out = String::new();
     for (at, unit, text) in &lines[lines.len().saturating_sub(last)..] {
         let _ = writeln!(out, "{} {} {unit}: {text}", context.calendar.moment(*at), host.name());

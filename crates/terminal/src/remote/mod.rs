@@ -118,9 +118,7 @@ impl<'a> Host<'a> {
             Host::Controller => world.leader().map(|(leader, _)| Endpoint::Replica(leader.id())),
             Host::Database => return true,
         };
-        at.is_some_and(|at| {
-            !world.network().is_cut(Endpoint::Login, at) && !world.network().is_cut(at, Endpoint::Login)
-        })
+        at.is_some_and(|at| context.reaches(at))
     }
 
     /// The node, for a command that only nodes have.
@@ -193,16 +191,13 @@ fn run_on(context: &Context<'_>, host: Host<'_>, words: &[&str]) -> Printed {
             }
         });
     }
-    printed.map_or_else(
-        || {
-            refuse!(
-                "Interactive sessions are not supported. Run \"ssh {} COMMAND\" with one of these commands: {}.",
-                host.name(),
-                known()
-            )
-        },
-        Ok,
-    )
+    printed.ok_or_else(|| {
+        Complaint(format!(
+            "Interactive sessions are not supported. Run \"ssh {} COMMAND\" with one of these commands: {}.",
+            host.name(),
+            known()
+        ))
+    })
 }
 
 pub(super) fn pdsh(context: &Context<'_>, words: &[&str]) -> Printed {

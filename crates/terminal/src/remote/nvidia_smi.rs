@@ -81,7 +81,7 @@ pub(super) fn nvidia_smi(context: &Context<'_>, host: Host<'_>, options: &Option
     if let Some(word) = options.operands.first() {
         return refuse!("ERROR: Option {word} is not recognized.\nSupported options: {OPTIONS}");
     }
-    let only = options.value("-i").map(|slot| options.number(slot)).transpose()?;
+    let only = options.number_of("-i")?;
     let (mut gpus, mut out) = (Vec::new(), String::new());
     let model = Model::of(context, node);
     for slot in (0..model.count).filter(|slot| only.is_none_or(|only| only == *slot as usize)) {

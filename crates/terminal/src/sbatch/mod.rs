@@ -66,10 +66,6 @@ pub(super) fn sbatch(context: &Context<'_>, words: &[&str]) -> Printed {
     Ok(format!("{prefix}{}\n", world.next_job_id()))
 }
 
-fn time(options: &Options<'_>, key: &str) -> Result<Option<SimDuration>, Complaint> {
-    options.value(key).map(|text| slurm_time(text).ok_or_else(|| options.invalid("time", text))).transpose()
-}
-
 /// Sets the job's runtime, time limit and profile from what it runs. Returns whether that is a training script.
 fn read_program(
     context: &Context<'_>,
@@ -88,7 +84,7 @@ fn read_program(
         }
         (false, script) => Some(script),
     };
-    let limit = time(options, "-t")?;
+    let limit = options.parsed("-t", "time", slurm_time)?;
     let Some([name, arguments @ ..]) = script else {
         let secs = if let ["sleep", secs @ ..] = &*wrapped { options.number(&secs.join(" "))? } else { 1 };
         job.runs = SimDuration::from_secs(secs.clamp(1, 30 * 86_400) as u64);
@@ -102,7 +98,7 @@ fn read_program(
             "{problem}\nOptions for sbatch go before the script's name. The script accepts {SCRIPT_OPTIONS}."
         ))
     })?;
-    let positive = |key| match time(&arguments, key)? {
+    let positive = |key| match arguments.parsed(key, "time", slurm_time)? {
         Some(time) if !LIMITS.contains(&time) => {
             Err(arguments.invalid("time", arguments.value(key).unwrap_or(key)))
         }

@@ -25,7 +25,7 @@ pub(super) fn read(
     options: &Options<'_>,
     job: &mut DetailedJob,
 ) -> Result<(), Complaint> {
-    let nodes = options.value("-N").map(|text| options.number(text)).transpose()?;
+    let nodes = options.number_of("-N")?;
     if nodes.is_some_and(|nodes| !(1..=context.world.agents().len()).contains(&nodes)) {
         return refuse!("{FAILED}: Node count specification invalid");
     }
@@ -34,12 +34,10 @@ pub(super) fn read(
     let nodes =
         nodes.map(|nodes| nodes as u32).or(tasks.zip(tasks_per_node).map(|(all, each)| all.div_ceil(each)));
     let (gpus, cpus) = (gpus(context, options, job)?, options.count("-c", "number of CPUs")?);
-    let memory = options
-        .value("--mem")
-        .map(|text| mebibytes(text).ok_or_else(|| options.invalid("memory size", text)));
+    let memory = options.parsed("--mem", "memory size", mebibytes)?;
     // As in Slurm, zero asks for all of a node's memory.
     let largest = context.largest_node(&terms::partition(context, job).name);
-    job.memory_mib = memory.transpose()?.map(|mib| if mib == 0 { largest.memory_mib } else { mib });
+    job.memory_mib = memory.map(|mib| if mib == 0 { largest.memory_mib } else { mib });
 
     // Tasks may go anywhere unless something is requested per node.
     let is_per_node = nodes.is_some() || job.memory_mib.is_some() || !job.resources.is_empty();
