@@ -44,7 +44,7 @@ impl Prepared {
         let (origin, mut report, mut policy) = (trace.origin, Report::default(), None);
         let environment;
         if source.planned.is_some() {
-            let (given, own) = (scenario.environment(), source.policy()?);
+            let (given, own) = (scenario.environment(), source.policy(&scenario.policy)?);
             let fitted = fit(trace, &Form::default(), None, &fleet, &given.site, own)
                 .map_err(|error| error.to_string())?;
             // A policy that follows the calendar has been given that of these jobs.

@@ -7,7 +7,7 @@ use switchyard_actions::intent::FleetChoice;
 use switchyard_actions::sizes::{page_scenario, yard_of, yard_scenario};
 use switchyard_incident::{Case, Jobs, Ticket};
 use switchyard_model::{Fleet, FleetSpec, SimTime};
-use switchyard_scheduler::Policy;
+use switchyard_scheduler::{Conditions, Policy};
 use switchyard_sim::{Environment, Intervention, LateStart, Scenario, WorkloadSource, World};
 use switchyard_workload::{Workload, read};
 
@@ -253,4 +253,15 @@ impl RunSource {
 /// Where time axes begin: of the time before a snapshot nothing is known.
 pub fn axis_begin(environment: &Environment) -> SimTime {
     environment.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at)
+}
+
+/// The hardware, failures and queues that a replay of the scenario needs.
+pub fn conditions_of(scenario: &Scenario) -> Conditions {
+    let mut conditions = Conditions::default();
+    conditions.hardware = scenario.hardware().cloned();
+    conditions.profiles = scenario.profiles().cloned().unwrap_or_default();
+    conditions.reliability = scenario.reliability().cloned().unwrap_or_default();
+    conditions.queues = scenario.queues().cloned().unwrap_or_default();
+    conditions.seed = scenario.seed;
+    conditions
 }

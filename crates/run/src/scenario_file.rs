@@ -7,7 +7,7 @@ use switchyard_model::SimTime;
 use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_workload::{plain_json, text_of};
 
-use crate::input_file::InputFile;
+use crate::input_file::{InputFile, base_name};
 use crate::run_source::{JobSource, RunSource};
 
 /// Larger files are traces.
@@ -68,7 +68,7 @@ pub fn source(scenario: &Scenario, trace: Option<&InputFile>) -> Result<RunSourc
     let WorkloadSource::Trace { file, .. } = scenario.jobs() else {
         return Ok(RunSource::new(scenario.clone(), JobSource::Scenario));
     };
-    let name = file.rsplit(['/', '\\']).next().unwrap_or(file);
+    let name = base_name(file);
     let trace = trace.filter(|trace| *trace.name == *name);
     let trace =
         trace.ok_or_else(|| format!("This scenario reads its jobs from {name}. Add that file too."))?;

@@ -7,7 +7,6 @@ mod expression;
 mod figure;
 mod file;
 mod fragmentation;
-mod goal;
 mod list;
 mod lookahead;
 mod player;

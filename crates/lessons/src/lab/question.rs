@@ -18,9 +18,7 @@ pub(super) struct Question {
 impl Question {
     /// The steps that ask and answer it. They keep the picture of the lab's `summary`.
     pub(super) fn into_steps(self, summary: &Step) -> Result<[Step; 2], &'static str> {
-        let is_plain = |answer: &Button| {
-            answer.reply.is_some() && answer.intents.is_empty() && answer.then.is_none() && !answer.stay
-        };
+        let is_plain = |answer: &Button| answer.reply.is_some() && answer.is_passive();
         if self.answers.len() < 2 || !self.answers.iter().all(is_plain) {
             return Err("question: it needs two or more answers, each with only \"text\" and \"reply\"");
         }
@@ -47,6 +45,11 @@ impl Lab {
 }
 
 impl Button {
+    /// Whether pressing it neither acts on the run nor branches.
+    pub(super) const fn is_passive(&self) -> bool {
+        self.intents.is_empty() && self.then.is_none() && !self.stay
+    }
+
     pub(super) fn is_correct(&self) -> bool {
         self.reply.as_ref().is_some_and(Text::says_yes)
     }

@@ -161,7 +161,7 @@ impl Player {
         let answers = self.step().answers.iter().map(|answer| Answer {
             text: answer.text.fill(facts),
             reply: answer.reply.as_ref().map(|reply| reply.fill(facts)).unwrap_or_default(),
-            is_passive: answer.intents.is_empty() && answer.then.is_none() && !answer.stay,
+            is_passive: answer.is_passive(),
         });
         answers.collect()
     }

@@ -152,6 +152,17 @@ impl Player {
         view
     }
 
+    /// The goals of the current step, each with whether it is met: those that the lab file lists, then that of a tuning step.
+    fn goals(&self, world: &World) -> Vec<(String, bool)> {
+        let (step, facts) = (self.step(), self.facts(world));
+        let mut goals: Vec<_> =
+            step.goals.iter().map(|(text, goal)| (text.fill(facts), goal.holds(facts))).collect();
+        if let (Some(tuning), Some((trial, _))) = (&step.tuning, &self.trials) {
+            goals.push(tuning.goal(trial));
+        }
+        goals
+    }
+
     /// The index of the step that a button names with `then`.
     fn target_of(&self, button: &Button) -> Option<usize> {
         self.lab.index_of(button.then.as_ref()?)

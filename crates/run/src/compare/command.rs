@@ -7,6 +7,7 @@ use switchyard_scheduler::Policy;
 
 use super::{Plan, Subject};
 use crate::input_file::InputFile;
+use crate::run_source::conditions_of;
 use crate::slurm_conf::SiteImport;
 
 pub(super) const JOBS_FILE: &str = "switchyard-jobs.json";
@@ -181,18 +182,9 @@ pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
         .map(|_| "Save the scenario's \"hardware\" as hardware.json.".to_owned());
     let faults = (!conditions.reliability.fault_trace.is_empty())
         .then(|| "The command needs the scenario's fault trace as faults.csv.".to_owned());
-    let dropped = (conditions.is_off() && !subject.source().conditions().is_off()).then(|| "Per-pod policies don't model hardware, failures or checkpoints, so this comparison leaves them out.".to_owned());
+    let dropped = (conditions.is_off() && !conditions_of(&subject.source().scenario).is_off()).then(|| "Per-pod policies don't model hardware, failures or checkpoints, so this comparison leaves them out.".to_owned());
     let queues = (subject.has_teams(plan) && !subject.queues().objects.is_empty()).then(|| {
         format!("Save the scenario's \"queues\" as {QUEUES_FILE}, or pass your manifests to --queues.")
     });
-    dropped
-        .into_iter()
-        .chain(queues)
-        .chain(files)
-        .chain(site)
-        .chain(hardware)
-        .chain(faults)
-        .chain(initial)
-        .chain(own)
-        .collect()
+    [dropped, queues, files, site, hardware, faults, initial].into_iter().flatten().chain(own).collect()
 }

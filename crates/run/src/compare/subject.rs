@@ -12,7 +12,7 @@ use switchyard_workload::{LimitModel, Recipe, Workload, fleet_for, text_of};
 
 use super::Plan;
 use crate::input_file::InputFile;
-use crate::run_source::{JobSource, RunSource};
+use crate::run_source::{JobSource, RunSource, conditions_of};
 use crate::slurm_conf::SiteImport;
 
 /// A run without its faults, acts and expectations.
@@ -100,8 +100,7 @@ impl Subject {
     }
 
     pub(super) fn policy(&self, name: &str) -> Result<Policy, String> {
-        let own = self.0.scenario.policies.iter().find(|policy| &*policy.name == name);
-        own.cloned().map_or_else(|| Policy::named(name).map_err(|error| error.to_string()), Ok)
+        self.0.policy(name)
     }
 
     fn has_per_pod_policy(&self, plan: &Plan) -> bool {
@@ -110,8 +109,11 @@ impl Subject {
 
     /// The run's hardware, failures and checkpoints. A per-pod policy can't have them, and then no policy gets them.
     pub(super) fn conditions(&self, plan: &Plan) -> Conditions {
-        let mut conditions =
-            if self.has_per_pod_policy(plan) { Conditions::default() } else { self.0.conditions() };
+        let mut conditions = if self.has_per_pod_policy(plan) {
+            Conditions::default()
+        } else {
+            conditions_of(&self.0.scenario)
+        };
         (conditions.queues, conditions.seed) = (self.queues(), self.0.scenario.seed);
         conditions
     }

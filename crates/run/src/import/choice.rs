@@ -16,6 +16,10 @@ impl Import {
         found
     }
 
+    pub(super) fn files_by_age(&self, wanted: fn(&Kind) -> bool) -> Vec<InputFile> {
+        self.by_age(wanted).into_iter().map(|entry| entry.file.clone()).collect()
+    }
+
     /// The files that may describe the cluster. A whole `slurm.conf` sets earlier ones aside, with their folders.
     pub(super) fn site_files(&self) -> Vec<InputFile> {
         let mut all = self.by_age(|kind| matches!(kind, Kind::Site | Kind::Fleet | Kind::Refused(_)));

@@ -244,15 +244,10 @@ impl Import {
         if std::mem::replace(&mut self.is_combined, true) {
             return;
         }
-        self.traces = self
-            .by_age(|kind| matches!(kind, Kind::Trace(_)))
-            .into_iter()
-            .map(|entry| entry.file.clone())
-            .collect();
+        self.traces = self.files_by_age(|kind| matches!(kind, Kind::Trace(_)));
         self.site_files = self.site_files();
         self.site = (!self.site_files.is_empty()).then(|| SiteImport::read(&self.site_files));
-        let manifests = self.by_age(|kind| *kind == Kind::Queues);
-        let manifests: Vec<InputFile> = manifests.into_iter().map(|entry| entry.file.clone()).collect();
+        let manifests = self.files_by_age(|kind| *kind == Kind::Queues);
         self.queues = (!manifests.is_empty()).then(|| QueueFiles::read(manifests));
         self.scenario =
             self.by_age(|kind| *kind == Kind::Scenario).last().and_then(|Entry { file, .. }| {

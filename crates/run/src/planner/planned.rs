@@ -11,11 +11,11 @@ use switchyard_fabric::Profiles;
 use switchyard_model::{FleetSpec, Reliability, Site};
 use switchyard_queues::{Kind, Queues};
 use switchyard_scheduler::{Conditions, Policy, check_queues};
-use switchyard_sim::{Environment, Scenario, WorkloadSource};
+use switchyard_sim::{Environment, WorkloadSource};
 use switchyard_workload::Workload;
 
 use super::given::{FileChecksums, Given};
-use crate::run_source::{JobSource, RunSource};
+use crate::run_source::{JobSource, RunSource, conditions_of};
 
 /// Where a planned run came from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -220,31 +220,19 @@ impl RunSource {
         Some(planned)
     }
 
-    /// The policy that the run begins with.
-    pub(crate) fn policy(&self) -> Result<Policy, String> {
-        let Scenario { policy, policies, .. } = &self.scenario;
-        let own = policies.iter().find(|own| own.name == *policy).cloned();
-        own.map_or_else(|| Policy::named(policy), Ok).map_err(|error| error.to_string())
+    /// The scenario's own policy of this name, or else the published one.
+    pub(crate) fn policy(&self, name: &str) -> Result<Policy, String> {
+        let own = self.scenario.policies.iter().find(|own| *own.name == *name).cloned();
+        own.map_or_else(|| Policy::named(name), Ok).map_err(|error| error.to_string())
     }
 
     fn cluster(&self) -> Result<Cluster, String> {
         Ok(Cluster {
             fleet: self.scenario.fleet.clone().ok_or("this run has no cluster of its own")?,
             site: Site::clone(&self.scenario.environment().site),
-            policy: self.policy()?,
-            conditions: self.conditions(),
+            policy: self.policy(&self.scenario.policy)?,
+            conditions: conditions_of(&self.scenario),
         })
-    }
-
-    /// The hardware, failures and queues that a replay of this run needs.
-    pub(crate) fn conditions(&self) -> Conditions {
-        let mut conditions = Conditions::default();
-        conditions.hardware = self.scenario.hardware().cloned();
-        conditions.profiles = self.scenario.profiles().cloned().unwrap_or_default();
-        conditions.reliability = self.scenario.reliability().cloned().unwrap_or_default();
-        conditions.queues = self.scenario.queues().cloned().unwrap_or_default();
-        conditions.seed = self.scenario.seed;
-        conditions
     }
 
     /// The jobs of [`JobSource::Mix`].
