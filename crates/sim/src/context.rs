@@ -225,7 +225,7 @@ impl SimContext {
                 hardware.follow(entry, self.recorder.cluster_state(), &self.truths);
             }
         }
-        let (ended, tally) = (self.recorder.usage_totals().ended(), &mut self.operations.tally);
+        let (ended, tally) = (self.recorder.usage_totals.ended(), &mut self.operations.tally);
         (tally.failed_jobs, tally.lost) = (ended.jobs.failed, (ended.lost().as_micros() / 1_000_000) as u64);
         self.checker.committed(entry, applied, self.recorder.cluster_state(), &self.fleet);
         if applied == Applied::Done

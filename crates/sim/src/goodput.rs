@@ -33,7 +33,7 @@ impl SimContext {
         });
         self.goodput.add(&usage);
         if matches!(outcome, Outcome::NodeFail | Outcome::Preempted) {
-            self.recorder.usage_totals_mut().credit(part.job, &usage.time);
+            self.recorder.usage_totals.credit(part.job, &usage.time);
         }
     }
 

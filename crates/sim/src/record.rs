@@ -9,9 +9,7 @@ use switchyard_raft::{Membership, PeerId};
 use switchyard_scheduler::metrics::ResourceTime;
 
 use crate::attempts::{Attempts, PendingQueue};
-use crate::cluster_state::{
-    Applied, ClusterState, Entry, JobState, NodeReason, NodeState, Op, Order, replica_of,
-};
+use crate::cluster_state::{Applied, ClusterState, Entry, NodeReason, NodeState, Op, Order, replica_of};
 use crate::event::{Event, Record};
 use crate::policies::Policies;
 use crate::queue_log::QueueLog;
@@ -85,24 +83,24 @@ pub struct OvertakenJob {
 /// Everything remembered. Copies share what doesn't change any more.
 #[derive(Clone, Debug)]
 pub(crate) struct Recorder {
-    events: Vector<Record>,
-    dropped: u64,
-    landmarks: Vector<Record>,
-    samples: Vector<Sample>,
+    pub(crate) events: Vector<Record>,
+    pub(crate) dropped: u64,
+    pub(crate) landmarks: Vector<Record>,
+    pub(crate) samples: Vector<Sample>,
     next_sample: SimTime,
     step: SimDuration,
     cluster_state: ClusterState,
-    counts: Counts,
-    attempts: Attempts,
-    pending_queue: PendingQueue,
+    pub(crate) counts: Counts,
+    pub(crate) attempts: Attempts,
+    pub(crate) pending_queue: PendingQueue,
     /// By job and attempt.
     passed: OrdMap<(JobId, u32), OvertakenJob>,
     wait_sum: SimDuration,
     waits: u64,
     /// Of pods that wait no longer.
     stranded: ResourceTime,
-    usage_totals: UsageTotals,
-    queue_log: QueueLog,
+    pub(crate) usage_totals: UsageTotals,
+    pub(crate) queue_log: QueueLog,
 }
 
 impl Recorder {
@@ -213,7 +211,7 @@ impl Recorder {
                 Op::SetPolicy(name) => Some(Event::PolicySet(Arc::clone(name))),
                 Op::SetQueues(_) => Some(Event::QueuesSet),
                 Op::SetReclaim(on) => Some(Event::ReclaimSet(*on)),
-                Op::Order { order: Order::Cancel(job), .. } if self.has_ended(*job) => {
+                Op::Order { order: Order::Cancel(job), .. } if self.cluster_state.has_ended(*job) => {
                     self.counts.pending -= 1;
                     self.counts.finished += 1;
                     if let Some(record) = self.cluster_state.job(*job) {
@@ -259,11 +257,14 @@ impl Recorder {
             Entry::Bind { job, pods, .. } => {
                 (!pods.is_empty()).then_some(Event::PodsBound { job: *job, pods: pods.len() as u32 })
             }
-            &Entry::Admit { job, .. } => self.is_pending(job).then_some(Event::JobAdmitted(job)),
-            // The eviction of a running job has an entry of its own.
-            &Entry::Revoke { job, eviction } => {
-                Some(Event::AdmissionRevoked { job, eviction: eviction.filter(|_| self.is_pending(job))? })
+            &Entry::Admit { job, .. } => {
+                self.cluster_state.is_pending(job).then_some(Event::JobAdmitted(job))
             }
+            // The eviction of a running job has an entry of its own.
+            &Entry::Revoke { job, eviction } => Some(Event::AdmissionRevoked {
+                job,
+                eviction: eviction.filter(|_| self.cluster_state.is_pending(job))?,
+            }),
             Entry::Node { node, state, .. } => match state {
                 NodeState::Joining => None,
                 NodeState::Up => Some(Event::NodeUp(*node)),
@@ -286,14 +287,6 @@ impl Recorder {
     /// A node is drained before the log begins.
     pub(crate) fn set_aside(&mut self, node: NodeId, reason: &NodeReason) {
         self.cluster_state.apply_drain(node, reason);
-    }
-
-    fn is_pending(&self, job: JobId) -> bool {
-        self.cluster_state.job(job).is_some_and(|record| record.state == JobState::Pending)
-    }
-
-    fn has_ended(&self, job: JobId) -> bool {
-        self.cluster_state.job(job).is_some_and(|record| matches!(record.state, JobState::Finished(_)))
     }
 
     /// Whether a sample is due before `now`.
@@ -323,56 +316,14 @@ impl Recorder {
         }
     }
 
-    pub(crate) const fn events(&self) -> &Vector<Record> {
-        &self.events
-    }
-
-    pub(crate) const fn landmarks(&self) -> &Vector<Record> {
-        &self.landmarks
-    }
-
-    pub(crate) const fn events_dropped(&self) -> u64 {
-        self.dropped
-    }
-
-    pub(crate) const fn samples(&self) -> &Vector<Sample> {
-        &self.samples
-    }
-
     pub(crate) const fn cluster_state(&self) -> &ClusterState {
         &self.cluster_state
     }
 
-    pub(crate) const fn counts(&self) -> Counts {
-        self.counts
-    }
-
-    pub(crate) const fn attempts(&self) -> &Attempts {
-        &self.attempts
-    }
-
-    pub(crate) const fn pending_queue(&self) -> &PendingQueue {
-        &self.pending_queue
-    }
-
-    pub(crate) const fn usage_totals(&self) -> &UsageTotals {
-        &self.usage_totals
-    }
-
-    pub(crate) const fn usage_totals_mut(&mut self) -> &mut UsageTotals {
-        &mut self.usage_totals
-    }
-
-    pub(crate) const fn queue_log(&self) -> &QueueLog {
-        &self.queue_log
-    }
-
-    pub(crate) const fn queue_log_mut(&mut self) -> &mut QueueLog {
-        &mut self.queue_log
-    }
-
     pub(crate) fn stranded(&self, now: SimTime, fleet: &Fleet) -> Stranded {
-        Stranded::at(now, self.stranded, &self.cluster_state, fleet)
+        let mut all = Stranded { time: self.stranded, ..Stranded::default() };
+        self.cluster_state.half_started().for_each(|(_, pods)| all.add(pods.iter(), fleet, now));
+        all
     }
 
     /// Mean time from submission to start over all starts so far.
@@ -395,7 +346,7 @@ mod tests {
         let setting = Setting { policy: "fcfs".into(), backfill: false };
         let mut recorder = Recorder::new(ClusterState::new(&fleet, setting, Roster::new(3, 0)));
         recorder.sample(SimTime::from_secs(10 * 10_000), Usage::default());
-        let samples = recorder.samples();
+        let samples = &recorder.samples;
         assert!(samples.len() <= SAMPLES_KEPT);
         assert_eq!(samples.front().unwrap().at, SimTime::ZERO);
         assert!(samples.back().unwrap().at >= SimTime::from_secs(99_000));

@@ -4,8 +4,6 @@ use switchyard_model::{Fleet, SimTime};
 use switchyard_scheduler::BoundPod;
 use switchyard_scheduler::metrics::ResourceTime;
 
-use crate::cluster_state::ClusterState;
-
 /// GPUs (processors, in a fleet without GPUs) that pods hold while they wait for the other pods of their jobs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stranded {
@@ -26,17 +24,5 @@ impl Stranded {
             self.units += units;
             self.time += ResourceTime::of(units.into(), now.since(*since));
         }
-    }
-
-    /// `past` is the time of pods that wait no longer.
-    pub(crate) fn at(
-        now: SimTime,
-        past: ResourceTime,
-        cluster_state: &ClusterState,
-        fleet: &Fleet,
-    ) -> Stranded {
-        let mut all = Stranded { time: past, ..Stranded::default() };
-        cluster_state.half_started().for_each(|(_, pods)| all.add(pods.iter(), fleet, now));
-        all
     }
 }

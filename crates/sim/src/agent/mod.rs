@@ -176,7 +176,7 @@ impl Agent {
         self.booted_at = context.now;
         self.incarnation += 1;
         self.report(context);
-        self.report_after(SimDuration::from_micros(context.timing.report_micros), context);
+        self.report_after(context.timing.report(), context);
     }
 
     pub(crate) fn report_due(&mut self, boot: u32, context: &mut SimContext) {
@@ -187,7 +187,7 @@ impl Agent {
             self.leader = context.next_replica(self.leader);
         }
         self.report(context);
-        self.report_after(SimDuration::from_micros(context.timing.report_micros), context);
+        self.report_after(context.timing.report(), context);
     }
 
     fn report(&mut self, context: &mut SimContext) {

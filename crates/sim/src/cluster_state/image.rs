@@ -10,13 +10,7 @@ impl ClusterState {
     /// As bytes for a snapshot. Sessions are in it, so that a request that is repeated later is still known.
     pub(crate) fn encode(&self) -> Option<Arc<[u8]>> {
         let mut image = postcard::to_stdvec(self).ok()?;
-        let optional = [
-            (self.gpus.is_empty(), postcard::to_stdvec(&self.gpus)),
-            (self.extras.is_empty(), postcard::to_stdvec(&self.extras)),
-            (self.pods.is_empty(), postcard::to_stdvec(&self.pods)),
-            (self.reservations.is_empty(), postcard::to_stdvec(&self.reservations)),
-            (self.quotas.is_empty(), postcard::to_stdvec(&self.quotas)),
-        ];
+        let optional = self.optional_parts();
         // Empty parts at the end are left out, so that runs without them keep their digests.
         let count = optional.iter().rposition(|(is_empty, _)| !is_empty).map_or(0, |last| last + 1);
         for (_, bytes) in optional.into_iter().take(count) {
@@ -48,7 +42,7 @@ impl ClusterState {
 
     /// Lets a digest take in what stands here.
     pub fn add_to(&self, digest: &mut RunDigest) {
-        let ClusterState { jobs, nodes, sessions, setting, roster, gpus, .. } = self;
+        let ClusterState { jobs, nodes, sessions, setting, roster, .. } = self;
         match postcard::to_stdvec(&(jobs, nodes, sessions, setting)) {
             Ok(bytes) => digest.absorb(&bytes),
             Err(error) => digest.absorb(error.to_string().as_bytes()),
@@ -56,20 +50,21 @@ impl ClusterState {
         if let (false, Ok(bytes)) = (roster.is_as_founded(), postcard::to_stdvec(roster)) {
             digest.absorb(&bytes);
         }
-        if let (false, Ok(bytes)) = (gpus.is_empty(), postcard::to_stdvec(gpus)) {
-            digest.absorb(&bytes);
+        for part in self.optional_parts() {
+            if let (false, Ok(bytes)) = part {
+                digest.absorb(&bytes);
+            }
         }
-        if let (false, Ok(bytes)) = (self.extras.is_empty(), postcard::to_stdvec(&self.extras)) {
-            digest.absorb(&bytes);
-        }
-        if let (false, Ok(bytes)) = (self.pods.is_empty(), postcard::to_stdvec(&self.pods)) {
-            digest.absorb(&bytes);
-        }
-        if let (false, Ok(bytes)) = (self.reservations.is_empty(), postcard::to_stdvec(&self.reservations)) {
-            digest.absorb(&bytes);
-        }
-        if let (false, Ok(bytes)) = (self.quotas.is_empty(), postcard::to_stdvec(&self.quotas)) {
-            digest.absorb(&bytes);
-        }
+    }
+
+    /// The parts that follow the rest in a snapshot, each with whether it is empty.
+    fn optional_parts(&self) -> [(bool, postcard::Result<Vec<u8>>); 5] {
+        [
+            (self.gpus.is_empty(), postcard::to_stdvec(&self.gpus)),
+            (self.extras.is_empty(), postcard::to_stdvec(&self.extras)),
+            (self.pods.is_empty(), postcard::to_stdvec(&self.pods)),
+            (self.reservations.is_empty(), postcard::to_stdvec(&self.reservations)),
+            (self.quotas.is_empty(), postcard::to_stdvec(&self.quotas)),
+        ]
     }
 }

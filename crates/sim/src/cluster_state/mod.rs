@@ -171,6 +171,18 @@ impl ClusterState {
         self.jobs.get(job)
     }
 
+    pub(crate) fn is_pending(&self, job: JobId) -> bool {
+        self.job(job).is_some_and(|record| record.state == JobState::Pending)
+    }
+
+    pub(crate) fn has_ended(&self, job: JobId) -> bool {
+        self.job(job).is_some_and(|record| matches!(record.state, JobState::Finished(_)))
+    }
+
+    pub(crate) fn is_drained(&self, node: NodeId) -> bool {
+        self.node(node).is_some_and(|record| record.drained)
+    }
+
     /// The job that was accepted last.
     pub const fn newest(&self) -> Option<JobId> {
         self.newest

@@ -181,7 +181,7 @@ impl ClusterState {
 
     pub(super) fn apply_limits(&mut self, limits: &[(JobId, SimDuration)]) -> Reply {
         for &(job, limit) in limits {
-            if self.job(job).is_some_and(|record| record.state == JobState::Pending) {
+            if self.is_pending(job) {
                 self.set_limit(job, limit);
             }
         }

@@ -3,7 +3,7 @@
 use switchyard_model::JobId;
 use switchyard_scheduler::BoundPod;
 
-use super::{Applied, ClusterState, JobState};
+use super::{Applied, ClusterState};
 
 impl ClusterState {
     /// The waiting jobs of which some pods are bound, by number. What those hold is not in use by [`NodeRecord`](super::NodeRecord).
@@ -22,7 +22,7 @@ impl ClusterState {
         }
         if pods.is_empty() {
             self.pods.remove(&job);
-        } else if self.job(job).is_some_and(|record| record.state == JobState::Pending) {
+        } else if self.is_pending(job) {
             self.pods.insert(job, pods.into());
         } else {
             return Applied::Stale;

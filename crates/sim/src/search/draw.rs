@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use rand::RngExt as _;
 use switchyard_model::{
-    FleetSpec, GpuFault, JobId, NodeId, RackId, ReplicaId, Resources, SimDuration, SimTime, Stream, stream,
+    FleetSpec, GpuFault, JobId, NodeId, RackId, ReplicaId, SimDuration, SimTime, Stream, stream,
 };
 use switchyard_scheduler::Policy;
 
@@ -24,8 +24,6 @@ use crate::scenario_syntax::{End, Link};
 use crate::world::World;
 
 use super::fault_patterns::{FaultPattern, leaders};
-
-const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
 
 const JOBS: u64 = 10;
 
@@ -118,7 +116,7 @@ impl Plan {
     pub(super) fn new(seed: u64, chance: &mut Stream) -> Plan {
         let replicas = if chance.random_bool(0.6) { 3 } else { 5 };
         let nodes = chance.random_range(2..6);
-        let mut fleet = FleetSpec::uniform("search", nodes, NODE);
+        let mut fleet = FleetSpec::uniform("search", nodes, HandJob::NODE);
         fleet.classes.iter_mut().for_each(|class| class.nodes_per_rack = 2);
         let mut scenario = Scenario {
             name: format!("seed {seed}").into(),
@@ -367,7 +365,7 @@ impl Plan {
 
 /// A GPU breaks, or one that has a memory error is reset.
 fn gpu(node: NodeId, world: &World, chance: &mut Stream) -> Command {
-    let gpu = chance.random_range(0..NODE.gpus);
+    let gpu = chance.random_range(0..HandJob::NODE.gpus);
     let broken = world.agents().get(node.index()).map(|agent| agent.gpus().with(GpuFault::MemoryError));
     match chance.random_range(0..6) {
         0 => Command::BreakGpu { node, gpu, fault: GpuFault::OffBus },

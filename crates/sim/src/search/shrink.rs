@@ -3,7 +3,6 @@
 use switchyard_model::SimTime;
 
 use super::{Failure, play};
-use crate::command::Intervention;
 use crate::endpoint::Endpoint;
 use crate::expect::{Expectation, Expected};
 use crate::scenario::{Scenario, WorkloadSource};
@@ -135,19 +134,16 @@ fn with_fewer_nodes(scenario: &Scenario) -> Scenario {
         }
         left = class.count;
     }
-    let there = |endpoint: &Endpoint| !matches!(endpoint, Endpoint::Node(node) if node.0 >= left);
-    smaller
-        .interventions
-        .retain(|intervention: &Intervention| intervention.command.named().iter().all(there));
-    smaller
+    without_hosts(smaller, |host| matches!(host, Endpoint::Node(node) if node.0 >= left))
 }
 
 fn with_replicas(scenario: &Scenario, replicas: u32) -> Scenario {
-    let mut smaller = Scenario { replicas, ..scenario.clone() };
-    let there =
-        |endpoint: &Endpoint| !matches!(endpoint, Endpoint::Replica(replica) if replica.0 >= replicas);
-    smaller
-        .interventions
-        .retain(|intervention: &Intervention| intervention.command.named().iter().all(there));
-    smaller
+    let smaller = Scenario { replicas, ..scenario.clone() };
+    without_hosts(smaller, |host| matches!(host, Endpoint::Replica(replica) if replica.0 >= replicas))
+}
+
+/// Drops the interventions that name a host that is gone.
+fn without_hosts(mut scenario: Scenario, is_gone: impl Fn(&Endpoint) -> bool) -> Scenario {
+    scenario.interventions.retain(|intervention| !intervention.command.named().iter().any(&is_gone));
+    scenario
 }

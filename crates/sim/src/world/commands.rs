@@ -17,7 +17,6 @@ impl World {
         match command {
             Command::BreakDisk { replica, fault } => {
                 find_replica(&mut self.replicas, *replica)?.break_disk(*fault, context);
-                Ok(())
             }
             Command::MendDisk(id) => {
                 let replica = find_replica(&mut self.replicas, *id)?;
@@ -25,7 +24,6 @@ impl World {
                     return Err(CommandError::DiskIsSound(*id));
                 }
                 replica.mend_disk(context);
-                Ok(())
             }
             Command::Partition(side) | Command::Mute(side) | Command::HealSide(side) => {
                 if side.is_empty() || side.len() == self.replicas.len() + self.agents.len() + 1 {
@@ -37,50 +35,38 @@ impl World {
                     _ if !context.net.heal_side(side) => return Err(CommandError::NothingToHeal),
                     _ => {}
                 }
-                Ok(())
             }
-            Command::CutLink(link) => {
-                context.net.cut(*link);
-                Ok(())
+            Command::CutLink(link) => context.net.cut(*link),
+            Command::HealLink(link) if !context.net.heal_link(*link) => {
+                return Err(CommandError::NothingToHeal);
             }
-            Command::HealLink(link) if !context.net.heal_link(*link) => Err(CommandError::NothingToHeal),
-            Command::HealLink(_) => Ok(()),
+            Command::HealLink(_) => {}
             Command::Topology(topology) => {
                 let replicas = self.replicas.len() as u32;
                 if replicas < topology.replicas() {
                     return Err(CommandError::TooFewReplicas { needed: topology.replicas(), replicas });
                 }
                 let leader = self.leader().ok_or(CommandError::NobodyLeads)?.0.id();
-                let context = &mut self.context;
-                context.net.cut_between(topology.cuts(leader, replicas));
-                Ok(())
+                self.context.net.cut_between(topology.cuts(leader, replicas));
             }
             Command::Weather { on, set } => {
-                context.net.set_conditions(*on, set).map_err(CommandError::Weather)
+                context.net.set_conditions(*on, set).map_err(CommandError::Weather)?;
             }
-            Command::Clog { on, lasts } => {
-                context.net.clog(*on, now + *lasts);
-                Ok(())
-            }
-            Command::Hold(filter) => {
-                context.net.hold(*filter, true);
-                Ok(())
-            }
-            Command::Pass(filter) => {
-                context.net.hold(*filter, false);
-                Ok(())
-            }
-            Command::Release(filter) => self.let_go(*filter, false),
-            Command::Replay(filter) => self.let_go(*filter, true),
+            Command::Clog { on, lasts } => context.net.clog(*on, now + *lasts),
+            Command::Hold(filter) => context.net.hold(*filter, true),
+            Command::Pass(filter) => context.net.hold(*filter, false),
+            Command::Release(filter) => self.let_go(*filter, false)?,
+            Command::Replay(filter) => self.let_go(*filter, true)?,
             Command::Drop(filter) => {
                 let gone = context.net.drop_held(*filter);
                 gone.iter().for_each(|in_flight| context.lose(in_flight));
-                if gone.is_empty() { Err(CommandError::NothingHeld) } else { Ok(()) }
+                if gone.is_empty() {
+                    return Err(CommandError::NothingHeld);
+                }
             }
             Command::Heal => {
                 let freed = context.net.heal(now).ok_or(CommandError::NothingToHeal)?;
                 context.fly(freed);
-                Ok(())
             }
             Command::SetClock { of, drift_ppm, ahead } => {
                 context.clocks.set(*of, *drift_ppm, *ahead, now);
@@ -88,44 +74,43 @@ impl World {
                 if let Endpoint::Node(id) = of {
                     find_agent(&mut self.agents, *id)?.look_at_lease(context);
                 }
-                Ok(())
             }
-            Command::Transfer(id) => self.transfer(*id),
+            Command::Transfer(id) => self.transfer(*id)?,
             Command::Campaign(id) => {
                 let replica = find_replica(&mut self.replicas, *id)?;
                 if !replica.is_up() {
                     return Err(CommandError::ReplicaIsDown(*id));
                 }
                 replica.campaign(context);
-                Ok(())
             }
-            Command::BreakRule(rule) if context.broken.has(*rule) => Err(CommandError::RuleIsBroken),
-            Command::MendRule(rule) if !context.broken.has(*rule) => Err(CommandError::RuleIsKept),
+            Command::BreakRule(rule) if context.broken.has(*rule) => return Err(CommandError::RuleIsBroken),
+            Command::MendRule(rule) if !context.broken.has(*rule) => return Err(CommandError::RuleIsKept),
             Command::BreakRule(rule) | Command::MendRule(rule) => {
                 context.broken = context.broken.set(*rule, matches!(command, Command::BreakRule(_)));
                 context.broken_since.turn(context.checker.highest_applied(), context.broken);
                 self.replicas.iter_mut().for_each(|replica| replica.set_broken_rules(context.broken));
-                Ok(())
             }
-            Command::Inject(fault) => self.inject(fault),
-            Command::Repair(fault) => self.repair(fault),
+            Command::Inject(fault) => self.inject(fault)?,
+            Command::Repair(fault) => self.repair(fault)?,
             Command::SetDaemon { daemon, mode } if context.operations.mode(*daemon) == *mode => {
-                Err(OrderError::IsSo.into())
+                return Err(OrderError::IsSo.into());
             }
-            Command::SetDaemon { daemon, mode } => {
-                self.set_daemon(*daemon, *mode);
-                Ok(())
-            }
+            Command::SetDaemon { daemon, mode } => self.set_daemon(*daemon, *mode),
             Command::ActOnAbsentEvidence(acts) => {
                 let before = std::mem::replace(&mut context.operations.acts_on_absent_evidence, *acts);
-                if before == *acts { Err(OrderError::IsSo.into()) } else { Ok(()) }
+                if before == *acts {
+                    return Err(OrderError::IsSo.into());
+                }
             }
             _ => {
                 let fault = command.fault();
                 debug_assert!(fault.is_some(), "nothing carries out {command:?}");
-                fault.map_or(Ok(()), |(fault, phase)| (fault.kind.entry().effect)(self, &fault, phase))
+                if let Some((fault, phase)) = fault {
+                    (fault.kind.entry().effect)(self, &fault, phase)?;
+                }
             }
         }
+        Ok(())
     }
 
     fn transfer(&mut self, to: ReplicaId) -> Result<(), CommandError> {

@@ -29,14 +29,12 @@ impl World {
 
     /// Plays one more instant of a forecast that was asked for since the last pass; `false` when there is nothing to do.
     pub fn continue_forecast(&self) -> bool {
-        self.forecaster().is_some_and(LeaderController::continue_forecast)
+        self.acting_leader().is_some_and(LeaderController::continue_forecast)
     }
 
     fn forecast_within(&self, effort: usize) -> Arc<BTreeMap<JobId, SimTime>> {
-        self.forecaster().and_then(|leader| leader.starts_within(effort, &self.context)).unwrap_or_default()
-    }
-
-    fn forecaster(&self) -> Option<&LeaderController> {
-        self.leader()?.0.controller().filter(|controller| controller.acts())
+        self.acting_leader()
+            .and_then(|leader| leader.starts_within(effort, &self.context))
+            .unwrap_or_default()
     }
 }

@@ -6,7 +6,7 @@ use switchyard_model::{Association, GpuFault, Limits, NodeId, Outcome, ReplicaId
 
 use super::{World, find_agent, find_replica, node_name};
 use crate::agent::Agent;
-use crate::cluster_state::{JobState, OrderError};
+use crate::cluster_state::OrderError;
 use crate::command::{CommandError, Intervention};
 use crate::context::ScheduledEvent;
 use crate::endpoint::Endpoint;
@@ -53,10 +53,7 @@ impl World {
     }
 
     pub(super) fn inject(&mut self, fault: &Fault) -> Result<(), CommandError> {
-        let has_ended = |job: &_| {
-            self.cluster_state().job(*job).is_some_and(|job| matches!(job.state, JobState::Finished(_)))
-        };
-        if let Some(job) = fault.job.filter(has_ended) {
+        if let Some(job) = fault.job.filter(|job| self.cluster_state().has_ended(*job)) {
             return Err(OrderError::HasEnded(job).into());
         }
         if self.active_twin(fault).is_some() {

@@ -214,7 +214,7 @@ impl World {
             None => StepwiseReplay::new(fleet, jobs, &policy, options).map_err(|_| NO_REPLAY),
         }?;
         let queues = Arc::clone(self.queues());
-        replay.set_queues(queues, self.seed).map_err(|error| ScenarioError::field("queues", &error))?;
+        replay.set_queues(queues, self.seed()).map_err(|error| ScenarioError::field("queues", &error))?;
         Ok(replay)
     }
 
@@ -263,7 +263,7 @@ impl World {
     fn resume_running_jobs(&mut self) {
         let state = Arc::clone(&self.context.initial_state);
         for record in state.jobs().values().filter(|record| record.state == JobState::Running) {
-            let part = Part { job: record.spec.id, attempt: record.attempt };
+            let part = Part::of(record);
             for order in record.placement.nodes().filter_map(|node| launch_order(part, node, &state)) {
                 self.with_agent(order.share.node, |agent, context| {
                     agent.run(order, record.started_at, context);

@@ -58,7 +58,6 @@ const REASON_MAX: usize = 1_000;
 /// The simulated world.
 #[derive(Clone, Debug)]
 pub struct World {
-    seed: u64,
     context: SimContext,
     replicas: Vec<Replica>,
     agents: Vec<Agent>,

@@ -6,7 +6,7 @@ use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
 
 use super::World;
 use crate::agent::Agent;
-use crate::cluster_state::{JobRecord, JobState, NodeReason, Op, Order};
+use crate::cluster_state::{JobRecord, NodeReason, Op, Order};
 use crate::context::ScheduledEvent;
 use crate::event::Event;
 use crate::operations::attribution::{ALERT_PER_SECOND, ALERT_WINDOW_SECS, Attribution};
@@ -88,13 +88,12 @@ impl World {
         }
         let context = &mut self.context;
         let (state, operations) = (context.recorder.cluster_state(), &mut context.operations);
-        let has_ended = |job| state.job(job).is_some_and(|job| matches!(job.state, JobState::Finished(_)));
-        operations.end(context.now, &|fault| fault.job.is_some_and(has_ended));
+        operations.end(context.now, &|fault| fault.job.is_some_and(|job| state.has_ended(job)));
         let is_asking = self.login.unanswered() > 0;
-        operations.drained.retain(|node| is_asking || state.node(*node).is_some_and(|node| node.drained));
-        let is_drained = |node: &&NodeId| state.node(**node).is_some_and(|node| node.drained);
+        operations.drained.retain(|node| is_asking || state.is_drained(*node));
+        let is_drained = |node: &&NodeId| state.is_drained(**node);
         for node in operations.drained.iter().filter(is_drained).filter(|_| context.fleet.has_gpus()) {
-            operations.tally.drained += context.recorder.usage_totals().down_units(*node) * ROUND_SECS;
+            operations.tally.drained += context.recorder.usage_totals.down_units(*node) * ROUND_SECS;
         }
     }
 
@@ -105,15 +104,11 @@ impl World {
         self.context.operations.tally.wasted += gpus_of(record) * (worked.as_micros() / 1_000_000);
     }
 
-    fn is_drained(&self, node: NodeId) -> bool {
-        self.cluster_state().node(node).is_some_and(|node| node.drained)
-    }
-
     /// Asks for a drain, unless there is one or one is asked for. The daemons give their orders from the login host.
     fn drain_for_daemon(&mut self, node: NodeId, reason: &str) {
         let is_asked =
             self.login.asked().any(|op| matches!(op, Op::Drain { node: other, .. } if *other == node));
-        if !self.is_drained(node) && !is_asked {
+        if !self.cluster_state().is_drained(node) && !is_asked {
             self.context.operations.drained.insert(node);
             let reason = NodeReason { text: reason.into(), since: self.now(), down: false };
             self.login.ask(Op::Drain { node, reason }, &mut self.context);
@@ -131,7 +126,7 @@ impl World {
             self.operations().active().iter().filter(|outage| outage.fault.kind == FaultKind::DriverHang);
         let is_up = |node: &NodeId| self.agents.get(node.index()).is_some_and(Agent::is_up);
         for node in hung.filter_map(|outage| outage.fault.node).filter(is_up).collect::<Vec<_>>() {
-            if !self.is_drained(node) {
+            if !self.cluster_state().is_drained(node) {
                 self.context.tell(Event::Found(Finding::HealthCheckFailed { node }));
             }
             self.drain_for_daemon(node, "NHC: health check timed out");
@@ -159,7 +154,7 @@ impl World {
             job,
             start,
             samples: &samples,
-            is_drained: nodes.iter().all(|node| self.is_drained(*node)),
+            is_drained: nodes.iter().all(|node| self.cluster_state().is_drained(*node)),
         };
         let operations = &mut self.context.operations;
         let judged = operations.reaper.judge(&allocation, now, operations.acts_on_absent_evidence);

@@ -18,7 +18,7 @@ use crate::client::Login;
 use crate::cluster_state::{ClusterState, NodeState};
 use crate::command::{CommandError, Intervention};
 use crate::context::Loss;
-use crate::control::Replica;
+use crate::control::{LeaderController, Replica};
 use crate::endpoint::Endpoint;
 use crate::event::Record;
 use crate::expect::{Expectation, Unmet};
@@ -38,7 +38,7 @@ impl World {
 
     /// The seed.
     pub const fn seed(&self) -> u64 {
-        self.seed
+        self.context.seed
     }
 
     /// How many events have happened.
@@ -113,8 +113,12 @@ impl World {
 
     /// What the leader's last pass decided, while there is a leader that acts.
     pub fn plan(&self) -> Option<&Arc<Plan>> {
-        let controller = self.leader()?.0.controller()?;
-        controller.acts().then(|| controller.plan())
+        self.acting_leader().map(LeaderController::plan)
+    }
+
+    /// The leader's controller, once it has caught up.
+    pub(crate) fn acting_leader(&self) -> Option<&LeaderController> {
+        self.leader()?.0.controller().filter(|controller| controller.acts())
     }
 
     /// The cluster state as it was last committed, known to an onlooker even when no replica runs.
@@ -162,17 +166,17 @@ impl World {
 
     /// How many jobs stand where.
     pub const fn counts(&self) -> Counts {
-        self.context.recorder.counts()
+        self.context.recorder.counts
     }
 
     /// Who ran when: every attempt to run a job.
     pub const fn attempts(&self) -> &Attempts {
-        self.context.recorder.attempts()
+        &self.context.recorder.attempts
     }
 
     /// Who waits, by submission.
     pub const fn pending_queue(&self) -> &PendingQueue {
-        self.context.recorder.pending_queue()
+        &self.context.recorder.pending_queue
     }
 
     /// Mean time from submission to start over all starts so far.
@@ -215,13 +219,13 @@ impl World {
     pub fn ledger(&self) -> UsageLedger {
         // The clock of a late start is set back while its control plane boots.
         let (now, recorder) = (self.now().max(self.began()), &self.context.recorder);
-        recorder.usage_totals().ledger(now, self.units().into(), recorder.stranded(now, self.fleet()).time)
+        recorder.usage_totals.ledger(now, self.units().into(), recorder.stranded(now, self.fleet()).time)
     }
 
     /// The share of one job in the [`interrupted`](UsageLedger::interrupted) time of the ledger. With hardware or reliability
     /// settings, it is only the work that no checkpoint had saved.
     pub fn lost_by(&self, job: JobId) -> ResourceTime {
-        self.context.recorder.usage_totals().lost_by(job)
+        self.context.recorder.usage_totals.lost_by(job)
     }
 
     /// The figures of this moment.
@@ -237,22 +241,22 @@ impl World {
 
     /// The story so far; the oldest events may have been dropped.
     pub const fn events(&self) -> &Vector<Record> {
-        self.context.recorder.events()
+        &self.context.recorder.events
     }
 
     /// The events of the story by which people find their way in it: what was done, and who led. They outlast the others.
     pub const fn landmarks(&self) -> &Vector<Record> {
-        self.context.recorder.landmarks()
+        &self.context.recorder.landmarks
     }
 
     /// How many events were dropped from the story.
     pub const fn events_dropped(&self) -> u64 {
-        self.context.recorder.events_dropped()
+        self.context.recorder.dropped
     }
 
     /// The figures over time.
     pub const fn samples(&self) -> &Vector<Sample> {
-        self.context.recorder.samples()
+        &self.context.recorder.samples
     }
 
     /// Invariants that broke.

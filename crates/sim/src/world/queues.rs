@@ -6,7 +6,7 @@ use std::sync::Arc;
 use imbl::Vector;
 use switchyard_model::{JobId, SimTime, stream};
 use switchyard_queues::{Cause, Decision, Kind, QueueError, QueueScheduler, Queues, Step};
-use switchyard_scheduler::{Policy, Scheduler};
+use switchyard_scheduler::Policy;
 
 use super::World;
 use crate::cluster_state::OrderError;
@@ -28,37 +28,33 @@ impl World {
 
     /// The leader's Kueue, Volcano or KAI as of its last pass. `None` under other policies, and while there is no leader.
     pub fn queue_scheduler(&self) -> Option<&QueueScheduler> {
-        self.leaders_scheduler()?.queue_scheduler()
+        self.acting_leader()?.scheduler().queue_scheduler()
     }
 
     /// The last 200 decisions of Kueue, Volcano or KAI with their steps, oldest first. They survive a change of leader.
     pub fn queue_decisions(&self) -> &Vector<(SimTime, Decision)> {
-        &self.context.recorder.queue_log().decisions
+        &self.context.recorder.queue_log.decisions
     }
 
     /// Why each pending job is waiting under Kueue, Volcano or KAI. This runs a scheduling cycle on a copy.
     pub fn pending_steps(&self) -> BTreeMap<JobId, Vec<Step>> {
-        let mut draws = stream(self.seed, "pending steps");
+        let mut draws = stream(self.seed(), "pending steps");
         let steps = |scheduler: &QueueScheduler| scheduler.explain_pending(self.now(), &mut draws);
         self.queue_scheduler().map(steps).unwrap_or_default()
     }
 
     /// The jobs that keep evicting each other, if there are any.
     pub fn eviction_loop(&self) -> Option<&[JobId]> {
-        self.leaders_scheduler()?.eviction_loop()
+        self.acting_leader()?.scheduler().eviction_loop()
     }
 
     /// Why Kueue, Volcano or KAI evicted this attempt of a job. [`ClusterState::preemption`](crate::ClusterState::preemption) says
     /// when, and for which job.
     pub fn eviction_cause(&self, job: JobId, attempt: u32) -> Option<Cause> {
-        self.context.recorder.queue_log().causes.get(&(job, attempt)).copied()
+        self.context.recorder.queue_log.causes.get(&(job, attempt)).copied()
     }
 
-    fn leaders_scheduler(&self) -> Option<&Scheduler> {
-        Some(self.leader()?.0.controller().filter(|leader| leader.acts())?.scheduler())
-    }
-
-    fn asked_policy(&self) -> Policy {
+    pub(super) fn asked_policy(&self) -> Policy {
         self.policies().in_force(&self.asked_setting())
     }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{AdvanceReservation, Job, JobSpec};
+use switchyard_model::{AdvanceReservation, Job, JobSpec, Site};
 use switchyard_scheduler::{Cluster, Policy, Reason, ReservationProblem, Scheduler};
 
 use super::{World, node_name};
@@ -51,9 +51,7 @@ impl World {
     }
 
     fn reason_on_empty_cluster(&self, spec: Arc<JobSpec>) -> Option<Reason> {
-        let mut site = Arc::clone(self.site());
-        self.login.asked().for_each(|op| op.change_reservations(&mut site));
-        let mut cluster = Cluster::with_site(Arc::clone(&self.context.fleet), site);
+        let mut cluster = Cluster::with_site(Arc::clone(&self.context.fleet), self.asked_site());
         cluster.submit(spec, self.now()).ok()?;
         // Kubernetes accepts any pod and leaves it pending, so it has no reason that means "never".
         let policy = Some(self.policy()).filter(|policy| !policy.discipline.binds_pods());
@@ -69,8 +67,7 @@ impl World {
             Command::DeleteReservation(name) => self.check_unused_reservation(name),
             Command::SetReclaim(on) => self.check_reclaim(*on),
             Command::Order(Order::SetNice { .. }) => {
-                let policy = self.policies().in_force(&self.asked_setting());
-                if policy.order.multifactor().is_some() {
+                if self.asked_policy().order.multifactor().is_some() {
                     return Ok(());
                 }
                 refuse(
@@ -81,18 +78,18 @@ impl World {
         }
     }
 
-    /// The reservations that exist once all requests so far are committed.
-    fn requested_reservations(&self) -> Vec<AdvanceReservation> {
+    /// The site as it will be once all requests so far are committed.
+    fn asked_site(&self) -> Arc<Site> {
         let mut site = Arc::clone(self.site());
         self.login.asked().for_each(|op| op.change_reservations(&mut site));
-        site.reservations.clone()
+        site
     }
 
     fn check_new_reservation(&self, new: &AdvanceReservation) -> Result<(), CommandError> {
         if new.end <= self.now() {
             return refuse("the reservation ends in the past");
         }
-        let reservations = self.requested_reservations();
+        let reservations = &self.asked_site().reservations;
         if reservations.len() >= MOST_RESERVATIONS {
             return refuse(format!(
                 "there can be at most {MOST_RESERVATIONS} reservations; delete one first"
@@ -117,7 +114,7 @@ impl World {
     }
 
     fn check_unused_reservation(&self, name: &Arc<str>) -> Result<(), CommandError> {
-        if self.requested_reservations().iter().all(|reservation| reservation.name != *name) {
+        if self.asked_site().reservations.iter().all(|reservation| reservation.name != *name) {
             return refuse(format!("there is no reservation named \"{name}\""));
         }
         let accepted = self.cluster_state().jobs().values();

@@ -92,7 +92,7 @@ impl World {
     /// A number below `span` that depends on the seed and the key alone, so that looking changes nothing.
     fn noise(&self, key: [u64; 2], span: u32) -> u32 {
         let mut digest = RunDigest::default();
-        [self.seed, key[0], key[1]].iter().for_each(|word| digest.absorb(&word.to_le_bytes()));
+        [self.seed(), key[0], key[1]].iter().for_each(|word| digest.absorb(&word.to_le_bytes()));
         ((digest.0 >> 16) % u64::from(span)) as u32
     }
 

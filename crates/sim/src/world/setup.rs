@@ -100,9 +100,7 @@ impl World {
         let hosts = scenario.replicas + scenario.spares;
         let replica = |id| Replica::new(ReplicaId(id), hosts, seed);
         let mut replicas: Vec<Replica> = (0..hosts).map(replica).collect();
-        for replica in &mut replicas {
-            context.broken.of_disks().for_each(|rule| replica.break_disk_rule(rule));
-        }
+        replicas.iter_mut().for_each(|replica| replica.set_broken_rules(context.broken));
         let agents = fleet.nodes().iter().map(|node| Agent::new(node.id, scenario.replicas)).collect();
         let jobs = Arc::new(jobs);
         let mut expected = scenario.expect.clone();
@@ -110,7 +108,6 @@ impl World {
         let mut planned = scenario.interventions.clone();
         planned.sort_by_key(|intervention| intervention.at);
         let world = World {
-            seed,
             context,
             replicas,
             agents,

@@ -4,9 +4,7 @@ use switchyard_model::{JobId, NodeId, Outcome, SimTime};
 
 use super::mistakes::told;
 use super::{LeaderController, NodeLiveness};
-use crate::cluster_state::{
-    Applied, ClusterState, Entry, Evidence, JobState, NodeRecord, NodeState, Op, Request,
-};
+use crate::cluster_state::{Applied, ClusterState, Entry, Evidence, JobState, NodeState, Op, Request};
 use crate::context::SimContext;
 use crate::endpoint::Endpoint;
 use crate::wire::{Part, Wire};
@@ -58,10 +56,7 @@ impl LeaderController {
                     // It waits for a lease: let it ask again at once.
                     context.send(self.endpoint(), Endpoint::Node(*node), Wire::Greeting { term: self.term });
                 }
-                if let Some(cluster) = &mut self.planner.cluster {
-                    cluster
-                        .set_available(*node, cluster_state.node(*node).is_some_and(NodeRecord::takes_jobs));
-                }
+                self.follow_availability(*node, cluster_state);
                 // A start that was proposed for the old life may have been applied a moment ago.
                 self.lose_parts_of_past_lives(*node, cluster_state, context);
                 self.want_pass(context);
@@ -122,7 +117,7 @@ impl LeaderController {
         }
         let Some(record) = cluster_state.job(job) else { return };
         self.note_parts(record, cluster_state, context.now);
-        let part = Part { job, attempt: record.attempt };
+        let part = Part::of(record);
         let lost = |node: NodeId| Some((node, self.liveness_of.get(node.index())?.lost?));
         if let Some((node, evidence)) = record.placement.nodes().find_map(lost) {
             // It was lost between the decision and now.
@@ -140,7 +135,7 @@ impl LeaderController {
         context: &mut SimContext,
     ) {
         let Some(record) = cluster_state.job(job) else { return };
-        self.forget_parts(job, record);
+        self.forget_parts(record);
         self.proposed_admissions.remove(&job);
         let Some(cluster) = &mut self.planner.cluster else { return };
         let preempted = cluster_state.requeued(job).filter(|last| last.attempt == record.attempt);
@@ -154,7 +149,7 @@ impl LeaderController {
                 _ => Outcome::Completed,
             };
             drop(cluster.finish(job, outcome));
-            let part = Part { job, attempt: record.attempt };
+            let part = Part::of(record);
             for node in record.placement.nodes() {
                 context.send(self.endpoint(), Endpoint::Node(node), Wire::EndHeard { part });
             }

@@ -12,7 +12,7 @@ use crate::wire::{LaunchOrder, Part, Wire};
 
 impl LeaderController {
     pub(super) fn launch(&self, record: &JobRecord, cluster_state: &ClusterState, context: &mut SimContext) {
-        let part = Part { job: record.spec.id, attempt: record.attempt };
+        let part = Part::of(record);
         for node in record.placement.nodes() {
             if let Some(order) = launch_order(part, node, cluster_state) {
                 context.send(self.endpoint(), Endpoint::Node(node), Wire::Launch(order));
@@ -39,7 +39,7 @@ impl LeaderController {
     /// Tells the nodes of a job, if it runs, how long it may now.
     pub(super) fn relaunch(&mut self, job: JobId, cluster_state: &ClusterState, context: &mut SimContext) {
         let Some(record) = cluster_state.job(job) else { return };
-        let part = Part { job, attempt: record.attempt };
+        let part = Part::of(record);
         if record.state == JobState::Running && !self.stopping.contains_key(&part) {
             self.note_parts(record, cluster_state, context.now);
             self.launch(record, cluster_state, context);

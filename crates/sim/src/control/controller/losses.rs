@@ -28,9 +28,7 @@ impl LeaderController {
         if let Some(cluster) = &mut self.planner.cluster {
             cluster.set_available(node, false);
         }
-        let here: Vec<Part> =
-            self.parts.get(node.index()).into_iter().flatten().map(|(part, _)| *part).collect();
-        for part in here {
+        for part in self.parts_on(node) {
             self.lose_part(part, node, evidence, cluster_state, context);
         }
     }
@@ -85,9 +83,7 @@ impl LeaderController {
         context: &mut SimContext,
     ) {
         let Some(incarnation) = cluster_state.node(node).map(|record| record.incarnation) else { return };
-        let here: Vec<Part> =
-            self.parts.get(node.index()).into_iter().flatten().map(|(part, _)| *part).collect();
-        for part in here {
+        for part in self.parts_on(node) {
             let order = running(cluster_state, part).and_then(|_| launch_order(part, node, cluster_state));
             if order.is_some_and(|order| order.incarnation < incarnation) {
                 self.lose_part(part, node, Evidence::NewIncarnation { incarnation }, cluster_state, context);

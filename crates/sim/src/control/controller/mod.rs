@@ -268,9 +268,13 @@ impl LeaderController {
         self.want_pass(context);
     }
 
+    fn parts_on(&self, node: NodeId) -> Vec<Part> {
+        self.parts.get(node.index()).into_iter().flat_map(BTreeMap::keys).copied().collect()
+    }
+
     fn note_parts(&mut self, record: &JobRecord, cluster_state: &ClusterState, now: SimTime) {
         let limit = cluster_state.limit_on_nodes(record);
-        let part = Part { job: record.spec.id, attempt: record.attempt };
+        let part = Part::of(record);
         for node in record.placement.nodes() {
             if let Some(parts) = self.parts.get_mut(node.index()) {
                 parts.insert(part, (now, limit));
@@ -278,8 +282,8 @@ impl LeaderController {
         }
     }
 
-    fn forget_parts(&mut self, job: JobId, record: &JobRecord) {
-        let part = Part { job, attempt: record.attempt };
+    fn forget_parts(&mut self, record: &JobRecord) {
+        let part = Part::of(record);
         for node in record.placement.nodes() {
             if let Some(parts) = self.parts.get_mut(node.index()) {
                 parts.remove(&part);

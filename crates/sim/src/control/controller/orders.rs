@@ -8,6 +8,13 @@ use crate::cluster_state::{Cause, ClusterState, JobState, NodeRecord, Order};
 use crate::context::SimContext;
 
 impl LeaderController {
+    /// Tells the scheduler whether a node accepts jobs.
+    pub(super) fn follow_availability(&mut self, node: NodeId, cluster_state: &ClusterState) {
+        if let Some(cluster) = &mut self.planner.cluster {
+            cluster.set_available(node, cluster_state.node(node).is_some_and(NodeRecord::takes_jobs));
+        }
+    }
+
     pub(super) fn follow_order(
         &mut self,
         order: Order,
@@ -15,11 +22,7 @@ impl LeaderController {
         context: &mut SimContext,
     ) {
         match order {
-            Order::Drain(node) | Order::Resume(node) => {
-                if let Some(cluster) = &mut self.planner.cluster {
-                    cluster.set_available(node, cluster_state.node(node).is_some_and(NodeRecord::takes_jobs));
-                }
-            }
+            Order::Drain(node) | Order::Resume(node) => self.follow_availability(node, cluster_state),
             Order::Release(job) => {
                 if let Some(cluster) = &mut self.planner.cluster {
                     // If its start was proposed before it was held, it comes back when that is applied.
@@ -51,10 +54,8 @@ impl LeaderController {
         cluster_state: &ClusterState,
         context: &mut SimContext,
     ) {
-        self.follow_order(Order::Drain(node), cluster_state, context);
-        let here: Vec<Part> =
-            self.parts.get(node.index()).into_iter().flatten().map(|(part, _)| *part).collect();
-        for part in here {
+        self.follow_availability(node, cluster_state);
+        for part in self.parts_on(node) {
             self.stop_as_ordered(part.job, cluster_state, context);
         }
     }
@@ -79,7 +80,7 @@ impl LeaderController {
         context: &mut SimContext,
     ) {
         if let Some(record) = cluster_state.job(job).filter(|record| record.stop.is_some()) {
-            self.stop(Part { job, attempt: record.attempt }, Cause::Ordered, cluster_state, context);
+            self.stop(Part::of(record), Cause::Ordered, cluster_state, context);
         }
     }
 }

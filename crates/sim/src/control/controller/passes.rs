@@ -45,8 +45,7 @@ impl LeaderController {
 
     /// Makes scheduler and cluster from the cluster state alone.
     pub(super) fn plan_anew(&mut self, cluster_state: &ClusterState, context: &SimContext) {
-        let policy = context.policies.in_force(cluster_state.setting()).without_foresight();
-        self.planner.scheduler = scheduler_for(policy);
+        self.planner.scheduler = scheduler_for(context.policies.in_force(cluster_state.setting()));
         charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
         self.restore_pods(cluster_state);
         self.restore_admissions(cluster_state);

@@ -40,7 +40,7 @@ impl LeaderController {
             }
             drop(cluster.shorten(job, terms.until));
             if let Some(eviction) = eviction_of(job, scheduler.decisions()) {
-                context.recorder.queue_log_mut().causes.insert((job, attempt), eviction.cause);
+                context.recorder.queue_log.causes.insert((job, attempt), eviction.cause);
             }
         }
         true

@@ -63,9 +63,9 @@ impl LeaderController {
     /// Keeps the last pass's reasoning for the page, and reports a new eviction loop.
     pub(super) fn record_decisions(&self, context: &mut SimContext) {
         let scheduler = &self.planner.scheduler;
-        context.recorder.queue_log_mut().add(context.now, scheduler.decisions());
+        context.recorder.queue_log.add(context.now, scheduler.decisions());
         if let Some(jobs) = scheduler.eviction_loop()
-            && context.recorder.queue_log_mut().is_new_loop(jobs)
+            && context.recorder.queue_log.is_new_loop(jobs)
         {
             context.tell(Event::EvictionLoop(jobs.to_vec()));
         }
