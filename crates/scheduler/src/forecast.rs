@@ -8,7 +8,7 @@ use crate::Pending;
 use crate::cluster::Met;
 use crate::pass::Pass;
 use crate::pass::eligibility::Ineligible;
-use crate::timetable::{Claim, SlotRequest, Timetable, amounts, any_piece_will_do, planned_length};
+use crate::timetable::{Claim, Slot, SlotRequest, Timetable, amounts, any_piece_will_do, planned_length};
 
 /// So many jobs get a forecast at most,
 const JOBS_MAX: usize = 1000;
@@ -17,28 +17,20 @@ const TRIES_MAX: usize = 1 << 18;
 /// but these at least.
 const JOBS_MIN: usize = 50;
 
-/// Who may pass whom.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Passing {
-    /// Nobody: each starts when all before it have.
-    Nobody,
-    /// Whoever delays nobody before it.
-    NoDelay,
-}
-
 /// Plans those who wait in queue order on what the pass leaves, and notes when they would start if all jobs ran to their time
-/// limits and nobody else arrived. Whoever has a reservation starts by that.
-pub(crate) fn forecast(pass: &mut Pass<'_>, passing: Passing) {
+/// limits and nobody else arrived. Whoever has a reservation starts by that. Without backfill, each job starts only when all
+/// before it have.
+pub(crate) fn forecast(pass: &mut Pass<'_>) {
     if !pass.forecasts {
         return;
     }
     pass.with_topology(|pass| match pass.room.bookings {
-        Some(_) => forecast_on_bookings(pass, passing),
-        None => forecast_on_timetable(pass, passing),
+        Some(_) => forecast_on_bookings(pass),
+        None => forecast_on_timetable(pass),
     });
 }
 
-fn forecast_on_timetable(pass: &mut Pass<'_>, passing: Passing) {
+fn forecast_on_timetable(pass: &mut Pass<'_>) {
     let fleet = pass.cluster.nodes().len().max(1);
     let most = (TRIES_MAX / fleet).clamp(JOBS_MIN, JOBS_MAX);
     let waiting: Vec<&Pending> = pass.eligible_jobs().take(most).collect();
@@ -57,15 +49,14 @@ fn forecast_on_timetable(pass: &mut Pass<'_>, passing: Passing) {
         };
         let at = promised.unwrap_or(slot.at);
         pass.expect(job.spec.id, at);
-        let claim = Claim { total: &job.request.total, on: &slot.on, licences: job.licences() };
-        table.take(slot.at, end_of(job, slot.at), &claim);
-        from = if passing == Passing::Nobody { slot.at } else { next };
+        book(&mut table, job, slot.at, &slot);
+        from = if pass.policy.has_backfill() { next } else { slot.at };
     }
     expect_released(pass, table);
 }
 
 /// The same where free amounts don't tell whether a job fits.
-fn forecast_on_bookings(pass: &mut Pass<'_>, passing: Passing) {
+fn forecast_on_bookings(pass: &mut Pass<'_>) {
     let mut from = pass.now;
     for job in pass.eligible_jobs().take(JOBS_MIN).collect::<Vec<_>>() {
         let promised =
@@ -75,7 +66,7 @@ fn forecast_on_bookings(pass: &mut Pass<'_>, passing: Passing) {
         };
         pass.room.book(job, &placement, at, true);
         pass.expect(job.spec.id, promised.unwrap_or(at));
-        if passing == Passing::Nobody {
+        if !pass.policy.has_backfill() {
             from = at;
         }
     }
@@ -107,8 +98,7 @@ pub(crate) fn beside_promises(
     promises.sort_by_key(|(at, _)| *at);
     for (at, job) in promises.into_iter().take(JOBS_MAX) {
         if let Some(slot) = table.slot_at(job, at) {
-            let claim = Claim { total: &job.request.total, on: &slot.on, licences: job.licences() };
-            table.take(at, end_of(job, at), &claim);
+            book(&mut table, job, at, &slot);
         }
     }
     table
@@ -125,8 +115,7 @@ pub(crate) fn expect_released(pass: &mut Pass<'_>, mut table: Timetable) {
             continue;
         };
         pass.expect(job.spec.id, slot.at);
-        let claim = Claim { total: &job.request.total, on: &slot.on, licences: job.licences() };
-        table.take(slot.at, end_of(job, slot.at), &claim);
+        book(&mut table, job, slot.at, &slot);
     }
 }
 
@@ -160,6 +149,11 @@ fn released<'a>(pass: &Pass<'a>) -> Vec<(SimTime, &'a Pending)> {
     let mut all: Vec<_> = pass.held_back().filter_map(at).collect();
     all.sort_by_key(|(at, _)| *at);
     all
+}
+
+fn book(table: &mut Timetable, job: &Pending, at: SimTime, slot: &Slot) {
+    let claim = Claim { total: &job.request.total, on: &slot.on, licences: job.licences() };
+    table.take(at, end_of(job, at), &claim);
 }
 
 fn end_of(job: &Pending, start: SimTime) -> SimTime {

@@ -8,7 +8,7 @@ use switchyard_model::{JobId, Placement, SimTime};
 
 use super::Pass;
 use super::explain::PassOutcome;
-use crate::forecast::{Passing, forecast};
+use crate::forecast::forecast;
 use crate::queue::reservation;
 use crate::releases::Releases;
 use crate::timetable::amounts;
@@ -115,7 +115,7 @@ impl BookedBackfill {
                 pass.expect(id, *at);
             }
         }
-        forecast(pass, if pass.policy.has_backfill() { Passing::NoDelay } else { Passing::Nobody });
+        forecast(pass);
     }
 
     /// When the next reservation begins.

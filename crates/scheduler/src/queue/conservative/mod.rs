@@ -62,7 +62,7 @@ impl Held {
 }
 
 /// The reservations, and what they were made from.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Conservative {
     /// Forget and make anew at every event, instead of moving up.
     replans: bool,
@@ -85,19 +85,7 @@ pub(crate) struct Conservative {
 
 impl Conservative {
     pub(crate) fn new(replans: bool, by_node: bool) -> Conservative {
-        Conservative {
-            replans,
-            by_node,
-            table: Timetable::default(),
-            reserved: ReservationList::default(),
-            freed_capacity: FreedCapacity::default(),
-            gaps: Gaps::default(),
-            aside: Vec::new(),
-            running: BTreeMap::new(),
-            begun: Vec::new(),
-            refused: Vec::new(),
-            moved: false,
-        }
+        Conservative { replans, by_node, ..Conservative::default() }
     }
 
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {

@@ -8,6 +8,7 @@ use super::earliest_start::{EarliestStart, ReservedLicences};
 use super::machine::EasyMachine;
 use crate::Pending;
 use crate::consumables::{Consumables, LicenceNeed};
+use crate::pass::Pass;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::queue::Discipline;
 use crate::releases::Releases;
@@ -31,74 +32,49 @@ enum Variant {
 }
 
 impl BackfillConstraint {
-    /// The backfill constraint for this head. `None` when nobody may pass it, or when no end in sight makes room for it. `licences` are free
-    /// now; of those, heads before this one have the `licence_reservations`.
+    /// The backfill constraint for this head. `None` when nobody may pass it, or when no end in sight makes room for it. Heads before
+    /// this one have the `licence_reservations`.
     pub(crate) fn open(
-        discipline: &Discipline,
+        pass: &Pass<'_>,
         head: &Pending,
-        room: &FreeCapacity,
-        releases: &Releases<'_>,
-        licences: &Consumables,
         licence_reservations: &[ReservedLicences],
-        now: SimTime,
     ) -> Option<BackfillConstraint> {
-        let request = &head.request;
-        let plain = head.is_plain() && room.returns().next().is_none();
-        let variant = match discipline {
+        let (request, room, now) = (&head.request, &*pass.room, pass.now);
+        let plain = || head.is_plain() && room.returns().next().is_none();
+        let variant = match pass.policy.discipline {
             Discipline::Strict => return None,
-            Discipline::EasyCount if plain => Variant::Count(EasyCount::open(request, room, releases, now)?),
-            Discipline::EasyAggregate if plain => {
-                Variant::Aggregate(EasyAggregate::open(request, room, releases, now)?)
+            Discipline::EasyCount if plain() => {
+                Variant::Count(EasyCount::open(request, room, &Releases::of(pass), now)?)
             }
-            _ => {
-                return BackfillConstraint::open_on_own_nodes(
-                    discipline,
-                    head,
-                    room,
-                    releases,
-                    licences,
-                    licence_reservations,
-                    now,
-                );
+            Discipline::EasyAggregate if plain() => {
+                Variant::Aggregate(EasyAggregate::open(request, room, &Releases::of(pass), now)?)
             }
+            _ => return BackfillConstraint::open_on_own_nodes(pass, head, licence_reservations),
         };
         Some(BackfillConstraint::new(variant, head, Consumables::default()))
     }
 
     /// For a head to which not all nodes are alike, or that needs licences, or for which certain nodes are kept.
     fn open_on_own_nodes(
-        discipline: &Discipline,
+        pass: &Pass<'_>,
         head: &Pending,
-        room: &FreeCapacity,
-        releases: &Releases<'_>,
-        licences: &Consumables,
         licence_reservations: &[ReservedLicences],
-        now: SimTime,
     ) -> Option<BackfillConstraint> {
         let request = &head.request;
         let few = head.max_nodes().is_some();
         let on_nodes = head.is_exclusive() || head.wants_one_domain() || few;
-        let in_sum = |need| {
-            EarliestStart::in_sum(need, head, room, releases, licences.clone(), licence_reservations, now)
-        };
-        let (variant, earliest_start) = match discipline {
+        let earliest = |by_sum| EarliestStart::find(pass, head, by_sum, licence_reservations);
+        let (variant, earliest_start) = match pass.policy.discipline {
             Discipline::EasyCount if !on_nodes => {
-                let earliest_start = in_sum(request.total)?;
+                let earliest_start = earliest(Some(request.total))?;
                 (Variant::Count(EasyCount::open_at(request, &earliest_start)), earliest_start)
             }
             Discipline::EasyAggregate if !on_nodes => {
-                let earliest_start = in_sum(without_memory(request.total))?;
+                let earliest_start = earliest(Some(without_memory(request.total)))?;
                 (Variant::Aggregate(EasyAggregate::open_at(head, &earliest_start)), earliest_start)
             }
             _ => {
-                let earliest_start = EarliestStart::on_nodes(
-                    head,
-                    room,
-                    releases,
-                    licences.clone(),
-                    licence_reservations,
-                    now,
-                )?;
+                let earliest_start = earliest(None)?;
                 (Variant::Machine(EasyMachine::open(&earliest_start)?), earliest_start)
             }
         };

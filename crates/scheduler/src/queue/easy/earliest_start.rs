@@ -4,6 +4,7 @@
 use switchyard_model::{GpuSet, NodeId, NodeShare, Resources, SimTime};
 
 use crate::consumables::{Consumables, LicenceNeed};
+use crate::pass::Pass;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::place::densest;
 use crate::releases::Releases;
@@ -59,20 +60,19 @@ pub(crate) struct EarliestStart<'a> {
 }
 
 impl<'a> EarliestStart<'a> {
-    /// The earliest moment at which `job` fits on single nodes. `None` when no end in sight makes room for it.
-    pub(crate) fn on_nodes(
+    /// The earliest moment at which `job` fits on single nodes, or at which `by_sum` is free in sum on the nodes that it could use.
+    /// `None` when no end in sight makes room for it.
+    pub(crate) fn find(
+        pass: &'a Pass<'_>,
         job: &'a Pending,
-        room: &'a FreeCapacity,
-        releases: &Releases<'_>,
-        licences: Consumables,
+        by_sum: Option<Resources>,
         licence_reservations: &'a [ReservedLicences],
-        now: SimTime,
     ) -> Option<EarliestStart<'a>> {
-        EarliestStart { licence_reservations, ..EarliestStart::new(job, room, licences, now) }
-            .until_it_fits(releases)
+        let now = EarliestStart::new(job, pass.room, pass.licences(), pass.now);
+        EarliestStart { by_sum, licence_reservations, ..now }.until_it_fits(&Releases::of(pass))
     }
 
-    /// The same beside what is kept for others who wait.
+    /// The earliest moment on single nodes beside what is kept for others who wait.
     pub(crate) fn beside(
         promises: &'a [ReservedNodes],
         job: &'a Pending,
@@ -89,47 +89,26 @@ impl<'a> EarliestStart<'a> {
         earliest_start.until_it_fits(releases)
     }
 
-    /// The earliest moment at which `need` is free in sum on the nodes that `job` could use.
-    pub(crate) fn in_sum(
-        need: Resources,
-        job: &'a Pending,
-        room: &'a FreeCapacity,
-        releases: &Releases<'_>,
-        licences: Consumables,
-        licence_reservations: &'a [ReservedLicences],
-        now: SimTime,
-    ) -> Option<EarliestStart<'a>> {
-        let earliest_start = EarliestStart {
-            by_sum: Some(need),
-            licence_reservations,
-            ..EarliestStart::new(job, room, licences, now)
-        };
-        earliest_start.until_it_fits(releases)
-    }
-
     fn until_it_fits(mut self, releases: &Releases<'_>) -> Option<EarliestStart<'a>> {
-        let earliest_start = &mut self;
-        let room = earliest_start.room;
-        let kept = earliest_start.promises.iter().map(|promise| promise.to);
-        let paid =
-            earliest_start.licence_reservations.iter().map(|reserved_licences| reserved_licences.until);
-        let mut returns: Vec<SimTime> = room.returns().chain(kept).chain(paid).collect();
+        let kept = self.promises.iter().map(|promise| promise.to);
+        let paid = self.licence_reservations.iter().map(|reserved_licences| reserved_licences.until);
+        let mut returns: Vec<SimTime> = self.room.returns().chain(kept).chain(paid).collect();
         returns.sort_unstable_by_key(|&at| std::cmp::Reverse(at));
         let mut ends = releases.iter().peekable();
         loop {
-            while let Some(end) = ends.next_if(|end| end.at <= earliest_start.at) {
-                end.placement.0.iter().for_each(|share| earliest_start.give(share));
-                earliest_start.licences.give(end.licences);
+            while let Some(end) = ends.next_if(|end| end.at <= self.at) {
+                end.placement.0.iter().for_each(|share| self.give(share));
+                self.licences.give(end.licences);
             }
-            earliest_start.look_at_reservations();
-            if earliest_start.fits() {
+            self.look_at_reservations();
+            if self.fits() {
                 return Some(self);
             }
-            while returns.last().is_some_and(|&at| at <= earliest_start.at) {
+            while returns.last().is_some_and(|&at| at <= self.at) {
                 returns.pop();
             }
             let next = [ends.peek().map(|end| end.at), returns.last().copied()];
-            earliest_start.at = next.into_iter().flatten().min()?;
+            self.at = next.into_iter().flatten().min()?;
         }
     }
 

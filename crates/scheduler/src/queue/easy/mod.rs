@@ -14,7 +14,7 @@ use self::constraint::BackfillConstraint;
 use self::earliest_start::ReservedLicences;
 use super::reserve::add_holders_of_licences;
 use super::{Discipline, reservation};
-use crate::forecast::{Passing, forecast};
+use crate::forecast::forecast;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::{Key, StartFilter};
@@ -84,7 +84,7 @@ impl EasyBackfill {
             self.start_over(pass);
         }
         if pass.explains {
-            forecast(pass, if pass.policy.has_backfill() { Passing::NoDelay } else { Passing::Nobody });
+            forecast(pass);
         }
     }
 
@@ -272,7 +272,7 @@ impl EasyBackfill {
     fn become_head(&mut self, key: Key, job: &Pending, pass: &mut Pass<'_>) {
         let licence_reservations: Vec<ReservedLicences> =
             self.constraints().map(|(_, constraint)| constraint.reserved_licences()).collect();
-        let constraint = open(pass, job, &licence_reservations);
+        let constraint = BackfillConstraint::open(pass, job, &licence_reservations);
         // Without an end in sight there is nothing to keep for it: nobody has to wait behind it.
         if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_plain() {
             self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
@@ -322,24 +322,4 @@ fn is_out(key: Key, pass: &mut Pass<'_>) -> bool {
 /// Whether nothing is left that a job could run on.
 const fn is_full(free: &Resources) -> bool {
     free.cpus == 0 && free.gpus == 0
-}
-
-/// Builds the backfill constraint behind a head. `licence_reservations` are the licences that are promised to those before it.
-fn open(
-    pass: &Pass<'_>,
-    head: &Pending,
-    licence_reservations: &[ReservedLicences],
-) -> Option<BackfillConstraint> {
-    if pass.policy.discipline == Discipline::Strict {
-        return None;
-    }
-    BackfillConstraint::open(
-        &pass.policy.discipline,
-        head,
-        pass.room,
-        &Releases::of(pass),
-        &pass.licences(),
-        licence_reservations,
-        pass.now,
-    )
 }

@@ -9,7 +9,7 @@ use super::timeline::Slot;
 use super::together::siblings;
 use crate::Reservation;
 use crate::cluster::Pending;
-use crate::forecast::{Passing, forecast};
+use crate::forecast::forecast;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::pass::ranking::Entry;
@@ -49,7 +49,7 @@ pub(super) fn explain(pass: &mut Pass<'_>, line: Option<&[Entry]>, planned: &BTr
     }
     if pass.reservations.is_empty() {
         // No cycle has planned anybody yet: this is what one would say, roughly.
-        forecast(pass, if pass.policy.has_backfill() { Passing::NoDelay } else { Passing::Nobody });
+        forecast(pass);
     }
     let promised: Vec<(JobId, SimTime)> =
         pass.reservations.iter().map(|promise| (promise.job, promise.at)).collect();
