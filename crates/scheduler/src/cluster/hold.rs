@@ -2,7 +2,7 @@
 
 use switchyard_model::{JobId, SimTime};
 
-use super::{Cluster, ClusterError, Place};
+use super::{Cluster, ClusterError};
 
 /// The begin time of a job that is held: none.
 pub(crate) const HELD: SimTime = SimTime::MAX;
@@ -31,11 +31,6 @@ impl Cluster {
     /// # Errors
     /// When it isn't pending.
     pub fn put_off(&mut self, job: JobId, not_before: SimTime) -> Result<(), ClusterError> {
-        let Some(&Place::Pending(handle)) = self.places.get(&job) else {
-            return Err(ClusterError::NotPending { job });
-        };
-        let pending = self.leave_queue(handle, job)?;
-        self.enqueue(pending.spec, pending.submitted, not_before, pending.attempt);
-        Ok(())
+        self.amend(job, |pending| pending.not_before = not_before)
     }
 }

@@ -21,6 +21,7 @@ impl Cluster {
     ///
     /// # Errors
     /// When a live job has the same number.
+    #[inline]
     pub fn resubmit(
         &mut self,
         spec: Arc<JobSpec>,

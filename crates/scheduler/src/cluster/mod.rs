@@ -173,12 +173,7 @@ impl Cluster {
     /// # Errors
     /// When a live job has the same number.
     pub fn submit(&mut self, spec: Arc<JobSpec>, now: SimTime) -> Result<(), ClusterError> {
-        if self.places.contains_key(&spec.id) {
-            return Err(ClusterError::Duplicate { job: spec.id });
-        }
-        let not_before = spec.terms.begin;
-        self.enqueue(self.site.with_limit(spec), now, not_before, 1);
-        Ok(())
+        self.resubmit(spec, now, 0)
     }
 
     /// Moves a job from the queue to where it runs.
@@ -186,9 +181,7 @@ impl Cluster {
     /// # Errors
     /// When it isn't pending, or the placement is not free or not in service, or licences are short. Nothing is changed then.
     pub fn start(&mut self, job: JobId, placement: Placement, now: SimTime) -> Result<(), ClusterError> {
-        let Some(&Place::Pending(handle)) = self.places.get(&job) else {
-            return Err(ClusterError::NotPending { job });
-        };
+        let handle = self.handle_of(job)?;
         self.check(job, &placement)?;
         let pending = self.leave_queue(handle, job)?;
         placement.0.iter().for_each(|share| self.take(share));
@@ -269,10 +262,7 @@ impl Cluster {
     /// # Errors
     /// When it isn't pending.
     pub fn cancel(&mut self, job: JobId) -> Result<Pending, ClusterError> {
-        let Some(&Place::Pending(handle)) = self.places.get(&job) else {
-            return Err(ClusterError::NotPending { job });
-        };
-        let pending = self.leave_queue(handle, job)?;
+        let pending = self.leave_queue(self.handle_of(job)?, job)?;
         self.places.remove(&job);
         self.past.cancelled(job);
         self.journal.note(Change::Job(job));
@@ -339,6 +329,22 @@ impl Cluster {
         let caps = self.caps.caps((&self.site, &self.fleet), spec, partition);
         let rules = Rules::of(&self.site, spec, &request, &machines, caps);
         (request, machines, rules)
+    }
+
+    #[inline]
+    fn handle_of(&self, job: JobId) -> Result<Handle, ClusterError> {
+        match self.places.get(&job) {
+            Some(&Place::Pending(handle)) => Ok(handle),
+            _ => Err(ClusterError::NotPending { job }),
+        }
+    }
+
+    /// Changes a pending job, and looks up its rules again.
+    fn amend(&mut self, job: JobId, change: impl FnOnce(&mut Pending)) -> Result<(), ClusterError> {
+        let mut pending = self.leave_queue(self.handle_of(job)?, job)?;
+        change(&mut pending);
+        self.enqueue(pending.spec, pending.submitted, pending.not_before, pending.attempt);
+        Ok(())
     }
 
     fn leave_queue(&mut self, handle: Handle, job: JobId) -> Result<Pending, ClusterError> {

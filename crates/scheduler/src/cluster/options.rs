@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobConstraints, JobOption, JobSpec, SimDuration};
 
-use super::{Cluster, ClusterError, Pending, Place};
+use super::{Cluster, ClusterError, Pending};
 
 /// How a job is divided among blocks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -98,12 +98,7 @@ impl Cluster {
     /// # Errors
     /// When it isn't pending.
     pub fn revise(&mut self, spec: Arc<JobSpec>) -> Result<(), ClusterError> {
-        let Some(&Place::Pending(handle)) = self.places.get(&spec.id) else {
-            return Err(ClusterError::NotPending { job: spec.id });
-        };
-        let old = self.leave_queue(handle, spec.id)?;
-        self.enqueue(spec, old.submitted, old.not_before, old.attempt);
-        Ok(())
+        self.amend(spec.id, |pending| pending.spec = spec)
     }
 
     pub(crate) const fn options_seen(&self) -> OptionsSeen {

@@ -15,11 +15,7 @@ impl Cluster {
     pub fn set_limit(&mut self, job: JobId, limit: SimDuration) -> Result<(), ClusterError> {
         match *self.places.get(&job).ok_or(ClusterError::NotPending { job })? {
             Place::Pending(_) if self.pending_job(job).is_some_and(|old| old.spec.limit == limit) => {}
-            Place::Pending(handle) => {
-                let mut pending = self.leave_queue(handle, job)?;
-                Arc::make_mut(&mut pending.spec).limit = limit;
-                self.enqueue(pending.spec, pending.submitted, pending.not_before, pending.attempt);
-            }
+            Place::Pending(_) => self.amend(job, |pending| Arc::make_mut(&mut pending.spec).limit = limit)?,
             Place::Running { expected_end } => {
                 let mut running =
                     self.running.remove(&(expected_end, job)).ok_or(ClusterError::NotRunning { job })?;
@@ -39,10 +35,8 @@ impl Cluster {
     /// When it is neither pending nor running.
     pub fn set_nice(&mut self, job: JobId, nice: i32) -> Result<(), ClusterError> {
         match *self.places.get(&job).ok_or(ClusterError::NotPending { job })? {
-            Place::Pending(handle) => {
-                let mut pending = self.leave_queue(handle, job)?;
-                Arc::make_mut(&mut pending.spec).terms.nice = nice;
-                self.enqueue(pending.spec, pending.submitted, pending.not_before, pending.attempt);
+            Place::Pending(_) => {
+                self.amend(job, |pending| Arc::make_mut(&mut pending.spec).terms.nice = nice)?;
             }
             Place::Running { expected_end } => {
                 let running =
