@@ -6,7 +6,19 @@ use switchyard_model::{PreemptMode, Qos, SimDuration};
 use thiserror::Error;
 
 use super::{Preempt, PreemptBy, PreemptSetting};
-use crate::queue::{ParamProblem, lenient, whole};
+use crate::queue::{Number, ParamProblem};
+
+const REORDER_COUNT: Number<Preempt> = Number::count(
+    "preempt_reorder_count",
+    |rules| rules.reorder_count.into(),
+    |rules, count| rules.reorder_count = count as u32,
+);
+
+const REQUEUE_DELAY: Number<Preempt> = Number::count(
+    "requeue_delay",
+    |rules| (rules.requeue_delay.as_micros() / 1_000_000) as i64,
+    |rules, secs| rules.requeue_delay = SimDuration::from_secs(secs.unsigned_abs()),
+);
 
 /// Why preemption can't work like this.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -66,36 +78,11 @@ impl Preempt {
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), ParamProblem> {
         let lower = key.trim().to_ascii_lowercase();
         let name = lower.strip_prefix("preempt_").unwrap_or(&lower);
-        let standard = Preempt::default();
-        let number = |key, default| {
-            let most = i32::MAX.into();
-            match lenient(value).filter(|n| (0..=most).contains(n)) {
-                Some(n) => Ok(n.unsigned_abs()),
-                None => Err(ParamProblem::OutOfRange {
-                    key,
-                    value: value.to_owned(),
-                    least: 0,
-                    most,
-                    off: false,
-                    default,
-                }),
-            }
-        };
         match name {
             "youngest_first" => self.youngest_first = true,
             "strict_order" => self.strict_order = true,
-            "reorder_count" => {
-                self.reorder_count = standard.reorder_count;
-                let count = number("preempt_reorder_count", standard.reorder_count.into())?;
-                self.reorder_count = u32::try_from(count).unwrap_or(standard.reorder_count);
-                return whole("preempt_reorder_count", value, self.reorder_count.into());
-            }
-            "requeue_delay" => {
-                self.requeue_delay = standard.requeue_delay;
-                let secs = number("requeue_delay", 120)?;
-                self.requeue_delay = SimDuration::from_secs(secs);
-                return whole("requeue_delay", value, i64::try_from(secs).unwrap_or(i64::MAX));
-            }
+            "reorder_count" => return REORDER_COUNT.set(self, Some(value)),
+            "requeue_delay" => return REQUEUE_DELAY.set(self, Some(value)),
             "send_user_signal" | "min_exempt_priority" | "suspend_grace_time" | "reclaim_licenses" => {
                 return Err(ParamProblem::NotModelled { key: lower });
             }

@@ -33,8 +33,8 @@ pub use kubernetes::BoundPod;
 pub use per_pod::{FirstFit, PodOrder};
 pub use quotas::check_queues;
 pub(crate) use reserve::reservation;
+pub(crate) use slurm::{Number, Partitions};
 pub use slurm::{ParamProblem, PlanOn, SlurmOptions, SlurmParams};
-pub(crate) use slurm::{Partitions, lenient, whole};
 
 /// Who may pass the first job in the queue that doesn't fit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

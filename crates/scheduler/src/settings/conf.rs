@@ -2,7 +2,7 @@
 
 use switchyard_model::{PreemptMode, SimDuration};
 
-use super::{SettingError, SettingNote, preempt};
+use super::{SettingError, SettingNote, items, preempt};
 use crate::{
     Discipline, Multifactor, Order, PlacementRule, PlanOn, Policy, Preempt, PreemptSetting, PriorityOptions,
     SlurmOptions, SlurmParams,
@@ -106,13 +106,8 @@ impl SlurmSettings {
     /// Some parameters of preemption stand among those of the scheduler.
     fn set_parameters(&mut self, list: &str) -> Vec<SettingNote> {
         let is_preemption = |item: &&str| preempt::is_ours(item.split('=').next().unwrap_or(item).trim());
-        let items = || list.split(',').map(str::trim).filter(|item| !item.is_empty());
-        let mut notes = Vec::new();
-        for item in items().filter(is_preemption) {
-            let (key, value) = item.split_once('=').unwrap_or((item, ""));
-            notes.extend(self.rules.set(key.trim(), value.trim()).err().map(SettingNote::Scheduler));
-        }
-        let rest: Vec<&str> = items().filter(|item| !is_preemption(item)).collect();
+        let mut notes = preempt::set_all(&mut self.rules, items(list).filter(is_preemption));
+        let rest: Vec<&str> = items(list).filter(|item| !is_preemption(item)).collect();
         let (params, options, problems) = SlurmParams::parse_with_options(&rest.join(","));
         (self.params, self.options) = (params, options);
         notes.extend(problems.into_iter().map(SettingNote::Scheduler));

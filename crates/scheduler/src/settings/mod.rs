@@ -213,3 +213,8 @@ fn plan_on(value: &str) -> Result<PlanOn, SettingError> {
         found: value.to_owned(),
     })
 }
+
+/// The items of a comma-separated list, without empty ones.
+fn items(list: &str) -> impl Iterator<Item = &str> {
+    list.split(',').map(str::trim).filter(|item| !item.is_empty())
+}

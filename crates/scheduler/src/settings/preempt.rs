@@ -2,7 +2,7 @@
 
 use switchyard_model::{PerMille, PreemptMode, SimDuration, slurm_time};
 
-use super::{SettingError, SettingNote};
+use super::{SettingError, SettingNote, items};
 use crate::{ParamProblem, Preempt, PreemptBy, PreemptError, PreemptSetting};
 
 /// What Slurm waits between asking a job to end and the next request (`KillWait` and `MessageTimeout`).
@@ -47,7 +47,7 @@ pub(super) fn set(rules: &mut Preempt, key: &str, value: &str) -> Result<Vec<Set
     };
     match key.to_ascii_lowercase().as_str() {
         "preemptmode" => return set_mode(rules, value),
-        "preemptparameters" => return set_all(rules, value),
+        "preemptparameters" => return Ok(set_all(rules, items(value))),
         "preemptexempttime" => {
             let expected = "a duration such as 0:30 (minutes and seconds), or -1";
             let time = slurm_time(value).ok_or_else(|| wrong("PreemptExemptTime", expected))?;
@@ -82,15 +82,15 @@ fn set_mode(rules: &mut Preempt, value: &str) -> Result<Vec<SettingNote>, Settin
     Ok(setting.gang.then(gang).into_iter().collect())
 }
 
-/// A list with commas.
-fn set_all(rules: &mut Preempt, list: &str) -> Result<Vec<SettingNote>, SettingError> {
+/// Sets each `key=value` of a list.
+pub(super) fn set_all<'a>(rules: &mut Preempt, items: impl Iterator<Item = &'a str>) -> Vec<SettingNote> {
     let mut notes = Vec::new();
-    for item in list.split(',').map(str::trim).filter(|item| !item.is_empty()) {
+    for item in items {
         let (key, value) = item.split_once('=').unwrap_or((item, ""));
         let problem = rules.set(key.trim(), value.trim());
         notes.extend(problem.err().map(SettingNote::Scheduler));
     }
-    Ok(notes)
+    notes
 }
 
 /// A key that nobody knows is an error, everything else only a remark.

@@ -2,7 +2,7 @@
 
 use switchyard_model::{SimDuration, slurm_time};
 
-use super::{SettingError, SettingNote};
+use super::{SettingError, SettingNote, items};
 use crate::{FairShare, Multifactor, SizeRule, UsageReset};
 
 const MINUTE_MICROS: u64 = 60_000_000;
@@ -80,7 +80,7 @@ impl Multifactor {
     ) -> Result<(), SettingError> {
         let expected = "a list such as CPU=1000,Mem=2000,GRES/gpu=3000";
         let wrong = || SettingError::Value { key, expected, found: value.to_owned() };
-        for item in value.split(',').map(str::trim).filter(|item| !item.is_empty()) {
+        for item in items(value) {
             let (name, weight) = item.split_once('=').ok_or_else(wrong)?;
             let weight: u32 = weight.trim().parse().map_err(|_| wrong())?;
             match name.trim().to_ascii_lowercase().as_str() {

@@ -1,6 +1,6 @@
 //! Parameters of priorities from text, with those for which [`Multifactor`] has no room.
 
-use super::{SettingError, SettingNote};
+use super::{SettingError, SettingNote, items};
 use crate::order::{Amounts, ByResource, Flag};
 use crate::{FairShare, Multifactor, PriorityOptions, UsageReset};
 
@@ -113,7 +113,7 @@ fn flags(word: &str) -> &'static [Flag] {
 /// `CPU=1.0,Mem=0.25G`. A unit says for how much the weight stands: 0.25 for each GiB (`slurm_protocol_api.c`).
 fn weights(key: &'static str, list: &str, notes: &mut Vec<SettingNote>) -> Option<ByResource> {
     let mut weights = ByResource::new();
-    for item in list.to_ascii_lowercase().split(',').map(str::trim).filter(|item| !item.is_empty()) {
+    for item in items(&list.to_ascii_lowercase()) {
         let (name, text) = item.split_once('=').map(|(name, text)| (name.trim(), text.trim()))?;
         let (number, unit) = text.split_at(text.trim_end_matches(char::is_alphabetic).len());
         let weight = number.parse().ok().filter(|weight: &f64| weight.abs() <= WEIGHT_MAX)?;

@@ -78,8 +78,8 @@ use will_run::WillRun;
 
 pub use params::{PlanOn, SlurmOptions, SlurmParams};
 pub(crate) use partitions::Partitions;
+pub(crate) use settings::Number;
 pub use settings::ParamProblem;
-pub(crate) use settings::{lenient, whole};
 
 /// Slurm's schedulers at work.
 #[derive(Clone, Debug, Default)]

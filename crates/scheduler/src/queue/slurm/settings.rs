@@ -147,7 +147,7 @@ const OF_PREEMPTION: [&str; 5] = [
 ];
 
 /// A number that can be set: its name, its range, and where it is.
-struct Number<T> {
+pub(crate) struct Number<T> {
     key: &'static str,
     least: i64,
     most: i64,
@@ -157,30 +157,19 @@ struct Number<T> {
     put: fn(&mut T, i64),
 }
 
-/// A place for an unsigned number.
-macro_rules! count {
+/// A place for a number. With `off`, it is the seconds of a timer.
+macro_rules! number {
     ($field:ident, $least:expr, $most:expr) => {
-        Number {
-            key: stringify!($field),
-            least: $least,
-            most: $most,
-            off: false,
-            get: |params| params.$field.into(),
-            put: |params, value| params.$field = u32::try_from(value).unwrap_or(params.$field),
-        }
+        number!($field, $least, $most, off: false)
     };
-}
-
-/// A place for the seconds of a timer.
-macro_rules! timer {
-    ($field:ident, $least:expr, $most:expr) => {
+    ($field:ident, $least:expr, $most:expr, off: $off:expr) => {
         Number {
             key: stringify!($field),
             least: $least,
             most: $most,
-            off: true,
+            off: $off,
             get: |params| params.$field.into(),
-            put: |params, value| params.$field = i32::try_from(value).unwrap_or(params.$field),
+            put: |params, value| params.$field = value.try_into().unwrap_or(params.$field),
         }
     };
 }
@@ -188,23 +177,23 @@ macro_rules! timer {
 const INT_MAX: i64 = i32::MAX as i64;
 
 const NUMBERS: [Number<SlurmParams>; 13] = [
-    count!(default_queue_depth, 0, INT_MAX),
-    timer!(sched_interval, 0, INT_MAX),
-    count!(partition_job_depth, 0, INT_MAX),
-    timer!(bf_interval, 1, 10_800),
-    count!(bf_window, 1, 43_200),
-    count!(bf_resolution, 1, 3_600),
-    count!(bf_max_job_test, 1, 1_000_000),
-    count!(bf_max_job_start, 0, 10_000),
-    count!(bf_max_job_user, 0, INT_MAX),
-    count!(bf_max_job_part, 0, INT_MAX),
-    count!(bf_max_job_user_part, 0, INT_MAX),
-    count!(bf_max_job_assoc, 0, INT_MAX),
-    count!(bf_min_prio_reserve, 0, u32::MAX as i64),
+    number!(default_queue_depth, 0, INT_MAX),
+    number!(sched_interval, 0, INT_MAX, off: true),
+    number!(partition_job_depth, 0, INT_MAX),
+    number!(bf_interval, 1, 10_800, off: true),
+    number!(bf_window, 1, 43_200),
+    number!(bf_resolution, 1, 3_600),
+    number!(bf_max_job_test, 1, 1_000_000),
+    number!(bf_max_job_start, 0, 10_000),
+    number!(bf_max_job_user, 0, INT_MAX),
+    number!(bf_max_job_part, 0, INT_MAX),
+    number!(bf_max_job_user_part, 0, INT_MAX),
+    number!(bf_max_job_assoc, 0, INT_MAX),
+    number!(bf_min_prio_reserve, 0, u32::MAX as i64),
 ];
 
 const OPTIONS: [Number<SlurmOptions>; 2] =
-    [count!(bf_max_job_array_resv, 0, 1_000), count!(max_switch_wait, 0, INT_MAX)];
+    [number!(bf_max_job_array_resv, 0, 1_000), number!(max_switch_wait, 0, INT_MAX)];
 
 /// The former name of a parameter, and its present one, which counts if both are given.
 const RENAMED: (&str, &str) = ("max_job_bf", "bf_max_job_test");
@@ -304,7 +293,12 @@ impl SlurmParams {
 }
 
 impl<T: Default> Number<T> {
-    fn set(&self, target: &mut T, value: Option<&str>) -> Result<(), ParamProblem> {
+    /// A number from 0 up that can't be turned off.
+    pub(crate) const fn count(key: &'static str, get: fn(&T) -> i64, put: fn(&mut T, i64)) -> Self {
+        Number { key, least: 0, most: INT_MAX, off: false, get, put }
+    }
+
+    pub(crate) fn set(&self, target: &mut T, value: Option<&str>) -> Result<(), ParamProblem> {
         let Number { key, least, most, off, get, put } = *self;
         let default = get(&T::default());
         put(target, default);
@@ -320,7 +314,7 @@ impl<T: Default> Number<T> {
 }
 
 /// Remarks on what stands behind the number that was read.
-pub(crate) fn whole(key: &'static str, value: &str, read: i64) -> Result<(), ParamProblem> {
+fn whole(key: &'static str, value: &str, read: i64) -> Result<(), ParamProblem> {
     match value.trim().parse::<i64>() {
         Ok(_) => Ok(()),
         Err(_) => Err(ParamProblem::Trailing { key, value: value.to_owned(), read }),
@@ -328,7 +322,7 @@ pub(crate) fn whole(key: &'static str, value: &str, read: i64) -> Result<(), Par
 }
 
 /// The number at the beginning of `text`, as C's `atoi` finds it; `None` if there is none. Too large numbers saturate.
-pub(crate) fn lenient(text: &str) -> Option<i64> {
+fn lenient(text: &str) -> Option<i64> {
     let text = text.trim_start();
     let (negative, digits) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
