@@ -33,10 +33,9 @@ impl Kind {
 
     /// "1 GPU", "12 CPUs", "64 GiB of memory".
     pub(crate) fn count(self, n: u64) -> String {
-        let s = if n == 1 { "" } else { "s" };
         match self {
-            Kind::Gpus => format!("{n} GPU{s}"),
-            Kind::Cpus => format!("{n} CPU{s}"),
+            Kind::Gpus => counted(n, "GPU"),
+            Kind::Cpus => counted(n, "CPU"),
             Kind::Memory if n >= 1024 && n.is_multiple_of(1024) => format!("{} GiB of memory", n / 1024),
             Kind::Memory => format!("{n} MiB of memory"),
         }
@@ -59,15 +58,20 @@ impl Kind {
 pub(crate) fn list(amount: &Resources) -> String {
     let counted = Kind::ALL.into_iter().filter(|kind| kind.of(amount) > 0);
     let said: Vec<String> = counted.map(|kind| kind.count(kind.of(amount))).collect();
-    match said.split_last() {
-        None => "nothing".to_owned(),
-        Some((only, [])) => only.clone(),
-        Some((last, rest)) => format!("{} and {last}", rest.join(", ")),
+    if said.is_empty() { "nothing".to_owned() } else { joined(&said, "and") }
+}
+
+/// "a, b and c", or with another `conjunction`.
+pub(crate) fn joined(words: &[String], conjunction: &str) -> String {
+    match words {
+        [rest @ .., last] if !rest.is_empty() => format!("{} {conjunction} {last}", rest.join(", ")),
+        _ => words.concat(),
     }
 }
 
 /// "1 node", "4 nodes".
-pub(crate) fn counted(n: u32, noun: &str) -> String {
+pub(crate) fn counted(n: impl Into<u64>, noun: &str) -> String {
+    let n = n.into();
     format!("{n} {noun}{}", if n == 1 { "" } else { "s" })
 }
 

@@ -21,12 +21,8 @@ pub struct Row {
 }
 
 impl Row {
-    fn new(definition: &'static Definition, of: &str, value: f64) -> Row {
-        Row { definition, of: of.to_owned(), value: Some(value) }
-    }
-
-    fn maybe(definition: &'static Definition, of: &str, value: Option<f64>) -> Row {
-        Row { definition, of: of.to_owned(), value }
+    fn new(definition: &'static Definition, of: &str, value: impl Into<Option<f64>>) -> Row {
+        Row { definition, of: of.to_owned(), value: value.into() }
     }
 
     /// A name for machines: `wait_mean`, `fragmentation_c_gpus_rack`.
@@ -50,15 +46,13 @@ impl Metrics {
         rows.push(Row::new(&d::BOUNDED_SLOWDOWN, "", self.bounded_slowdown));
         rows.extend(self.capacity());
         rows.extend(self.fragments());
-        rows.extend(
-            Tier::ALL.map(|tier| Row::maybe(&d::TIER_SHARE, tier.name(), self.placements.share(tier))),
-        );
-        rows.push(Row::maybe(&d::MEAN_TIER, "", self.placements.mean_tier()));
-        rows.push(Row::maybe(&d::PENALTY, "", self.placements.assumed_penalty()));
-        rows.push(Row::maybe(&d::FAIRNESS, "", self.fairness));
-        rows.push(Row::maybe(&d::SIZE_WAIT_RHO, self.sizes.of.name(), self.sizes.rho));
-        rows.push(Row::maybe(&d::STARVATION, self.sizes.of.name(), self.sizes.starvation));
-        rows.push(Row::maybe(&d::TIME_LIMIT_ACCURACY, "", self.time_limit_accuracy));
+        rows.extend(Tier::ALL.map(|tier| Row::new(&d::TIER_SHARE, tier.name(), self.placements.share(tier))));
+        rows.push(Row::new(&d::MEAN_TIER, "", self.placements.mean_tier()));
+        rows.push(Row::new(&d::PENALTY, "", self.placements.assumed_penalty()));
+        rows.push(Row::new(&d::FAIRNESS, "", self.fairness));
+        rows.push(Row::new(&d::SIZE_WAIT_RHO, self.sizes.of.name(), self.sizes.rho));
+        rows.push(Row::new(&d::STARVATION, self.sizes.of.name(), self.sizes.starvation));
+        rows.push(Row::new(&d::TIME_LIMIT_ACCURACY, "", self.time_limit_accuracy));
         rows
     }
 
@@ -124,7 +118,7 @@ fn times(definition: &'static Definition, stats: &TimeStats) -> [Row; 5] {
         ("p95_nearest", stats.p95_nearest_secs),
         ("max", stats.max_secs),
     ]
-    .map(|(of, secs)| Row { value: (stats.count > 0).then_some(secs), ..Row::new(definition, of, secs) })
+    .map(|(of, secs)| Row::new(definition, of, (stats.count > 0).then_some(secs)))
 }
 
 #[cfg(test)]

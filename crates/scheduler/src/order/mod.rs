@@ -63,19 +63,10 @@ impl Order {
 
     /// The order with this name.
     pub fn named(name: &str) -> Option<Order> {
-        Some(match name {
-            "fifo" => Order::Fifo,
-            "shortest" => Order::Shortest,
-            "largest" => Order::Largest,
-            "smallest" => Order::Smallest,
-            "wfp3" => Order::Wfp3,
-            "unicep" => Order::Unicep,
-            "f1" => Order::F1,
-            "f2" => Order::F2,
-            "f3" => Order::F3,
-            "f4" => Order::F4,
-            _ => return None,
-        })
+        use Order::*;
+        [Fifo, Shortest, Largest, Smallest, Wfp3, Unicep, F1, F2, F3, F4]
+            .into_iter()
+            .find(|order| order.name() == name)
     }
 
     /// What people call it.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use switchyard_model::{GpuSet, JobId, NodeId, Resources, SimTime};
 
+use crate::amount::joined;
 use crate::cluster::{Exclusivity, HELD, Holdings, NamedNeeds, Pending};
 use crate::domains::{self, DomainCount};
 use crate::limits::Holder;
@@ -185,8 +186,8 @@ impl<'a> Explainer<'a> {
     fn wants(&self, job: &Pending) -> String {
         let (terms, site) = (&job.spec.terms, self.cluster.site());
         let mut words = Vec::new();
-        if let Some(partition) = partition_name(self.cluster, job) {
-            words.push(format!("in partition \"{partition}\""));
+        if let Some(partition) = self.partition(job) {
+            words.push(format!("in partition \"{}\"", partition.name));
         }
         if let Some(reservation) = job.reservation().and_then(|place| site.reservations.get(place)) {
             words.push(format!("in reservation \"{}\"", reservation.name));
@@ -333,7 +334,8 @@ impl<'a> Explainer<'a> {
 
     fn held(&mut self, job: &Pending, hold: Ineligible) -> Reason {
         let spec = &job.spec;
-        let partition = || partition_name(self.cluster, job).unwrap_or_default();
+        let partition =
+            || self.partition(job).map(|partition| Arc::clone(&partition.name)).unwrap_or_default();
         match hold {
             Ineligible::UnknownPartition => {
                 Reason::UnknownPartition { partition: spec.terms.partition.clone().unwrap_or_default() }
@@ -456,11 +458,6 @@ impl<'a> Explainer<'a> {
     }
 }
 
-fn partition_name(cluster: &Cluster, job: &Pending) -> Option<Arc<str>> {
-    let place = job.rules.as_ref()?.partition?;
-    cluster.site().partitions.get(place).map(|partition| Arc::clone(&partition.name))
-}
-
 fn capped(parts: u64) -> u32 {
     u32::try_from(parts).unwrap_or(u32::MAX)
 }
@@ -468,9 +465,5 @@ fn capped(parts: u64) -> u32 {
 /// `"a", "b" and "c"`.
 fn quoted(names: &[Arc<str>], last: &str) -> String {
     let quoted: Vec<String> = names.iter().map(|name| format!("\"{name}\"")).collect();
-    match quoted.split_last() {
-        Some((only, [])) => only.clone(),
-        Some((end, rest)) => format!("{} {last} {end}", rest.join(", ")),
-        None => String::new(),
-    }
+    joined(&quoted, last)
 }

@@ -12,7 +12,6 @@ use super::policy::PodPolicy;
 use super::reason::{PodReason, Refusals};
 use super::score_table::ScoreTable;
 use super::shape::{NodeRoom, PodShape};
-use super::shape_ids::ShapeIds;
 use super::typical::{Fragments, TypicalPods};
 
 /// Which node is taken among equally good ones.
@@ -48,7 +47,6 @@ pub struct PodCluster {
     /// In the order in which they are preferred among equals.
     hosts: Vec<Host>,
     fragments: Fragments,
-    shapes: ShapeIds,
     scores: ScoreTable,
     chance: Stream,
 }
@@ -85,7 +83,6 @@ impl PodCluster {
             scores: ScoreTable::new(hosts.len()),
             hosts,
             fragments,
-            shapes: ShapeIds::default(),
             chance: stream(seed, "pods random"),
         }
     }
@@ -155,7 +152,7 @@ impl PodCluster {
     /// The first node with the highest score, and that score.
     fn best(&mut self, pod: &PodRecord, shape: &PodShape) -> Option<(usize, i8)> {
         let mut best: Option<(usize, i8)> = None;
-        let (scores, hosts) = self.scores_for(pod, shape);
+        let (scores, hosts) = self.scores_for(shape);
         for (at, &score) in scores.iter().enumerate() {
             let better = score > best.map_or(-1, |(_, most)| most);
             if better && hosts.get(at).is_some_and(|host| host.room.memory_mib >= pod.memory_mib) {
@@ -166,16 +163,16 @@ impl PodCluster {
     }
 
     fn with_score(&mut self, wanted: i8, pod: &PodRecord, shape: &PodShape) -> Vec<usize> {
-        let (scores, hosts) = self.scores_for(pod, shape);
+        let (scores, hosts) = self.scores_for(shape);
         let memory = |at: usize| hosts.get(at).is_some_and(|host| host.room.memory_mib >= pod.memory_mib);
         let equal = scores.iter().enumerate().filter(|&(at, &score)| score == wanted && memory(at));
         equal.map(|(at, _)| at).collect()
     }
 
     /// The score of each node, negative where CPU or GPUs don't suffice; memory is not looked at.
-    fn scores_for(&mut self, pod: &PodRecord, shape: &PodShape) -> (&[i8], &[Host]) {
+    fn scores_for(&mut self, shape: &PodShape) -> (&[i8], &[Host]) {
         let (hosts, rule) = (&self.hosts, &self.rule);
-        let scores = self.scores.scores(self.shapes.id(pod), |at| {
+        let scores = self.scores.scores(shape, |at| {
             hosts.get(at).filter(|host| host.room.holds(shape, 0)).map(|host| rule.score(host, shape))
         });
         (scores, hosts)

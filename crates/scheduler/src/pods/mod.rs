@@ -22,7 +22,6 @@ mod reason;
 mod run;
 mod score_table;
 mod shape;
-mod shape_ids;
 mod typical;
 
 pub use cluster::{PodCluster, Ties};

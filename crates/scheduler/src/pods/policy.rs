@@ -64,14 +64,7 @@ impl PodPolicy {
 
     /// What people call it.
     pub const fn name(self) -> &'static str {
-        match self {
-            PodPolicy::Random => "random",
-            PodPolicy::DotProd => "dotprod",
-            PodPolicy::Clustering => "clustering",
-            PodPolicy::Packing => "packing",
-            PodPolicy::BestFit => "bestfit",
-            PodPolicy::Fgd => "fgd",
-        }
+        PodPolicy::NAMES[self as usize]
     }
 }
 

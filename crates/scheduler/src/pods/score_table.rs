@@ -1,5 +1,9 @@
 //! What is known of the scores of all nodes for all shapes, so that only what changed is computed again.
 
+use std::collections::BTreeMap;
+
+use super::shape::PodShape;
+
 /// No node of the cluster has this score.
 const UNKNOWN: i8 = -2;
 /// The node has no room for the shape.
@@ -9,20 +13,23 @@ const NO_ROOM: i8 = -1;
 #[derive(Clone, Debug)]
 pub(super) struct ScoreTable {
     nodes: usize,
+    /// The shapes that were seen, with their places in `of_shape`.
+    ids: BTreeMap<PodShape, usize>,
     of_shape: Vec<Vec<i8>>,
 }
 
 impl ScoreTable {
     pub(super) const fn new(nodes: usize) -> ScoreTable {
-        ScoreTable { nodes, of_shape: Vec::new() }
+        ScoreTable { nodes, ids: BTreeMap::new(), of_shape: Vec::new() }
     }
 
-    /// The scores for shape `id`; negative where the node has no room. What isn't known is asked of `score`, which says nothing for a
+    /// The scores for a shape; negative where the node has no room. What isn't known is asked of `score`, which says nothing for a
     /// node without room.
-    pub(super) fn scores(&mut self, id: usize, mut score: impl FnMut(usize) -> Option<i64>) -> &[i8] {
-        while self.of_shape.len() <= id {
+    pub(super) fn scores(&mut self, shape: &PodShape, mut score: impl FnMut(usize) -> Option<i64>) -> &[i8] {
+        let id = *self.ids.entry(shape.clone()).or_insert_with(|| {
             self.of_shape.push(vec![UNKNOWN; self.nodes]);
-        }
+            self.of_shape.len() - 1
+        });
         let Some(scores) = self.of_shape.get_mut(id) else { return &[] };
         for (at, known) in scores.iter_mut().enumerate() {
             if *known == UNKNOWN {

@@ -1,10 +1,8 @@
 //! What would let a job start that waits.
 
-use switchyard_model::DependencyKind;
-
 use switchyard_queues::StepKind;
 
-use super::sentence::amount;
+use super::sentence::{amount, required};
 use super::{PassingBy, Reason, ReservationProblem};
 use crate::amount::counted;
 
@@ -75,15 +73,10 @@ impl Reason {
             Reason::EvictionLoop { .. } => {
                 "One of the jobs has to finish, or the quotas or preemption settings have to change.".to_owned()
             }
-            Reason::Component { other } => format!("Job {other} has to be able to start too."),
+            Reason::Component { other } => format!("Job {other} has to be ready to start too."),
             Reason::Held => "An operator has to release it.".to_owned(),
             Reason::BeginTime { at, .. } => format!("It becomes eligible at {at}."),
-            Reason::Dependency { on, kind, .. } => match kind {
-                DependencyKind::After => format!("Job {on} has to start."),
-                DependencyKind::AfterAny => format!("Job {on} has to end."),
-                DependencyKind::AfterOk => format!("Job {on} has to succeed."),
-                DependencyKind::AfterNotOk => format!("Job {on} has to fail."),
-            },
+            Reason::Dependency { on, kind, .. } => format!("Job {on} has to {}.", required(*kind)),
             Reason::ArrayTaskLimit { array, .. } => format!("A running task of array {array} has to finish."),
             Reason::PartitionDown { partition } => {
                 format!("Bring partition \"{partition}\" up, or use another partition.")
@@ -101,7 +94,7 @@ impl Reason {
             Reason::Reservation { name, problem: ReservationProblem::Ahead { start } } => {
                 format!("Reservation \"{name}\" begins at {start}.")
             }
-            Reason::Reservation { .. } => "Use another reservation, or none.".to_owned(),
+            Reason::Reservation { .. } => "Use another reservation, or submit without one.".to_owned(),
             Reason::UnknownPartition { .. } => "Use another partition.".to_owned(),
             Reason::DependencyNeverSatisfied { .. }
             | Reason::NeverFits { .. }

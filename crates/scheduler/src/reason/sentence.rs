@@ -144,7 +144,7 @@ fn verb(n: u32, verb: &str) -> String {
 }
 
 /// What has to become of a job.
-const fn required(kind: DependencyKind) -> &'static str {
+pub(super) const fn required(kind: DependencyKind) -> &'static str {
     match kind {
         DependencyKind::After => "start",
         DependencyKind::AfterAny => "end",
@@ -194,7 +194,7 @@ impl fmt::Display for LimitOf {
 
 /// "8 GPUs", "3 running jobs", "1 h".
 pub(super) fn amount(limited: Limited, n: u64) -> String {
-    let counted = |noun: &str| format!("{n} {noun}{}", if n == 1 { "" } else { "s" });
+    let counted = |noun| counted(n, noun);
     match limited {
         Limited::Jobs => counted("running job"),
         Limited::Cpus => Kind::Cpus.count(n),

@@ -4,7 +4,7 @@ use std::fmt;
 
 use switchyard_model::SimTime;
 
-use crate::amount::counted;
+use crate::amount::{counted, joined};
 
 /// How the topology keeps a job from starting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -102,12 +102,10 @@ impl TopologyProblem {
     pub(super) fn evidence(&self) -> String {
         let blocks = |largest: &[u32], what: &str| {
             let counts: Vec<String> = largest.iter().map(u32::to_string).collect();
-            match counts.split_last() {
-                None => "A job can't span switches that have no common switch above them.".to_owned(),
-                Some((only, [])) => format!("The only block with {what} has {only}."),
-                Some((last, rest)) => {
-                    format!("The blocks with the most {what} have {} and {last}.", rest.join(", "))
-                }
+            match counts.as_slice() {
+                [] => "A job can't span switches that have no common switch above them.".to_owned(),
+                [only] => format!("The only block with {what} has {only}."),
+                _ => format!("The blocks with the most {what} have {}.", joined(&counts, "and")),
             }
         };
         match self {
@@ -115,7 +113,7 @@ impl TopologyProblem {
             Self::Fragmented { largest, .. } => blocks(largest, "nodes in service"),
             Self::NeverFits { largest, .. } => blocks(largest, "suitable nodes"),
             Self::TooManySwitches { .. } => {
-                "Slurm chooses the same nodes as without --switches, and doesn't search for a better set."
+                "Slurm chooses the same nodes as it would without --switches, and doesn't search for a better set."
                     .into()
             }
             Self::UnevenSegments { nodes, segment } => {

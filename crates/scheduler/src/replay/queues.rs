@@ -9,6 +9,7 @@ use switchyard_queues::{QueueError, Queues};
 
 use super::ReplayError;
 use super::driver::Driver;
+use crate::amount::joined;
 use crate::check_queues;
 
 /// A sentence names at most this many jobs or accounts.
@@ -47,8 +48,7 @@ fn list(mut names: Vec<String>) -> String {
         let more = names.drain(MAX_NAMED - 1..).count();
         names.push(format!("{more} more"));
     }
-    let last = names.pop().unwrap_or_default();
-    if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
+    joined(&names, "and")
 }
 
 impl Driver {

@@ -2,7 +2,7 @@
 
 use switchyard_model::{Fleet, NodeShare, SimDuration};
 
-use super::super::amounts::{Resource, ResourceTime};
+use super::super::amounts::ResourceTime;
 use super::{Counted, Structural};
 
 /// The domains of one level.
@@ -77,8 +77,7 @@ impl Carved {
     pub(super) fn change(&mut self, share: &NodeShare, starts: bool) {
         let measured = self.counted.measured().given(share);
         let in_use = match self.counted {
-            Counted::Cpus => Resource::Cpus.given(share),
-            Counted::Gpus => Resource::Gpus.given(share),
+            Counted::Cpus | Counted::Gpus => measured,
             Counted::Any => 1,
         };
         if starts {
