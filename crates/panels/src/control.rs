@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use egui::text::LayoutJob;
 use egui::{
-    Align, Color32, FontId, Galley, Id, Label, Layout, Popup, PopupCloseBehavior, Rect, Response, ScrollArea,
+    Align, Align2, Color32, FontId, Galley, Id, Label, Layout, Popup, PopupCloseBehavior, Rect, Response,
     Sense, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_actions::intent::Intent;
@@ -16,7 +16,7 @@ use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::follow_arrows;
 use crate::ui_colours::UiColours;
-use crate::widgets::{has_keys, medium_font, muted, strong_font, tooltip};
+use crate::widgets::{has_keys, medium_font, muted, scroll_area, strong_font, tooltip};
 
 const RADIUS: f32 = 6.0;
 const ICON: f32 = 14.0;
@@ -187,6 +187,26 @@ pub(crate) fn wrapped(
     ui.painter().layout_job(job)
 }
 
+/// Paints one line of text in `rect`, cut off with an ellipsis if it is too long. Returns where it is.
+pub(crate) fn paint_text(
+    ui: &Ui,
+    rect: Rect,
+    align: Align2,
+    text: &str,
+    font: FontId,
+    color: Color32,
+) -> Rect {
+    let galley = wrapped(ui, text, font, color, vec2(rect.width(), 0.0), Align::Min);
+    let place = align.align_size_within_rect(galley.size(), rect);
+    ui.painter().galley(place.min.round(), galley, color);
+    place
+}
+
+/// The same for secondary text.
+pub(crate) fn paint_note(ui: &Ui, rect: Rect, align: Align2, text: &str) -> Rect {
+    paint_text(ui, rect, align, text, FontId::proportional(13.0), UiColours::of(ui).muted)
+}
+
 /// Puts laid-out text with its upper left corner at `at`, as a label that screen readers find.
 pub(crate) fn put_text(ui: &mut Ui, at: egui::Pos2, text: Arc<Galley>) -> Response {
     ui.place(Rect::from_min_size(at.round(), text.size()), Label::new(text))
@@ -235,7 +255,7 @@ pub(crate) fn menu(button: &Response, add: impl FnOnce(&mut Ui) -> Vec<Response>
         ui.spacing_mut().button_padding.x = 8.0;
         let page = ui.ctx().content_rect();
         let height = (page.bottom() - button.rect.bottom()).max(button.rect.top()) - 28.0;
-        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, |ui| {
+        scroll_area(height).show_with_keys(ui, |ui| {
             let items = add(ui);
             let is_outside = ui.memory(|memory| memory.focused() == Some(button.id));
             if let Some(first) = items.first().filter(|_| is_outside && ui.is_enabled()) {

@@ -51,7 +51,7 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
         tabs_ui(ui, tabs, view.tab(), page.selected.is_some(), out);
         rest.min.y += 8.0;
         let mut row = views_ui(ui, &mut rest, view.tab(), row_height, out);
-        if has_tools(view) {
+        if tools_width(view) > 0.0 {
             if row.is_none_or(|row| row.width() < tools_width(view)) {
                 row = Some(take_top(&mut rest, row_height));
             }
@@ -238,10 +238,6 @@ fn title_ui(ui: &mut Ui, mut row: Rect, tab: Tab, can_close: bool, out: &mut Out
     row_in(ui, "title", row, Align::Min).add(Label::new(title).truncate()).heading();
 }
 
-const fn has_tools(view: &TabView) -> bool {
-    tools_width(view) > 0.0
-}
-
 /// About how much room the tools of a view need.
 const fn tools_width(view: &TabView) -> f32 {
     match view {
@@ -260,7 +256,7 @@ fn tools_ui(ui: &mut Ui, view: &TabView, playing: bool, out: &mut Outbox) {
         TabView::Raft(view) => stepping_ui(ui, view, playing, out),
         TabView::Terminal(view) => shortcuts_ui(ui, view, ui.available_width() >= ROOMY, out),
         TabView::Events(view) => filter_ui(ui, view.filter, out),
-        _ => debug_assert!(!has_tools(view)),
+        _ => debug_assert!(tools_width(view) <= 0.0),
     }
 }
 

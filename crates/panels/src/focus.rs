@@ -1,6 +1,6 @@
-//! Keeps the keyboard's focus visible: one ring for all controls, and lists that scroll to it.
+//! The keyboard's focus: one ring for all controls, the keys that they share, and lists that scroll to it.
 
-use egui::{Align, Context, Key, Response, ScrollArea, Stroke, StrokeKind, Ui, vec2};
+use egui::{Align, Context, EventFilter, Key, Response, ScrollArea, Stroke, StrokeKind, Ui, vec2};
 
 use crate::overflow::note_overflow;
 use crate::style::CONTROL_RADIUS;
@@ -29,6 +29,25 @@ pub(crate) fn scroll_to_if_focused(row: Response) -> Response {
     row
 }
 
+pub(crate) fn is_pressed(ui: &Ui, key: Key) -> bool {
+    ui.input(|input| input.key_pressed(key))
+}
+
+/// Whether Enter was pressed in a text field.
+pub(crate) fn is_entered(ui: &Ui, field: &Response) -> bool {
+    field.lost_focus() && is_pressed(ui, Key::Enter)
+}
+
+/// Keeps the horizontal arrows for a slider that has the focus, and returns which of them, Home or End was pressed.
+pub(crate) fn slider_key(ui: &Ui, slider: &Response) -> Option<Key> {
+    if !slider.has_focus() {
+        return None;
+    }
+    let filter = EventFilter { horizontal_arrows: true, ..EventFilter::default() };
+    ui.memory_mut(|memory| memory.set_focus_lock_filter(slider.id, filter));
+    [Key::ArrowLeft, Key::ArrowRight, Key::Home, Key::End].into_iter().find(|key| is_pressed(ui, *key))
+}
+
 pub(crate) trait KeyboardScroll {
     /// As `ScrollArea::show`, and it follows the focus, Page Up and Page Down.
     fn show_with_keys(self, ui: &mut Ui, add: impl FnOnce(&mut Ui));
@@ -46,9 +65,7 @@ impl KeyboardScroll for ScrollArea {
                 scroll_to_if_focused(control);
             }
             for (key, pages) in [(Key::PageUp, 0.8), (Key::PageDown, -0.8)] {
-                if ui.input(|input| input.key_pressed(key))
-                    && ui.memory(|memory| memory.allows_interaction(ui.layer_id()))
-                {
+                if is_pressed(ui, key) && ui.memory(|memory| memory.allows_interaction(ui.layer_id())) {
                     ui.scroll_with_delta(vec2(0.0, pages * ui.clip_rect().height()));
                 }
             }

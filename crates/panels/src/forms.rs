@@ -1,7 +1,7 @@
 //! The dialogs that submit a job and create a reservation.
 
 use egui::{
-    Align, Button, Context, FontId, Frame, Id, Key, Label, Layout, Modal, Response, RichText, TextEdit, Ui,
+    Align, Button, Context, FontId, Frame, Id, Label, Layout, Modal, Response, RichText, TextEdit, Ui,
 };
 use switchyard_actions::intent::Intent;
 use switchyard_view::forms::{
@@ -9,6 +9,7 @@ use switchyard_view::forms::{
 };
 
 use crate::access::Accessible;
+use crate::focus::is_entered;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{dialog, gold_button, muted, rule, small};
@@ -155,7 +156,7 @@ fn text_field(ui: &mut Ui, label: Id, text: &mut String, problem: Option<&str>) 
     let response: Response = ui.add_sized([96.0, ui.spacing().interact_size.y], edit).labelled_by(label);
     let response =
         response.with_node(|node| problem.into_iter().for_each(|problem| node.set_description(problem)));
-    response.lost_focus() && ui.input(|input| input.key_pressed(Key::Enter))
+    is_entered(ui, &response)
 }
 
 /// It takes one of the parent's automatic IDs with or without a problem, so the fields below keep theirs, and the focus.

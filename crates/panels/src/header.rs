@@ -1,12 +1,12 @@
 //! The logo and the navigation: Learn, Details and the menu.
 
-use egui::{Align, Rect, Response, Ui, WidgetInfo, WidgetType, pos2, vec2};
+use egui::{Align2, Rect, Response, Ui, WidgetInfo, WidgetType, vec2};
 use switchyard_actions::intent::{CutDirection, ExportIntent, ImportIntent, Intent, LabIntent};
 use switchyard_actions::thing::Thing;
 use switchyard_model::NodeId;
 
 use crate::access::Accessible;
-use crate::control::{Control, Look, menu, menu_item, take_left, wrapped};
+use crate::control::{Control, Look, menu, menu_item, paint_text, take_left};
 use crate::marks::{Icon, paint_logo};
 use crate::outbox::Outbox;
 use crate::page::PageView;
@@ -40,10 +40,12 @@ pub(crate) fn paint_brand(ui: &Ui, rect: Rect, name: &str) {
         Rect::from_center_size(rect.left_center() + vec2(12.0, 0.0), vec2(24.0, 16.0)),
         colors,
     );
-    let name = wrapped(ui, name, strong_font(16.0), colors.text, vec2(rect.width() - 34.0, 22.0), Align::Min);
-    ui.painter().galley(
-        pos2(rect.left() + 34.0, rect.center().y - name.size().y / 2.0).round(),
+    paint_text(
+        ui,
+        rect.with_min_x(rect.left() + 34.0),
+        Align2::LEFT_CENTER,
         name,
+        strong_font(16.0),
         colors.text,
     );
 }

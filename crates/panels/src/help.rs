@@ -1,6 +1,6 @@
 //! The dialog that lists the keyboard shortcuts and the legend.
 
-use egui::{Grid, Label, Modal, RichText, ScrollArea, Ui};
+use egui::{Grid, Label, Modal, RichText, Ui};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap;
 use switchyard_view::legend;
@@ -10,7 +10,7 @@ use crate::focus::KeyboardScroll;
 use crate::marks::mark_ui;
 use crate::message_shape::message_shape_ui;
 use crate::outbox::Outbox;
-use crate::widgets::{card, close_at_right, medium_font, muted, strong};
+use crate::widgets::{card, close_at_right, medium_font, muted, scroll_area, strong};
 
 /// The page of keys and marks.
 pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
@@ -23,20 +23,17 @@ pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
                 out.push(Intent::ToggleHelp);
             }
         });
-        ScrollArea::vertical().max_height(room.y - 130.0).min_scrolled_height(room.y - 130.0).show_with_keys(
-            ui,
-            |ui| {
-                let columns = if ui.available_width() < 520.0 { 1 } else { 2 };
-                ui.columns(columns, |columns| {
-                    if let Some(ui) = columns.first_mut() {
-                        keys(ui, "keys", keymap::ROWS.iter().map(|row| (row.key.label(), row.words)));
-                    }
-                    if let Some(ui) = columns.last_mut() {
-                        rest(ui);
-                    }
-                });
-            },
-        );
+        scroll_area(room.y - 130.0).show_with_keys(ui, |ui| {
+            let columns = if ui.available_width() < 520.0 { 1 } else { 2 };
+            ui.columns(columns, |columns| {
+                if let Some(ui) = columns.first_mut() {
+                    keys(ui, "keys", keymap::ROWS.iter().map(|row| (row.key.label(), row.words)));
+                }
+                if let Some(ui) = columns.last_mut() {
+                    rest(ui);
+                }
+            });
+        });
     });
     if modal.should_close() {
         out.push(Intent::ToggleHelp);

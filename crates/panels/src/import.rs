@@ -1,7 +1,6 @@
 //! The dialog of the visitor's files: what each is, what was left out, and what can be run.
 
-use egui::style::ScrollStyle;
-use egui::{Id, Label, Modal, ProgressBar, RichText, ScrollArea, Ui, vec2};
+use egui::{Id, Label, Modal, ProgressBar, RichText, Ui, vec2};
 use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent};
 use switchyard_actions::mark::Mark;
 use switchyard_run::compare::TO_END;
@@ -12,7 +11,10 @@ use crate::focus::KeyboardScroll;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{card, close_at_right, gold_button, intent_button, medium_font, muted, rule, strong};
+use crate::widgets::{
+    card, close_at_right, gold_button, intent_button, medium_font, muted, rule, scroll_area,
+    show_scroll_bars, strong,
+};
 
 /// Lines of a section that are laid out at first, and with each "Show more".
 const LINES: usize = 40;
@@ -52,8 +54,8 @@ fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
     let foot = Id::new("height below the files");
     let taken = ui.min_rect().height() + ui.data(|data| data.get_temp::<f32>(foot)).unwrap_or(0.0);
     let height = (room.y - taken - 64.0).max(60.0);
-    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
-    ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, |ui| {
+    show_scroll_bars(ui);
+    scroll_area(height).show_with_keys(ui, |ui| {
         for problem in &view.problems {
             ui.label(RichText::new(problem).color(UiColours::of(ui).bad));
         }
@@ -86,7 +88,7 @@ fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
     }
     if view.can_plan && dialog.progress.is_none() {
         let button = if below.is_empty() { gold_button } else { intent_button };
-        let about = "Generate what the files don't describe, and ask what-if questions";
+        let about = "Generate anything that's missing from your files, and ask what-if questions";
         if button(ui, "Use in a new cluster", Intent::ShowNewCluster(true), out).explained(about).clicked() {
             out.push(Intent::CloseImport);
         }

@@ -2,7 +2,6 @@
 //!
 //! Views go in; intents come out, with the room that is left to the scene.
 
-use egui::style::ScrollStyle;
 use egui::{
     Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect,
     ScrollArea, Sense, Stroke, Ui, pos2, vec2,
@@ -45,6 +44,7 @@ use crate::scene_tools::scene_tools_ui;
 use crate::tab::TabView;
 use crate::tape::timeline_ui;
 use crate::ui_colours::UiColours;
+use crate::widgets::show_scroll_bars;
 
 const WORKSHEET_MARGIN: Margin = Margin { left: 16, right: 12, top: 12, bottom: 10 };
 
@@ -334,7 +334,7 @@ fn paint_fade(ctx: &Context, free: Rect, color: Color32) {
 
 /// Contents may be longer than their room; a scroll bar that is always in sight says so.
 pub(crate) fn scrolling(ui: &mut Ui, add: &mut dyn FnMut(&mut Ui)) {
-    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
+    show_scroll_bars(ui);
     let scroll = ScrollArea::vertical().auto_shrink([false, true]).min_scrolled_height(0.0);
     scroll.max_height(ui.available_height()).show_with_keys(ui, add);
 }

@@ -2,7 +2,6 @@
 //!
 //! Whether it is open is the page's state and not egui's, so that a key, the host page and a test open it, too.
 
-use egui::style::ScrollStyle;
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{
     Align, Button, Key, Layout, Popup, PopupKind, Response, RichText, ScrollArea, TextFormat, Ui, Vec2, vec2,
@@ -11,11 +10,11 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::policy::{LimitChoice, PolicyChoice, PolicyView, policy_title};
 
 use crate::access::Accessible;
-use crate::focus::KeyboardScroll;
+use crate::focus::{KeyboardScroll, is_pressed};
 use crate::outbox::Outbox;
 use crate::rows::{focus, follow_arrows};
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, muted, rule, strong_font};
+use crate::widgets::{medium_font, muted, rule, show_scroll_bars, strong_font};
 
 /// Width of the list, and its greatest height, where the page has room for them.
 const LIST: Vec2 = vec2(344.0, 420.0);
@@ -69,7 +68,7 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: 
     });
     let Some(list) = list else { return };
     let elsewhere = list.response.clicked_elsewhere() && !button.clicked();
-    if !fresh && elsewhere || ui.input(|input| input.key_pressed(Key::Escape)) {
+    if !fresh && elsewhere || is_pressed(ui, Key::Escape) {
         out.push(Intent::ShowPolicies(false));
     }
 }
@@ -77,7 +76,7 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: 
 fn list_ui(ui: &mut Ui, view: &PolicyView, height: f32, fresh: bool, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 2.0;
     // Always in sight: the end of the list may fall between two rows, and then nothing else says that there is more.
-    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
+    show_scroll_bars(ui);
     ScrollArea::vertical().max_height(height).show_with_keys(ui, |ui| {
         let rows: Vec<Response> = view.choices.iter().map(|choice| row_ui(ui, choice)).collect();
         for (row, choice) in rows.iter().zip(&view.choices) {

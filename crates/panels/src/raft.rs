@@ -18,7 +18,7 @@ use crate::marks::paint_mark;
 use crate::message::{aside_ui, message_ui, messages_ui};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, paint_label, rule, strong_font};
+use crate::widgets::{medium_font, paint_dashed_rect, paint_label, rule, strong_font};
 
 /// Width of a cell with its gap.
 const CELL: f32 = 50.0;
@@ -273,9 +273,7 @@ impl Sheet {
         let to = pos2(self.x(column(fill.last) + 1) - 1.5, self.y(number) + self.row - 1.5);
         let rect = Rect::from_min_max(from, to);
         ui.painter().rect_filled(rect, CornerRadius::ZERO, self.colours.panel.gamma_multiply(0.8));
-        let corners =
-            [rect.left_top(), rect.right_top(), rect.right_bottom(), rect.left_bottom(), rect.left_top()];
-        ui.painter().extend(Shape::dashed_line(&corners, Stroke::new(1.8, self.colours.accent), 4.0, 3.0));
+        paint_dashed_rect(ui.painter(), rect, Stroke::new(1.8, self.colours.accent), 4.0, 3.0);
         ui.painter().text(
             rect.center(),
             Align2::CENTER_CENTER,

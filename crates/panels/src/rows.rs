@@ -2,10 +2,11 @@
 
 use egui::{Align, EventFilter, Key, Response, Ui};
 
+use crate::focus::is_pressed;
+
 /// Up and down go from row to row, and into the list; left to egui they would go to what lies under it, too.
 pub(crate) fn follow_arrows(ui: &Ui, rows: &[Response]) {
-    let pressed = |key| ui.input(|input| input.key_pressed(key));
-    let (down, up) = (pressed(Key::ArrowDown), pressed(Key::ArrowUp));
+    let (down, up) = (is_pressed(ui, Key::ArrowDown), is_pressed(ui, Key::ArrowUp));
     let Some(place) = rows.iter().position(Response::has_focus) else {
         return rows.first().into_iter().filter(|_| down).for_each(focus);
     };

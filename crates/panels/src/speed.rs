@@ -1,11 +1,12 @@
 //! The speed: a slider on which equal distances are equal factors.
 
-use egui::{Align2, EventFilter, FontId, Key, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
+use egui::{Align2, FontId, Key, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::pace;
 use switchyard_view::action_bar::ActionBarView;
 
 use crate::access;
+use crate::focus::slider_key;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
@@ -70,17 +71,11 @@ fn step_without_pointer(ui: &Ui, slider: &Response, speed: f64, out: &mut Outbox
     if let Some(speed) = set.and_then(|tick| pace::STEPS.get(tick as usize)) {
         out.push(Intent::SetSpeed(*speed));
     }
-    if !slider.has_focus() {
-        return;
-    }
-    let filter = EventFilter { horizontal_arrows: true, ..EventFilter::default() };
-    ui.memory_mut(|memory| memory.set_focus_lock_filter(slider.id, filter));
-    let pressed = |key| ui.input(|input| input.key_pressed(key));
-    out.push(Intent::SetSpeed(match () {
-        () if pressed(Key::ArrowLeft) => pace::slower(speed),
-        () if pressed(Key::ArrowRight) => pace::faster(speed),
-        () if pressed(Key::Home) => pace::SLOWEST,
-        () if pressed(Key::End) => pace::FASTEST,
-        () => return,
+    out.push(Intent::SetSpeed(match slider_key(ui, slider) {
+        Some(Key::ArrowLeft) => pace::slower(speed),
+        Some(Key::ArrowRight) => pace::faster(speed),
+        Some(Key::Home) => pace::SLOWEST,
+        Some(Key::End) => pace::FASTEST,
+        _ => return,
     }));
 }

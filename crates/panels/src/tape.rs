@@ -1,14 +1,15 @@
 //! The timeline along the action bar: a line with marks for what happened. Dragging it goes back in time.
 
 use egui::{
-    Align2, Color32, Context, CornerRadius, EventFilter, Frame, Id, Key, Painter, Rect, Response, Sense,
-    Stroke, Ui, pos2, vec2,
+    Align2, Color32, Context, CornerRadius, Frame, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2,
+    vec2,
 };
 use switchyard_actions::intent::Intent;
 use switchyard_view::tape::TapeView;
 
 use crate::access;
 use crate::control::take_right;
+use crate::focus::slider_key;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::page::area_at;
@@ -133,19 +134,13 @@ fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) -> Response {
 
 /// Once the tape has the focus, arrows go back and forth a hundredth of the run, Home to its start and End to now.
 fn keys(ui: &Ui, tape: &Response, view: &TapeView, out: &mut Outbox) {
-    if !tape.has_focus() {
-        return;
-    }
-    let filter = EventFilter { horizontal_arrows: true, ..EventFilter::default() };
-    ui.memory_mut(|memory| memory.set_focus_lock_filter(tape.id, filter));
-    let pressed = |key| ui.input(|input| input.key_pressed(key));
     let step = view.reached / STEPS;
-    let to = match () {
-        () if pressed(Key::ArrowLeft) => view.shown - step,
-        () if pressed(Key::ArrowRight) => view.shown + step,
-        () if pressed(Key::Home) => 0.0,
-        () if pressed(Key::End) => view.reached,
-        () => return,
+    let to = match slider_key(ui, tape) {
+        Some(Key::ArrowLeft) => view.shown - step,
+        Some(Key::ArrowRight) => view.shown + step,
+        Some(Key::Home) => 0.0,
+        Some(Key::End) => view.reached,
+        _ => return,
     };
     out.push(go_to(view, to));
 }

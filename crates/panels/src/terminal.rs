@@ -1,6 +1,5 @@
 //! The terminal: what was printed, and the line that is typed.
 
-use egui::style::ScrollStyle;
 use egui::text::{CCursor, CCursorRange};
 use egui::{
     Button, Color32, EventFilter, FontId, Id, Key, Label, RichText, ScrollArea, TextEdit, TextStyle, Ui, vec2,
@@ -9,10 +8,10 @@ use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::keymap::key_for;
 use switchyard_terminal::{PROMPT, TerminalView};
 
-use crate::focus::KeyboardScroll;
+use crate::focus::{KeyboardScroll, is_entered, is_pressed};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::muted;
+use crate::widgets::{muted, show_scroll_bars};
 
 /// Stands in place of the prompt while a command hangs.
 const WAITING: &str = "(waiting; press Enter to cancel) ";
@@ -33,7 +32,7 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
     let font = FontId::monospace(12.0);
     let row = ui.spacing().interact_size.y;
     // Tables keep their columns instead of wrapping, so a scroll bar has to show that there is more to the right.
-    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
+    show_scroll_bars(ui);
     ui.spacing_mut().item_spacing.y = 0.0;
     let height = (ui.available_height() - row).max(row);
     let whole = ui.available_rect_before_wrap();
@@ -93,7 +92,6 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
     let line = TextEdit::singleline(&mut typed.line).id(id.with("edit")).font(font).frame(egui::Frame::NONE);
     let response = ui.add_sized(vec2(width, 20.0), line.margin(vec2(0.0, 2.0)).event_filter(filter));
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::TextEdit, true, "Command line"));
-    let pressed = |key| ui.input(|input| input.key_pressed(key));
     // So does who opens it, but a phone would put its keyboard over the page. After the line was drawn, or the key that opened the
     // tab would stand in it.
     let pass = ui.ctx().cumulative_pass_nr();
@@ -105,15 +103,15 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
     if clicked || opened || (by_key && !response.has_focus()) {
         response.request_focus();
     }
-    if response.lost_focus() && pressed(Key::Enter) {
+    if is_entered(ui, &response) {
         out.push(Intent::Enter(std::mem::take(&mut typed.line).into()));
         typed.back = 0;
         response.request_focus();
     } else if response.has_focus() {
-        if pressed(Key::Tab) && !typed.line.is_empty() && !response.gained_focus() {
+        if is_pressed(ui, Key::Tab) && !typed.line.is_empty() && !response.gained_focus() {
             out.push(Intent::Complete(typed.line.as_str().into()));
         }
-        let back = match (pressed(Key::ArrowUp), pressed(Key::ArrowDown)) {
+        let back = match (is_pressed(ui, Key::ArrowUp), is_pressed(ui, Key::ArrowDown)) {
             (true, _) => (typed.back + 1).min(view.entered.len()),
             (_, true) => typed.back.saturating_sub(1),
             _ => typed.back,

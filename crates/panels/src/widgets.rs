@@ -2,8 +2,8 @@
 
 use egui::style::ScrollStyle;
 use egui::{
-    Align, Align2, Button, Color32, CornerRadius, FontFamily, FontId, Frame, Layout, Margin, Pos2, Rect,
-    Response, RichText, ScrollArea, Sense, Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
+    Align, Align2, Button, Color32, CornerRadius, FontFamily, FontId, Frame, Id, Layout, Margin, Painter,
+    Pos2, Rect, Response, RichText, ScrollArea, Sense, Shape, Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
 };
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap;
@@ -63,11 +63,20 @@ pub(crate) fn dialog(ui: &mut Ui, title: &str, widest: f32, contents: &mut dyn F
             closes = close_at_right(ui);
         });
         let height = (room.y - 110.0).max(60.0);
-        ui.spacing_mut().scroll =
-            ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
-        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, contents);
+        show_scroll_bars(ui);
+        scroll_area(height).show_with_keys(ui, contents);
     });
     closes
+}
+
+/// Keeps scroll bars in sight, where nothing else says that there is more.
+pub(crate) fn show_scroll_bars(ui: &mut Ui) {
+    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
+}
+
+/// A list that scrolls once it is higher than `height`, whatever room its popup or dialog had before.
+pub(crate) fn scroll_area(height: f32) -> ScrollArea {
+    ScrollArea::vertical().max_height(height).min_scrolled_height(height)
 }
 
 /// A rule across a card, from edge to edge.
@@ -116,6 +125,18 @@ fn button_with_key(
     response
 }
 
+/// A button that copies `text`, and says so for a moment.
+pub(crate) fn copy_button(ui: &mut Ui, id: Id, label: &str, text: &str) -> Response {
+    let now = ui.input(|input| input.time);
+    let copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
+    let button = ui.button(if copied { "Copied" } else { label });
+    if button.clicked() {
+        ui.copy_text(text.to_owned());
+        ui.data_mut(|data| data.insert_temp(id, now));
+    }
+    button
+}
+
 /// Whether key caps are worth their room: hardly where fingers are expected.
 pub(crate) fn has_keys(ui: &Ui) -> bool {
     ui.spacing().interact_size.y < 36.0
@@ -157,6 +178,27 @@ pub(crate) fn paint_swatch(ui: &Ui, rect: Rect, radius: u8, color: Color32) {
 /// Paints a small, muted label, such as those of an axis.
 pub(crate) fn paint_label(ui: &Ui, at: Pos2, align: Align2, text: &str) {
     ui.painter().text(at, align, text, medium_font(12.0), UiColours::of(ui).muted);
+}
+
+pub(crate) fn paint_card(ui: &Ui, rect: Rect) {
+    let colors = UiColours::of(ui);
+    ui.painter().rect(rect, CARD_RADIUS, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
+}
+
+pub(crate) fn paint_dashed_rect(painter: &Painter, rect: Rect, stroke: Stroke, dash: f32, gap: f32) {
+    let corners =
+        [rect.left_top(), rect.right_top(), rect.right_bottom(), rect.left_bottom(), rect.left_top()];
+    painter.extend(Shape::dashed_line(&corners, stroke, dash, gap));
+}
+
+/// Fills `rect` with diagonal lines.
+pub(crate) fn paint_hatch(painter: &Painter, rect: Rect, stroke: Stroke) {
+    const APART: f32 = 7.0;
+    let painter = painter.with_clip_rect(rect);
+    for step in 0..=((rect.width() + rect.height()) / APART) as u32 {
+        let x = rect.left() + step as f32 * APART;
+        painter.line_segment([pos2(x, rect.top()), pos2(x - rect.height(), rect.bottom())], stroke);
+    }
 }
 
 /// A word in a rounded edge, with a mark if there is one.

@@ -4,16 +4,16 @@ mod node;
 mod step;
 mod strip;
 
-use egui::{Align2, Color32, Context, FontId, Frame, Rect, Stroke, StrokeKind, Ui, pos2, vec2};
+use egui::{Align2, Color32, Context, Frame, Rect, Ui, pos2, vec2};
 use switchyard_actions::intent::Palette;
 use switchyard_view::cards::{Cards, Crumb};
 
 use crate::access::Accessible;
-use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width, wrapped};
+use crate::control::{Control, Look, paint_text, take_bottom, take_left, take_right, take_top, text_width};
 use crate::outbox::Outbox;
 use crate::page::area;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, strong_font};
+use crate::widgets::{medium_font, paint_card, strong_font};
 
 const COLUMN_WIDTH: f32 = 290.0;
 /// A scene this wide can spare a column.
@@ -99,18 +99,9 @@ pub(crate) fn cards_ui(
 
 fn card_area(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&Ui, Rect)) {
     area(ctx, name, rect, Frame::NONE, |ui| {
-        let colors = UiColours::of(ui);
-        ui.painter().rect(rect, 8.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
+        paint_card(ui, rect);
         add(ui, rect.shrink2(vec2(PADDING, 8.0)));
     });
-}
-
-/// One line of text in `rect`, cut off with an ellipsis if it is too long. Returns where it is.
-fn line(ui: &Ui, rect: Rect, align: Align2, text: &str, font: FontId, color: Color32) -> Rect {
-    let galley = wrapped(ui, text, font, color, vec2(rect.width(), 0.0), egui::Align::Min);
-    let place = align.align_size_within_rect(galley.size(), rect);
-    ui.painter().galley(place.min.round(), galley, color);
-    place
 }
 
 fn trail_ui(ctx: &Context, trail: &[Crumb], free: Rect, out: &mut Outbox) -> Rect {
@@ -125,7 +116,7 @@ fn trail_ui(ctx: &Context, trail: &[Crumb], free: Rect, out: &mut Outbox) -> Rec
     let rect = Rect::from_min_size(free.min + vec2(GAP, 8.0), size);
     area(ctx, "breadcrumb", rect, Frame::NONE, |ui| {
         let colors = UiColours::of(ui);
-        ui.painter().rect(rect, 8.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
+        paint_card(ui, rect);
         let mut row = rect.shrink(2.0);
         for (index, crumb) in trail.iter().enumerate() {
             let width = label_width(crumb).min(row.width());
@@ -136,7 +127,7 @@ fn trail_ui(ctx: &Context, trail: &[Crumb], free: Rect, out: &mut Outbox) -> Rec
                 } else {
                     Align2::LEFT_CENTER
                 };
-                line(ui, cell, align, &crumb.label, strong_font(14.0), colors.text);
+                paint_text(ui, cell, align, &crumb.label, strong_font(14.0), colors.text);
                 continue;
             }
             let button =

@@ -1,15 +1,12 @@
 //! The jobs on an open node. Choosing one shows its traffic.
 
-use egui::{
-    Align2, Color32, FontId, Rect, Sense, Stroke, StrokeKind, Ui, Vec2, WidgetInfo, WidgetType, vec2,
-};
+use egui::{Align2, Color32, Rect, Sense, Stroke, StrokeKind, Ui, Vec2, WidgetInfo, WidgetType, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_view::cards::NodeCard;
 
-use super::line;
 use crate::access::Accessible;
-use crate::control::{Look, paint_frame, take_left, take_top};
+use crate::control::{Look, paint_frame, paint_note, paint_text, take_left, take_top};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{paint_swatch, strong_font};
@@ -23,13 +20,20 @@ pub(super) fn height(card: &NodeCard) -> f32 {
 
 pub(super) fn ui(ui: &Ui, mut rest: Rect, card: &NodeCard, color: &dyn Fn(u8) -> Color32, out: &mut Outbox) {
     let colors = UiColours::of(ui);
-    line(ui, take_top(&mut rest, TITLE), Align2::LEFT_CENTER, &card.title, strong_font(16.0), colors.text);
+    paint_text(
+        ui,
+        take_top(&mut rest, TITLE),
+        Align2::LEFT_CENTER,
+        &card.title,
+        strong_font(16.0),
+        colors.text,
+    );
     let rows = (rest.height() / ROW + 0.01) as usize;
     for (index, tenant) in card.tenants.iter().enumerate().take(rows) {
         let mut row = take_top(&mut rest, ROW);
         if index + 1 == rows && rows < card.tenants.len() {
             let more = format!("and {} more", card.tenants.len() - index);
-            line(ui, row, Align2::LEFT_CENTER, &more, FontId::proportional(13.0), colors.muted);
+            paint_note(ui, row, Align2::LEFT_CENTER, &more);
             break;
         }
         let (whole, name) = (row.expand2(vec2(6.0, 0.0)), format!("{}: {}", tenant.label, tenant.share));
@@ -51,14 +55,7 @@ pub(super) fn ui(ui: &Ui, mut rest: Rect, card: &NodeCard, color: &dyn Fn(u8) ->
             Vec2::splat(11.0),
         );
         paint_swatch(ui, swatch, 2, tenant.job.map_or(colors.line_strong, |(_, number)| color(number)));
-        let label = line(ui, row, Align2::LEFT_CENTER, &tenant.label, strong_font(14.0), colors.text);
-        line(
-            ui,
-            row.with_min_x(label.right() + 8.0),
-            Align2::RIGHT_CENTER,
-            &tenant.share,
-            FontId::proportional(13.0),
-            colors.muted,
-        );
+        let label = paint_text(ui, row, Align2::LEFT_CENTER, &tenant.label, strong_font(14.0), colors.text);
+        paint_note(ui, row.with_min_x(label.right() + 8.0), Align2::RIGHT_CENTER, &tenant.share);
     }
 }

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use egui::{Align2, Color32, Context, FontId, Galley, Rect, Sense, Ui, Vec2, vec2};
 use switchyard_view::cards::{StepCard, StepRow};
 
-use super::{PADDING, line};
+use super::PADDING;
 use crate::access::Accessible;
-use crate::control::{take_left, take_right, take_top};
+use crate::control::{paint_note, paint_text, take_left, take_right, take_top};
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, paint_swatch, strong_font};
 
@@ -44,7 +44,7 @@ pub(super) fn height(ctx: &Context, card: &StepCard, room: Rect) -> f32 {
 pub(super) fn ui(ui: &Ui, whole: Rect, card: &StepCard, color: Color32) {
     let (colors, mut rest) = (UiColours::of(ui), whole);
     let is_tall = whole.height() + MARGINS + 0.5 >= tall_height(card);
-    line(
+    paint_text(
         ui,
         take_top(&mut rest, TITLE),
         Align2::LEFT_CENTER,
@@ -53,31 +53,17 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StepCard, color: Color32) {
         colors.text,
     );
     if is_tall {
-        line(
-            ui,
-            take_top(&mut rest, SUBTITLE),
-            Align2::LEFT_TOP,
-            &card.profile,
-            FontId::proportional(13.0),
-            colors.muted,
-        );
+        paint_note(ui, take_top(&mut rest, SUBTITLE), Align2::LEFT_TOP, &card.profile);
     }
     for row in &card.rows {
         let mut cell = take_top(&mut rest, if is_tall { TALL_ROW } else { LOW_ROW });
         if is_tall {
             let top = take_top(&mut cell, 26.0);
-            let label = line(ui, top, Align2::LEFT_CENTER, row.label, strong_font(14.0), colors.text);
-            line(
-                ui,
-                top.with_min_x(label.right() + 8.0),
-                Align2::RIGHT_CENTER,
-                &row.placement,
-                FontId::proportional(13.0),
-                colors.muted,
-            );
+            let label = paint_text(ui, top, Align2::LEFT_CENTER, row.label, strong_font(14.0), colors.text);
+            paint_note(ui, top.with_min_x(label.right() + 8.0), Align2::RIGHT_CENTER, &row.placement);
             cell.max.y -= 6.0;
         } else {
-            line(
+            paint_text(
                 ui,
                 take_left(&mut cell, 90.0),
                 Align2::LEFT_CENTER,
@@ -87,7 +73,7 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StepCard, color: Color32) {
             );
         }
         let time = take_right(&mut cell, if is_tall { 64.0 } else { 52.0 });
-        line(
+        paint_text(
             ui,
             time,
             Align2::RIGHT_CENTER,
@@ -114,10 +100,7 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StepCard, color: Color32) {
                 2,
                 color,
             );
-            legend.min.x =
-                line(ui, legend, Align2::LEFT_CENTER, label, FontId::proportional(13.0), colors.muted)
-                    .right()
-                    + 14.0;
+            legend.min.x = paint_note(ui, legend, Align2::LEFT_CENTER, label).right() + 14.0;
         }
         if let Some(text) =
             bottleneck(ui.ctx(), card, rest.width()).filter(|text| text.size().y + 10.0 <= rest.height())

@@ -1,24 +1,22 @@
 //! A job's progress strip: saved work is solid, checkpoints are bright, and lost work is hatched.
 
-use egui::{Align2, Color32, FontId, Rect, Sense, Shape, Stroke, StrokeKind, Ui, pos2, vec2};
+use egui::{Align2, Color32, FontId, Rect, Sense, Stroke, StrokeKind, Ui, vec2};
 use switchyard_sim::StretchKind;
 use switchyard_view::cards::{Segment, StripCard};
 
-use super::line;
 use crate::access::Accessible;
-use crate::control::{take_top, text_width};
+use crate::control::{paint_note, paint_text, take_top, text_width};
 use crate::ui_colours::{UiColours, ink_on};
-use crate::widgets::{medium_font, strong_font};
+use crate::widgets::{medium_font, paint_dashed_rect, paint_hatch, strong_font};
 
 pub(super) const HEIGHT: f32 = 102.0;
-const HATCH: f32 = 7.0;
 
 const ABOUT: &str = "Solid segments are work saved by a checkpoint, and the bright segments between them are checkpoint writes. An interruption loses the work since the last checkpoint, which is hatched.";
 
 pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
     let (colors, mut rest) = (UiColours::of(ui), whole);
     let top = take_top(&mut rest, 26.0);
-    let title = line(
+    let title = paint_text(
         ui,
         top,
         Align2::LEFT_CENTER,
@@ -27,7 +25,7 @@ pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
         colors.text,
     );
     if title.right() + 16.0 + text_width(ui, &card.figures, FontId::proportional(13.0)) < top.right() {
-        line(ui, top, Align2::RIGHT_CENTER, &card.figures, FontId::proportional(13.0), colors.muted);
+        paint_note(ui, top, Align2::RIGHT_CENTER, &card.figures);
     }
     let (above, bar, below) = (take_top(&mut rest, 20.0), take_top(&mut rest, 21.0), rest);
     let x = |share: f32| bar.left() + share * bar.width();
@@ -68,7 +66,7 @@ fn put(ui: &Ui, row: Rect, x: f32, text: &str, ink: Color32, taken: &mut Vec<Rec
     let left = (x - width / 2.0).min(row.right() - width).max(row.left());
     let rect = Rect::from_x_y_ranges(left..=left + width, row.y_range());
     if taken.iter().all(|other| !other.expand(6.0).intersects(rect)) {
-        taken.push(line(ui, rect, Align2::CENTER_CENTER, text, medium_font(12.0), ink));
+        taken.push(paint_text(ui, rect, Align2::CENTER_CENTER, text, medium_font(12.0), ink));
     }
 }
 
@@ -93,11 +91,7 @@ fn paint_segment(ui: &Ui, whole: Rect, segment: &Segment, color: Color32) {
             return;
         }
         StretchKind::Lost => {
-            let (hatch, stroke) = (painter.with_clip_rect(rect), Stroke::new(2.2, colors.bad));
-            for step in 0..=((rect.width() + rect.height()) / HATCH) as u32 {
-                let x = rect.left() + step as f32 * HATCH;
-                hatch.line_segment([pos2(x, rect.top()), pos2(x - rect.height(), rect.bottom())], stroke);
-            }
+            paint_hatch(painter, rect, Stroke::new(2.2, colors.bad));
             painter.rect_stroke(rect, 1.0, Stroke::new(1.0, colors.bad), StrokeKind::Inside);
             return;
         }
@@ -106,13 +100,11 @@ fn paint_segment(ui: &Ui, whole: Rect, segment: &Segment, color: Color32) {
             colors.muted
         }
         _ => {
-            let corners =
-                [rect.left_top(), rect.right_top(), rect.right_bottom(), rect.left_bottom(), rect.left_top()];
-            painter.extend(Shape::dashed_line(&corners, Stroke::new(1.0, color), 4.0, 3.0));
+            paint_dashed_rect(painter, rect, Stroke::new(1.0, color), 4.0, 3.0);
             colors.muted
         }
     };
     if text_width(ui, &segment.label, medium_font(12.0)) + 8.0 <= rect.width() {
-        line(ui, rect, Align2::CENTER_CENTER, &segment.label, medium_font(12.0), ink);
+        paint_text(ui, rect, Align2::CENTER_CENTER, &segment.label, medium_font(12.0), ink);
     }
 }

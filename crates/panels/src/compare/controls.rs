@@ -1,8 +1,8 @@
 //! The row of choices and buttons above the results.
 
 use egui::{
-    Atom, AtomExt, Button, Id, Popup, PopupCloseBehavior, Rect, ScrollArea, TextWrapMode, Ui, Vec2,
-    WidgetInfo, WidgetType, vec2,
+    Atom, AtomExt, Button, Id, Popup, PopupCloseBehavior, Rect, TextWrapMode, Ui, Vec2, WidgetInfo,
+    WidgetType, vec2,
 };
 use switchyard_actions::intent::{CompareIntent, Intent};
 use switchyard_run::compare::{CompareView, Menu, Stage, TO_END};
@@ -12,7 +12,7 @@ use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{gold_button, intent_button, small};
+use crate::widgets::{gold_button, intent_button, scroll_area, small};
 
 pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
     ui.horizontal_wrapped(|ui| {
@@ -68,6 +68,6 @@ pub(crate) fn dropdown(ui: &mut Ui, id: &str, label: &str, items: &mut dyn FnMut
     let popup = Popup::menu(&button).id(Id::new(("compare", id))).gap(4.0);
     popup.close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
         ui.set_max_width(300.0);
-        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, items);
+        scroll_area(height).show_with_keys(ui, items);
     });
 }

@@ -14,7 +14,7 @@ use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{muted, rule, small, strong};
+use crate::widgets::{copy_button, muted, rule, small, strong};
 use controls::{choice, controls_ui, dropdown};
 use plot::{plot_ui, variant_button};
 
@@ -151,13 +151,8 @@ fn decisions_ui(
 
 fn command_ui(ui: &mut Ui, finished: &Finished) {
     rule(ui);
-    let (id, now) = (Id::new("command copied"), ui.input(|input| input.time));
-    let copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
-    let button = ui.button(if copied { "Copied" } else { "Copy command" });
-    if button.explained("Copy a command that gives the same results in a shell").clicked() {
-        ui.copy_text(finished.command.clone());
-        ui.data_mut(|data| data.insert_temp(id, now));
-    }
+    copy_button(ui, Id::new("command copied"), "Copy command", &finished.command)
+        .explained("Copy a command that gives the same results in a shell");
     // Beside the button, egui wraps a long command so that part of it lands outside the panel.
     let command = RichText::new(&finished.command).monospace().color(UiColours::of(ui).muted);
     ui.add(Label::new(command).selectable(true).wrap());

@@ -1,9 +1,10 @@
 //! The field in which a job's time limit is changed.
 
-use egui::{Align, Button, Id, Key, TextEdit, Ui, Vec2};
+use egui::{Align, Button, Id, TextEdit, Ui, Vec2};
 use switchyard_view::inspector::limit::LimitView;
 
 use crate::access::Accessible;
+use crate::focus::is_entered;
 use crate::outbox::Outbox;
 use crate::widgets::{muted, small};
 
@@ -24,7 +25,7 @@ pub(super) fn limit_ui(ui: &mut Ui, view: &LimitView, out: &mut Outbox) {
         let field = ui
             .add_sized([56.0, ui.spacing().interact_size.y], field)
             .named(|| "Time limit in minutes".into());
-        let entered = field.lost_focus() && ui.input(|input| input.key_pressed(Key::Enter));
+        let entered = is_entered(ui, &field);
         step_ui(ui, view, &mut text, true);
         ui.label(muted(ui, "min"));
         let intent = view.intent(&text);

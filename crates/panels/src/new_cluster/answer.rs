@@ -12,7 +12,7 @@ use crate::control::{
 };
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, muted, paint_label, strong_font};
+use crate::widgets::{medium_font, muted, paint_dashed_rect, paint_label, strong_font};
 
 const BAR_ROW: f32 = 26.0;
 const BARS_HEIGHT: f32 = 22.0 + 2.0 * BAR_ROW + 18.0;
@@ -110,15 +110,8 @@ fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
                 row.left() + ((row.width() - text_room) * (bar.values[index] / largest) as f32).max(2.0),
             );
             if index == 0 {
-                let corners = [
-                    shape.left_top(),
-                    shape.right_top(),
-                    shape.right_bottom(),
-                    shape.left_bottom(),
-                    shape.left_top(),
-                ];
                 ui.painter().rect_filled(shape, 0.0, colors.info.gamma_multiply(0.16));
-                ui.painter().extend(Shape::dashed_line(&corners, Stroke::new(1.0, colors.info), 3.0, 2.0));
+                paint_dashed_rect(ui.painter(), shape, Stroke::new(1.0, colors.info), 3.0, 2.0);
             } else {
                 ui.painter().rect_filled(shape, 2.0, colors.text);
             }

@@ -1,11 +1,9 @@
 //! The rows of the form: a label, a control, and below them whatever is wrong.
 
-use egui::style::ScrollStyle;
 use egui::text::LayoutJob;
 use egui::{
-    Align, Button, EventFilter, FontId, Frame, Id, Key, Margin, Popup, PopupCloseBehavior, Rect, Response,
-    RichText, ScrollArea, Sense, Stroke, StrokeKind, TextEdit, TextFormat, Ui, UiBuilder, Vec2, WidgetInfo,
-    WidgetType, pos2, vec2,
+    Align, Button, FontId, Frame, Id, Key, Margin, Popup, PopupCloseBehavior, Rect, Response, RichText,
+    Sense, Stroke, StrokeKind, TextEdit, TextFormat, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_actions::intent::{Intent, PlannerIntent};
 use switchyard_run::planner::{Choice, Input, PlannerView, Row};
@@ -14,12 +12,12 @@ use super::line;
 use super::teams::teams_ui;
 use crate::access::{self, Accessible};
 use crate::control::{Control, Look, paint_frame, take_left, take_right, text_width, wrapped};
-use crate::focus::KeyboardScroll;
+use crate::focus::{KeyboardScroll, slider_key};
 use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::{focus, follow_arrows};
 use crate::ui_colours::UiColours;
-use crate::widgets::{has_keys, medium_font, rule};
+use crate::widgets::{has_keys, medium_font, rule, scroll_area, show_scroll_bars};
 
 const LABEL_WIDTH: f32 = 112.0;
 /// In a narrower column on a phone, a label stands above its control.
@@ -215,9 +213,8 @@ pub(super) fn choices_ui(button: &Response, width: f32, choices: &[Choice], curr
         ui.set_width(width - 14.0);
         (ui.spacing_mut().item_spacing.y, ui.spacing_mut().button_padding) = (1.0, vec2(6.0, 6.0));
         let height = (ui.ctx().content_rect().bottom() - button.rect.bottom()).max(button.rect.top()) - 28.0;
-        ui.spacing_mut().scroll =
-            ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
-        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, |ui| {
+        show_scroll_bars(ui);
+        scroll_area(height).show_with_keys(ui, |ui| {
             let is_outside = ui.memory(|memory| memory.focused() == Some(button.id)) && ui.is_enabled();
             let first = choices.iter().position(|choice| choice.value == current).unwrap_or(0);
             let mut items = Vec::new();
@@ -281,21 +278,12 @@ fn slider_ui(ui: &Ui, id: Id, rect: Rect, row: &Row, stops: &[u32], value: u32) 
     if let Some(at) = response.interact_pointer_pos().filter(|_| response.dragged() || response.clicked()) {
         wanted = Some(((at.x - from) / (to - from) * last as f32).round() as usize);
     }
-    if response.has_focus() {
-        let filter = EventFilter { horizontal_arrows: true, ..EventFilter::default() };
-        ui.memory_mut(|memory| memory.set_focus_lock_filter(id, filter));
-        let next = stops.partition_point(|stop| *stop <= value);
-        let keys = [
-            (Key::ArrowLeft, index.saturating_sub(1)),
-            (Key::ArrowRight, next),
-            (Key::Home, 0),
-            (Key::End, last),
-        ];
-        wanted = keys
-            .iter()
-            .find(|(key, _)| ui.input(|input| input.key_pressed(*key)))
-            .map(|key| key.1)
-            .or(wanted);
+    match slider_key(ui, &response) {
+        Some(Key::ArrowLeft) => wanted = Some(index.saturating_sub(1)),
+        Some(Key::ArrowRight) => wanted = Some(stops.partition_point(|stop| *stop <= value)),
+        Some(Key::Home) => wanted = Some(0),
+        Some(Key::End) => wanted = Some(last),
+        _ => {}
     }
     let (colors, x) = (UiColours::of(ui), egui::lerp(from..=to, index.min(last) as f32 / last as f32));
     let track = Rect::from_x_y_ranges(rect.x_range(), middle - 2.0..=middle + 2.0);

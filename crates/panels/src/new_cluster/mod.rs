@@ -6,9 +6,7 @@ mod preview;
 mod teams;
 mod what_if;
 
-use egui::{
-    Align, Color32, Context, FontId, Frame, Id, Modal, Rect, Stroke, StrokeKind, Ui, UiBuilder, pos2, vec2,
-};
+use egui::{Align, Color32, Context, FontId, Frame, Id, Modal, Rect, Stroke, Ui, UiBuilder, pos2, vec2};
 use switchyard_actions::intent::{Intent, PlannerIntent};
 use switchyard_run::planner::PlannerView;
 
@@ -20,9 +18,8 @@ use crate::header::paint_brand;
 use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::scrolling;
-use crate::style::CARD_RADIUS;
 use crate::ui_colours::UiColours;
-use crate::widgets::strong_font;
+use crate::widgets::{paint_card, strong_font};
 
 const SUBTITLE: &str = "Choose the hardware and the workload, then test a change before you make it.";
 /// A narrower page has one column.
@@ -96,8 +93,7 @@ fn scrolled(ui: &mut Ui, name: &str, rect: Rect, add: &mut dyn FnMut(&mut Ui)) {
 }
 
 fn card_ui(ui: &mut Ui, name: &str, rect: Rect, padding: egui::Vec2, add: &mut dyn FnMut(&mut Ui)) {
-    let colors = UiColours::of(ui);
-    ui.painter().rect(rect, CARD_RADIUS, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
+    paint_card(ui, rect);
     scrolled(ui, name, rect.shrink2(padding), &mut |ui| {
         group(ui, || name.to_owned());
         add(ui);

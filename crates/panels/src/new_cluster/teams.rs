@@ -17,7 +17,7 @@ const NUMBER_WIDTH: f32 = 76.0;
 pub(super) fn teams_ui(ui: &mut Ui, id: Id, mut rect: Rect, table: &TeamTable) -> Option<String> {
     let mut entered = None;
     if let Some((label, text)) = &table.add {
-        let button = Control::new(label, Look::Raised).label(label).size(14.0);
+        let button = Control::new(label, Look::Raised).size(14.0);
         if button.show(ui, id.with("add"), take_left(&mut rect, 100.0)).clicked() {
             entered = Some(text.clone());
         }

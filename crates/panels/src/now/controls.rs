@@ -1,6 +1,6 @@
 //! The search field, and the changes of the what-if.
 
-use egui::{Align, Button, Id, Key, Response, RichText, Stroke, TextEdit, TextWrapMode, Ui, vec2};
+use egui::{Align, Button, Id, Response, RichText, Stroke, TextEdit, TextWrapMode, Ui, vec2};
 use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_actions::thing::Thing;
 use switchyard_view::now::{
@@ -9,6 +9,7 @@ use switchyard_view::now::{
 
 use crate::access::Accessible;
 use crate::compare::controls::{choice, dropdown};
+use crate::focus::is_entered;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::muted;
@@ -88,8 +89,4 @@ fn field_ui(ui: &mut Ui, id: Id, text: &mut String, (name, hint): (&str, &str)) 
     let field = TextEdit::singleline(text).id(id).hint_text(muted(ui, hint)).char_limit(2_000);
     let size = vec2(160.0, ui.spacing().interact_size.y);
     ui.add_sized(size, field.vertical_align(Align::Center).margin(vec2(8.0, 2.0))).named(|| name.to_owned())
-}
-
-fn is_entered(ui: &Ui, field: &Response) -> bool {
-    field.lost_focus() && ui.input(|input| input.key_pressed(Key::Enter))
 }

@@ -7,7 +7,7 @@ use switchyard_view::now::{ONE_LINE, dump_command};
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;
-use crate::widgets::{gold_button, intent_button, muted, small, strong};
+use crate::widgets::{copy_button, gold_button, intent_button, muted, small, strong};
 
 /// The tab without a snapshot.
 pub(super) fn intro_ui(ui: &mut Ui, out: &mut Outbox) {
@@ -53,12 +53,7 @@ pub(super) fn steps_ui(ui: &mut Ui, out: &mut Outbox) {
 
 pub(super) fn command_ui(ui: &mut Ui, words: &str, command: &str) {
     ui.horizontal(|ui| {
-        let (id, now) = (Id::new(words), ui.input(|input| input.time));
-        let copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
-        if ui.button(if copied { "Copied" } else { words }).clicked() {
-            ui.copy_text(command.to_owned());
-            ui.data_mut(|data| data.insert_temp(id, now));
-        }
+        copy_button(ui, Id::new(words), words, command);
         ui.add(Label::new(RichText::new(command).monospace()).selectable(true).wrap());
     });
 }

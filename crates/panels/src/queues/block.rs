@@ -1,16 +1,16 @@
 //! Draws a job as a block with one tick per GPU, and the outlines, arrows and labels around it.
 
 use egui::{
-    Align, Align2, Color32, FontId, Pos2, Rect, Sense, Shape, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType,
-    pos2, vec2,
+    Align2, Color32, FontId, Pos2, Rect, Sense, Shape, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType, pos2,
+    vec2,
 };
 use switchyard_queues::JobState;
 use switchyard_view::queues::{Block, gpu_count};
 
 use super::Choice;
-use crate::control::{text_width, wrapped};
+use crate::control::{paint_note, paint_text, text_width};
 use crate::ui_colours::{UiColours, ink_on};
-use crate::widgets::{medium_font, strong_font};
+use crate::widgets::{medium_font, paint_dashed_rect, strong_font};
 
 /// Narrower blocks are merged with their neighbors.
 pub(super) const LEAST_WIDTH: f32 = 9.0;
@@ -124,10 +124,13 @@ fn paint_labels(ui: &Ui, rect: Rect, block: &Block, ink: Color32) {
 
 /// One line of text that starts at `left_center`, with an ellipsis if it is wider than `width`. Returns its right edge.
 pub(super) fn label(ui: &Ui, left_center: Pos2, width: f32, text: &str, font: FontId, color: Color32) -> f32 {
-    let galley = wrapped(ui, text, font, color, vec2(width, 0.0), Align::Min);
-    let size = galley.size();
-    ui.painter().galley((left_center - vec2(0.0, size.y / 2.0)).round(), galley, color);
-    left_center.x + size.x
+    paint_text(ui, Rect::from_min_size(left_center, vec2(width, 0.0)), Align2::LEFT_CENTER, text, font, color)
+        .right()
+}
+
+/// The same for secondary text.
+pub(super) fn note(ui: &Ui, left_center: Pos2, width: f32, text: &str) {
+    paint_note(ui, Rect::from_min_size(left_center, vec2(width, 0.0)), Align2::LEFT_CENTER, text);
 }
 
 /// Centered text, if it fits.
@@ -153,9 +156,7 @@ pub(super) fn paint_box(ui: &Ui, inside: Rect, edge: Color32) {
 }
 
 pub(super) fn paint_dashes(ui: &Ui, rect: Rect, stroke: Stroke) {
-    let corners =
-        [rect.left_top(), rect.right_top(), rect.right_bottom(), rect.left_bottom(), rect.left_top()];
-    ui.painter().extend(Shape::dashed_line(&corners, stroke, 5.0, 4.0));
+    paint_dashed_rect(ui.painter(), rect, stroke, 5.0, 4.0);
 }
 
 fn paint_hatching(ui: &Ui, rect: Rect, fill: Color32, stripe: Color32, edge: Color32) {

@@ -47,14 +47,13 @@ pub(crate) fn append(ui: &mut Ui, view: &QueuesView) {
     lay_out(ui, view, None, true);
 }
 
-fn lay_out(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>, is_scrolled: bool) {
+fn lay_out(ui: &mut Ui, view: &QueuesView, mut scene: Option<&mut Outbox>, is_scrolled: bool) {
     let id = ui.id().with("queue choice");
     let mut before: Choice = ui.data(|data| data.get_temp(id)).unwrap_or_default();
     if view.explanations(before.job).is_empty() {
         before = Choice::default();
     }
-    let (mut choice, mut intents) = (before, Outbox::new());
-    let mut history = scene.is_some().then_some(&mut intents);
+    let mut choice = before;
     if let Some(warning) = &view.warning {
         ui.colored_label(UiColours::of(ui).warn, warning);
     }
@@ -65,29 +64,26 @@ fn lay_out(ui: &mut Ui, view: &QueuesView, scene: Option<&mut Outbox>, is_scroll
         room.max.x -= 0.03 * room.width();
         part(ui, "chart", room, &mut |ui| chart_ui(ui, view, room.height(), &mut choice));
         let is_evicting = view.nodes.iter().flat_map(|node| &node.pods).any(Block::is_terminating);
-        let has_meters = !view.meters.is_empty() && choice.job.is_none() && history.is_none() && !is_evicting;
+        let has_meters = !view.meters.is_empty() && choice.job.is_none() && scene.is_none() && !is_evicting;
         if has_meters {
             nodes::meters_ui(ui, column, &view.meters);
         } else {
             let inside = reasoning::paint_card(ui, column);
             part(ui, "reasoning", inside, &mut |ui| {
-                reasoning::ui(ui, view, &mut choice, history.as_deref_mut());
+                reasoning::ui(ui, view, &mut choice, scene.as_deref_mut());
             });
         }
     } else {
         let mut stacked = |ui: &mut Ui| {
             chart_ui(ui, view, 0.6 * room.height(), &mut choice);
             ui.add_space(8.0);
-            reasoning::ui(ui, view, &mut choice, history.as_deref_mut());
+            reasoning::ui(ui, view, &mut choice, scene.as_deref_mut());
         };
         if is_scrolled { stacked(ui) } else { scrolling(ui, &mut stacked) }
     }
     ui.data_mut(|data| data.insert_temp(id, choice));
-    if let Some(out) = scene {
-        out.extend(intents);
-        if choice.highlighted() != before.highlighted() {
-            out.push(Intent::Select(choice.highlighted().map(Thing::Job)));
-        }
+    if let Some(out) = scene.filter(|_| choice.highlighted() != before.highlighted()) {
+        out.push(Intent::Select(choice.highlighted().map(Thing::Job)));
     }
 }
 

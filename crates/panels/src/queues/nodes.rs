@@ -5,7 +5,7 @@ use switchyard_queues::{JobState, StepKind};
 use switchyard_view::queues::{Block, Meter, NodeRow, QueueRow, QueuesView, gpu_count};
 
 use super::Choice;
-use super::block::{self, centered, label, paint_box, places};
+use super::block::{self, centered, label, note, paint_box, places};
 use crate::access::Accessible;
 use crate::control::{take_left, take_right, take_top, text_width, wrapped};
 use crate::ui_colours::UiColours;
@@ -41,14 +41,7 @@ pub(super) fn ui(ui: &mut Ui, view: &QueuesView, row: &QueueRow, height: f32, ch
                     strong_font(18.0),
                     colors.text,
                 );
-                label(
-                    ui,
-                    pos2(column.left(), middle + 11.0),
-                    column.width() - 10.0,
-                    about,
-                    FontId::proportional(13.0),
-                    colors.muted,
-                );
+                note(ui, pos2(column.left(), middle + 11.0), column.width() - 10.0, about);
             }
             let height = (0.4 * band).min(60.0);
             Rect::from_x_y_ranges(

@@ -1,12 +1,12 @@
 //! The chart with one row per queue: its quota with the running jobs on the left, and its pending jobs on the right.
 
-use egui::{FontId, Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, pos2, vec2};
+use egui::{Rect, Sense, Stroke, Ui, WidgetInfo, WidgetType, pos2, vec2};
 use switchyard_actions::words::counted;
 use switchyard_queues::{JobState, Kind};
 use switchyard_view::queues::{Block, QueueRow, gpu_count, merged};
 
 use super::Choice;
-use super::block::{self, LEAST_WIDTH, centered, label, paint_arrow, paint_box, paint_dashes, places};
+use super::block::{self, LEAST_WIDTH, centered, label, note, paint_arrow, paint_box, paint_dashes, places};
 use crate::access::Accessible;
 use crate::control::{take_left, take_right, take_top, text_width};
 use crate::ui_colours::UiColours;
@@ -120,7 +120,7 @@ fn inline_name(ui: &Ui, line: Rect, row: &QueueRow) -> Rect {
     let (_, end) = paint_name(ui, line.with_max_x(line.center().x), row, 14.0);
     let text = row.usage();
     let at = pos2(end + 10.0, line.center().y);
-    label(ui, at, line.right() - at.x, &text, FontId::proportional(13.0), UiColours::of(ui).muted);
+    note(ui, at, line.right() - at.x, &text);
     line
 }
 
@@ -153,14 +153,7 @@ fn bar_ui(
         name = Rect::from_center_size(column.center() - vec2(7.0, 11.0), vec2(column.width() - 14.0, 24.0));
         let (start, _) = paint_name(ui, name, row, if has_captions { 18.0 } else { 15.0 });
         let at = pos2(start, middle + 11.0);
-        label(
-            ui,
-            at,
-            name.right() - at.x,
-            &format!("{} in use", gpu_count(row.used)),
-            FontId::proportional(13.0),
-            colors.muted,
-        );
+        note(ui, at, name.right() - at.x, &format!("{} in use", gpu_count(row.used)));
     }
 
     let quota = lane.with_max_x(lane.left() + row.quota as f32 * unit);

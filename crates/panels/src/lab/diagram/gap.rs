@@ -3,17 +3,19 @@
 use std::ops::Range;
 
 use egui::{
-    Align2, CursorIcon, EventFilter, Id, Key, Painter, Rangef, Rect, Sense, Stroke, StrokeKind, Ui,
-    WidgetInfo, pos2, vec2,
+    Align2, CursorIcon, Id, Key, Painter, Rangef, Rect, Sense, Shape, Stroke, StrokeKind, Ui, WidgetInfo,
+    pos2, vec2,
 };
 use switchyard_actions::words::counted;
 use switchyard_view::diagram::gap::{Block, BlockKind, Candidate, GapView, LIMIT_STEP, adjacent, clock};
 
-use super::{dashed, dashed_rect, hatch, label};
+use super::label;
 use crate::access;
 use crate::control::{Control, Look, take_bottom, take_left, take_top};
+use crate::focus::{is_pressed, slider_key};
 use crate::outbox::Outbox;
 use crate::ui_colours::{UiColours, ink_on};
+use crate::widgets::{paint_dashed_rect, paint_hatch};
 
 struct Chart<'a> {
     painter: &'a Painter,
@@ -186,11 +188,8 @@ impl Chart<'_> {
             ticks.push((view.now, format!("now {}", clock(view.now)), colors.leader_text));
         }
         if let Some(deadline) = view.deadline.filter(|deadline| *deadline <= view.span) {
-            dashed(
-                self.painter,
-                &[pos2(self.x(deadline), top), pos2(self.x(deadline), self.plot.top())],
-                colors.muted,
-            );
+            let ends = [pos2(self.x(deadline), top), pos2(self.x(deadline), self.plot.top())];
+            self.painter.extend(Shape::dashed_line(&ends, Stroke::new(1.5, colors.muted), 4.0, 3.0));
             ticks.push((deadline, clock(deadline), colors.text));
         }
         let step = 30.0 * (view.span / 120.0).ceil();
@@ -216,7 +215,7 @@ impl Chart<'_> {
         let (inside, beyond) = bar.split_left_right_at_x(deadline.map_or(bar.right(), |at| self.x(at)));
         self.painter.rect_filled(inside, 2.0, color);
         if beyond.is_positive() {
-            hatch(self.painter, beyond, self.colors.bad);
+            paint_hatch(self.painter, beyond, Stroke::new(1.3, self.colors.bad));
             self.painter.rect_stroke(beyond, 0.0, Stroke::new(1.0, self.colors.bad), StrokeKind::Inside);
         }
         let name = format!("Job {}", job.job);
@@ -289,15 +288,11 @@ impl Chart<'_> {
         if let Some(pointer) = response.interact_pointer_pos() {
             limit = (pointer.x - self.plot.left()) / self.plot.width() * self.view.span - job.start;
         }
-        let pressed = |key| response.has_focus() && ui.input(|input| input.key_pressed(key));
-        if response.has_focus() {
-            let filter = EventFilter { horizontal_arrows: true, ..EventFilter::default() };
-            ui.memory_mut(|memory| memory.set_focus_lock_filter(id, filter));
-        }
-        if pressed(Key::ArrowLeft) {
+        let key = slider_key(ui, &response);
+        if key == Some(Key::ArrowLeft) {
             // The first press brings a bar that runs off the chart into view.
             limit = (limit - LIMIT_STEP).min(self.view.span - job.start - LIMIT_STEP);
-        } else if pressed(Key::ArrowRight) {
+        } else if key == Some(Key::ArrowRight) {
             limit += LIMIT_STEP;
         }
         let limit = ((limit / LIMIT_STEP).round() * LIMIT_STEP).clamp(LIMIT_STEP, longest);
@@ -318,7 +313,7 @@ impl Chart<'_> {
         for nodes in adjacent(nodes) {
             let target = self.area(&nodes, &(job.start..end)).shrink(1.5);
             self.painter.rect_filled(target, 2.0, tone.gamma_multiply(0.25));
-            dashed_rect(self.painter, target, tone);
+            paint_dashed_rect(self.painter, target, Stroke::new(1.5, tone), 4.0, 3.0);
         }
         let verdict = self.view.verdict(end);
         let short = if self.view.ends_in_time(end) { "Fits" } else { "Too long" };
@@ -334,7 +329,8 @@ impl Chart<'_> {
         let button = button.with_min_x((button.right() - 120.0).max(room.left() - 24.0));
         let text = format!("Try {limit:.0} min");
         let look = if (limit - job.limit).abs() < 1.0 { Look::Raised } else { Look::Gold };
-        if Control::new(&text, look).show(ui, id.with("try"), button).clicked() || pressed(Key::Enter) {
+        let button = Control::new(&text, look).show(ui, id.with("try"), button);
+        if button.clicked() || response.has_focus() && is_pressed(ui, Key::Enter) {
             out.push(job.set_limit(limit));
         }
     }

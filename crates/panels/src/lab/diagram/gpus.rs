@@ -4,10 +4,10 @@ use egui::{Align, Align2, Rect, Stroke, StrokeKind, Ui, Vec2, pos2, vec2};
 use switchyard_model::JobId;
 use switchyard_view::diagram::gpus::{GpusView, Measure};
 
-use super::{hatch, label};
+use super::label;
 use crate::control::{take_bottom, take_left, take_top, wrapped};
 use crate::ui_colours::{UiColours, ink_on};
-use crate::widgets::medium_font;
+use crate::widgets::{medium_font, paint_hatch};
 
 const GPUS_PER_ROW: f32 = 8.0;
 const NAME_WIDTH: f32 = 30.0;
@@ -81,7 +81,7 @@ fn grid_ui(ui: &Ui, mut grid: Rect, cell: Vec2, view: &GpusView, measure: Option
             match gpus[0] {
                 Some((job, color)) => pod_ui(ui, rect, job, color, gpus.len() as u32),
                 None if measure.is_some_and(|measure| measure.marked[index]) => {
-                    hatch(painter, rect, colors.bad);
+                    paint_hatch(painter, rect, Stroke::new(1.3, colors.bad));
                     painter.rect_stroke(rect, 2.0, Stroke::new(1.5, colors.bad), StrokeKind::Inside);
                 }
                 None => {

@@ -4,10 +4,11 @@ use egui::{Align2, Rect, Stroke, StrokeKind, Ui, Vec2, vec2};
 use switchyard_view::diagram::log::{ENTRIES, LogEntry, LogView};
 use switchyard_view::raft::Safety;
 
-use super::{dashed_rect, label};
+use super::label;
 use crate::control::{take_left, take_top};
 use crate::marks::paint_mark;
 use crate::ui_colours::UiColours;
+use crate::widgets::paint_dashed_rect;
 
 pub(super) fn log_ui(ui: &Ui, rect: Rect, view: &LogView) {
     let (painter, colors, is_wide) = (ui.painter(), UiColours::of(ui), rect.width() >= 600.0);
@@ -72,7 +73,7 @@ fn entry_ui(ui: &Ui, cell: Rect, entry: &LogEntry, is_wide: bool) {
     if is_written {
         painter.rect_stroke(cell, 5.0, Stroke::new(1.5, color), StrokeKind::Inside);
     } else {
-        dashed_rect(painter, cell.shrink(1.0), color);
+        paint_dashed_rect(painter, cell.shrink(1.0), Stroke::new(1.5, color), 4.0, 3.0);
     }
     let (term, room) = (format!("term {}", entry.term), cell.shrink2(vec2(2.0, 0.0)));
     if room.height() < 29.0 {

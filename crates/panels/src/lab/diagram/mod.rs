@@ -4,7 +4,7 @@ mod gap;
 mod gpus;
 mod log;
 
-use egui::{Align2, Color32, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, UiBuilder, pos2, vec2};
+use egui::{Align2, Color32, Painter, Rect, Sense, Ui, UiBuilder, vec2};
 use switchyard_view::diagram::DiagramView;
 
 use crate::access::Accessible;
@@ -37,7 +37,7 @@ pub(crate) fn diagram_ui(ui: &mut Ui, view: &DiagramView, out: &mut Outbox) {
             );
         }
         DiagramView::Queues(None) => {
-            let text = "No queues are being scheduled.";
+            let text = "There are no queues to show.";
             label(ui.painter(), rect, Align2::CENTER_CENTER, &[text], 16.0, UiColours::of(ui).muted);
         }
     }
@@ -64,27 +64,4 @@ fn label(
         }
     }
     None
-}
-
-fn hatch(painter: &Painter, rect: Rect, color: Color32) {
-    let painter = painter.with_clip_rect(rect);
-    for step in 0..=((rect.width() + rect.height()) / 7.0) as u32 {
-        let x = rect.left() + 7.0 * step as f32;
-        painter.line_segment(
-            [pos2(x, rect.top()), pos2(x - rect.height(), rect.bottom())],
-            Stroke::new(1.3, color),
-        );
-    }
-}
-
-fn dashed(painter: &Painter, points: &[Pos2], color: Color32) {
-    painter.extend(Shape::dashed_line(points, Stroke::new(1.5, color), 4.0, 3.0));
-}
-
-fn dashed_rect(painter: &Painter, rect: Rect, color: Color32) {
-    dashed(
-        painter,
-        &[rect.left_top(), rect.right_top(), rect.right_bottom(), rect.left_bottom(), rect.left_top()],
-        color,
-    );
 }

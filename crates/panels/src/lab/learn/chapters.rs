@@ -1,6 +1,6 @@
 //! The lab to start with, and a card for each chapter.
 
-use egui::{FontId, Rect, Sense, Stroke, StrokeKind, Ui, Vec2, WidgetInfo, WidgetType, vec2};
+use egui::{FontId, Rect, Sense, Stroke, Ui, Vec2, WidgetInfo, WidgetType, vec2};
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_lessons::lab::{CHAPTERS, LabList, ListEntry};
@@ -12,7 +12,7 @@ use crate::control::{Control, Look, paint_frame, take_bottom, take_left, take_ri
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{has_keys, medium_font, strong_font};
+use crate::widgets::{has_keys, medium_font, paint_card, strong_font};
 
 const GAP: f32 = 14.0;
 const PADDING: f32 = 14.0;
@@ -59,11 +59,6 @@ pub(super) fn course_ui(ui: &mut Ui, list: &LabList, out: &mut Outbox) {
     allocate(ui, 8.0);
 }
 
-fn paint_card(ui: &Ui, rect: Rect) {
-    let colors = UiColours::of(ui);
-    ui.painter().rect(rect, 8.0, colors.panel, Stroke::new(1.0, colors.line), StrokeKind::Inside);
-}
-
 /// Suggests the first lab that isn't done, and after the last one an incident.
 fn next_ui(ui: &mut Ui, next: Option<&ListEntry>, has_started: bool, out: &mut Outbox) {
     let (colors, is_wide) = (UiColours::of(ui), ui.available_width() >= 640.0);
@@ -78,7 +73,7 @@ fn next_ui(ui: &mut Ui, next: Option<&ListEntry>, has_started: bool, out: &mut O
         None => (
             "You've finished every lab",
             "What broke?",
-            "Find a hidden fault with an operator's tools.",
+            "Track down a hidden fault using real admin commands.",
             "Start an incident",
             LabIntent::Incident,
         ),
