@@ -77,7 +77,7 @@ fn update(
         Some(Err(why)) => drop(notices.write(Notice(format!("The example can't be opened: {why}.")))),
         None => {}
     }
-    let (now, live, world) = (&mut *now, simulation.live(), simulation.world());
+    let (now, live, world) = (&mut *now, simulation.source.live(), simulation.world());
     if now.state.live().map(Arc::as_ptr) != live.map(Arc::as_ptr) {
         let worker = live.map(|_| Worker::start(&simulation.source));
         *now = Now { state: NowState::new(live.cloned()), worker, ..default() };

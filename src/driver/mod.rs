@@ -10,8 +10,6 @@ mod playback;
 mod reading;
 mod swap;
 
-use std::sync::Arc;
-
 use bevy::prelude::*;
 use switchyard_actions::intent::{Colouring, Intent};
 use switchyard_actions::intent_error::IntentError;
@@ -19,7 +17,7 @@ use switchyard_actions::timeline::Timeline;
 use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
 use switchyard_run::baseline::Swap;
-use switchyard_run::run_source::{LiveCluster, RunSource};
+use switchyard_run::run_source::RunSource;
 use switchyard_sim::World as SimWorld;
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::scene_builder::{SceneBuilder, Subject};
@@ -114,11 +112,6 @@ impl Simulation {
         self.playback.go_to(at.min(LAST_MOMENT));
     }
 
-    /// The snapshot that the run began with.
-    pub(crate) fn live(&self) -> Option<&Arc<LiveCluster>> {
-        self.source.live()
-    }
-
     /// The world at the moment that is shown.
     pub(crate) fn world(&self) -> &SimWorld {
         self.time.world()
@@ -133,7 +126,7 @@ pub(crate) fn plugin(app: &mut App) {
     match new_run::first(has_link) {
         Ok(simulation) => app.insert_resource(simulation),
         Err(error) => {
-            error!("the first screen's scenario can't be run: {error}");
+            error!("the startup scenario can't be run: {error}");
             return;
         }
     };

@@ -108,8 +108,8 @@ impl Playback {
     }
 
     pub(super) fn go_to(&mut self, at: SimTime) {
-        (self.goal, self.seek, self.ended) = (Some(at), None, false);
-        self.set_speed(self.speed);
+        self.resume_normally();
+        self.goal = Some(at);
     }
 
     /// Has time pass slowly until somebody leads. Tells whether it does.

@@ -166,7 +166,7 @@ pub(super) fn refresh(
         }
     }
     let Some(view) = view else { return };
-    if let Some(live) = simulation.live() {
+    if let Some(live) = simulation.source.live() {
         // The forecast names days, and the other views count them.
         view.bar.day = Some(format!(
             "{}, day {}",

@@ -110,7 +110,7 @@ fn carry_out(
     mut had_selection: Local<bool>,
 ) {
     page.follow_run(simulation.run);
-    terminal.0.set_snapshot(simulation.live());
+    terminal.0.set_snapshot(simulation.source.live());
     terminal.0.wait(simulation.world());
     for IntentMessage(intent) in intents.read() {
         match intent {

@@ -45,18 +45,12 @@ pub(crate) const MOST_SPOTS: usize = 32;
 
 /// Fades everything outside some boxes into the background.
 #[repr(C)]
-#[derive(Clone, Copy, Debug, PartialEq, Pod, Zeroable)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Pod, Zeroable)]
 pub(crate) struct Dimming {
     /// The strength from 0 to 1, and the number of boxes.
     settings: [f32; 4],
     /// For each box, its middle and the cosine of its yaw; then half its size and the sine.
     spots: [[f32; 8]; MOST_SPOTS],
-}
-
-impl Default for Dimming {
-    fn default() -> Self {
-        Self::zeroed()
-    }
 }
 
 impl Dimming {

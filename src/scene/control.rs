@@ -248,17 +248,14 @@ impl Column<'_> {
             let y = size * if high { 0.23 * tip } else { 0.0 };
             at.point(Vec3::new(radius * angle.sin(), y, radius * angle.cos()))
         };
+        let piece = |i, out| {
+            [wall(i, false, out), wall(i + 1, false, out), wall(i + 1, true, out), wall(i, true, out)]
+        };
         let middle = at.point(Vec3::Y * 0.09);
         for i in 0..20 {
-            let outer =
-                [wall(i, false, 0.0), wall(i + 1, false, 0.0), wall(i + 1, true, 0.0), wall(i, true, 0.0)];
+            let outer = piece(i, 0.0);
             draw_list.face(&outer, middle, MaterialId::Crown);
-            let inner = [
-                wall(i, false, -0.014),
-                wall(i + 1, false, -0.014),
-                wall(i + 1, true, -0.014),
-                wall(i, true, -0.014),
-            ];
+            let inner = piece(i, -0.014);
             let beyond = inner[0] + (inner[0] - middle) * 2.0;
             draw_list.face(&inner, beyond, MaterialId::CrownInner);
             if i % 4 == 0 {
@@ -272,10 +269,7 @@ impl Column<'_> {
 
 /// The edges of a head: it has no vote.
 fn hollow_head(draw_list: &mut DrawList, at: &Frame) {
-    let corner = |i: u32, radius: f32, y: f32| {
-        let angle = (i as f32 + 0.5) / 8.0 * TAU;
-        at.point(Vec3::new(radius * angle.sin(), y, radius * angle.cos()))
-    };
+    let corner = |i, radius, y| at.corner(8, i, radius, y);
     let pen = Pen::new(MaterialId::TimerRing, 1.8);
     let rings =
         [(HEAD_RADIUS, 0.0), (HEAD_RADIUS * 0.97, HEAD_HEIGHT * 0.68), (HEAD_RADIUS * 0.72, HEAD_HEIGHT)];

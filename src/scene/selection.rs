@@ -51,14 +51,9 @@ pub(super) fn show_outlines(zone: &mut CachedZone<Vec<Outline>>, all: Vec<Outlin
 /// The boxes about a thing: a job has one on each of its GPUs.
 pub(super) fn outlines(scene: &SceneState, thing: Thing) -> Vec<Outline> {
     let margin = Vec3::splat(0.02);
-    if let Some(bounds) = bounds_of(scene, thing) {
-        return vec![(bounds.pose.child(Vec3::Y * -margin.y / 2.0), bounds.size + margin)];
-    }
-    match thing {
-        Thing::Job(job) => {
-            let slots = slots_of_job(scene, job).into_iter();
-            slots.map(|slot| (slot.pose.child(Vec3::Y * -margin.y / 2.0), slot.size + margin)).collect()
-        }
-        _ => Vec::new(),
-    }
+    let boxes = match (bounds_of(scene, thing), thing) {
+        (None, Thing::Job(job)) => slots_of_job(scene, job),
+        (bounds, _) => bounds.into_iter().collect(),
+    };
+    boxes.iter().map(|bounds| (bounds.pose.child(Vec3::Y * -margin.y / 2.0), bounds.size + margin)).collect()
 }

@@ -56,6 +56,11 @@ pub fn are_connected(world: &World, one: Endpoint, other: Endpoint) -> bool {
     one == other || !(blocked(one, other) || blocked(other, one))
 }
 
+/// Whether `host` is connected to any of these replicas.
+pub fn reaches(world: &World, host: Endpoint, replicas: &[ReplicaId]) -> bool {
+    replicas.iter().any(|replica| are_connected(world, host, Endpoint::Replica(*replica)))
+}
+
 fn working_replicas(world: &World) -> Vec<&Replica> {
     let stops_writes =
         |fault: &DiskFault| matches!(fault, DiskFault::Hung | DiskFault::Full | DiskFault::ReadOnly);

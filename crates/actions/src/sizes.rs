@@ -6,12 +6,13 @@ use switchyard_model::{FleetSpec, JobSpec, SimDuration, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::{Generator, LoadScale, Recipe, Workload};
 
+use crate::cluster_plan::MOST_NODES;
+
 /// The seed of the first screen: its queue answers within seconds when backfill is switched off.
 pub const FIRST_SEED: u64 = 56;
 /// Where the first screen opens: all GPUs are busy, and jobs wait.
 pub const FIRST_MOMENT: SimTime = SimTime::from_secs(600);
-/// Nodes of the yards that the menu offers.
-pub const SIZES: [u32; 4] = [1, 32, 256, 2_048];
+
 /// Nodes of the first screen's yard, for which its jobs are made.
 pub const USUAL: u32 = 32;
 /// Jobs that fill the first screen's yard, and how soon.
@@ -32,7 +33,7 @@ pub fn page_scenario(seed: u64) -> Scenario {
 }
 
 fn size_of(nodes: Option<u32>) -> u32 {
-    nodes.unwrap_or(USUAL).clamp(1, SIZES[SIZES.len() - 1])
+    nodes.unwrap_or(USUAL).clamp(1, MOST_NODES)
 }
 
 /// The jobs of the first screen on `nodes` nodes. Unlike [`yard_scenario`], this shows what more or fewer nodes would change.

@@ -24,13 +24,11 @@ pub struct ActionBarView {
     pub policy: PolicyView,
     /// `32 nodes, Slurm`.
     pub cluster: String,
-    pub nodes: u32,
-    pub seed: u64,
 }
 
 impl ActionBarView {
     pub fn of(world: &World, pace: Pace) -> Self {
-        let nodes = world.fleet().nodes().len() as u32;
+        let nodes = world.fleet().nodes().len() as u64;
         let scheduler = switchyard_actions::kubernetes::scheduler_wanted(world);
         let mut view = ActionBarView {
             pace,
@@ -40,9 +38,7 @@ impl ActionBarView {
             is_untouched: world.interventions().is_empty(),
             switch: SwitchView::of(world),
             policy: PolicyView::of(world),
-            cluster: format!("{}, {scheduler}", counted(nodes.into(), "node")),
-            nodes,
-            seed: world.seed(),
+            cluster: format!("{}, {scheduler}", counted(nodes, "node")),
         };
         view.follow(world, pace);
         view

@@ -46,3 +46,7 @@ pub(crate) fn longer(step: &Step, than: &Step) -> Option<String> {
         ratio => Some(format!("{ratio:.1} times as long")),
     }
 }
+
+pub(crate) const fn assumed(is_assumed: bool) -> &'static str {
+    if is_assumed { " This rule is assumed, not measured." } else { "" }
+}

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_actions::accounts::{Accounts, COLOURS};
 use switchyard_actions::intent::Colouring;
 use switchyard_model::{Job, JobId, SimTime};
-use switchyard_sim::{Event, JobRecord, JobState, Record};
+use switchyard_sim::{Event, JobRecord, JobState, Record, World};
 
 use crate::legend::LegendView;
 
@@ -103,6 +103,11 @@ impl JobColours {
             }
         };
         u8::try_from(place).unwrap_or(0)
+    }
+
+    /// The same by a job's ID, if the cluster has accepted it.
+    pub(crate) fn of_job(&self, world: &World, job: JobId) -> Option<u8> {
+        Some(self.of(world.cluster_state().job(job)?, world.now()))
     }
 
     /// The legend: what each colour stands for now.

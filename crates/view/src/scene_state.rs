@@ -81,6 +81,10 @@ impl SceneState {
         sides.any(|side| side != first)
     }
 
+    pub fn node(&self, id: NodeId) -> Option<&Node> {
+        self.find_node(id).map(|(rack, place)| &self.racks[rack].nodes[place])
+    }
+
     /// Finds a node with its rack's place in `racks` and its own place in that rack.
     pub fn find_node(&self, id: NodeId) -> Option<(usize, usize)> {
         let place = |rack: usize| {

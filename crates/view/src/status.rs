@@ -1,6 +1,6 @@
 //! The state of the cluster in a sentence or two: whether jobs can start, and whether running jobs continue.
 
-use switchyard_actions::quorum::{Quorum, are_connected, electable};
+use switchyard_actions::quorum::{Quorum, electable, reaches};
 use switchyard_actions::words::{counted, moment};
 use switchyard_model::{ReplicaId, SimTime};
 use switchyard_sim::{Endpoint, Sabotage, World};
@@ -73,10 +73,6 @@ impl Nodes {
         }
         nodes
     }
-}
-
-fn reaches(world: &World, host: Endpoint, replicas: &[ReplicaId]) -> bool {
-    replicas.iter().any(|replica| are_connected(world, host, Endpoint::Replica(*replica)))
 }
 
 fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {

@@ -47,6 +47,12 @@ impl Frame {
     pub(crate) fn point(&self, local: Vec3) -> Vec3 {
         self.at + self.turn * local
     }
+
+    /// Corner `i` of a regular polygon around the frame's y axis, at height `y`.
+    pub(crate) fn corner(&self, sides: u32, i: u32, radius: f32, y: f32) -> Vec3 {
+        let angle = (i as f32 + 0.5) / sides as f32 * TAU;
+        self.point(Vec3::new(radius * angle.sin(), y, radius * angle.cos()))
+    }
 }
 
 impl DrawList {
@@ -87,10 +93,7 @@ impl DrawList {
         material: MaterialId,
     ) {
         let inside = frame.point(Vec3::Y * height * 0.4);
-        let corner = |i: u32, radius: f32, y: f32| {
-            let angle = (i as f32 + 0.5) / sides as f32 * TAU;
-            frame.point(Vec3::new(radius * angle.sin(), y, radius * angle.cos()))
-        };
+        let corner = |i, radius, y| frame.corner(sides, i, radius, y);
         for i in 0..sides {
             let (a, b) = (corner(i, radii.0, 0.0), corner(i + 1, radii.0, 0.0));
             if radii.1 <= 0.0 {
@@ -132,14 +135,10 @@ impl DrawList {
 
     /// A ring of `sides` pieces with a square section; it lies flat about the frame's y axis.
     pub(crate) fn ring(&mut self, frame: &Frame, sides: u32, radius: f32, tube: f32, material: MaterialId) {
-        let point = |i: u32, r: f32, y: f32| {
-            let angle = (i as f32 + 0.5) / sides as f32 * TAU;
-            frame.point(Vec3::new(r * angle.sin(), y, r * angle.cos()))
-        };
         for i in 0..sides {
             let section = |k: u32| {
                 [(radius - tube, -tube), (radius - tube, tube), (radius + tube, tube), (radius + tube, -tube)]
-                    .map(|(r, y)| point(k, r, y))
+                    .map(|(r, y)| frame.corner(sides, k, r, y))
             };
             let (a, b) = (section(i), section(i + 1));
             let inside = (a.iter().chain(&b).copied().sum::<Vec3>()) / 8.0;

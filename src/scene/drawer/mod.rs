@@ -58,8 +58,7 @@ struct Inside {
 impl Inside {
     fn of(scene: &SceneState, out: f32) -> Option<Self> {
         let (drawer, open) = (Drawer::open(scene)?, scene.hardware.open.clone()?);
-        let (rack, place) = scene.find_node(open.id)?;
-        let (node, faults) = (scene.racks[rack].nodes[place].clone(), scene.hardware.faults.clone());
+        let (node, faults) = (scene.node(open.id)?.clone(), scene.hardware.faults.clone());
         Some(Inside {
             drawer,
             node,

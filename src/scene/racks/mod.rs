@@ -174,9 +174,7 @@ fn draw(
 /// The job under the pointer, if it runs.
 fn hovered_job(scene: &SceneState, thing: Option<Thing>) -> Option<JobId> {
     let Some(Thing::Slot(node, slot)) = thing else { return None };
-    let (rack, place) = scene.find_node(node)?;
-    let slot = scene.racks[rack].nodes[place].slots.get(usize::from(slot))?;
-    slot.run.map(|run| run.job)
+    Some(scene.node(node)?.slots.get(usize::from(slot))?.run?.job)
 }
 
 fn runs_here(rack: &Rack, job: JobId) -> bool {
@@ -213,12 +211,10 @@ impl RackView {
 
 impl SlotView {
     fn step(&mut self, slot: &Slot, awaits: Option<u8>, seconds: f32) -> bool {
-        let before = self.awaits;
-        self.awaits = awaits;
-        let mut moved = before != awaits;
+        let mut moved = std::mem::replace(&mut self.awaits, awaits) != awaits;
         let target = if awaits.is_some() { None } else { slot.run };
         match target {
-            Some(run) if self.run.is_some_and(|shown| shown.job != run.job) || self.run.is_none() => {
+            Some(run) if self.run.is_none_or(|shown| shown.job != run.job) => {
                 // Another job at once: it rises from low, so that the change is seen.
                 self.level = self.level.min(0.3);
                 self.run = Some(run);

@@ -42,8 +42,6 @@ pub struct QueueRow {
     pub spec: Arc<JobSpec>,
     /// The number of its account.
     pub account: u8,
-    /// How often it was started already and went back to the queue.
-    pub attempts: u32,
     /// Why it waits.
     pub why: Why,
     /// The reason that `squeue` shows.
@@ -153,7 +151,6 @@ impl QueueView {
             place: place + 1,
             spec: Arc::clone(&record.spec),
             account: self.accounts.number(&record.spec.account),
-            attempts: record.attempt,
             expected: Expected::of(planned, &why),
             is_bound,
             why,

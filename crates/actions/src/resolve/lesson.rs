@@ -6,6 +6,7 @@ use switchyard_model::ReplicaId;
 use switchyard_sim::{Command, Endpoint, World};
 
 use super::has_power;
+use super::power::is_busy;
 use crate::thing::Thing;
 
 /// Whether any part of the network is cut.
@@ -49,9 +50,7 @@ fn minority(world: &World) -> BTreeSet<Endpoint> {
 /// The first rack on which a job runs.
 fn busy_rack(world: &World) -> BTreeSet<Endpoint> {
     let racks = world.fleet().racks();
-    let is_busy = |node: &switchyard_model::NodeId| {
-        world.agents().get(node.index()).is_some_and(|agent| agent.running().next().is_some())
-    };
-    let rack = racks.iter().find(|rack| rack.nodes.iter().any(is_busy)).or(racks.first());
+    let rack =
+        racks.iter().find(|rack| rack.nodes.iter().any(|node| is_busy(world, *node))).or(racks.first());
     rack.into_iter().flat_map(|rack| &rack.nodes).copied().map(Endpoint::Node).collect()
 }

@@ -27,7 +27,7 @@ use power::{kill_leader, power, power_of_all};
 
 pub use cut::{side_of, usual_side};
 pub use lesson::is_partitioned;
-pub use power::has_power;
+pub use power::{has_power, is_busy};
 
 /// A change of the world or of playback.
 #[derive(Clone, Debug, PartialEq)]

@@ -79,3 +79,8 @@ pub(super) fn power_of_all(world: &World, things: &[Thing], on: bool) -> Result<
 fn node_is_up(world: &World, node: NodeId) -> bool {
     world.agents().get(node.index()).is_some_and(switchyard_sim::Agent::is_up)
 }
+
+/// Whether a job runs on a node.
+pub fn is_busy(world: &World, node: NodeId) -> bool {
+    world.agents().get(node.index()).is_some_and(|agent| agent.running().next().is_some())
+}

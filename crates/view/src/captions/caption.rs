@@ -83,7 +83,7 @@ pub struct Note {
 }
 
 impl Note {
-    pub(super) fn at(thing: Thing, tone: Tone, text: impl Into<String>) -> Self {
+    pub(crate) fn at(thing: Thing, tone: Tone, text: impl Into<String>) -> Self {
         Note { anchor: Anchor::Thing(thing), text: text.into(), tone, votes: None }
     }
 }

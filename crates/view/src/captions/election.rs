@@ -1,7 +1,7 @@
 //! Captions about the replicas: an election step by step, the two sides of a partition, and a lost quorum.
 
 use glam::Vec3;
-use switchyard_actions::quorum::{Quorum, are_connected, electable};
+use switchyard_actions::quorum::{Quorum, electable, reaches};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{listed, span};
 use switchyard_model::{ReplicaId, SimDuration, SimTime};
@@ -30,19 +30,32 @@ fn letters(replicas: &[ReplicaId]) -> String {
     format!("{} {}", if replicas.len() == 1 { "Replica" } else { "Replicas" }, listed(&letters))
 }
 
-pub(super) fn reaches(world: &World, host: Endpoint, replicas: &[ReplicaId]) -> bool {
-    replicas.iter().any(|replica| are_connected(world, host, Endpoint::Replica(*replica)))
-}
-
 /// The replicas that are running but can't reach any of `deciders`.
 fn minority(world: &World, deciders: &[ReplicaId]) -> Vec<ReplicaId> {
     let up = world.voters().filter(|replica| replica.is_up()).map(Replica::id);
     up.filter(|id| !reaches(world, Endpoint::Replica(*id), deciders)).collect()
 }
 
-fn is_asking_for_votes(world: &World, id: ReplicaId) -> bool {
-    let raft = world.replicas().get(id.index()).and_then(Replica::raft);
-    raft.is_some_and(|raft| matches!(raft.status().role, Role::PreCandidate | Role::Candidate))
+/// Nothing for a replica that is down.
+pub(crate) fn status_of(world: &World, id: ReplicaId) -> Option<Status> {
+    Some(world.replicas().get(id.index())?.raft()?.status())
+}
+
+pub(crate) fn is_asking_for_votes(world: &World, id: ReplicaId) -> bool {
+    status_of(world, id).is_some_and(|status| matches!(status.role, Role::PreCandidate | Role::Candidate))
+}
+
+/// Frames the control plane with the votes that `candidate` has, and an arrow from each replica that gave one.
+pub(crate) fn tally(world: &World, candidate: &Status, mut notes: Vec<Note>) -> Focus {
+    let (id, needed) = (replica_of(candidate.id), majority(world).0);
+    let voters = candidate.granted.iter().map(|peer| replica_of(*peer)).filter(|voter| *voter != id);
+    let arrows: Vec<_> =
+        voters.map(|voter| (Thing::Replica(voter), Thing::Replica(id), Tone::Good)).collect();
+    let (votes, kind) =
+        (arrows.len() + 1, if candidate.role == Role::Candidate { "votes" } else { "pre-votes" });
+    let note = Note::at(Thing::Replica(id), Tone::Good, format!("{votes} of {needed} {kind}"));
+    notes.insert(0, Note { votes: Some((votes, needed)), ..note });
+    Focus { arrows, ..control_plane(world, notes) }
 }
 
 /// Frames the control plane, and labels both sides of a partition.
@@ -68,8 +81,7 @@ pub(crate) fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
 
 /// The election that is under way.
 pub(super) fn under_way(world: &World) -> Caption {
-    let status = |id: &ReplicaId| Some(world.replicas().get(id.index())?.raft()?.status());
-    let all: Vec<Status> = electable(world).iter().filter_map(status).collect();
+    let all: Vec<Status> = electable(world).into_iter().filter_map(|id| status_of(world, id)).collect();
     let title = match world.leader() {
         Some((leader, _)) => {
             let is_cut_off = minority(world, &electable(world)).contains(&leader.id());
@@ -91,30 +103,17 @@ pub(super) fn under_way(world: &World) -> Caption {
         return Caption::new(Topic::Electing, title, body).pointing(control_plane(world, Vec::new()));
     };
     let (id, needed) = (replica_of(candidate.id), majority(world).0);
-    let voters: Vec<ReplicaId> =
-        candidate.granted.iter().map(|peer| replica_of(*peer)).filter(|voter| *voter != id).collect();
-    let (body, kind) = if candidate.role == Role::Candidate {
-        (
-            format!("Replica {} is a candidate. It needs {needed} votes, including its own.", id.letter()),
-            "votes",
-        )
+    let body = if candidate.role == Role::Candidate {
+        format!("Replica {} is a candidate. It needs {needed} votes, including its own.", id.letter())
     } else {
-        (
-            format!("Replica {} timed out. In a pre-vote, it checks whether it could win.", id.letter()),
-            "pre-votes",
-        )
+        format!("Replica {} timed out. In a pre-vote, it checks whether it could win.", id.letter())
     };
     let body = match rivals {
         0 => body,
         1 => format!("{body} Another replica is competing with it."),
         _ => format!("{body} Others are competing with it."),
     };
-    let votes = voters.len() + 1;
-    let tally = Note::at(Thing::Replica(id), Tone::Good, format!("{votes} of {needed} {kind}"));
-    let mut focus = control_plane(world, vec![Note { votes: Some((votes, needed)), ..tally }]);
-    focus.arrows =
-        voters.iter().map(|voter| (Thing::Replica(*voter), Thing::Replica(id), Tone::Good)).collect();
-    Caption::new(Topic::Electing, title, body).pointing(focus)
+    Caption::new(Topic::Electing, title, body).pointing(tally(world, candidate, Vec::new()))
 }
 
 /// When `leader` was elected, if it won the first election after `since` and that came soon enough to be a consequence.

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use switchyard_actions::quorum::reaches;
+use switchyard_actions::resolve::is_busy;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, minute, node_name, rack_name, span};
 use switchyard_model::{NodeId, ReplicaId, SimTime};
 use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic};
-use super::election::reaches;
 use super::losses::{Victim, cost, has_checkpoints, lost_work, victims, whole_minutes};
 
 /// Some nodes as the subject of a sentence, with the words that agree with it.
@@ -53,10 +54,6 @@ fn all_of(count: usize, noun: &str) -> String {
 
 fn agents(world: &World) -> impl Iterator<Item = (NodeId, &Agent)> {
     world.fleet().nodes().iter().map(|node| node.id).zip(world.agents())
-}
-
-fn is_busy(world: &World, node: NodeId) -> bool {
-    world.agents().get(node.index()).is_some_and(|agent| agent.running().next().is_some())
 }
 
 fn is_broken(world: &World, rule: Sabotage) -> bool {
@@ -135,8 +132,8 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
         );
     }
     let title = match (has_checkpoints(world), is_one) {
-        (true, true) => format!("{name} {is} down, so {jobs} goes back to its last checkpoint."),
-        (true, false) => format!("{name} {is} down, so {jobs} go back to their checkpoints."),
+        (true, true) => format!("{name} {is} down, so {jobs} rolls back to its last checkpoint."),
+        (true, false) => format!("{name} {is} down, so {jobs} roll back to their last checkpoints."),
         (false, _) => {
             format!("{name} {is} down, so {jobs} {} to start over.", if is_one { "has" } else { "have" })
         }
@@ -225,7 +222,7 @@ fn aftermath(
     } else if let Some((victim, at)) = victims.iter().find_map(|victim| Some((victim, victim.restarted?))) {
         let (job, when) = (Thing::Job(victim.job), minute(at, world.now()));
         let waited = at.since(victim.requeued.unwrap_or(at));
-        let from = if has_checkpoints(world) { "from saved work" } else { "from scratch" };
+        let from = if has_checkpoints(world) { "from the last checkpoint" } else { "from scratch" };
         let (title, body) = if is_one && waited.as_secs_f64() < 5.0 {
             (title, format!("Job {} lost {lost} and restarted right away on other nodes.", victim.job))
         } else if is_one {

@@ -39,7 +39,7 @@ impl Cards {
         let open = subject.open.filter(|node| world.fleet().node(*node).is_some());
         let selected = subject.thing.filter(|thing| open.is_some() || matches!(thing, Thing::Job(_)));
         let job = selected.and_then(|thing| job_of(world, thing)).filter(|_| !world.has_hidden_faults());
-        let color = |job| world.cluster_state().job(job).map_or(0, |record| colors.of(record, world.now()));
+        let color = |job| colors.of_job(world, job).unwrap_or(0);
         let step = job.and_then(|job| StepCard::of(world, job, color(job)));
         let strip = job
             .or(in_caption.filter(|_| open.is_some()))

@@ -47,10 +47,8 @@ impl NodeCard {
         for part in agent.running() {
             let units: Vec<u32> = part.share.gpus.slots().collect();
             free.retain(|unit| !units.contains(unit));
-            let color =
-                world.cluster_state().job(part.job).map_or(0, |record| colors.of(record, world.now()));
             tenants.push(Tenant {
-                job: Some((part.job, color)),
+                job: Some((part.job, colors.of_job(world, part.job).unwrap_or(0))),
                 label: format!("Job {}", part.job),
                 share: if units.is_empty() {
                     counted(part.share.cpus.into(), "CPU")

@@ -5,7 +5,7 @@ use switchyard_fabric::{Cause, Step};
 use switchyard_model::JobId;
 use switchyard_sim::World;
 
-use crate::hardware_words::{bottleneck_sentence, longer, step_time};
+use crate::hardware_words::{assumed, bottleneck_sentence, longer, step_time};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct StepCard {
@@ -62,10 +62,8 @@ impl StepCard {
             ));
         }
         rows.push(row("Best placement", traffic.best_nodes, &traffic.best));
-        let bottleneck = traffic.bottleneck.as_ref().map(|found| {
-            let assumed = if found.assumed { " This rule is assumed, not measured." } else { "" };
-            format!("{}{assumed}", bottleneck_sentence(found))
-        });
+        let bottleneck =
+            traffic.bottleneck.as_ref().map(|found| bottleneck_sentence(found) + assumed(found.assumed));
         let profile = traffic.profile.parallelism().title().to_owned();
         Some(StepCard { title: format!("Job {job}: time per step"), color, profile, rows, bottleneck })
     }

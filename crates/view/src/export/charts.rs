@@ -82,11 +82,7 @@ fn drawn(chart: &Chart, view: &ChartsView, marks: &[&TimeMark]) -> String {
         let lines = line(&corners, colour, 2)
             + &line(&[(key, 2.0 * ROW - 4.0), (key + 24.0, 2.0 * ROW - 4.0)], colour, 2);
         svg += &format!("<g stroke-dasharray=\"{dashes}\">\n{lines}</g>\n");
-        svg += &label(
-            (key + 30.0, 2.0 * ROW),
-            "start",
-            &one_line(if one.shows == Shows::Shown { "this run" } else { &one.name }, 50),
-        );
+        svg += &label((key + 30.0, 2.0 * ROW), "start", &one_line(&one.name, 50));
     }
     svg
 }

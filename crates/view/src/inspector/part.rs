@@ -12,7 +12,7 @@ use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{Command, World};
 
 use super::{Act, InspectorView, Tone, act, command_act};
-use crate::hardware_words::link_rate;
+use crate::hardware_words::{assumed, link_rate};
 
 /// The commands that break a part in each way, or repair it.
 pub(crate) fn fault_commands(world: &World, part: Part) -> Vec<Command> {
@@ -91,10 +91,6 @@ fn link_next(world: &World, mut part: Part, view: &mut InspectorView) {
     }
 }
 
-const fn assumed(is_assumed: bool) -> &'static str {
-    if is_assumed { " This rule is assumed, not measured." } else { "" }
-}
-
 /// Replaces the headline if the part is slow or dead, and says whether it is.
 pub(super) fn explain_fault(fabric: &Fabric, part: Part, view: &mut InspectorView) -> bool {
     let (health, is_plural) = (fabric.health(part), matches!(part, Part::NvLink(..)));
@@ -129,7 +125,7 @@ fn describe(world: &World, fabric: &Fabric, part: Part, view: &mut InspectorView
             view.fact("NVLink", link_rate(hardware));
         }
         Part::NvLink(node, gpu) => {
-            view.say("lead to the NVSwitches");
+            view.say("connect to the NVSwitches");
             view.detail = format!("They carry this GPU's data to the other GPUs: {}.", link_rate(hardware));
             carried(world, fabric, node, view, |traffic| {
                 traffic
@@ -147,7 +143,7 @@ fn describe(world: &World, fabric: &Fabric, part: Part, view: &mut InspectorView
                 "It runs at {bits:.0} Gb/s, which is {bytes:.0} GB/s. It carries traffic between nodes not connected by NVLink."
             );
             if let Some(leaf) = fabric.leaf_of(node, nic) {
-                view.link("Cable to", format!("leaf {leaf}"), Thing::Part(Part::Leaf(leaf)));
+                view.link("Connected to", format!("leaf {leaf}"), Thing::Part(Part::Leaf(leaf)));
             }
             carried(world, fabric, node, view, |traffic| {
                 traffic.nics.iter().find(|own| (own.node, own.nic) == (node, nic)).map(|own| own.gb_per_s)

@@ -46,11 +46,7 @@ impl PriorityView {
             .iter()
             .filter(|other| *other != job)
             .filter_map(|other| priority_of(world, other));
-        let range = others.fold(None, |range: Option<(i64, i64)>, priority| {
-            Some(
-                range.map_or((priority, priority), |(least, most)| (least.min(priority), most.max(priority))),
-            )
-        });
+        let others: Vec<i64> = others.collect();
         let mut buttons = Vec::new();
         let mut offer = |label, priority: i64| {
             let order = set_priority(world, job, priority)
@@ -58,7 +54,7 @@ impl PriorityView {
             let about = format!("scontrol update JobId={job} Priority={priority}");
             buttons.extend(order.map(|order| (label, about, Intent::Order(order))));
         };
-        if let Some((least, most)) = range {
+        if let Some((&least, &most)) = others.iter().min().zip(others.iter().max()) {
             if own <= most {
                 offer("Move to front", most.saturating_add(MARGIN));
             }

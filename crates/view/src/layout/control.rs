@@ -11,8 +11,7 @@ pub fn replica_angle(place: usize, count: usize) -> f32 {
 
 /// Where a replica stands, on the platform.
 pub fn replica_pose(place: usize, count: usize) -> Pose {
-    let pose = Pose::on_arc(CONTROL_RADIUS, replica_angle(place, count));
-    Pose { at: pose.at.with_y(PLATFORM_HEIGHT), ..pose }
+    Pose::on_arc(CONTROL_RADIUS, replica_angle(place, count)).with_y(PLATFORM_HEIGHT)
 }
 
 /// Height of the crown over the head.

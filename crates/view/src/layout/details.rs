@@ -4,7 +4,6 @@ use std::f32::consts::TAU;
 
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
-use switchyard_sim::Endpoint;
 
 use super::control::{CROWN, LogLevels, replica_angle, replica_pose};
 use super::cut::cut_lines;
@@ -13,7 +12,7 @@ use super::measures::{
     COLUMN, CONTROL_RADIUS, HEAD_HEIGHT, LANE_DEPTH, LANE_LENGTH, PLATFORM_HEIGHT, RACK, TIMER_RADIUS,
     WALL_HEIGHT,
 };
-use super::paths::{Way, arc, cable, spine_plug, track};
+use super::paths::{Way, arc, cable, replica_links, spine_plug, track};
 use super::pick::{Ray, pick};
 use super::racks::{PlacedRack, full_racks, spine_poses};
 use super::services::service_pipe;
@@ -123,22 +122,8 @@ fn of_control_plane(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f
             add(Detail::CommittedLine, arc(CONTROL_RADIUS, from, to, PLATFORM_HEIGHT + committed), THIN);
         }
     }
-    let Some(leader) = scene.replicas.iter().find(|replica| replica.role == Role::Leader) else { return };
-    let lit = scene
-        .replicas
-        .iter()
-        .zip(&scene.replica_traffic)
-        .filter(|(other, light)| other.id != leader.id && **light > 0.0);
-    for (other, _) in lit {
-        if let Some(way) =
-            Way::of_message(scene, &levels, Endpoint::Replica(leader.id), Endpoint::Replica(other.id))
-        {
-            add(
-                Detail::ReplicaLink,
-                (0..=8u8).map(|step| way.at(f32::from(step) / 8.0)).collect(),
-                THIN / 2.0,
-            );
-        }
+    for (way, _) in replica_links(scene).iter().filter(|(_, light)| *light > 0.0) {
+        add(Detail::ReplicaLink, (0..=8u8).map(|step| way.at(f32::from(step) / 8.0)).collect(), THIN / 2.0);
     }
 }
 
@@ -186,8 +171,7 @@ pub fn pick_detail(scene: &SceneState, ray: &Ray) -> Option<(Detail, Vec3)> {
         return None;
     }
     if let Some((Thing::Node(node) | Thing::Slot(node, _), distance)) = hit {
-        let (rack, place) = scene.find_node(node)?;
-        return Some((worn_by(&scene.racks[rack].nodes[place])?, ray.origin + ray.direction * distance));
+        return Some((worn_by(scene.node(node)?)?, ray.origin + ray.direction * distance));
     }
     outlines(scene).iter().find_map(|outline| {
         let at = outline.touched(ray)?;

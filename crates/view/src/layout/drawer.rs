@@ -7,11 +7,11 @@ use switchyard_actions::thing::Thing;
 use switchyard_fabric::Part;
 use switchyard_model::NodeId;
 
-use super::face::RackShape;
+use super::face::Face;
 use super::measures::RACK;
 use super::pick::Bounds;
 use super::pose::Pose;
-use super::racks::rack_places;
+use super::racks::node_face;
 use crate::scene_hardware::{Build, Instance, MIG_SLOTS};
 use crate::scene_state::SceneState;
 
@@ -79,18 +79,10 @@ pub struct Drawer {
 impl Drawer {
     /// The drawer of the open node.
     pub fn open(scene: &SceneState) -> Option<Self> {
-        Self::of(scene, scene.hardware.open_node()?)
-    }
-
-    pub fn of(scene: &SceneState, node: NodeId) -> Option<Self> {
-        let (rack, place) = scene.find_node(node)?;
-        let nodes = &scene.racks[rack].nodes;
-        let face = RackShape::new(&scene.hardware.build, nodes.len()).face(place).0;
-        let foot = vec3(0.0, face.middle.y - face.size.y / 2.0 + BOARD, RACK.z / 2.0);
-        let pose = rack_places(scene.racks.len()).get(rack)?.pose.child(foot);
-        let gpus = nodes[place].slots.len();
-        let build = scene.hardware.build.clone();
-        Some(Drawer { node, pose, length: if gpus > 4 { 1.9 } else { 1.62 }, gpus, build })
+        let (node, Face(face), rack) = node_face(scene, scene.hardware.open_node()?)?;
+        let pose = rack.child(vec3(0.0, face.middle.y - face.size.y / 2.0 + BOARD, RACK.z / 2.0));
+        let (gpus, build) = (node.slots.len(), scene.hardware.build.clone());
+        Some(Drawer { node: node.id, pose, length: if gpus > 4 { 1.9 } else { 1.62 }, gpus, build })
     }
 
     /// An NVL72 tray has its GPUs at the back, next to the rack's NVLink spine, and its NICs at the front.

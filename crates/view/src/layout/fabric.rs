@@ -47,7 +47,7 @@ impl SwitchRows {
         let pose = Pose::on_arc(self.radius, (place as f32 - (count - 1) as f32 / 2.0) * step);
         let width = (0.86 * step * self.radius).min(widest * self.scale);
         Bounds {
-            pose: Pose { at: pose.at.with_y(self.rack_top + rise * self.scale * self.risen), ..pose },
+            pose: pose.with_y(self.rack_top + rise * self.scale * self.risen),
             size: vec3(width, (0.21 * self.scale).min(0.42 * width), 0.3 * self.scale),
         }
     }

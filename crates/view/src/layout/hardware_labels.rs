@@ -38,8 +38,8 @@ fn on_part(at: Vec3, until: Vec3, text: String, surface: Surface) -> Label {
 }
 
 fn in_drawer(scene: &SceneState, drawer: &Drawer) -> Vec<Label> {
-    let Some((rack, place)) = scene.find_node(drawer.node) else { return Vec::new() };
-    let (node, instances) = (&scene.racks[rack].nodes[place], scene.hardware.instances_on(drawer.node));
+    let Some(node) = scene.node(drawer.node) else { return Vec::new() };
+    let instances = scene.hardware.instances_on(drawer.node);
     let on = |component: Component, reach: f32, text: String, surface: Surface| {
         let at = drawer.pose.world(component.top());
         on_part(at, drawer.pose.world(component.top() + Vec3::Z * reach * component.size.z), text, surface)
@@ -94,7 +94,7 @@ fn on_switches(scene: &SceneState, network: &Network) -> Vec<Label> {
             text += &format!(" and {}", some_of(network.leaves.len(), network.all_leaves, "leaf switch"));
         }
         let at = (spine.pose.at + Vec3::Y * 2.6 * spine.size.y).with_x(0.0);
-        labels.push(Label { at, text, kind: LabelKind::Part, thing: None, until: None });
+        labels.push(Label::new(at, text, LabelKind::Part));
     }
     rack_names(scene, &mut labels);
     labels.retain(|label| !matches!(label.thing, Some(Thing::Node(_))));

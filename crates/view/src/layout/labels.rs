@@ -73,6 +73,16 @@ pub enum Surface {
     Job(u8),
 }
 
+impl Label {
+    pub(super) fn new(at: Vec3, text: impl Into<String>, kind: LabelKind) -> Self {
+        Label { at, text: text.into(), kind, thing: None, until: None }
+    }
+
+    fn of(self, thing: Thing) -> Self {
+        Label { thing: Some(thing), ..self }
+    }
+}
+
 /// Metres from the last replica to the words about the committed line.
 const COMMITTED: f32 = COLUMN / 2.0 + 0.55;
 
@@ -95,24 +105,21 @@ fn nvl72_parts(scene: &SceneState) -> Vec<Label> {
     let row: Vec<PlacedRack<'_>> =
         full_racks(scene).filter(|placed| placed.place.row == 0 && placed.shape.switch_trays > 0).collect();
     let Some((first, last)) = row.first().zip(row.last()) else { return Vec::new() };
-    let label = |at, text, kind| Label { at, text, kind, thing: None, until: None };
     let trays = first.shape.switch_tray(first.shape.switch_trays / 2).point(0.0) - Vec3::X * 1.2;
     let spine = Vec3::new(1.15, 0.75 * last.shape.size.y, 0.0);
     vec![
-        label(
+        Label::new(
             first.place.pose.world(trays),
             counted(first.shape.switch_trays as u64, "NVSwitch tray"),
             LabelKind::Row,
         ),
-        label(last.place.pose.world(spine), "Copper\nNVLink spine".to_owned(), LabelKind::Aside),
+        Label::new(last.place.pose.world(spine), "Copper\nNVLink spine", LabelKind::Aside),
     ]
 }
 
 /// The few labels of the first screen: the parts of the scene, and the leader. Replicas are named once the control plane has
 /// a fault or is the subject (`names_replicas`), since captions then call them by their letters.
 pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
-    let part =
-        |at, text: &str| Label { at, text: text.to_owned(), kind: LabelKind::Part, thing: None, until: None };
     let mut out = Vec::new();
     replica_names(scene, &mut out);
     let has_fault =
@@ -129,21 +136,18 @@ pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
         let height = if scene.hardware.build.rack_switches > 0 { 0.9 } else { 0.45 };
         let beside = first.pose.world(Vec3::new(-RACK.x * 1.25, RACK.y * height, RACK.z / 2.0));
         out.extend(nvl72_parts(scene));
-        out.push(Label {
-            kind: LabelKind::Row,
-            ..part(beside, if scene.has_gpus { "GPU nodes" } else { "Nodes" })
-        });
+        out.push(Label::new(beside, if scene.has_gpus { "GPU nodes" } else { "Nodes" }, LabelKind::Row));
     }
     if !scene.replicas.is_empty() {
         let beside = replica_pose(0, scene.replicas.len()).at + Vec3::new(-0.6, 0.4, 0.0);
-        out.push(Label { kind: LabelKind::Row, ..part(beside, "Control plane\n(Raft replicas)") });
+        out.push(Label::new(beside, "Control plane\n(Raft replicas)", LabelKind::Row));
     }
-    out.push(part(lane_pose(2.6).world(Vec3::Z * (LANE_DEPTH / 2.0 + 0.22)), "Job queue"));
-    let aside = |at, text| Label { kind: LabelKind::Aside, ..part(at, text) };
-    out.push(aside(SIGNAL + Vec3::new(0.22, 0.75 * SIGNAL_HEIGHT, 0.0), "Scheduler"));
+    let before = lane_pose(2.6).world(Vec3::Z * (LANE_DEPTH / 2.0 + 0.22));
+    out.push(Label::new(before, "Job queue", LabelKind::Part));
+    out.push(Label::new(SIGNAL + Vec3::new(0.22, 0.75 * SIGNAL_HEIGHT, 0.0), "Scheduler", LabelKind::Aside));
     if !scene.services.is_empty() {
         let beside = Pose::on_arc(CONTROL_RADIUS + STORAGE.z, services_platform(scene).1 - 0.2).at;
-        out.push(aside(beside + Vec3::Y * 0.3, "Storage"));
+        out.push(Label::new(beside + Vec3::Y * 0.3, "Storage", LabelKind::Aside));
     }
     out
 }
@@ -153,7 +157,7 @@ pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Label> {
     let rack = scene.find_node(node)?.0;
     let PlacedRack { place, shape, .. } = *placed_racks(scene).get(rack)?;
     let at = place.pose.world(Vec3::Y * (shape.size.y + 0.24));
-    Some(Label { at, text, kind: LabelKind::Tag, thing: None, until: None })
+    Some(Label::new(at, text, LabelKind::Tag))
 }
 
 /// For whom nodes are kept free, above the rack that has the most of them.
@@ -177,10 +181,9 @@ pub(super) fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
         let is_front = place.row == 0;
         let at =
             place.pose.world(if is_front { Vec3::Z * (RACK.z / 2.0 + 0.3) } else { Vec3::Y * shape.size.y });
-        let thing = Some(Thing::Rack(rack.id));
         let text =
             if is_cut && rack.is_apart() { format!("{} cut off", rack.name) } else { rack.name.to_string() };
-        out.push(Label { at, text, kind: LabelKind::Rack, thing, until: None });
+        out.push(Label::new(at, text, LabelKind::Rack).of(Thing::Rack(rack.id)));
         for (i, node) in
             rack.nodes.iter().enumerate().filter(|(_, node)| is_front && node.health != Health::Up)
         {
@@ -207,7 +210,7 @@ fn far_rows(scene: &SceneState, out: &mut Vec<Label>) {
     {
         let at = row[0].place.pose.world(Vec3::new(-RACK.x * 0.8, 0.0, RACK.z / 2.0));
         let text = format!("{} to {}", row[0].rack.name, row[row.len() - 1].rack.name);
-        out.push(Label { at, text, kind: LabelKind::Row, thing: None, until: None });
+        out.push(Label::new(at, text, LabelKind::Row));
     }
 }
 
@@ -222,13 +225,8 @@ fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
             Role::Down => (format!("{letter} (down)"), LabelKind::Replica),
             _ => (letter.to_string(), LabelKind::Replica),
         };
-        out.push(Label {
-            at: pose.at + Vec3::Z * (TIMER_RADIUS + 0.3),
-            text,
-            kind,
-            thing: Some(Thing::Replica(replica.id)),
-            until: None,
-        });
+        let at = pose.at + Vec3::Z * (TIMER_RADIUS + 0.3);
+        out.push(Label::new(at, text, kind).of(Thing::Replica(replica.id)));
     }
     if count > 0 && scene.committed > 0 {
         let y = PLATFORM_HEIGHT + LogLevels::of(scene).top(scene.committed);
@@ -240,7 +238,7 @@ fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
             counted(scene.committed, "entry"),
             if scene.is_kubernetes { "in etcd" } else { "committed" }
         );
-        out.push(Label { at: beside.with_y(y), text, kind: LabelKind::Committed, thing: None, until: None });
+        out.push(Label::new(beside.with_y(y), text, LabelKind::Committed));
     }
 }
 
@@ -263,7 +261,7 @@ fn service_names(scene: &SceneState) -> Option<Label> {
     let at = Pose::on_arc(CONTROL_RADIUS + STORAGE.z / 2.0 + 0.4, f32::midpoint(from, to)).at;
     let troubled = scene.services.iter().find(|service| service.state != ServiceState::Up);
     let thing = troubled.or(scene.services.last())?.kind.thing();
-    Some(Label { at, text: names.join(", "), kind: LabelKind::Services, thing: Some(thing), until: None })
+    Some(Label::new(at, names.join(", "), LabelKind::Services).of(thing))
 }
 
 fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
@@ -274,7 +272,7 @@ fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
         // A block is cut into so many slices at most.
         let wide = scene.queue.get(i).map(|job| job.nodes).filter(|nodes| *nodes > SLICES_SHOWN);
         let text = ordinal(i as u64 + 1) + &wide.map(|nodes| format!(": {nodes} nodes")).unwrap_or_default();
-        out.push(Label { at, text, kind, thing: Some(Thing::Job(block.job)), until: None });
+        out.push(Label::new(at, text, kind).of(Thing::Job(block.job)));
     }
 }
 
@@ -285,7 +283,7 @@ pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
     let end = blocks.last().map_or(0.0, |block| block.along + block.size.x / 2.0);
     // Before the numbers, so that it can move along the lane where a panel covers its end.
     let at = lane_pose(end).world(Vec3::new(0.0, 0.0, LANE_DEPTH / 2.0 + 1.1));
-    Some(Label { at, text: format!("and {more} more"), kind: LabelKind::More, thing: None, until: None })
+    Some(Label::new(at, format!("and {more} more"), LabelKind::More))
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use super::measures::{
     GATE, LANE_GAP, LANE_LENGTH, LANE_RADIUS, PLATFORM_HEIGHT, SLICE, SLICES_SHOWN, SLOT_DEPTH,
     SMALLEST_DEPTH,
 };
+use super::pick::Bounds;
 use super::pose::Pose;
 use crate::scene_state::{SceneState, Waiting};
 
@@ -30,6 +31,10 @@ impl Block {
     /// Where it stands.
     pub fn pose(&self) -> Pose {
         lane_pose(self.along)
+    }
+
+    pub fn bounds(&self) -> Bounds {
+        Bounds { pose: self.pose(), size: self.size }
     }
 
     /// Half the width and half the depth of a ring about its foot.

@@ -4,11 +4,10 @@ use glam::Vec3;
 use switchyard_sim::Endpoint;
 
 use super::control::{LogLevels, replica_pose};
-use super::face::RackShape;
 use super::measures::{CABLE_SAG, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRACK_FROM};
 use super::pose::Pose;
-use super::racks::{rack_places, row_radius};
-use crate::scene_state::SceneState;
+use super::racks::{node_face, rack_places, row_radius};
+use crate::scene_state::{Role, SceneState};
 
 /// A hanging cable from `a` to `b` as `steps` pieces.
 pub fn cable(a: Vec3, b: Vec3, steps: usize) -> Vec<Vec3> {
@@ -51,10 +50,8 @@ pub fn end_at(scene: &SceneState, levels: &LogLevels, end: Endpoint) -> Option<V
             Some(pose.at + Vec3::Y * (levels.head(&scene.replicas[place]) + HEAD_HEIGHT * 0.6))
         }
         Endpoint::Node(id) => {
-            let (rack, place) = scene.find_node(id)?;
-            let pose = rack_places(scene.racks.len()).get(rack)?.pose;
-            let shape = RackShape::new(&scene.hardware.build, scene.racks[rack].nodes.len());
-            Some(pose.world(shape.face(place).0.point(0.04)))
+            let (_, face, rack) = node_face(scene, id)?;
+            Some(rack.world(face.0.point(0.04)))
         }
     }
 }
@@ -91,13 +88,24 @@ impl Way {
     }
 }
 
+/// The way from the leader to each other replica, with how brightly it glows.
+pub fn replica_links(scene: &SceneState) -> Vec<(Way, f32)> {
+    let Some(leader) = scene.replicas.iter().find(|replica| replica.role == Role::Leader) else {
+        return Vec::new();
+    };
+    let (levels, from) = (LogLevels::of(scene), Endpoint::Replica(leader.id));
+    let others = scene.replicas.iter().zip(&scene.replica_traffic).filter(|(other, _)| other.id != leader.id);
+    others
+        .filter_map(|(other, light)| {
+            Some((Way::of_message(scene, &levels, from, Endpoint::Replica(other.id))?, *light))
+        })
+        .collect()
+}
+
 /// The middle of the underside of a slot in the world, and the pose it stands in.
 pub fn slot_pose(scene: &SceneState, node: switchyard_model::NodeId, slot: u8) -> Option<Pose> {
-    let (rack, place) = scene.find_node(node)?;
-    let pose = rack_places(scene.racks.len()).get(rack)?.pose;
-    let nodes = &scene.racks[rack].nodes;
-    let face = RackShape::new(&scene.hardware.build, nodes.len()).face(place);
-    Some(face.tile(usize::from(slot), nodes[place].slots.len()).bounds(&pose, 0.0).pose)
+    let (node, face, rack) = node_face(scene, node)?;
+    Some(face.tile(usize::from(slot), node.slots.len()).bounds(&rack, 0.0).pose)
 }
 
 /// The outermost angle of the first row, in radians; the gantry stands outside it.

@@ -73,7 +73,7 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
         offer(Thing::Replica(replica.id), bounds.hit(ray));
     }
     for block in lane_blocks(&scene.queue) {
-        offer(Thing::Job(block.job), Bounds { pose: block.pose(), size: block.size }.hit(ray));
+        offer(Thing::Job(block.job), block.bounds().hit(ray));
     }
     for (i, pose) in spine_poses(scene.spines.len()).into_iter().enumerate().filter(|_| scene.shows_gantry())
     {
@@ -116,8 +116,7 @@ pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
         Thing::Job(id) => {
             let mut blocks =
                 lane_blocks(&scene.queue).into_iter().chain(super::lane::unsubmitted_blocks(scene));
-            let block = blocks.find(|block| block.job == id)?;
-            Some(Bounds { pose: block.pose(), size: block.size })
+            Some(blocks.find(|block| block.job == id)?.bounds())
         }
         Thing::Spine(i) => {
             let pose = *spine_poses(scene.spines.len()).get(usize::from(i))?;
@@ -145,10 +144,7 @@ pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
         let middle = ((low + high) / 2.0).with_y(low.y);
         Some(Bounds { pose: Pose::upright(middle), size: high - low })
     };
-    let at_the_end = || {
-        let block = lane_blocks(&scene.queue).pop()?;
-        Some(Bounds { pose: block.pose(), size: block.size })
-    };
+    let at_the_end = || Some(lane_blocks(&scene.queue).pop()?.bounds());
     bounds_of(scene, thing).or_else(|| around(slots_of_job(scene, job))).or_else(at_the_end)
 }
 

@@ -26,6 +26,11 @@ impl Pose {
         Self { at, yaw: 0.0 }
     }
 
+    /// The same pose at height `y`.
+    pub fn with_y(self, y: f32) -> Self {
+        Self { at: self.at.with_y(y), ..self }
+    }
+
     /// Where a point of this pose's own frame lies in the world.
     pub fn world(&self, local: Vec3) -> Vec3 {
         self.at + Quat::from_rotation_y(self.yaw) * local

@@ -4,11 +4,12 @@ use std::cell::RefCell;
 
 use glam::Vec3;
 use switchyard_actions::thing::RACKS_IN_FIRST_ROW;
+use switchyard_model::NodeId;
 
-use super::face::RackShape;
+use super::face::{Face, RackShape};
 use super::measures::{RACK_RADIUS, RACK_ROW, RACK_SPACING, SPINE_BEHIND, SPINE_HEIGHT};
 use super::pose::Pose;
-use crate::scene_state::{Rack, SceneState};
+use crate::scene_state::{Node, Rack, SceneState};
 
 /// A rack's place: its row from the front, its angle on the row's arc, and its pose.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -72,6 +73,14 @@ pub fn placed_racks(scene: &SceneState) -> Vec<PlacedRack<'_>> {
 /// The racks whose nodes are drawn.
 pub fn full_racks(scene: &SceneState) -> impl Iterator<Item = PlacedRack<'_>> {
     placed_racks(scene).into_iter().filter(|placed| placed.showing == Showing::Full)
+}
+
+/// A node with its face, and the pose of its rack.
+pub fn node_face(scene: &SceneState, id: NodeId) -> Option<(&Node, Face, Pose)> {
+    let (rack, place) = scene.find_node(id)?;
+    let nodes = &scene.racks[rack].nodes;
+    let face = RackShape::new(&scene.hardware.build, nodes.len()).face(place);
+    Some((&nodes[place], face, rack_places(scene.racks.len()).get(rack)?.pose))
 }
 
 impl PlacedRack<'_> {
@@ -139,8 +148,7 @@ pub fn spine_poses(count: usize) -> Vec<Pose> {
     (0..count)
         .map(|i| {
             let angle = (i as f32 - (count as f32 - 1.0) / 2.0) * 2.2 / radius;
-            let pose = Pose::on_arc(radius, angle);
-            Pose { at: pose.at.with_y(SPINE_HEIGHT), ..pose }
+            Pose::on_arc(radius, angle).with_y(SPINE_HEIGHT)
         })
         .collect()
 }

@@ -30,7 +30,7 @@ pub fn services_platform(scene: &SceneState) -> (f32, f32) {
 
 fn on_platform(scene: &SceneState, degrees: f32, size: Vec3) -> Bounds {
     let pose = Pose::on_arc(CONTROL_RADIUS, services_platform(scene).0 + degrees.to_radians());
-    Bounds { pose: Pose { at: pose.at.with_y(PLATFORM_HEIGHT), ..pose }, size }
+    Bounds { pose: pose.with_y(PLATFORM_HEIGHT), size }
 }
 
 /// The storage's barrel.

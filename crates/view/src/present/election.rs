@@ -8,7 +8,7 @@ use switchyard_raft::Role;
 use switchyard_sim::{Command, Replica, World, replica_of};
 
 use super::{Ahead, Slide};
-use crate::captions::{Anchor, Note, Tone, control_plane, majority};
+use crate::captions::{Note, Tone, control_plane, is_asking_for_votes, majority, status_of, tally};
 
 /// Long enough for a cut-off leader to notice that it has lost its quorum.
 const AFTERMATH: SimDuration = SimDuration::from_secs(10);
@@ -22,19 +22,13 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
     let side = electable(world);
     let up = world.voters().filter(|replica| replica.is_up()).map(Replica::id);
     let apart: Vec<String> = up.filter(|id| !side.contains(id)).map(|id| id.letter().to_string()).collect();
-    let slide = |world: &World, phase, sentence, notes| {
-        let term =
-            side.iter().filter_map(|id| Some(world.replicas().get(id.index())?.raft()?.status().term)).max();
+    let slide = |world: &World, phase, sentence, focus| {
+        let term = side.iter().filter_map(|id| Some(status_of(world, *id)?.term)).max();
         let subject = if apart.is_empty() { "Raft leader election" } else { "Network partition" };
         let subject = format!("{subject}, term {}", term.unwrap_or_default());
-        Slide::new(world, phase, &subject, sentence, control_plane(world, notes))
+        Slide::new(world, phase, &subject, sentence, focus)
     };
-    let note = |text: String, votes| Note {
-        anchor: Anchor::Thing(Thing::Replica(winner)),
-        text,
-        tone: Tone::Good,
-        votes,
-    };
+    let note = |id, text: &str| Note::at(Thing::Replica(id), Tone::Good, text);
 
     let (phase, sentence) = match (&world.interventions().last()?.command, world.leader()) {
         (_, Some((leader, _))) if !apart.is_empty() => {
@@ -45,15 +39,13 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
         }
         _ => ("No leader", "No leader can reach a majority of the replicas.".to_owned()),
     };
-    let mut slides = vec![slide(world, phase, sentence, Vec::new())];
+    let mut slides = vec![slide(world, phase, sentence, control_plane(world, Vec::new()))];
 
     let (mut ahead, mut last) = (Ahead::of(world), None);
     while Quorum::of(ahead.next_instant()?) == Quorum::Electing {
         let world = &ahead.world;
-        let status = world.replicas().get(winner.index())?.raft()?.status();
-        let others: Vec<ReplicaId> =
-            status.granted.iter().map(|peer| replica_of(*peer)).filter(|id| *id != winner).collect();
-        let votes = others.len() + 1;
+        let status = status_of(world, winner)?;
+        let votes = 1 + status.granted.iter().filter(|peer| replica_of(**peer) != winner).count();
         if last.replace((status.role, status.term, votes)) == Some((status.role, status.term, votes)) {
             continue;
         }
@@ -78,27 +70,17 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
             ),
             _ => continue,
         };
-        let kind = if status.role == Role::Candidate { "votes" } else { "pre-votes" };
-        let tally = note(format!("{votes} of {needed} {kind}"), Some((votes, needed)));
-        let is_rival = |id: &ReplicaId| {
-            let role =
-                world.replicas().get(id.index()).and_then(Replica::raft).map(|raft| raft.status().role);
-            *id != winner && matches!(role, Some(Role::PreCandidate | Role::Candidate))
-        };
-        let rival = side.iter().copied().find(is_rival).map(|id| Note {
-            anchor: Anchor::Thing(Thing::Replica(id)),
-            ..note("Also timed out".to_owned(), None)
-        });
-        let mut next = slide(world, phase, sentence, [tally].into_iter().chain(rival).collect());
-        let arrow = |id: &ReplicaId| (Thing::Replica(*id), Thing::Replica(winner), Tone::Good);
-        next.caption.focus.arrows = others.iter().map(arrow).collect();
-        slides.push(next);
+        let rival = side.iter().find(|id| **id != winner && is_asking_for_votes(world, **id));
+        let notes = rival.map(|id| note(*id, "Also timed out")).into_iter().collect();
+        slides.push(slide(world, phase, sentence, tally(world, &status, notes)));
     }
     let sentence = format!("With {needed} of {voters} votes, {letter} is the new leader.");
-    slides.push(slide(&ahead.world, "New leader", sentence, vec![note("New leader".to_owned(), None)]));
+    let focus = control_plane(&ahead.world, vec![note(winner, "New leader")]);
+    slides.push(slide(&ahead.world, "New leader", sentence, focus));
     if !apart.is_empty() {
         let sentence = format!("Without a quorum, {} can't commit anything.", listed(&apart));
-        slides.push(slide(ahead.run_until(ahead.world.now() + AFTERMATH)?, "Minority", sentence, Vec::new()));
+        let world = ahead.run_until(ahead.world.now() + AFTERMATH)?;
+        slides.push(slide(world, "Minority", sentence, control_plane(world, Vec::new())));
     }
     Some(slides)
 }

@@ -5,6 +5,8 @@ use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_model::{JobSpec, NodeId, NodeShare, Placement, Shape};
 use switchyard_sim::World;
 
+use crate::scene_state::Waiting;
+
 /// How a waiting job stands in the lane: nodes and slots of each.
 pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {
     let gpus = world.fleet().has_gpus();
@@ -23,6 +25,13 @@ pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {
             (units.div_ceil(per_node).max(1), slots(units.min(per_node)))
         }
     }
+}
+
+/// A job as it stands in the lane.
+pub(super) fn waiting(world: &World, spec: &JobSpec, colour: u8) -> Waiting {
+    let (nodes, slots_per_node) = footprint(world, spec);
+    let limit_min = u32::try_from(spec.limit.as_micros() / 60_000_000).unwrap_or(u32::MAX);
+    Waiting { job: spec.id, colour, nodes, slots_per_node, limit_min }
 }
 
 /// The slots to which a starting job flies.

@@ -66,7 +66,7 @@ fn build(hardware: &Hardware) -> Build {
 }
 
 fn run_of(world: &World, colors: &JobColours, job: JobId) -> Option<Run> {
-    Some(Run { job, colour: colors.of(world.cluster_state().job(job)?, world.now()) })
+    Some(Run { job, colour: colors.of_job(world, job)? })
 }
 
 fn instances(world: &World, fabric: &Fabric, colors: &JobColours) -> Vec<Instance> {

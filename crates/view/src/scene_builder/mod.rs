@@ -169,8 +169,7 @@ impl SceneBuilder {
         for part in agent.running() {
             let known = last.filter(|run| run.job == part.job);
             let look = || {
-                let by_record =
-                    || Some(self.job_colours.of(world.cluster_state().job(part.job)?, world.now()));
+                let by_record = || self.job_colours.of_job(world, part.job);
                 Some(Run { job: part.job, colour: self.job_colours.known(part.job).or_else(by_record)? })
             };
             let Some(run) = known.or_else(look) else { continue };
@@ -218,12 +217,8 @@ impl SceneBuilder {
     }
 
     fn queue(&self, world: &World) -> Vec<Waiting> {
-        let waiting = |record: &JobRecord| {
-            let (spec, colour) = (&record.spec, self.colour_of(world, record));
-            let (nodes, slots_per_node) = footprint(world, spec);
-            let limit_min = u32::try_from(spec.limit.as_micros() / 60_000_000).unwrap_or(u32::MAX);
-            Waiting { job: spec.id, colour, nodes, slots_per_node, limit_min }
-        };
+        let waiting =
+            |record: &JobRecord| footprint::waiting(world, &record.spec, self.colour_of(world, record));
         match world.plan() {
             Some(plan) => {
                 let jobs = plan.waiting.iter().filter_map(|waiting| world.cluster_state().job(waiting.job));
@@ -246,10 +241,7 @@ impl SceneBuilder {
             {
                 return None;
             }
-            let (nodes, slots_per_node) = footprint(world, spec);
-            let limit_min = u32::try_from(spec.limit.as_micros() / 60_000_000).unwrap_or(u32::MAX);
-            let colour = self.accounts().number(&spec.account);
-            Some(Waiting { job: spec.id, colour, nodes, slots_per_node, limit_min })
+            Some(footprint::waiting(world, spec, self.accounts().number(&spec.account)))
         };
         world.login().asked().take(QUEUE_SHOWN).filter_map(waiting).collect()
     }
