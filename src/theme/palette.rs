@@ -7,105 +7,132 @@ use switchyard_actions::intent::Palette;
 use switchyard_panels::Theme;
 use switchyard_panels::colours::{self, ACCOUNTS, TERMS};
 
-/// What a surface or a line is, which gives its colour.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MaterialId {
-    Floor,
+/// Declares [`MaterialId`], each one's place in the table, and the materials that are neither of a job nor of a term.
+macro_rules! materials {
+    ($($(#[$doc:meta])* $name:ident: ($($dark:literal),*), ($($light:literal),*);)*) => {
+        /// What a surface or a line is, which gives its colour.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub(crate) enum MaterialId {
+            $($(#[$doc])* $name,)*
+            /// A GPU on which a job runs, by the number of the job's colour.
+            Run(u8),
+            /// A job block in the lane.
+            Block(u8),
+            /// The outline of what is kept free for a job.
+            Reserved(u8),
+            /// What belongs to a term: slabs, beads, bands.
+            Term(u8),
+        }
+
+        const PLAIN_MATERIALS: [(Material, Material); PLAIN] = [$((Material::new($($dark),*), Material::new($($light),*))),*];
+
+        impl MaterialId {
+            /// Its place in the table.
+            pub(crate) fn index(self) -> usize {
+                enum Place { $($name),* }
+                let account = |account: u8| usize::from(account) % ACCOUNTS;
+                match self {
+                    $(Self::$name => Place::$name as usize,)*
+                    Self::Run(a) => PLAIN + account(a),
+                    Self::Block(a) => PLAIN + ACCOUNTS + account(a),
+                    Self::Reserved(a) => PLAIN + 2 * ACCOUNTS + account(a),
+                    Self::Term(t) => PLAIN + 3 * ACCOUNTS + usize::from(t) % TERMS,
+                }
+            }
+        }
+    };
+}
+
+// The arguments of `Material::new` in the dark and in the light theme.
+materials! {
+    Floor: (0x22_2734, 1.0, 0.0, 1.0), (0xEF_EEEA, 1.0, 0.0, 1.0);
     /// Platforms under the control plane and the lane.
-    Platform,
-    RackPost,
+    Platform: (0x1F_2530, 1.0, 0.0, 1.0), (0xF6_F5F1, 1.0, 0.0, 1.0);
+    RackPost: (0x56_657F, 1.0, 0.0, 1.0), (0xFF_FFFF, 1.0, 0.0, 1.0);
     /// Back panels of racks.
-    RackBack,
-    RackPlinth,
+    RackBack: (0x22_2D3F, 1.0, 0.0, 1.0), (0xF7_F6F2, 1.0, 0.0, 1.0);
+    RackPlinth: (0x2A_3548, 1.0, 0.0, 1.0), (0xDA_D8D1, 1.0, 0.0, 1.0);
     /// Leaf and spine switches.
-    SwitchBox,
+    SwitchBox: (0x43_526D, 1.0, 0.0, 1.0), (0xC9_CBD0, 1.0, 0.0, 1.0);
     /// The bodies of nodes.
-    Tray,
+    Tray: (0x24_2F44, 1.0, 0.0, 1.0), (0xCF_D1D4, 1.0, 0.0, 1.0);
     /// The frames of racks, and the front plates of nodes.
-    Chassis,
+    Chassis: (0x38_4762, 1.0, 0.0, 1.0), (0xB3_B8C2, 1.0, 0.0, 1.0);
     /// A node without power.
-    TrayDown,
-    GpuIdle,
+    TrayDown: (0x10_151D, 1.0, 0.0, 1.0), (0x8C_8B88, 1.0, 0.0, 1.0);
+    GpuIdle: (0x4A_5770, 1.0, 0.0, 1.0), (0xCF_CDC6, 1.0, 0.0, 1.0);
     /// A GPU without power.
-    GpuDead,
+    GpuDead: (0x17_1D27, 1.0, 0.0, 1.0), (0x6C_6C6B, 1.0, 0.0, 1.0);
     /// The NVSwitch of a node.
-    NvSwitch,
+    NvSwitch: (0xB6_C2D8, 0.7, 0.22, 1.0), (0xB4_C0D4, 0.9, 0.1, 1.0);
     /// A replica's head.
-    Head,
-    HeadLeader,
+    Head: (0x5B_6880, 1.0, 0.05, 1.0), (0xB4_B8BF, 1.0, 0.02, 1.0);
+    HeadLeader: (0xE9_EEF6, 1.0, 0.12, 1.0), (0x30_384A, 1.0, 0.05, 1.0);
     /// The head of a replica that crashed.
-    HeadDown,
-    Crown,
+    HeadDown: (0x33_3E50, 1.0, 0.0, 1.0), (0x77_777A, 1.0, 0.0, 1.0);
+    Crown: (0xF4_C550, 0.6, 0.62, 1.0), (0xE0_A310, 0.8, 0.3, 1.0);
     /// The crown's inner side.
-    CrownInner,
+    CrownInner: (0xDD_AE3E, 0.6, 0.4, 1.0), (0xC5_8C0C, 0.8, 0.2, 1.0);
     /// The signal's mast, and the gantry.
-    Mast,
+    Mast: (0x46_536A, 1.0, 0.0, 1.0), (0xB9_B8B3, 1.0, 0.0, 1.0);
     /// The signal's lantern box, and lamps that are out.
-    Lantern,
+    Lantern: (0x1A_2231, 1.0, 0.0, 1.0), (0x3A_4048, 1.0, 0.0, 1.0);
     /// The short light on the lip of a node that is up.
-    StatusLight,
+    StatusLight: (0xBF_E3D2, 0.0, 1.0, 1.0), (0x2F_9E6E, 0.0, 1.0, 1.0);
     /// A switch port with traffic.
-    PortLit,
+    PortLit: (0x9F_D0FF, 0.0, 1.0, 1.0), (0x2E_6FD0, 0.0, 1.0, 1.0);
     /// A switch port without traffic.
-    PortDark,
+    PortDark: (0x23_2C3A, 1.0, 0.2, 1.0), (0xA9_ACB2, 1.0, 0.0, 1.0);
     /// A message that is of no term and no account.
-    Heartbeat,
+    Heartbeat: (0xCF_E0F7, 0.3, 0.75, 1.0), (0x4A_5568, 0.6, 0.4, 1.0);
     /// The lamp that says go.
-    SignalGo,
+    SignalGo: (0x7F_E0B0, 0.0, 1.05, 1.0), (0x1F_9D66, 0.0, 1.0, 1.0);
     /// The lamp that says wait.
-    SignalWait,
+    SignalWait: (0xF4_C550, 0.0, 1.05, 1.0), (0xE0_A310, 0.0, 1.0, 1.0);
     /// Pips and grooves on coloured blocks.
-    Pip,
+    Pip: (0x0B_111B, 1.0, 0.0, 1.0), (0xFF_FFFF, 1.0, 0.3, 1.0);
     /// Faults.
-    Bad,
+    Bad: (0xFF_6A55, 0.2, 0.85, 1.0), (0xCF_3A24, 0.4, 0.65, 1.0);
     /// What is unknown.
-    Warn,
+    Warn: (0xFF_B65C, 0.2, 0.85, 1.0), (0xA8_5B00, 0.4, 0.65, 1.0);
     /// The curtain along a partition.
-    CutWall,
+    CutWall: (0xFF_6A55, 0.0, 1.0, 1.0), (0xD8_402A, 0.0, 1.0, 1.0);
     /// Rays where a message was lost.
-    Burst,
+    Burst: (0xFF_9C88, 0.0, 1.0, 1.0), (0xB8_260F, 0.0, 1.0, 1.0);
     /// A drain cone.
-    Cone,
+    Cone: (0xFF_8A3D, 0.45, 0.6, 1.0), (0xF0_7A1D, 0.6, 0.4, 1.0);
     /// The band of a drain cone.
-    ConeBand,
+    ConeBand: (0xFF_F3E8, 0.45, 0.6, 1.0), (0xFF_FFFF, 0.7, 0.3, 1.0);
     /// The railing round a fenced node.
-    Fence,
+    Fence: (0xDC_E5F2, 0.4, 0.55, 1.0), (0x3A_4452, 0.7, 0.3, 1.0);
     /// The outline of what is selected.
-    Selected,
-    PlatformEdge,
+    Selected: (0xFF_FFFF, 0.0, 1.0, 1.0), (0x14_1B27, 0.0, 1.0, 1.0);
+    PlatformEdge: (0x46_546C, 0.0, 1.0, 1.0), (0xC4_C1B8, 0.0, 1.0, 1.0);
     /// Tracks on the floor.
-    Track,
+    Track: (0x6C_7E9C, 0.0, 1.0, 0.6), (0xA2_9F95, 0.0, 1.0, 0.6);
     /// Cables from spine to leaf.
-    Cable,
+    Cable: (0x55_657F, 0.0, 1.0, 0.9), (0xA6_A59F, 0.0, 1.0, 0.9);
     /// A cable full of traffic.
-    CableBusy,
+    CableBusy: (0xA9_CDFF, 0.0, 1.0, 1.0), (0x2E_6FD0, 0.0, 1.0, 1.0);
     /// The way of a message.
-    MessagePath,
+    MessagePath: (0x7C_8FB0, 0.0, 1.0, 0.55), (0x8A_8C90, 0.0, 1.0, 0.55);
     /// The committed line.
-    Waterline,
+    Waterline: (0xFF_FFFF, 0.0, 1.0, 1.0), (0x14_1B27, 0.0, 1.0, 1.0);
     /// What is left of an election timeout.
-    TimerRing,
+    TimerRing: (0xDD_E6F3, 0.0, 1.0, 1.0), (0x2A_3342, 0.0, 1.0, 1.0);
     /// The whole of an election timeout.
-    TimerRingBack,
-    LeaderRing,
+    TimerRingBack: (0x43_506A, 0.0, 1.0, 1.0), (0xBD_BAB1, 0.0, 1.0, 1.0);
+    LeaderRing: (0xF4_C550, 0.0, 1.0, 1.0), (0xE0_A310, 0.0, 1.0, 1.0);
     /// The panel behind the GPUs on a node's face.
-    FacePanel,
-    IdleOutline,
-    Copper,
+    FacePanel: (0x11_1825, 1.0, 0.0, 1.0), (0xF9_F8F5, 1.0, 0.12, 1.0);
+    IdleOutline: (0x66_7692, 0.0, 1.0, 1.0), (0x8B_909A, 0.0, 1.0, 1.0);
+    Copper: (0xC9_8554, 0.8, 0.3, 1.0), (0xC0_7440, 0.9, 0.1, 1.0);
     /// A job's traffic on a cable.
-    Traffic,
+    Traffic: (0x7D_BBFF, 0.0, 1.0, 1.0), (0x1F_62C8, 0.0, 1.0, 1.0);
     /// The same at its bottleneck. The shader for lines expects it right after `Traffic`.
-    Bottleneck,
+    Bottleneck: (0xFF_6A55, 0.0, 1.0, 1.0), (0xCF_3A24, 0.0, 1.0, 1.0);
     /// The circuit board of an open node.
-    Board,
-    /// A GPU on which a job runs, by the number of the job's colour.
-    Run(u8),
-    /// A job block in the lane.
-    Block(u8),
-    /// The outline of what is kept free for a job.
-    Reserved(u8),
-    /// What belongs to a term: slabs, beads, bands.
-    Term(u8),
+    Board: (0x16_2131, 1.0, 0.0, 1.0), (0xF1_F0EB, 1.0, 0.0, 1.0);
 }
 
 /// Materials that are neither of a job nor of a term.
@@ -116,66 +143,6 @@ pub(crate) const MATERIAL_COUNT: usize = PLAIN + 3 * ACCOUNTS + TERMS;
 impl MaterialId {
     pub(crate) fn of_term(term: u64) -> Self {
         Self::Term((term % TERMS as u64) as u8)
-    }
-
-    /// Its place in the table.
-    pub(crate) fn index(self) -> usize {
-        let account = |account: u8| usize::from(account) % ACCOUNTS;
-        match self {
-            Self::Floor => 0,
-            Self::Platform => 1,
-            Self::RackPost => 2,
-            Self::RackBack => 3,
-            Self::RackPlinth => 4,
-            Self::SwitchBox => 5,
-            Self::Tray => 6,
-            Self::Chassis => 7,
-            Self::TrayDown => 8,
-            Self::GpuIdle => 9,
-            Self::GpuDead => 10,
-            Self::NvSwitch => 11,
-            Self::Head => 12,
-            Self::HeadLeader => 13,
-            Self::HeadDown => 14,
-            Self::Crown => 15,
-            Self::CrownInner => 16,
-            Self::Mast => 17,
-            Self::Lantern => 18,
-            Self::StatusLight => 19,
-            Self::PortLit => 20,
-            Self::PortDark => 21,
-            Self::Heartbeat => 22,
-            Self::SignalGo => 23,
-            Self::SignalWait => 24,
-            Self::Pip => 25,
-            Self::Bad => 26,
-            Self::Warn => 27,
-            Self::CutWall => 28,
-            Self::Burst => 29,
-            Self::Cone => 30,
-            Self::ConeBand => 31,
-            Self::Fence => 32,
-            Self::Selected => 33,
-            Self::PlatformEdge => 34,
-            Self::Track => 35,
-            Self::Cable => 36,
-            Self::CableBusy => 37,
-            Self::MessagePath => 38,
-            Self::Waterline => 39,
-            Self::TimerRing => 40,
-            Self::TimerRingBack => 41,
-            Self::LeaderRing => 42,
-            Self::FacePanel => 43,
-            Self::IdleOutline => 44,
-            Self::Copper => 45,
-            Self::Traffic => 46,
-            Self::Bottleneck => 47,
-            Self::Board => 48,
-            Self::Run(a) => PLAIN + account(a),
-            Self::Block(a) => PLAIN + ACCOUNTS + account(a),
-            Self::Reserved(a) => PLAIN + 2 * ACCOUNTS + account(a),
-            Self::Term(t) => PLAIN + 3 * ACCOUNTS + usize::from(t) % TERMS,
-        }
     }
 }
 
@@ -240,60 +207,6 @@ const RESERVED_DARK: [u32; 8] =
     [0xA1_D0FE, 0x55_DEFF, 0x62_E5C5, 0xCB_C1FE, 0xFE_B7A1, 0xC2_D675, 0xFE_B990, 0xFE_AFD6];
 const RESERVED_LIGHT: [u32; 8] =
     [0x2D_488E, 0x06_556F, 0x07_5A4B, 0x5E_3880, 0x82_2E1A, 0x43_5505, 0x7E_3302, 0x7D_2B4F];
-
-/// Each material in the dark and in the light theme.
-#[rustfmt::skip]
-const PLAIN_MATERIALS: [(Material, Material); PLAIN] = [
-    (Material::new(0x22_2734, 1.0, 0.0, 1.0), Material::new(0xEF_EEEA, 1.0, 0.0, 1.0)), // Floor
-    (Material::new(0x1F_2530, 1.0, 0.0, 1.0), Material::new(0xF6_F5F1, 1.0, 0.0, 1.0)), // Platform
-    (Material::new(0x56_657F, 1.0, 0.0, 1.0), Material::new(0xFF_FFFF, 1.0, 0.0, 1.0)), // RackPost
-    (Material::new(0x22_2D3F, 1.0, 0.0, 1.0), Material::new(0xF7_F6F2, 1.0, 0.0, 1.0)), // RackBack
-    (Material::new(0x2A_3548, 1.0, 0.0, 1.0), Material::new(0xDA_D8D1, 1.0, 0.0, 1.0)), // RackPlinth
-    (Material::new(0x43_526D, 1.0, 0.0, 1.0), Material::new(0xC9_CBD0, 1.0, 0.0, 1.0)), // SwitchBox
-    (Material::new(0x24_2F44, 1.0, 0.0, 1.0), Material::new(0xCF_D1D4, 1.0, 0.0, 1.0)), // Tray
-    (Material::new(0x38_4762, 1.0, 0.0, 1.0), Material::new(0xB3_B8C2, 1.0, 0.0, 1.0)), // Chassis
-    (Material::new(0x10_151D, 1.0, 0.0, 1.0), Material::new(0x8C_8B88, 1.0, 0.0, 1.0)), // TrayDown
-    (Material::new(0x4A_5770, 1.0, 0.0, 1.0), Material::new(0xCF_CDC6, 1.0, 0.0, 1.0)), // GpuIdle
-    (Material::new(0x17_1D27, 1.0, 0.0, 1.0), Material::new(0x6C_6C6B, 1.0, 0.0, 1.0)), // GpuDead
-    (Material::new(0xB6_C2D8, 0.7, 0.22, 1.0), Material::new(0xB4_C0D4, 0.9, 0.1, 1.0)), // NvSwitch
-    (Material::new(0x5B_6880, 1.0, 0.05, 1.0), Material::new(0xB4_B8BF, 1.0, 0.02, 1.0)), // Head
-    (Material::new(0xE9_EEF6, 1.0, 0.12, 1.0), Material::new(0x30_384A, 1.0, 0.05, 1.0)), // HeadLeader
-    (Material::new(0x33_3E50, 1.0, 0.0, 1.0), Material::new(0x77_777A, 1.0, 0.0, 1.0)), // HeadDown
-    (Material::new(0xF4_C550, 0.6, 0.62, 1.0), Material::new(0xE0_A310, 0.8, 0.3, 1.0)), // Crown
-    (Material::new(0xDD_AE3E, 0.6, 0.4, 1.0), Material::new(0xC5_8C0C, 0.8, 0.2, 1.0)), // CrownInner
-    (Material::new(0x46_536A, 1.0, 0.0, 1.0), Material::new(0xB9_B8B3, 1.0, 0.0, 1.0)), // Mast
-    (Material::new(0x1A_2231, 1.0, 0.0, 1.0), Material::new(0x3A_4048, 1.0, 0.0, 1.0)), // Lantern
-    (Material::new(0xBF_E3D2, 0.0, 1.0, 1.0), Material::new(0x2F_9E6E, 0.0, 1.0, 1.0)), // StatusLight
-    (Material::new(0x9F_D0FF, 0.0, 1.0, 1.0), Material::new(0x2E_6FD0, 0.0, 1.0, 1.0)), // PortLit
-    (Material::new(0x23_2C3A, 1.0, 0.2, 1.0), Material::new(0xA9_ACB2, 1.0, 0.0, 1.0)), // PortDark
-    (Material::new(0xCF_E0F7, 0.3, 0.75, 1.0), Material::new(0x4A_5568, 0.6, 0.4, 1.0)), // Heartbeat
-    (Material::new(0x7F_E0B0, 0.0, 1.05, 1.0), Material::new(0x1F_9D66, 0.0, 1.0, 1.0)), // SignalGo
-    (Material::new(0xF4_C550, 0.0, 1.05, 1.0), Material::new(0xE0_A310, 0.0, 1.0, 1.0)), // SignalWait
-    (Material::new(0x0B_111B, 1.0, 0.0, 1.0), Material::new(0xFF_FFFF, 1.0, 0.3, 1.0)), // Pip
-    (Material::new(0xFF_6A55, 0.2, 0.85, 1.0), Material::new(0xCF_3A24, 0.4, 0.65, 1.0)), // Bad
-    (Material::new(0xFF_B65C, 0.2, 0.85, 1.0), Material::new(0xA8_5B00, 0.4, 0.65, 1.0)), // Warn
-    (Material::new(0xFF_6A55, 0.0, 1.0, 1.0), Material::new(0xD8_402A, 0.0, 1.0, 1.0)), // CutWall
-    (Material::new(0xFF_9C88, 0.0, 1.0, 1.0), Material::new(0xB8_260F, 0.0, 1.0, 1.0)), // Burst
-    (Material::new(0xFF_8A3D, 0.45, 0.6, 1.0), Material::new(0xF0_7A1D, 0.6, 0.4, 1.0)), // Cone
-    (Material::new(0xFF_F3E8, 0.45, 0.6, 1.0), Material::new(0xFF_FFFF, 0.7, 0.3, 1.0)), // ConeBand
-    (Material::new(0xDC_E5F2, 0.4, 0.55, 1.0), Material::new(0x3A_4452, 0.7, 0.3, 1.0)), // Fence
-    (Material::new(0xFF_FFFF, 0.0, 1.0, 1.0), Material::new(0x14_1B27, 0.0, 1.0, 1.0)), // Selected
-    (Material::new(0x46_546C, 0.0, 1.0, 1.0), Material::new(0xC4_C1B8, 0.0, 1.0, 1.0)), // PlatformEdge
-    (Material::new(0x6C_7E9C, 0.0, 1.0, 0.6), Material::new(0xA2_9F95, 0.0, 1.0, 0.6)), // Track
-    (Material::new(0x55_657F, 0.0, 1.0, 0.9), Material::new(0xA6_A59F, 0.0, 1.0, 0.9)), // Cable
-    (Material::new(0xA9_CDFF, 0.0, 1.0, 1.0), Material::new(0x2E_6FD0, 0.0, 1.0, 1.0)), // CableBusy
-    (Material::new(0x7C_8FB0, 0.0, 1.0, 0.55), Material::new(0x8A_8C90, 0.0, 1.0, 0.55)), // MessagePath
-    (Material::new(0xFF_FFFF, 0.0, 1.0, 1.0), Material::new(0x14_1B27, 0.0, 1.0, 1.0)), // Waterline
-    (Material::new(0xDD_E6F3, 0.0, 1.0, 1.0), Material::new(0x2A_3342, 0.0, 1.0, 1.0)), // TimerRing
-    (Material::new(0x43_506A, 0.0, 1.0, 1.0), Material::new(0xBD_BAB1, 0.0, 1.0, 1.0)), // TimerRingBack
-    (Material::new(0xF4_C550, 0.0, 1.0, 1.0), Material::new(0xE0_A310, 0.0, 1.0, 1.0)), // LeaderRing
-    (Material::new(0x11_1825, 1.0, 0.0, 1.0), Material::new(0xF9_F8F5, 1.0, 0.12, 1.0)), // FacePanel
-    (Material::new(0x66_7692, 0.0, 1.0, 1.0), Material::new(0x8B_909A, 0.0, 1.0, 1.0)), // IdleOutline
-    (Material::new(0xC9_8554, 0.8, 0.3, 1.0), Material::new(0xC0_7440, 0.9, 0.1, 1.0)), // Copper
-    (Material::new(0x7D_BBFF, 0.0, 1.0, 1.0), Material::new(0x1F_62C8, 0.0, 1.0, 1.0)), // Traffic
-    (Material::new(0xFF_6A55, 0.0, 1.0, 1.0), Material::new(0xCF_3A24, 0.0, 1.0, 1.0)), // Bottleneck
-    (Material::new(0x16_2131, 1.0, 0.0, 1.0), Material::new(0xF1_F0EB, 1.0, 0.0, 1.0)), // Board
-];
 
 /// What of a theme is neither paint nor line: light, fog, floor.
 pub(crate) struct Ambience {
