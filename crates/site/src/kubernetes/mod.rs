@@ -13,8 +13,8 @@ pub mod yaml;
 
 pub(crate) use configuration::find_configuration;
 pub use configuration::read_scheduler_configuration;
-pub(crate) use groups::{Assembly, Group, Groups};
-pub use groups::{QueueState, QueuedJob, dump_command};
+pub(crate) use groups::{Assembly, Group};
+pub use groups::{Groups, QueueState, QueuedJob, dump_command};
 pub use inventory::Inventory;
 pub use object::{Caveat, ListedNode, ListedPod, Object, last_condition};
 pub(crate) use queue_objects::has_tiers;

@@ -118,6 +118,8 @@ pub struct ListedPod {
     pub container_problem: String,
     /// The Kueue, Volcano or KAI that admits or schedules it.
     pub queue_manager: Option<&'static str>,
+    /// Its queue, once [`Groups::enqueue`](super::Groups::enqueue) has found one.
+    pub queue: Option<String>,
     /// Its resource claims and volume claims that an [`Inventory`](super::Inventory) hasn't resolved yet.
     pub(super) claims: Vec<Claim>,
     pub(super) volumes: Vec<String>,
@@ -285,6 +287,7 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
         message: scheduled("message"),
         container_problem: waiting.unwrap_or_default(),
         queue_manager: queue_manager(pod),
+        queue: None,
         claims: claims_of(pod),
         volumes,
         caveats,

@@ -18,7 +18,7 @@ use super::trace::Group;
 use super::{DumpSummary, KubernetesError, PodTrace};
 use crate::ReadError;
 use crate::source::Source;
-use queued::{QUEUE_LABEL, Queued};
+use queued::Queued;
 
 /// A pod that is created so much later than the first of its group belongs to a later run of it.
 const GROUP_WINDOW: SimDuration = SimDuration::from_secs(60);
@@ -87,7 +87,7 @@ impl Dump {
         let mut file = File { name: name.to_owned(), ..File::default() };
         each_object(name, input, &mut |object| {
             self.inventory.add(object);
-            file.object(object).map_err(|problem| problem.to_string())
+            file.add(Object::read(object)?, object)
         })?;
         self.insert(file);
         Ok(())
@@ -253,7 +253,7 @@ impl Dump {
         };
         let group = |mut gang: Vec<JobPod<'_>>| {
             let JobPod { pod: first, created: submit, .. } = gang[0];
-            let account = first.spec.labels.get(QUEUE_LABEL).unwrap_or(&first.namespace).into();
+            let account = first.queue.as_deref().unwrap_or(&first.namespace).into();
             // A pod that failed early was replaced.
             if gang.iter().any(|one| !one.pod.has_failed) {
                 gang.retain(|JobPod { pod, .. }| {
@@ -294,7 +294,7 @@ impl Dump {
         let mut trace =
             PodTrace::of_groups(&name, gangs.into_iter().map(group).collect(), nodes, &label_keys)?;
         if let Some(queued) = &self.queued {
-            notes.extend(queued.notes.iter().cloned());
+            notes.extend(queued.notes.iter().map(|note| format!("{name}: {note}")));
             trace.jobs.iter_mut().for_each(|job| queued.complete(job));
         }
         Ok(PodTrace {
@@ -309,9 +309,10 @@ impl Dump {
 fn each_object<'a>(
     name: &str,
     input: Box<dyn BufRead + 'a>,
-    take: &mut dyn FnMut(&Value) -> Result<(), String>,
+    take: &mut dyn FnMut(&Value) -> Result<(), KubernetesError>,
 ) -> Result<(), KubernetesError> {
-    let (mut source, mut take) = (Source::open(name, input)?, |object: &Value, _| take(object));
+    let mut source = Source::open(name, input)?;
+    let mut take = |object: &Value, _| take(object).map_err(|error| error.to_string());
     if yaml::is_yaml(source.head()) {
         yaml::each(name, &source.whole()?, &mut take)?;
     } else {
@@ -321,9 +322,9 @@ fn each_object<'a>(
 }
 
 impl File {
-    fn object(&mut self, object: &Value) -> Result<(), KubernetesError> {
+    fn add(&mut self, parsed: Object, object: &Value) -> Result<(), KubernetesError> {
         self.latest = self.latest.max(last_condition(object).unwrap_or_default());
-        match Object::read(object)? {
+        match parsed {
             Object::Pod(pod) => self.pod(*pod)?,
             Object::Node(node) => _ = self.nodes.insert(Arc::clone(&node.node.name), node),
             Object::Service(key, selector) => _ = self.selectors.insert(key, selector),

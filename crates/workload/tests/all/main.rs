@@ -4,6 +4,7 @@
 mod batsim;
 mod collection;
 mod common;
+mod dumps;
 mod fleet;
 mod openb;
 mod properties;

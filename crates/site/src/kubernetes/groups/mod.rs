@@ -3,6 +3,7 @@
 //! A job that is waiting for quota often has no pods yet, and a manifest has neither pods nor a group. Both are created
 //! here as the controllers would create them, so that the rest of the reader only sees pods.
 
+mod history;
 mod membership;
 mod pod_groups;
 mod state;
@@ -49,7 +50,7 @@ pub const fn dump_command(kind: Kind) -> &'static str {
 
 /// Collects queues, and the objects that describe their jobs.
 #[derive(Debug, Default)]
-pub(crate) struct Groups {
+pub struct Groups {
     queues: QueueObjects,
     /// Workloads and PodGroups, by the name of their project.
     groups: BTreeMap<(&'static str, Key), Value>,
@@ -97,7 +98,10 @@ pub(crate) struct Group {
 
 impl Groups {
     /// Takes note of an object, and returns whether it was of a kind that only matters here.
-    pub(crate) fn add(&mut self, object: &Value) -> Result<bool, KubernetesError> {
+    ///
+    /// # Errors
+    /// If it is a ConfigMap with a malformed configuration.
+    pub fn add(&mut self, object: &Value) -> Result<bool, KubernetesError> {
         let key = || (namespace(object), text(object, "metadata.name"));
         match (object["kind"].as_str(), scheduler_of(object)) {
             (Some("Workload" | "PodGroup"), Some(kind)) => {
@@ -121,7 +125,7 @@ impl Groups {
     }
 
     /// Takes note of a pod and the object that it was read from.
-    pub(crate) fn add_pod(&mut self, pod: &ListedPod, object: &Value) {
+    pub fn add_pod(&mut self, pod: &ListedPod, object: &Value) {
         let class = at(object, "spec.priorityClassName").as_str();
         if let Some((class, value)) = class.zip(priority(at(object, "spec.priority"))) {
             self.priorities.entry(class.to_owned()).or_insert(value);
@@ -140,8 +144,9 @@ impl Groups {
     ) -> Result<Option<Assembly>, KubernetesError> {
         let Some(kind) = self.scheduler(pods) else { return Ok(None) };
         let mut queues = self.queues.queues(kind);
-        let mut builder = Builder { kind, queues: &queues, source: self, pods, created_pods: 0 };
-        let mut groups = if kind == Kind::Kueue { builder.workloads()? } else { builder.pod_groups()? };
+        let mut builder = Builder::new(kind, &queues, self, pods);
+        let objects = builder.take_groups();
+        let mut groups = builder.groups(objects)?;
         groups.retain(|group| !group.pods.is_empty());
         groups.sort_by(|one, other| one.age().cmp(&other.age()));
         make_names_unique(&mut groups);
@@ -234,23 +239,6 @@ impl Group {
             self.pods.iter().filter(|&&pod| !pods[pod].node.is_empty() && !pods[pod].is_terminating);
         running.count() >= needed.max(1) as usize
     }
-
-    /// A job whose queue is missing is an error in the files, unless the scheduler has said that the cluster lacks it too.
-    fn lacks_queue(
-        &mut self,
-        object: &Value,
-        field: &str,
-        kind: &str,
-        name: &str,
-    ) -> Result<(), KubernetesError> {
-        let problem = format!("there is no {kind} named \"{}\"", shown(name));
-        if !["doesn't exist", "does not exist", "not found"].iter().any(|words| self.message.contains(words))
-        {
-            return Err(in_field(object, field, &problem));
-        }
-        self.blocked = Some(format!("There is no {kind} named {}.", shown(name)));
-        Ok(())
-    }
 }
 
 /// Several groups can have one owner, as the pods of a Deployment do. They keep the names of their own objects.
@@ -271,9 +259,43 @@ struct Builder<'a> {
     source: &'a mut Groups,
     pods: &'a mut Vec<ListedPod>,
     created_pods: u64,
+    /// Whether a job whose queue isn't in the files is merely blocked.
+    allows_missing_queues: bool,
 }
 
 impl<'a> Builder<'a> {
+    const fn new(
+        kind: Kind,
+        queues: &'a Queues,
+        source: &'a mut Groups,
+        pods: &'a mut Vec<ListedPod>,
+    ) -> Self {
+        Builder { kind, queues, source, pods, created_pods: 0, allows_missing_queues: false }
+    }
+
+    /// The jobs of these Workloads or PodGroups, and of the pods and manifests that have none yet.
+    fn groups(&mut self, objects: BTreeMap<Key, Value>) -> Result<Vec<Group>, KubernetesError> {
+        if self.kind == Kind::Kueue { self.workloads(objects) } else { self.pod_groups(objects) }
+    }
+
+    /// A job whose queue is missing is an error in the files, unless the scheduler has said that the cluster lacks it too.
+    fn lacks_queue(
+        &self,
+        group: &mut Group,
+        (object, field): (&Value, &str),
+        kind: &str,
+        name: &str,
+    ) -> Result<(), KubernetesError> {
+        let is_known = ["doesn't exist", "does not exist", "not found"]
+            .iter()
+            .any(|words| group.message.contains(words));
+        if !is_known && !self.allows_missing_queues {
+            return Err(in_field(object, field, &format!("there is no {kind} named \"{}\"", shown(name))));
+        }
+        group.blocked = Some(format!("There is no {kind} named {}.", shown(name)));
+        Ok(())
+    }
+
     /// The queue objects of one kind.
     fn objects(&self, kind: &'a str) -> impl Iterator<Item = &'a Value> + use<'a> {
         self.queues.objects.iter().filter(move |object| object["kind"] == kind)

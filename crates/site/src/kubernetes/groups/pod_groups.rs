@@ -21,8 +21,10 @@ const QUEUE_KEYS: [&str; 4] =
     ["kai.scheduler/queue", "runai/queue", "scheduling.volcano.sh/queue-name", "volcano.sh/queue-name"];
 
 impl Builder<'_> {
-    pub(super) fn pod_groups(&mut self) -> Result<Vec<Group>, KubernetesError> {
-        let mut objects = self.take_groups();
+    pub(super) fn pod_groups(
+        &mut self,
+        mut objects: BTreeMap<Key, Value>,
+    ) -> Result<Vec<Group>, KubernetesError> {
         self.create_pods_of_batch_jobs()?;
         let mut members: BTreeMap<Key, Vec<usize>> = BTreeMap::new();
         for (index, pod) in self.pods.iter_mut().enumerate() {
@@ -113,7 +115,7 @@ impl Builder<'_> {
         if job.is_none() && !members.is_empty() && members.iter().all(is_leaving) {
             return Ok(None);
         }
-        let default_queue = if self.kind == Kind::Kai { "default-queue" } else { "default" };
+        let default_queue = self.default_queue();
         let queue =
             at(object, "spec.queue").as_str().filter(|name| !name.is_empty()).unwrap_or(default_queue);
         let mut group = Group::new(object, &owner_name(object), queue);
@@ -161,13 +163,8 @@ impl Builder<'_> {
         }
         let is_built_in = self.kind == Kind::Volcano && queue == default_queue;
         if !is_built_in && !self.objects("Queue").any(|object| at(object, "metadata.name") == queue) {
-            let is_own_field = object["apiVersion"].is_string();
-            group.lacks_queue(
-                object,
-                if is_own_field { "spec.queue" } else { "metadata.labels" },
-                "Queue",
-                queue,
-            )?;
+            let field = if object["apiVersion"].is_string() { "spec.queue" } else { "metadata.labels" };
+            self.lacks_queue(&mut group, (object, field), "Queue", queue)?;
         }
         Ok(Some(group))
     }
@@ -212,13 +209,15 @@ impl Builder<'_> {
         });
         let template = json!({"spec": {"containers": [{"resources": {"requests": requests}}]}});
         members.extend(self.create_pods(object, &template, &format!("{}/pod", group.key.1), pods)?);
-        group
-            .caveats
-            .push(Caveat::unmodeled("pods that a controller other than Volcano's has yet to create"));
+        group.caveats.push(Caveat::unmodeled("pods that a non-Volcano controller hasn't created yet"));
         Ok(())
     }
 
-    fn priority(&self, object: &Value, caveats: &mut Vec<Caveat>) -> i32 {
+    pub(super) fn default_queue(&self) -> &'static str {
+        if self.kind == Kind::Kai { "default-queue" } else { "default" }
+    }
+
+    pub(super) fn priority(&self, object: &Value, caveats: &mut Vec<Caveat>) -> i32 {
         let mut classes = self.objects("PriorityClass");
         let global = classes
             .find(|class| class["globalDefault"] == true)
@@ -241,7 +240,7 @@ impl Builder<'_> {
     }
 }
 
-fn queue_label(object: &Value) -> Option<&str> {
+pub(super) fn queue_label(object: &Value) -> Option<&str> {
     QUEUE_KEYS.into_iter().find_map(|key| label(object, key))
 }
 

@@ -23,7 +23,7 @@ pub(super) fn queue_name(object: &Value) -> Option<&str> {
     label(object, QUEUE_LABEL)
 }
 
-fn holds<'a>(object: &'a Value, kind: &str) -> Option<&'a Value> {
+pub(super) fn holds<'a>(object: &'a Value, kind: &str) -> Option<&'a Value> {
     condition(object, kind).filter(|condition| condition["status"] == "True" || condition["status"] == true)
 }
 
@@ -31,9 +31,43 @@ fn since(condition: &Value) -> Option<SimTime> {
     stamp(&text(condition, "lastTransitionTime"))
 }
 
-impl Builder<'_> {
-    pub(super) fn workloads(&mut self) -> Result<Vec<Group>, KubernetesError> {
-        let mut workloads = self.take_groups();
+/// Finds the Workload of a pod.
+pub(super) struct Workloads<'a> {
+    all: &'a BTreeMap<Key, Value>,
+    by_owner: BTreeMap<Key, &'a Key>,
+}
+
+impl<'a> Workloads<'a> {
+    /// A pod that doesn't name its Workload is matched against the owners of the `candidates`.
+    pub(super) fn new(
+        all: &'a BTreeMap<Key, Value>,
+        candidates: impl Iterator<Item = (&'a Key, &'a Value)>,
+    ) -> Self {
+        let mut by_owner = BTreeMap::new();
+        for (key, workload) in candidates {
+            let owners = list(workload, "metadata.ownerReferences").iter();
+            by_owner.extend(owners.map(|owner| ((key.0.clone(), text(owner, "name")), key)));
+        }
+        Workloads { all, by_owner }
+    }
+
+    pub(super) fn of(&self, pod: &ListedPod) -> Option<Key> {
+        let own = pod.group_key();
+        if pod.membership.group.is_some() && self.all.contains_key(&own) {
+            return Some(own);
+        }
+        // Older releases don't mark the pods of a Job, JobSet or Kubeflow job.
+        let job = pod.group.as_deref().and_then(|group| Some(group.split_once('/')?.1));
+        let mut owners = [Some(&*pod.name), Some(&*pod.owner.1), job].into_iter().flatten();
+        owners.find_map(|name| self.by_owner.get(&(pod.namespace.clone(), name.to_owned())).copied()).cloned()
+    }
+}
+
+impl<'a> Builder<'a> {
+    pub(super) fn workloads(
+        &mut self,
+        mut workloads: BTreeMap<Key, Value>,
+    ) -> Result<Vec<Group>, KubernetesError> {
         let mut members = self.members(&workloads);
         self.add_missing_workloads(&mut workloads, &mut members)?;
         let mut groups = Vec::new();
@@ -46,25 +80,14 @@ impl Builder<'_> {
 
     /// The pods of each Workload, by their index. The key is that of the pod or its group if there is no such Workload.
     fn members(&self, workloads: &BTreeMap<Key, Value>) -> BTreeMap<Key, Vec<usize>> {
-        let mut by_owner: BTreeMap<Key, &Key> = BTreeMap::new();
-        for (key, workload) in workloads.iter().filter(|(_, workload)| holds(workload, "Finished").is_none())
-        {
-            let owners = list(workload, "metadata.ownerReferences").iter();
-            by_owner.extend(owners.map(|owner| ((key.0.clone(), text(owner, "name")), key)));
-        }
+        let unfinished = workloads.iter().filter(|(_, workload)| holds(workload, "Finished").is_none());
+        let workloads = Workloads::new(workloads, unfinished);
         let mut members: BTreeMap<Key, Vec<usize>> = BTreeMap::new();
         for (index, pod) in self.pods.iter().enumerate().filter(|(_, pod)| pod.ended.is_none()) {
-            let own = pod.group_key();
-            // Older releases don't mark the pods of a Job, JobSet or Kubeflow job.
-            let job = pod.group.as_deref().and_then(|group| Some(group.split_once('/')?.1));
-            let mut owners = [Some(&*pod.name), Some(&*pod.owner.1), job].into_iter().flatten();
-            let key = match owners.find_map(|name| by_owner.get(&(pod.namespace.clone(), name.to_owned()))) {
-                _ if pod.membership.group.is_some() && workloads.contains_key(&own) => own,
-                Some(&key) => key.clone(),
-                None if pod.queue_manager == Some("Kueue") && pod.node.is_empty() => own,
-                None => continue,
-            };
-            members.entry(key).or_default().push(index);
+            let is_unseen = pod.queue_manager == Some("Kueue") && pod.node.is_empty();
+            if let Some(key) = workloads.of(pod).or_else(|| is_unseen.then(|| pod.group_key())) {
+                members.entry(key).or_default().push(index);
+            }
         }
         for pods in members.values_mut() {
             pods.sort_by_key(|&pod| (self.pods[pod].is_terminating, self.pods[pod].membership.index));
@@ -210,12 +233,15 @@ impl Builder<'_> {
         Ok(group)
     }
 
+    pub(super) fn local_queue(&self, in_namespace: &str, name: &str) -> Option<&'a Value> {
+        self.objects("LocalQueue")
+            .find(|queue| at(queue, "metadata.name") == name && namespace(queue) == in_namespace)
+    }
+
     fn find_cluster_queue(&self, workload: &Value, group: &mut Group) -> Result<(), KubernetesError> {
         let local = text(workload, "spec.queueName");
         group.local_queue.clone_from(&local);
-        let is_named =
-            |queue: &&Value| at(queue, "metadata.name") == &*local && namespace(queue) == group.key.0;
-        let local_queue = self.objects("LocalQueue").find(is_named);
+        let local_queue = self.local_queue(&group.key.0, &local);
         let (name, object, field) =
             match (at(workload, "status.admission.clusterQueue").as_str(), local_queue) {
                 (Some(name), _) => (name.to_owned(), workload, "status.admission.clusterQueue"),
@@ -229,17 +255,13 @@ impl Builder<'_> {
                     let label = format!("metadata.labels.{QUEUE_LABEL}");
                     let field = if workload["kind"] == "Workload" { "spec.queueName" } else { &label };
                     group.job.queue = local.as_str().into();
-                    return group.lacks_queue(
-                        workload,
-                        field,
-                        "LocalQueue",
-                        &format!("{}/{local}", group.key.0),
-                    );
+                    let name = format!("{}/{local}", group.key.0);
+                    return self.lacks_queue(group, (workload, field), "LocalQueue", &name);
                 }
             };
         group.job.queue = name.as_str().into();
         if !self.objects("ClusterQueue").any(|queue| at(queue, "metadata.name") == &*name) {
-            group.lacks_queue(object, field, "ClusterQueue", &name)?;
+            self.lacks_queue(group, (object, field), "ClusterQueue", &name)?;
         }
         Ok(())
     }
