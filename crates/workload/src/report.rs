@@ -56,7 +56,7 @@ impl SkipReason {
             SkipReason::NotEnded => "not finished when the trace was exported",
             SkipReason::UnknownState => "unknown Slurm job state",
             SkipReason::Revoked => "revoked and run on another cluster in the federation",
-            SkipReason::Step => "steps of jobs that have their own row",
+            SkipReason::Step => "job steps whose job is listed separately",
             SkipReason::StepWithoutJob => "job steps whose job is missing from the file",
             SkipReason::EarlierAttempt => "requeued attempts; only the last attempt is used",
             SkipReason::RepeatedRow => "duplicate job",
@@ -140,6 +140,8 @@ pub enum ChangeKind {
     NoSuchReservation,
     /// It requested a named resource that no node has, and runs without it.
     NoSuchResource,
+    /// It had generic resources other than GPUs, such as shards, which are left out.
+    OtherGres,
 }
 
 impl ChangeKind {
@@ -204,6 +206,7 @@ impl ChangeKind {
             ChangeKind::NoSuchGpuModel => "requested GPU model is not in this cluster; any model is allowed",
             ChangeKind::NoSuchFeature => "requested feature is not in this cluster; ignored",
             ChangeKind::NoSuchResource => "requested resource is not in this cluster; ignored",
+            ChangeKind::OtherGres => "requested GRES other than GPUs, such as shards; ignored",
             ChangeKind::NoSuchReservation => {
                 "ran in an advance reservation that the site doesn't define; scheduled without it"
             }

@@ -142,6 +142,10 @@ impl<'r> Fields<'_, 'r> {
         let asked =
             self.text(Column::ReqGres).and_then(values::gres_gpus).map(|each| each.saturating_mul(nodes));
         let gpus = first_positive([allocated.gpus, requested.gpus, gres.flatten(), asked]).unwrap_or(0);
+        let lists_other = |column| self.text(column).is_some_and(values::has_other_gres);
+        if allocated.has_other_gres || requested.has_other_gres || lists_other(Column::ReqGres) {
+            remarks.push(ChangeKind::OtherGres);
+        }
         if cpus % nodes > 0 || gpus % nodes > 0 {
             remarks.push(ChangeKind::UnevenNodes);
         }

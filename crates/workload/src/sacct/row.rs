@@ -105,7 +105,7 @@ pub(super) struct Remarks(u16);
 
 impl Remarks {
     /// In the order in which they are told.
-    const KINDS: [ChangeKind; 11] = [
+    const KINDS: [ChangeKind; 12] = [
         ChangeKind::NoLimit,
         ChangeKind::Unlimited,
         ChangeKind::NodesUnknown,
@@ -117,6 +117,7 @@ impl Remarks {
         ChangeKind::HeldBack,
         ChangeKind::GpuModelGiven,
         ChangeKind::Constraint,
+        ChangeKind::OtherGres,
     ];
 
     pub(super) fn push(&mut self, kind: ChangeKind) {

@@ -216,6 +216,7 @@ pub(crate) struct Tres {
     pub(crate) nodes: Option<u64>,
     pub(crate) gpus: Option<u64>,
     pub(crate) memory_mib: Option<u64>,
+    pub(crate) has_other_gres: bool,
 }
 
 /// `billing=12,cpu=12,gres/gpu=2,gres/gpu:a100=2,mem=31000M,node=1`. GPUs may be listed with and without their type: the
@@ -234,7 +235,9 @@ pub(crate) fn tres(text: &str) -> Option<Tres> {
             _ if name.starts_with("gres/gpu:") => {
                 typed_gpus = Some(typed_gpus.unwrap_or(0) + digits(value)?);
             }
-            _ => {}
+            // Slurm measures these two, but jobs don't request them.
+            "gres/gpumem" | "gres/gpuutil" => {}
+            _ => tres.has_other_gres |= name.starts_with("gres/") && value != "0",
         }
     }
     tres.gpus = tres.gpus.or(typed_gpus);
@@ -261,6 +264,12 @@ pub(crate) fn gres_gpus(text: &str) -> Option<u64> {
         gpus = Some(gpus.unwrap_or(0) + parts.next_back().and_then(digits).unwrap_or(1));
     }
     gpus
+}
+
+/// Whether a list such as `gpu:2,mic:1` has anything but GPUs.
+pub(super) fn has_other_gres(text: &str) -> bool {
+    // Device lists such as `(IDX:0,2)` have commas of their own.
+    text.split(',').any(|item| item.starts_with(|c: char| c.is_ascii_lowercase()) && !item.starts_with("gpu"))
 }
 
 #[cfg(test)]

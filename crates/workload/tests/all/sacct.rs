@@ -140,6 +140,17 @@ fn memory_and_gpus_come_per_node() {
 }
 
 #[test]
+fn generic_resources_other_than_gpus_are_reported() {
+    remarks(&[("AllocTRES", "cpu=16,gres/shard=2,node=2")], &[ChangeKind::OtherGres]);
+    remarks(&[("AllocTRES", "cpu=16,gres/gpu=2,gres/gpumem=0,gres/gpuutil=7,gres/mps=0,node=2")], &[]);
+    let reported = |gres: &str| {
+        let text = HEADER.replace("JobName", "ReqGRES") + &GOOD.replace("|job", &format!("|{gres}"));
+        read_text(&text).unwrap().1.changed.count(ChangeKind::OtherGres)
+    };
+    assert_eq!(["gpu:2,mic:1", "gpu:2(IDX:0,2)", ""].map(reported), [1, 0, 0]);
+}
+
+#[test]
 fn ranges_become_tasks_and_components_jobs() {
     let (workload, report) = read_text(&dump(&[("JobID", "200_[1-5,9%2]"), ("State", "TIMEOUT")])).unwrap();
     assert_eq!(ids(&workload), [100, 200, 201, 202, 203, 204, 205]);
