@@ -6,17 +6,14 @@ use std::path::{Path, PathBuf};
 use switchyard_experiment::replay;
 use switchyard_experiment::site_files::SiteError;
 use switchyard_fabric::HardwareError;
-use switchyard_model::{FleetError, FleetSpec, JobId};
+use switchyard_model::{FleetError, JobId};
 use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
-use switchyard_sim::ScenarioError;
 use switchyard_workload::generate::TooManyJobs;
 use switchyard_workload::slurm_conf::SlurmConfError;
 use switchyard_workload::{FleetYamlError, InflateError, LimitModelError, ReadError, TransformError};
 use thiserror::Error;
 
 use crate::exit::Exit;
-use crate::experiment::error::ExperimentError;
-use crate::fleet::MachineError;
 use crate::sweep::error::TableError;
 
 #[derive(Debug, Error)]
@@ -31,29 +28,20 @@ pub(crate) enum Failure {
     NoFolder { path: PathBuf, folder: PathBuf },
     #[error("can't write {}: it is a directory, and {option} needs a file name", .path.display())]
     IsFolder { option: &'static str, path: PathBuf },
-    #[error("can't write {}: {option} only writes {what}", .path.display())]
-    Ending { option: &'static str, path: PathBuf, what: &'static str },
     #[error("can't write the result: {0}")]
     Result(#[from] io::Error),
     #[error(transparent)]
     Trace(#[from] ReadError),
     #[error("{source}; fix the row, or use --skip-damaged to skip malformed rows")]
     Row { source: ReadError },
-    #[error("{file}: {source}")]
-    Json { file: String, source: serde_json::Error },
+    #[error("{file}: {problem}")]
+    Json { file: String, problem: String },
     #[error("{file}: expected a JSON object starting with {{, found \"{found}\"")]
     NoObject { file: String, found: String },
     #[error(transparent)]
     FleetYaml(#[from] FleetYamlError),
     #[error(transparent)]
     SlurmConf(#[from] SlurmConfError),
-    #[error(
-        "unknown cluster \"{}\"; use one of {}, or the path of a cluster description file",
-        .name.display(), FleetSpec::NAMES.join(", ")
-    )]
-    NoFleet { name: PathBuf },
-    #[error(transparent)]
-    Machines(#[from] MachineError),
     #[error(transparent)]
     Policy(#[from] UnknownPolicy),
     #[error(transparent)]
@@ -64,12 +52,8 @@ pub(crate) enum Failure {
     WritesInput { option: &'static str, path: PathBuf },
     #[error("{option} needs a file name, because standard output is used for the results")]
     OnlyFiles { option: &'static str },
-    #[error("{option} and {other} would both write to {}; choose a different file for one of them", .path.display())]
-    WritesTwice { option: &'static str, other: &'static str, path: PathBuf },
     #[error(transparent)]
     Site(#[from] SiteError),
-    #[error("the parameter {key} is set more than once")]
-    RepeatedParameter { key: String },
     #[error("job {job} not found in {workload}, whose job IDs range from {first} to {last}")]
     NoJob { job: String, workload: String, first: JobId, last: JobId },
     #[error(
@@ -78,16 +62,10 @@ pub(crate) enum Failure {
     NoDates,
     #[error("{given} is before the first submission at {first}; use --at +SECS for a time relative to it")]
     TooEarly { given: String, first: String },
-    #[error("{file}: {source}")]
-    Scenario { file: String, source: ScenarioError },
-    #[error("{file}: {problem}")]
-    Lab { file: String, problem: String },
     #[error("{file}: {problem}")]
     Invalid { file: String, problem: String },
     #[error(transparent)]
     Hardware(#[from] HardwareError),
-    #[error("--without-rule needs a scenario with a \"without\" key, and {file} has none")]
-    NoRule { file: String },
     #[error(transparent)]
     Jobs(#[from] TooManyJobs),
     #[error(transparent)]
@@ -96,8 +74,6 @@ pub(crate) enum Failure {
     Demand(#[from] InflateError),
     #[error(transparent)]
     Fleet(#[from] FleetError),
-    #[error("{file}: {source}")]
-    ConfFleet { file: String, source: FleetError },
     #[error(
         "{workload}: can't size a cluster for these jobs: {source}; fix the trace, or specify a cluster, for example with --procs"
     )]
@@ -107,18 +83,23 @@ pub(crate) enum Failure {
     #[error(transparent)]
     Limits(#[from] LimitModelError),
     #[error(transparent)]
-    Experiment(#[from] ExperimentError),
-    #[error(transparent)]
     Table(#[from] TableError),
     #[error(transparent)]
     Snapshot(#[from] switchyard_experiment::now::NowError),
     #[error(transparent)]
     Kubernetes(#[from] switchyard_workload::kubernetes::KubernetesError),
+    /// A usage error.
     #[error("{0}")]
     Question(String),
     #[error("{0}")]
     Incident(String),
 }
+
+/// A usage error, written as with `format!`.
+macro_rules! refuse {
+    ($($text:tt)*) => { Err($crate::failure::Failure::Question(format!($($text)*))) };
+}
+pub(crate) use refuse;
 
 impl From<replay::Error> for Failure {
     fn from(error: replay::Error) -> Failure {
@@ -142,14 +123,11 @@ impl Failure {
             | Failure::TooLarge { .. }
             | Failure::Trace(_)
             | Failure::Row { .. }
-            | Failure::Scenario { .. }
-            | Failure::Lab { .. }
             | Failure::Invalid { .. }
             | Failure::Incident(_)
             | Failure::Kubernetes(_)
             | Failure::Json { .. }
             | Failure::NoObject { .. }
-            | Failure::ConfFleet { .. }
             | Failure::SlurmConf(_)
             | Failure::FleetYaml(_)
             | Failure::Derived { .. }
@@ -164,20 +142,13 @@ impl Failure {
             | Failure::Jobs(_)
             | Failure::Demand(_)
             | Failure::Transform(_)
-            | Failure::NoFleet { .. }
-            | Failure::Machines(_)
             | Failure::Policy(_)
             | Failure::Part(_)
             | Failure::Setting(_)
             | Failure::Limits(_)
-            | Failure::Experiment(_)
             | Failure::WritesInput { .. }
-            | Failure::WritesTwice { .. }
             | Failure::OnlyFiles { .. }
-            | Failure::Ending { .. }
-            | Failure::RepeatedParameter { .. }
             | Failure::NoJob { .. }
-            | Failure::NoRule { .. }
             | Failure::NoDates
             | Failure::Hardware(_)
             | Failure::Question(_)

@@ -5,9 +5,8 @@ use std::path::Path;
 use switchyard_fabric::Hardware;
 use switchyard_model::{FleetSpec, Resources, Shape};
 use switchyard_workload::{Workload, fleet_for, read_fleet_yaml};
-use thiserror::Error;
 
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::open;
 use crate::options::conditions::ConditionArgs;
 use crate::options::input::MachineArgs;
@@ -16,28 +15,7 @@ use crate::options::queues::QueueArgs;
 pub(crate) use switchyard_experiment::form::AMPLE_MEMORY_MIB;
 pub(crate) use switchyard_experiment::text::described;
 
-/// Options that together describe no machines.
-#[derive(Debug, Error)]
-pub(crate) enum MachineError {
-    #[error(
-        "--nodes requires --cpus, the number of CPUs per node, as in --nodes 16 --cpus 8, or a preset such as --hardware dgx-h100"
-    )]
-    NoCpus,
-    #[error("--cpus and --gpus are per node, so they require --nodes")]
-    NoNodes,
-    #[error("--fleet, --procs and --nodes each describe the whole cluster; use only one of them")]
-    Several,
-    #[error(
-        "--nodes and --procs replace the nodes in {file}, which leaves all its partitions empty; change the NodeName and PartitionName lines in a copy of the file instead, or set Nodes=ALL"
-    )]
-    EmptyPartitions { file: String },
-    #[error("{key} must be an integer from {least} to 4294967295, found \"{found}\"")]
-    Number { key: String, least: u32, found: String },
-    #[error("--hardware already describes each node; use --nodes without --cpus, --gpus or --procs")]
-    HardwareAndNode,
-    #[error("invalid value \"{found}\" for {key}: {problem}")]
-    Value { key: String, found: String, problem: String },
-}
+const SEVERAL: &str = "--fleet, --procs and --nodes each describe the whole cluster; use only one of them";
 
 /// The fleet of the options; `None` where they don't describe one.
 pub(crate) fn described_by(args: &MachineArgs) -> Result<Option<FleetSpec>, Failure> {
@@ -51,9 +29,15 @@ pub(crate) fn described_by(args: &MachineArgs) -> Result<Option<FleetSpec>, Fail
         (None, None, Some(nodes), Some(cpus), gpus) => {
             uniform(format!("{nodes} nodes"), nodes, cpus, gpus.unwrap_or(0))
         }
-        (None, None, Some(_), None, _) => return Err(MachineError::NoCpus.into()),
-        (None, None, None, _, _) => return Err(MachineError::NoNodes.into()),
-        _ => return Err(MachineError::Several.into()),
+        (None, None, Some(_), None, _) => {
+            return refuse!(
+                "--nodes requires --cpus, the number of CPUs per node, as in --nodes 16 --cpus 8, or a preset such as --hardware dgx-h100"
+            );
+        }
+        (None, None, None, _, _) => {
+            return refuse!("--cpus and --gpus are per node, so they require --nodes");
+        }
+        _ => return refuse!("{SEVERAL}"),
     })
 }
 
@@ -85,13 +69,12 @@ impl MachineArgs {
     }
 
     /// Gives the option of this name another value.
-    pub(crate) fn set(&mut self, key: &str, value: &str) -> Result<(), MachineError> {
-        let number = |least: u32| {
-            let number = value.parse().ok().filter(|number| *number >= least);
-            let wrong = || MachineError::Number { key: key.to_owned(), least, found: value.to_owned() };
-            number.ok_or_else(wrong).map(Some)
+    pub(crate) fn set(&mut self, key: &str, value: &str) -> Result<(), Failure> {
+        let number = |least: u32| match value.parse::<u32>() {
+            Ok(number) if number >= least => Ok(Some(number)),
+            _ => refuse!("{key} must be an integer from {least} to 4294967295, found \"{value}\""),
         };
-        let invalid = |problem| MachineError::Value { key: key.to_owned(), found: value.to_owned(), problem };
+        let invalid = |problem| Failure::Question(format!("invalid value \"{value}\" for {key}: {problem}"));
         match key {
             "fleet" => self.fleet = Some(value.into()),
             "procs" => self.procs = number(1)?,
@@ -109,13 +92,15 @@ impl MachineArgs {
 /// Like [`described_by`], for a cluster that is made of `hardware`.
 pub(crate) fn made_of(hardware: &Hardware, args: &MachineArgs) -> Result<Option<FleetSpec>, Failure> {
     if args.cpus.is_some() || args.gpus.is_some() || args.procs.is_some() {
-        return Err(MachineError::HardwareAndNode.into());
+        return refuse!(
+            "--hardware already describes each node; use --nodes without --cpus, --gpus or --procs"
+        );
     }
     Ok(match (&args.fleet, args.nodes) {
         (None, None) => None,
         (None, Some(nodes)) => Some(hardware.fleet(nodes)?),
         (Some(name), None) => Some(named(name)?),
-        (Some(_), Some(_)) => return Err(MachineError::Several.into()),
+        (Some(_), Some(_)) => return refuse!("{SEVERAL}"),
     })
 }
 
@@ -150,7 +135,11 @@ pub(crate) fn named(name: &Path) -> Result<FleetSpec, Failure> {
         return Ok(spec);
     }
     if name.as_os_str() != "-" && !name.exists() {
-        return Err(Failure::NoFleet { name: name.to_owned() });
+        return refuse!(
+            "unknown cluster \"{}\"; use one of {}, or the path of a cluster description file",
+            name.display(),
+            FleetSpec::NAMES.join(", ")
+        );
     }
     let (file, text) = (open::name_of(name), open::text_of(name)?);
     let ends_in = |ending| name.extension().is_some_and(|own| own.eq_ignore_ascii_case(ending));

@@ -1,4 +1,4 @@
-//! Checks students' hand-ins by replaying them, and prints a table.
+//! Checks students' submissions by replaying them, and prints a table.
 
 use std::fs::File;
 use std::io::{self, Read as _};
@@ -8,16 +8,16 @@ use switchyard_classroom::{COLUMNS, DISCLAIMER, Gradebook, MOST_BYTES, Row, Stat
 
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::{output, show};
+use crate::{open, output, show};
 
 /// Course systems put each student's upload in a folder of its own. The limit also ends a cycle of symbolic links.
 const MOST_DEPTH: usize = 4;
-/// The columns of the CSV that fit in a terminal.
+/// The columns of the CSV that fit in a terminal, in the same order.
 const PRINTED: [&str; 7] = ["name", "lab", "status", "progress", "attempts", "correct", "questions"];
 /// A lab's title can have any length, and `format!` panics at a width above 65,535.
 const MOST_WIDTH: usize = 100;
 
-/// Whether a path is a folder or a hand-in. It doesn't read from a pipe, which would consume it.
+/// Whether a path is a folder or a submission. It doesn't read from a pipe, which would consume it.
 pub(crate) fn is_one(path: &Path) -> bool {
     path.is_dir() || path.is_file() && read(path, 512).is_ok_and(|head| is_hand_in(&head))
 }
@@ -34,7 +34,7 @@ pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure
         collect(path, 0, &mut files)?;
     }
     if files.is_empty() {
-        return Err(Failure::invalid(&paths[0], &"the folder contains no hand-ins"));
+        return Err(Failure::invalid(&paths[0], &"the folder contains no submissions"));
     }
     let mut book = Gradebook::default();
     for path in &files {
@@ -45,8 +45,7 @@ pub(crate) fn run(paths: &[PathBuf], csv: Option<&Path>) -> Result<Exit, Failure
         );
     }
     let rows = book.rows();
-    let mut lines = table(&rows);
-    lines.push(String::new());
+    let mut lines = vec![table(&rows), String::new()];
     let mut problems: Vec<String> = rows
         .iter()
         .filter(|row| row.status != Status::Verified)
@@ -69,10 +68,7 @@ fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Fa
         files.push(path.to_owned());
         return Ok(());
     }
-    let entries = path.read_dir().and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    let mut entries: Vec<PathBuf> =
-        entries.map_err(|source| Failure::Open { path: path.to_owned(), source })?;
-    entries.sort();
+    let mut entries = open::entries_of(path)?;
     entries.retain(|entry| {
         let is_hidden = entry.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
         !is_hidden && entry.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("csv"))
@@ -80,25 +76,10 @@ fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Fa
     entries.iter().try_for_each(|entry| collect(entry, depth + 1, files))
 }
 
-fn table(rows: &[Row]) -> Vec<String> {
-    let printed = |cells: [String; COLUMNS.len()]| -> Vec<String> {
-        cells
-            .into_iter()
-            .zip(COLUMNS)
-            .filter(|(_, column)| PRINTED.contains(column))
-            .map(|(cell, _)| cell)
-            .collect()
+fn table(rows: &[Row]) -> String {
+    let printed = |row: &Row| {
+        let cells = row.cells().into_iter().zip(COLUMNS);
+        cells.filter(|(_, column)| PRINTED.contains(column)).map(|(cell, _)| cell).collect()
     };
-    let rows: Vec<_> =
-        [COLUMNS.map(str::to_owned)].into_iter().chain(rows.iter().map(Row::cells)).map(printed).collect();
-    let widths: Vec<usize> = (0..PRINTED.len())
-        .map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0))
-        .map(|width| width.min(MOST_WIDTH))
-        .collect();
-    let line = |row: &Vec<String>| {
-        let cells: Vec<String> =
-            row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
-        cells.join("  ").trim_end().to_owned()
-    };
-    rows.iter().map(line).collect()
+    show::left_aligned(&PRINTED, rows.iter().map(printed).collect(), MOST_WIDTH)
 }

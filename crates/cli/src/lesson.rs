@@ -21,7 +21,7 @@ pub(crate) struct LessonArgs {
     /// By default, the lab lets time pass if it can, and otherwise presses the last button.
     #[arg(long, value_name = "LABEL", requires = "files")]
     press: Vec<String>,
-    /// Print the distribution of a metric at the start of a step, instead of the steps (can be repeated)
+    /// Instead of listing the steps, print a metric's distribution at the start of a step (can be repeated)
     #[arg(long, value_name = "STEP:METRIC", value_parser = measure, requires = "files")]
     measure: Vec<Measure>,
     /// Number of seeds for --measure, starting at 0
@@ -58,7 +58,7 @@ pub(crate) fn is_one(head: &[u8]) -> bool {
 }
 
 pub(crate) fn run(args: &LessonArgs, file: &str, bytes: &[u8]) -> Result<Exit, Failure> {
-    let refused = |problem| Failure::Lab { file: file.to_owned(), problem };
+    let refused = |problem| Failure::Invalid { file: file.to_owned(), problem };
     let lab = Arc::new(Lab::read(bytes).map_err(refused)?);
     if !args.measure.is_empty() {
         show::result(&spreads(&lab, args).map_err(refused)?)?;

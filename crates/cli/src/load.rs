@@ -1,5 +1,6 @@
 //! Reads files of jobs, and says what of them is not as it stands there.
 
+use std::fmt::Display;
 use std::io::BufRead;
 use std::path::Path;
 
@@ -11,9 +12,14 @@ use crate::{open, show};
 
 /// The jobs of a file.
 pub(crate) fn file(path: &Path, format: &FormatArgs) -> Result<Workload, Failure> {
-    let (workload, report) = read(&open::name_of(path), open::reader_of(path)?, format)?;
-    show::say(&format!("{}: {report}", open::name_of(path)));
-    Ok(workload)
+    let name = open::name_of(path);
+    Ok(reported(&name, read(&name, open::reader_of(path)?, format)?))
+}
+
+/// Says a reader's report on the file `name`, and returns what it has read.
+pub(crate) fn reported<T>(name: &str, (read, report): (T, impl Display)) -> T {
+    show::say(&format!("{name}: {report}"));
+    read
 }
 
 /// The jobs of a file that is open already, and what there is to say about them.

@@ -84,6 +84,15 @@ pub(crate) fn text_of(path: &Path) -> Result<String, Failure> {
     Ok(switchyard_workload::text_of(&name_of(path), &config_of(path)?)?)
 }
 
+/// What is in a folder, in order.
+pub(crate) fn entries_of(path: &Path) -> Result<Vec<PathBuf>, Failure> {
+    let entries = path.read_dir().and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut entries: Vec<PathBuf> =
+        entries.map_err(|source| Failure::Open { path: path.to_owned(), source })?;
+    entries.sort();
+    Ok(entries)
+}
+
 /// What the file describes in JSON.
 pub(crate) fn json_of<T: serde::de::DeserializeOwned>(path: &Path) -> Result<T, Failure> {
     json_in(&name_of(path), &config_of(path)?)
@@ -97,7 +106,10 @@ pub(crate) fn json_in<T: serde::de::DeserializeOwned>(file: &str, bytes: &[u8]) 
         let found = text.trim().chars().take(FOUND_CHARS).collect();
         return Err(Failure::NoObject { file: file.to_owned(), found });
     }
-    serde_json::from_str(&json).map_err(|source| Failure::Json { file: file.to_owned(), source })
+    serde_json::from_str(&json).map_err(|error| Failure::Json {
+        file: file.to_owned(),
+        problem: switchyard_workload::json_message(&json, &error),
+    })
 }
 
 /// What messages call the file.

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::policy::PolicyChangeArgs;
 
@@ -51,7 +51,10 @@ pub(crate) fn check(inputs: &[&Path], outputs: &[(&'static str, Option<&Path>)])
             return Err(Failure::WritesInput { option, path: path.to_owned() });
         }
         if let Some(&(other, _)) = taken.iter().find(|(_, known)| is_same(known, path)) {
-            return Err(Failure::WritesTwice { option, other, path: path.to_owned() });
+            return refuse!(
+                "{option} and {other} would both write to {}; choose a different file for one of them",
+                path.display()
+            );
         }
         check_ending(option, path)?;
         taken.push((option, path.to_owned()));
@@ -85,7 +88,7 @@ fn check_ending(option: &'static str, path: &Path) -> Result<(), Failure> {
     } else {
         return Ok(());
     };
-    Err(Failure::Ending { option, path: path.to_owned(), what })
+    refuse!("can't write {}: {option} only writes {what}", path.display())
 }
 
 /// Where a file is, by whatever name; `None` for what is no file: standard input and output, devices.

@@ -10,7 +10,7 @@ use switchyard_workload::{
 };
 
 use crate::commands::pods;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::open::{self, Opened};
 use crate::options::formats::FormatArgs;
 use crate::{load, show};
@@ -75,13 +75,11 @@ pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<PodTr
         }
         match kind_of(&name, &head) {
             Ok(FileKind::Pods) => {
-                let (pods, report) = openb::read_pods(&name, &open::rest_of(&path, reader)?)?;
-                show::say(&format!("{name}: {report}"));
+                let pods = load::reported(&name, openb::read_pods(&name, &open::rest_of(&path, reader)?)?);
                 work.push(Work::Openb(name, pods));
             }
             Ok(FileKind::PodNodes) => {
-                let (nodes, report) = openb::read_nodes(&name, &open::rest_of(&path, reader)?)?;
-                show::say(&format!("{name}: {report}"));
+                let nodes = load::reported(&name, openb::read_nodes(&name, &open::rest_of(&path, reader)?)?);
                 machines.push(Machines::Nodes(PodTrace::nodes_of_openb(&nodes)));
             }
             Ok(FileKind::FleetYaml) => {
@@ -92,13 +90,10 @@ pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<PodTr
                 machines.push(Machines::Fleet(open::json_in(&name, &open::rest_of(&path, reader)?)?));
             }
             _ if String::from_utf8_lossy(&head).contains("KubeSchedulerConfiguration") => {
-                return Err(Failure::Question(format!(
-                    "{name} is a kube-scheduler configuration; pass it with --scheduler-config"
-                )));
+                return refuse!("{name} is a kube-scheduler configuration; pass it with --scheduler-config");
             }
             _ => {
-                let (workload, report) = load::read(&name, reader, request.format)?;
-                show::say(&format!("{name}: {report}"));
+                let workload = load::reported(&name, load::read(&name, reader, request.format)?);
                 work.push(Work::Jobs(Box::new(workload)));
             }
         }
@@ -125,7 +120,7 @@ pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<PodTr
             let problem =
                 "it contains no nodes or pods; use the output of `kubectl get nodes,pods -A -o json`"
                     .to_owned();
-            return Err(Failure::Lab { file: first.unwrap_or_default(), problem });
+            return Err(Failure::Invalid { file: first.unwrap_or_default(), problem });
         }
         None => Work::Dump,
     };
@@ -156,7 +151,7 @@ pub(crate) fn light_load(trace: &PodTrace) -> Option<String> {
 fn one<T>(mut all: Vec<T>, what: &str) -> Result<Option<T>, Failure> {
     match all.len() {
         0 | 1 => Ok(all.pop()),
-        count => Err(Failure::Question(format!("{count} inputs provide {what}; pass only one"))),
+        count => refuse!("{count} inputs provide {what}; pass only one"),
     }
 }
 
@@ -167,7 +162,7 @@ fn trace(
     dump: Dump,
 ) -> Result<PodTrace, Failure> {
     if request.args.demand.is_some() && !matches!(work, Work::Openb(..)) {
-        return Err(Failure::Question("--demand only applies to an openb pod list".to_owned()));
+        return refuse!("--demand only applies to an openb pod list");
     }
     let nodes = |machines| match machines {
         Some(Machines::Nodes(nodes)) => Ok(nodes),

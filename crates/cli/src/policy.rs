@@ -8,7 +8,7 @@ use switchyard_workload::SlurmConf;
 use switchyard_workload::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
 
 use crate::experiment::cell::Cell;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::options::policy::{PolicyArgs, PolicyChangeArgs};
 use crate::{open, show};
 
@@ -30,7 +30,7 @@ pub(crate) fn configure(policy: &mut Policy, args: &PolicyChangeArgs) -> Result<
     let is_own = is_own(policy);
     let Some(profile) = policy.discipline.profile_mut().filter(|_| is_own) else { return Ok(Vec::new()) };
     let Some(path) = &args.scheduler_config else {
-        return Err(Failure::Question(format!("{} requires --scheduler-config FILE", policy.name)));
+        return refuse!("{} requires --scheduler-config FILE", policy.name);
     };
     let (own, notes) =
         read_scheduler_configuration(&open::name_of(path), &open::text_of(path)?, DEFAULT_SCHEDULER)?;
@@ -46,10 +46,7 @@ pub(crate) fn check_config_is_used<'a>(
     policies: impl IntoIterator<Item = &'a Policy>,
 ) -> Result<(), Failure> {
     if args.scheduler_config.is_some() && !policies.into_iter().any(is_own) {
-        return Err(Failure::Question(format!(
-            "--scheduler-config defines the policy {}, but that policy is not selected",
-            OWN[0]
-        )));
+        return refuse!("--scheduler-config defines the policy {}, but that policy is not selected", OWN[0]);
     }
     Ok(())
 }

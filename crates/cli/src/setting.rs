@@ -9,17 +9,17 @@ use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Conditions, Policy, Progress, ReplayOptions};
 use switchyard_workload::kubernetes::PodTrace;
-use switchyard_workload::{SlurmConf, Workload};
+use switchyard_workload::{Recipe, SlurmConf, Workload};
 
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::fleet::{self, described};
 use crate::open::Opened;
 use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::policy::PolicyArgs;
 use crate::options::queues::QueueArgs;
 use crate::pod_input::{self, Request};
+use crate::show::Once;
 use crate::show::progress::Bar;
-use crate::show::{self, Once};
 use crate::{conditions, conf, load, policy, queues, site};
 
 /// What is replayed.
@@ -157,9 +157,7 @@ impl MachineOptions {
             self.queue_args = Some(machine.queues.clone());
         } else if machine.queues.is_given() {
             let names = Policy::QUEUE_NAMES.join(", ");
-            return Err(Failure::Question(format!(
-                "queues, teams and reclaim only apply to these policies: {names}"
-            )));
+            return refuse!("queues, teams and reclaim only apply to these policies: {names}");
         }
         Ok(())
     }
@@ -182,8 +180,15 @@ impl MachineOptions {
     }
 
     /// How many processors the described machines have.
-    pub(crate) fn processors(&self) -> Option<u32> {
+    fn processors(&self) -> Option<u32> {
         self.spec.as_ref().map(fleet::processors)
+    }
+
+    /// The jobs of a generator, or some of them.
+    pub(crate) fn generate(&self, input: &InputArgs, recipe: &Recipe) -> Result<Workload, Failure> {
+        let mut workload = recipe.generate(self.processors())?;
+        input.change.cut(&mut workload)?;
+        Ok(workload)
     }
 
     /// The jobs as they are in the file, or as the generator makes them, or some of them.
@@ -201,9 +206,7 @@ impl MachineOptions {
             trace.notes.iter().cloned().chain(pod_input::light_load(trace)).for_each(|note| said.say(note));
             jobs_of(trace)
         } else if let Some(file) = files.pop() {
-            let (workload, report) = load::read(&file.name, file.reader, &input.format)?;
-            show::say(&format!("{}: {report}", file.name));
-            workload
+            load::reported(&file.name, load::read(&file.name, file.reader, &input.format)?)
         } else {
             input.generate.map_or(Ok(Workload::new("nothing", Vec::new())), |recipe| {
                 recipe.generate(self.processors())
@@ -232,7 +235,7 @@ impl MachineOptions {
         if let Some(spec) = &self.spec {
             let fleet = spec.build().map_err(|source| match &self.conf {
                 Some(conf) if conf.fleet().is_some_and(|own| own == *spec) => {
-                    Failure::ConfFleet { file: conf.name.to_string(), source }
+                    Failure::Invalid { file: conf.name.to_string(), problem: source.to_string() }
                 }
                 _ => source.into(),
             })?;

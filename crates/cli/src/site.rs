@@ -4,8 +4,7 @@ use switchyard_experiment::site_files::site_of;
 use switchyard_model::{Fleet, Site};
 use switchyard_workload::SlurmConf;
 
-use crate::failure::Failure;
-use crate::fleet::MachineError;
+use crate::failure::{Failure, refuse};
 use crate::open;
 use crate::options::input::MachineArgs;
 use crate::show::Once;
@@ -28,7 +27,10 @@ pub(crate) fn of(
     let (site, notes) = site_of(conf, own, fleet, derived || spans_all)?;
     if let Some(conf) = resized.filter(|_| !site.partitions.is_empty()) {
         if site.partitions.iter().all(|partition| partition.nodes.as_ref().is_some_and(Vec::is_empty)) {
-            return Err(MachineError::EmptyPartitions { file: conf.name.to_string() }.into());
+            return refuse!(
+                "--nodes and --procs replace the nodes in {}, which leaves all its partitions empty; change the NodeName and PartitionName lines in a copy of the file instead, or set Nodes=ALL",
+                conf.name
+            );
         }
         if spans_all {
             said.say(format!(

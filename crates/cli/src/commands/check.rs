@@ -1,9 +1,7 @@
 //! `switchyard check`: random faults by the thousand, and rules broken on purpose to see that somebody notices.
 
-use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::str::FromStr as _;
-use std::thread::available_parallelism;
 use std::time::Instant;
 
 use clap::value_parser;
@@ -88,7 +86,7 @@ struct Found {
     seed: u64,
     what: String,
     interventions: usize,
-    scenario: Option<PathBuf>,
+    scenario: PathBuf,
 }
 
 /// The whole search.
@@ -114,8 +112,7 @@ struct Noticed {
 }
 
 pub(crate) fn run(args: &CheckArgs) -> Result<Exit, Failure> {
-    let threads =
-        args.threads.map(usize::from).or_else(|| available_parallelism().ok().map(NonZero::get)).unwrap_or(1);
+    let threads = pool::threads(args.threads);
     // Better now than after an hour of searching.
     if let Some(folder) = &args.scenarios {
         let failed = |source| Failure::Write { path: folder.clone(), source };
@@ -151,7 +148,7 @@ fn search(args: &CheckArgs, threads: usize) -> Result<Exit, Failure> {
             seed,
             what: shrunk.failure.line(),
             interventions: shrunk.scenario.interventions.len(),
-            scenario: Some(path),
+            scenario: path,
         });
     }
     let searched = Searched { seeds: args.seeds(), from: args.from, events, seconds, failures };
@@ -163,9 +160,7 @@ fn told(searched: &Searched) -> String {
     let mut lines: Vec<String> = Vec::new();
     for found in &searched.failures {
         lines.push(format!("seed {}: {}", found.seed, found.what));
-        if let Some(path) = &found.scenario {
-            lines.push(format!("  switchyard run {}", path.display()));
-        }
+        lines.push(format!("  switchyard run {}", found.scenario.display()));
     }
     lines.push(format!(
         "{} from {}, {} events in {:.1} s: {} failed",
@@ -240,18 +235,13 @@ fn first_to_notice(
 ) -> Result<Option<(u64, Trouble, Scenario)>, Failure> {
     let batch = STRIDE * threads.max(1);
     for start in (0..args.seeds()).step_by(batch) {
-        let tasks: Vec<usize> = (start as usize..args.seeds().min(start + batch as u64) as usize).collect();
-        let mut first: Option<(u64, Trouble, Scenario)> = None;
-        let one = |task| Ok::<_, Failure>(explore(args.from + task as u64, Some(rule), args.steps));
-        pool::each(threads, &tasks, one, |task, explored| {
-            let seed = args.from + task as u64;
-            if let Some((trouble, scenario)) = explored.failure
-                && first.as_ref().is_none_or(|(before, ..)| seed < *before)
-            {
-                first = Some((seed, trouble, scenario));
-            }
-            Ok(())
-        })?;
+        let count = (args.seeds() - start).min(batch as u64) as usize;
+        let one = |task| {
+            let seed = args.from + start + task as u64;
+            let failure = explore(seed, Some(rule), args.steps).failure;
+            Ok::<_, Failure>(failure.map(|(trouble, scenario)| (seed, trouble, scenario)))
+        };
+        let first = pool::map(threads, count, one, || {})?.into_iter().flatten().next();
         if first.is_some() {
             return Ok(first);
         }

@@ -2,7 +2,6 @@
 
 mod what_if;
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
@@ -14,10 +13,9 @@ use switchyard_workload::kubernetes::PodTrace;
 
 use crate::exit::Exit;
 use crate::experiment::cell::Cell;
-use crate::experiment::error::ExperimentError;
 use crate::experiment::trial::Wanted;
 use crate::experiment::{Experiment, pool};
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::metrics::SlowdownArgs;
 use crate::options::policy::PolicyChangeArgs;
@@ -132,14 +130,14 @@ fn cells(
         cell.change(&args.changes)?;
         let name = &cell.policy.name;
         if cells.iter().any(|other| other.policy.name == *name && other.form.limits == cell.form.limits) {
-            return Err(ExperimentError::Twice { name: name.to_string() }.into());
+            return refuse!("the policy {name} is listed twice");
         }
         cells.push(cell);
     }
     let variants: Vec<_> = cells.iter().map(|cell| (cell.policy.clone(), cell.form.limits)).collect();
     cells.iter_mut().zip(named_apart(&variants)).for_each(|(cell, policy)| cell.policy = policy);
     if let [only] = &cells[..] {
-        return Err(ExperimentError::OnlyOne { name: only.policy.name.to_string() }.into());
+        return refuse!("a comparison needs at least two policies, but only {} was given", only.policy.name);
     }
     crate::policy::check_config_is_used(&args.changes, cells.iter().map(|cell| &cell.policy))?;
     cells.iter().flat_map(|cell| &cell.notes).for_each(|note| said.say(note.clone()));
@@ -153,22 +151,16 @@ fn trials(
     cells: &[Cell],
 ) -> Result<Vec<Vec<Trial>>, Failure> {
     let per_cell = experiment.replicates.len();
-    let tasks: Vec<usize> = (0..cells.len() * per_cell).collect();
-    let mut runs = Runs::new(tasks.len());
-    let mut done = BTreeMap::new();
+    let count = cells.len() * per_cell;
+    let mut runs = Runs::new(count);
     let work = |task: usize| {
         // A report shows the course of the first workload.
         let wanted =
             Wanted { curves: args.html.is_some() && task.is_multiple_of(per_cell), metrics: args.metrics };
         experiment.run(&cells[task / per_cell], &experiment.replicates[task % per_cell], wanted)
     };
-    pool::each(args.replicates.threads(), &tasks, work, |task, trial| {
-        runs.tick();
-        done.insert(task, trial);
-        Ok(())
-    })?;
+    let mut all = pool::map(args.replicates.threads(), count, work, || runs.tick())?.into_iter();
     runs.clear();
-    let mut all = done.into_values();
     Ok(cells.iter().map(|_| all.by_ref().take(per_cell).collect()).collect())
 }
 

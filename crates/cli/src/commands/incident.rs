@@ -8,7 +8,7 @@ use switchyard_incident::{Answer, Component, Incident, baselines};
 use switchyard_model::{RunDigest, SimTime};
 
 use crate::exit::Exit;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::incident::console::Console;
 use crate::incident::{self, Task, answers, evidence, program, walk};
 use crate::show::{self, incident_page, incident_scores};
@@ -218,7 +218,7 @@ fn show_one(args: &ShowArgs) -> Result<String, Failure> {
 
 fn benchmark(args: &RunArgs) -> Result<String, Failure> {
     if args.abstain_below.is_some() && args.config != Config::E {
-        return Err(Failure::Question("--abstain-below requires --config E".to_owned()));
+        return refuse!("--abstain-below requires --config E");
     }
     if args.output.as_ref().is_some_and(|path| path.as_os_str() == "-") {
         return Err(Failure::OnlyFiles { option: "--output" });

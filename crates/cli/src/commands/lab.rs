@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::exit::Exit;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::hand_ins;
 use crate::legacy::{self, ComparisonArgs};
 use crate::lesson::{self, LessonArgs};
@@ -12,9 +12,9 @@ use crate::open::{self, Opened};
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct LabArgs {
-    /// Lab file, `-` for standard input, or hand-ins (files or a folder)
+    /// Lab file, `-` for standard input, or submissions (files or a folder)
     ///
-    /// Hand-ins are replayed and listed in a table. Add `-o FILE` to save the results as CSV.
+    /// Submissions are replayed and listed in a table. Add `-o FILE` to save the results as CSV.
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
 
@@ -32,9 +32,7 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
         if let Some(option) =
             args.comparison.report_option().or(args.lesson.is_asked_for().then_some("--press or --measure"))
         {
-            return Err(Failure::Question(format!(
-                "{option} can't be used with hand-ins; use -o FILE to save a CSV"
-            )));
+            return refuse!("{option} can't be used with submissions; use -o FILE to save a CSV");
         }
         return hand_ins::run(&args.files, args.comparison.output());
     }

@@ -11,7 +11,7 @@ use switchyard_workload::{DEMAND_MAX, inflate, openb, shuffled};
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::show::{self, placements, pods_json, pods_table};
-use crate::{open, paths};
+use crate::{load, open, paths};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -28,7 +28,7 @@ pub(crate) struct PodsArgs {
     pub(crate) nodes: PathBuf,
 
     /// Placement policy: random, dotprod, clustering, packing, bestfit or fgd
-    #[arg(long, value_name = "NAME", value_parser = policy)]
+    #[arg(long, value_name = "NAME", value_parser = PodPolicy::named)]
     pub(crate) policy: PodPolicy,
 
     /// Resample the pods until they request FACTOR times the cluster's GPUs
@@ -108,10 +108,6 @@ impl TiesArg {
     }
 }
 
-fn policy(name: &str) -> Result<PodPolicy, String> {
-    PodPolicy::named(name).map_err(|error| error.to_string())
-}
-
 pub(crate) fn demand(text: &str) -> Result<f64, String> {
     let demand = text.parse().ok().filter(|&times: &f64| times > 0.0 && times <= f64::from(DEMAND_MAX));
     demand.ok_or_else(|| {
@@ -132,11 +128,9 @@ pub(crate) struct Setting {
 pub(crate) fn run(args: &PodsArgs) -> Result<Exit, Failure> {
     paths::check(&[&args.pods, &args.nodes], &[("--placements", args.placements.as_deref())])?;
     let name = open::name_of(&args.nodes);
-    let (nodes, report) = openb::read_nodes(&name, &open::bytes_of(&args.nodes)?)?;
-    show::say(&format!("{name}: {report}"));
+    let nodes = load::reported(&name, openb::read_nodes(&name, &open::bytes_of(&args.nodes)?)?);
     let name = open::name_of(&args.pods);
-    let (original, report) = openb::read_pods(&name, &open::bytes_of(&args.pods)?)?;
-    show::say(&format!("{name}: {report}"));
+    let original = load::reported(&name, openb::read_pods(&name, &open::bytes_of(&args.pods)?)?);
 
     let typical = Some(Arc::new(TypicalPods::of(&original)));
     let setting = Setting { workload: name, pods: incoming(args, original, &nodes)?, nodes };

@@ -10,7 +10,6 @@ use switchyard_run::prepared::with_legacy_environment;
 use switchyard_sim::{Agent, Command, Op, Order, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::{ReadOptions, Workload};
 
-pub(crate) use self::conditions::conditions_of;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::fleet::described;
@@ -18,7 +17,7 @@ use crate::options::conditions::ConditionArgs;
 use crate::show::events::EventPrinter;
 use crate::show::progress::Bar;
 use crate::show::{self, run_page};
-use crate::{builtin, open};
+use crate::{builtin, load, open};
 
 #[derive(Debug, clap::Args)]
 #[command(
@@ -62,7 +61,7 @@ pub(crate) struct RunArgs {
     #[arg(long)]
     pub(crate) events: bool,
 
-    /// Print the summary as JSON, or each event with --events
+    /// Print the summary as JSON (with --events, print each event as JSON)
     #[arg(long)]
     pub(crate) json: bool,
 
@@ -95,12 +94,16 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     } else {
         switchyard_workload::text_of(&file, &open::bytes_of(path)?)?
     };
-    let refused = |source| Failure::Scenario { file: file.clone(), source };
+    let refused = |source: ScenarioError| Failure::invalid(path, &source);
     let mut scenario = Scenario::from_json(&text).map_err(refused)?;
     let planned = scenario.last_moment();
     if args.without_rule {
         let until = scenario.until;
-        scenario = scenario.without_its_rules().ok_or_else(|| Failure::NoRule { file: file.clone() })?;
+        scenario = scenario.without_its_rules().ok_or_else(|| {
+            Failure::Question(format!(
+                "--without-rule needs a scenario with a \"without\" key, and {file} has none"
+            ))
+        })?;
         // Harm may come late: with the last job.
         scenario.until = until;
     }
@@ -220,8 +223,7 @@ fn with_trace(scenario: Scenario, path: &Path) -> Result<(Scenario, Option<Workl
     let path = path.parent().unwrap_or(Path::new("")).join(&**file);
     let name = open::name_of(&path);
     let bytes = open::bytes_of(&path)?;
-    let (workload, report) = switchyard_workload::read(&name, &bytes, &ReadOptions::default())?;
-    show::say(&format!("{name}: {report}"));
+    let workload = load::reported(&name, switchyard_workload::read(&name, &bytes, &ReadOptions::default())?);
     Ok((with_legacy_environment(scenario, &name, &bytes)?, Some(workload)))
 }
 

@@ -4,8 +4,7 @@ use switchyard_experiment::form::Form;
 use switchyard_scheduler::Policy;
 use switchyard_workload::SlurmConf;
 
-use super::error::ExperimentError;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::options::policy::PolicyChangeArgs;
 use crate::policy;
 
@@ -34,14 +33,14 @@ impl Cell {
         let name = parts.next().unwrap_or_default();
         let (base, notes) = match (name, conf) {
             (policy::OF_CONF, Some(conf)) => policy::of_conf(conf)?,
-            (policy::OF_CONF, None) => return Err(ExperimentError::NoSlurmConf.into()),
+            (policy::OF_CONF, None) => return refuse!("the slurm-conf policy requires --slurm-conf FILE"),
             _ => (policy::named(name)?, Vec::new()),
         };
         let mut cell = Cell { notes, ..Cell::new(base, form) };
         for part in parts {
             let Some((key, value)) = part.split_once('=') else {
-                return Err(
-                    ExperimentError::PolicyText { text: text.to_owned(), part: part.to_owned() }.into()
+                return refuse!(
+                    "invalid modifier \"{part}\" in the policy \"{text}\"; expected NAME+KEY=VALUE, such as easy+order=shortest"
                 );
             };
             cell.set(key.trim(), value.trim(), conf)?;
@@ -69,7 +68,7 @@ impl Cell {
                     "qos" => "preempt/qos",
                     "partition" => "preempt/partition_prio",
                     "none" => "preempt/none",
-                    _ => return Err(ExperimentError::PreemptText { found: value.to_owned() }.into()),
+                    _ => return refuse!("unknown preemption type \"{value}\"; use qos, partition or none"),
                 };
                 self.rights = value != "none";
                 self.set_parameter("PreemptType", right)?;
@@ -113,7 +112,7 @@ impl Cell {
     fn once(&mut self, key: &str) -> Result<(), Failure> {
         let key = key.to_ascii_lowercase();
         if self.given.contains(&key) {
-            return Err(Failure::RepeatedParameter { key });
+            return refuse!("the parameter {key} is set more than once");
         }
         self.given.push(key);
         Ok(())

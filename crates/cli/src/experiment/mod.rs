@@ -2,7 +2,6 @@
 
 pub(crate) mod axis;
 pub(crate) mod cell;
-pub(crate) mod error;
 pub(crate) mod list;
 pub(crate) mod pool;
 pub(crate) mod replicate;
@@ -18,7 +17,7 @@ use switchyard_model::{Fleet, FleetSpec, Job, Repair, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::metrics::{CutOff, Resource, SizeOf};
 use switchyard_scheduler::{Conditions, Overrun, Policy, SlowdownRule};
-use switchyard_workload::{Recipe, Workload};
+use switchyard_workload::Workload;
 
 use crate::failure::Failure;
 use crate::options::input::{InputArgs, MachineArgs};
@@ -114,7 +113,7 @@ impl<'a> Experiment<'a> {
         said: &mut Once,
     ) -> Result<Experiment<'a>, Failure> {
         let first = match (replicates.first(), &trace) {
-            (Some(Replicate::Seed(recipe)), _) => generated(&machine_options, input, recipe)?,
+            (Some(Replicate::Seed(recipe)), _) => machine_options.generate(input, recipe)?,
             (_, Some(trace)) => Workload::clone(trace),
             (_, None) => Workload::new("nothing", Vec::new()),
         };
@@ -147,7 +146,7 @@ impl<'a> Experiment<'a> {
     /// The jobs of a replicate, in this form.
     fn workload(&self, replicate: &Replicate, form: &Form) -> Result<Workload, Failure> {
         let workload = match (replicate, &self.trace) {
-            (Replicate::Seed(recipe), _) => generated(&self.machine_options, self.input, recipe)?,
+            (Replicate::Seed(recipe), _) => self.machine_options.generate(self.input, recipe)?,
             (_, Some(trace)) => replicate.cut_from(trace)?,
             (_, None) => Workload::new("nothing", Vec::new()),
         };
@@ -174,15 +173,4 @@ impl<'a> Experiment<'a> {
         notes.for_each(|note| said.say(note));
         Ok(())
     }
-}
-
-/// The jobs of a generator, or some of them.
-fn generated(
-    machine_options: &MachineOptions,
-    input: &InputArgs,
-    recipe: &Recipe,
-) -> Result<Workload, Failure> {
-    let mut workload = recipe.generate(machine_options.processors())?;
-    input.change.cut(&mut workload)?;
-    Ok(workload)
 }

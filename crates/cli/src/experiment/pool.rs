@@ -1,5 +1,6 @@
 //! Many tasks on several threads; what comes of them is handled by the caller's thread, as it comes.
 
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::mpsc;
 
@@ -38,6 +39,22 @@ pub(crate) fn each<T: Send, E: Send>(
         stop.store(true, Ordering::Relaxed);
         handled
     })
+}
+
+/// What `work` makes of each of `0..count`, in that order. `tick` is called whenever one is done.
+pub(crate) fn map<T: Send, E: Send>(
+    threads: usize,
+    count: usize,
+    work: impl Fn(usize) -> Result<T, E> + Sync,
+    mut tick: impl FnMut(),
+) -> Result<Vec<T>, E> {
+    let mut done = BTreeMap::new();
+    each(threads, &(0..count).collect::<Vec<_>>(), work, |task, result| {
+        tick();
+        done.insert(task, result);
+        Ok(())
+    })?;
+    Ok(done.into_values().collect())
 }
 
 #[cfg(test)]

@@ -6,8 +6,7 @@ use switchyard_experiment::replicate::Replicate;
 use switchyard_queues::Queues;
 use switchyard_workload::{Recipe, Workload};
 
-use super::error::ExperimentError;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::options::input::InputArgs;
 use crate::options::replicates::ReplicateArgs;
 use crate::setting::MachineOptions;
@@ -29,13 +28,15 @@ pub(super) fn load(
             seeds.into_iter().map(|seed| Replicate::Seed(Recipe { seed, ..recipe })).collect(),
         ));
     } else if args.seeds.is_some() && (!machine_options.has_failures || args.slices.is_some()) {
-        return Err(ExperimentError::SeedsOfTrace.into());
+        return refuse!(
+            "--seeds requires --generate; to split a trace into several workloads, use --slices, as in --slices 10"
+        );
     }
     let trace = machine_options.load(input, said)?;
     let jobs = trace.jobs.len();
     let replicates = match (args.slices, args.repeats) {
         (Some(slices), _) if slices as usize > jobs => {
-            return Err(ExperimentError::Slices { slices, jobs }.into());
+            return refuse!("can't split {jobs} jobs into {slices} slices; --slices must be at most {jobs}");
         }
         (Some(of), _) => (1..=of).map(|index| Replicate::nth_slice(index, of, jobs)).collect(),
         (None, Some(repeats)) => (0..repeats).map(Replicate::Repeat).collect(),

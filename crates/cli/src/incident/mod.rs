@@ -17,7 +17,7 @@ use switchyard_model::SimTime;
 use switchyard_sim::World;
 
 use crate::commands::incident::{FolderArgs, SetArgs};
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::{open, paths};
 
 /// An incident with a seed.
@@ -46,15 +46,11 @@ fn files_in(path: &Path) -> Result<Vec<PathBuf>, Failure> {
     if !path.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
-    let entries =
-        std::fs::read_dir(path).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    let mut files: Vec<PathBuf> =
-        entries.map_err(|source| Failure::Open { path: path.to_owned(), source })?;
+    let mut files = open::entries_of(path)?;
     files.retain(|file| {
         let name = open::name_of(file).to_lowercase();
         name.ends_with(".json") && name != "index.json" && !name.starts_with('.')
     });
-    files.sort();
     Ok(files)
 }
 
@@ -76,9 +72,7 @@ pub(crate) fn chosen<'a>(catalogue: &'a Catalogue, args: &SetArgs) -> Result<Vec
         |incident: &&Incident| ranges.is_empty() || ranges.iter().any(|range| range.contains(&&incident.id));
     let chosen: Vec<_> = catalogue.runnable().filter(is_chosen).collect();
     if chosen.is_empty() {
-        return Err(Failure::Question(
-            "none of the selected incidents can be run; see `switchyard incident list`".to_owned(),
-        ));
+        return refuse!("none of the selected incidents can be run; see `switchyard incident list`");
     }
     Ok(chosen)
 }
@@ -100,9 +94,9 @@ pub(crate) fn case_of((incident, seed): Task<'_>) -> Result<Case, Failure> {
 pub(crate) fn named(catalogue: &Catalogue, name: &str, seed: Option<u64>) -> Result<Case, Failure> {
     match (name.parse(), seed) {
         (Ok(ticket), None) => catalogue.case(ticket).map_err(Failure::Question),
-        (Ok(_), Some(_)) => Err(Failure::Question(
-            "--seed can't be used with an incident number, which already determines the seed".to_owned(),
-        )),
+        (Ok(_), Some(_)) => {
+            refuse!("--seed can't be used with an incident number, which already determines the seed")
+        }
         (Err(()), _) => case_of((by_id(catalogue, name)?, seed.unwrap_or(0))),
     }
 }

@@ -16,7 +16,7 @@ use switchyard_workload::{Recipe, text_of};
 
 use crate::exit::Exit;
 use crate::experiment::pool;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::open::{self, Opened};
 use crate::options::formats::FormatArgs;
 use crate::pod_input::{self, PodArgs, Request};
@@ -62,9 +62,9 @@ impl ComparisonArgs {
             files.iter().chain(&self.fleet).chain(&self.scheduler_config).map(PathBuf::as_path).collect();
         paths::check(&inputs, &[("--output", self.output.as_deref()), ("--html", self.html.as_deref())])?;
         match self.output.as_ref().and_then(|path| path.to_str()) {
-            Some(form @ ("json" | "yaml" | "wide")) => Err(Failure::Question(format!(
+            Some(form @ ("json" | "yaml" | "wide")) => refuse!(
                 "-o takes a file name, such as runs.csv, not a format such as {form}; use --json for JSON output"
-            ))),
+            ),
             _ => Ok(()),
         }
     }
@@ -95,10 +95,7 @@ impl ComparisonArgs {
             ("--shard", self.shard.is_some()),
         ];
         match options.into_iter().find_map(|(name, is_given)| is_given.then_some(name)).or(other) {
-            Some(other) => Err(Failure::Question(format!(
-                "{} is {what}, which can't be used with {other}",
-                file.path.display()
-            ))),
+            Some(other) => refuse!("{} is {what}, which can't be used with {other}", file.path.display()),
             None => Ok(()),
         }
     }
@@ -165,14 +162,12 @@ fn configurations(
     for name in names {
         let next = Configuration::parse(name, own).map_err(Failure::Question)?;
         if all.iter().any(|other| other.name == next.name) {
-            return Err(Failure::Question(format!("{} appears twice in --configs", next.name)));
+            return refuse!("{} appears twice in --configs", next.name);
         }
         all.push(next);
     }
     if own.is_some() && !all.iter().any(|one| one.name.starts_with(OWN)) {
-        return Err(Failure::Question(format!(
-            "the scheduler from --scheduler-config is named {OWN}; add {OWN} to --configs"
-        )));
+        return refuse!("the scheduler from --scheduler-config is named {OWN}; add {OWN} to --configs");
     }
     Ok((all, notes))
 }

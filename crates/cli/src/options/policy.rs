@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::ValueEnum;
-use switchyard_scheduler::{Discipline, NamedPolicy, Order, PlacementRule, PodPolicy, Policy};
+use switchyard_scheduler::{Discipline, NamedPolicy, Order, PartError, PlacementRule, PodPolicy, Policy};
 
 use crate::show;
 
@@ -11,7 +11,8 @@ use crate::show;
 #[command(next_help_heading = "Policy")]
 pub(crate) struct PolicyArgs {
     /// Scheduling policy (see `switchyard policies`)
-    #[arg(long, value_name = "NAME", value_parser = policy, required_unless_present = "slurm_conf", long_help = policies())]
+    #[arg(long, value_name = "NAME", value_parser = policy, required_unless_present = "slurm_conf")]
+    #[arg(long_help = list("Scheduling policy", NamedPolicy::all().map(|entry| (entry.name, entry.sentence))))]
     pub(crate) policy: Option<Policy>,
 
     #[command(flatten)]
@@ -23,15 +24,18 @@ pub(crate) struct PolicyArgs {
 #[command(next_help_heading = "Policy")]
 pub(crate) struct PolicyChangeArgs {
     /// Override the policy's queue order
-    #[arg(long, value_name = "NAME", value_parser = order, long_help = orders())]
+    #[arg(long, value_name = "NAME", value_parser = |name: &str| part(name, Policy::with_order))]
+    #[arg(long_help = list("Override the policy's queue order", order_rows()))]
     pub(crate) order: Option<String>,
 
     /// Override the policy's backfill rule
-    #[arg(long, value_name = "NAME", value_parser = discipline, long_help = disciplines())]
+    #[arg(long, value_name = "NAME", value_parser = |name: &str| part(name, Policy::with_discipline))]
+    #[arg(long_help = list("Override the policy's backfill rule", discipline_rows()))]
     pub(crate) discipline: Option<String>,
 
     /// Override how the policy selects nodes
-    #[arg(long, value_name = "NAME", value_parser = placement, long_help = placements())]
+    #[arg(long, value_name = "NAME", value_parser = |name: &str| part(name, Policy::with_placement))]
+    #[arg(long_help = list("Override how the policy selects nodes", placement_rows()))]
     pub(crate) placement: Option<String>,
 
     /// Set a policy parameter by its slurm.conf name (can be repeated)
@@ -92,21 +96,9 @@ fn option(change: &str) -> String {
 }
 
 /// Any policy will do to see whether a part has that name.
-fn part(name: &str, change: impl Fn(Policy, &str) -> Result<Policy, String>) -> Result<String, String> {
+fn part(name: &str, change: fn(Policy, &str) -> Result<Policy, PartError>) -> Result<String, String> {
     let any = Policy::named("fcfs").map_err(|error| error.to_string())?;
-    change(any, name).map(|_| name.to_owned())
-}
-
-fn order(name: &str) -> Result<String, String> {
-    part(name, |policy, name| policy.with_order(name).map_err(|error| error.to_string()))
-}
-
-fn discipline(name: &str) -> Result<String, String> {
-    part(name, |policy, name| policy.with_discipline(name).map_err(|error| error.to_string()))
-}
-
-fn placement(name: &str) -> Result<String, String> {
-    part(name, |policy, name| policy.with_placement(name).map_err(|error| error.to_string()))
+    change(any, name).map(|_| name.to_owned()).map_err(|error| error.to_string())
 }
 
 pub(crate) fn parameter(text: &str) -> Result<(String, String), String> {
@@ -122,10 +114,6 @@ pub(crate) fn parameter(text: &str) -> Result<(String, String), String> {
 fn list(title: &str, rows: impl Iterator<Item = (&'static str, &'static str)>) -> String {
     let names: Vec<_> = rows.map(|(name, _)| name).collect();
     format!("{title}\n\nOne of {}. Run `switchyard policies` for descriptions.", names.join(", "))
-}
-
-fn policies() -> String {
-    list("Scheduling policy", NamedPolicy::all().map(|entry| (entry.name, entry.sentence)))
 }
 
 /// Each policy: its name, its parts, what it does, and its aliases.
@@ -144,10 +132,6 @@ pub(crate) fn policy_entries(width: usize) -> String {
     show::entries(&rows, width)
 }
 
-fn orders() -> String {
-    list("Override the policy's queue order", order_rows())
-}
-
 /// All orders with their sentences.
 pub(crate) fn order_rows() -> impl Iterator<Item = (&'static str, &'static str)> {
     let plain = Order::NAMES.into_iter().filter_map(Order::named);
@@ -155,18 +139,10 @@ pub(crate) fn order_rows() -> impl Iterator<Item = (&'static str, &'static str)>
     plain.chain(lab).map(|order| (order.name(), order.sentence()))
 }
 
-fn disciplines() -> String {
-    list("Override the policy's backfill rule", discipline_rows())
-}
-
 /// All disciplines with their sentences.
 pub(crate) fn discipline_rows() -> impl Iterator<Item = (&'static str, &'static str)> {
     let named = Discipline::NAMES.into_iter().filter_map(Discipline::named);
     named.map(|discipline| (discipline.name(), discipline.sentence()))
-}
-
-fn placements() -> String {
-    list("Override how the policy selects nodes", placement_rows())
 }
 
 /// All placements with their sentences.

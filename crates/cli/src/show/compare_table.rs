@@ -3,8 +3,10 @@
 use switchyard_experiment::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_experiment::figure::FigureUnit;
 use switchyard_experiment::teams::TeamTable;
+use switchyard_experiment::text::aligned;
 
-use super::{WIDTH, teams, wrapped};
+use super::released::wording_for_stdout;
+use super::{WIDTH, column_width, teams, wrapped};
 use crate::fleet::described;
 
 /// How far rows are moved in below the name of their figure.
@@ -25,10 +27,10 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
     let cautions: String = comparison
         .cautions()
         .iter()
-        .map(|words| format!("\n\n{}", wrapped(&super::visible(words))))
+        .map(|words| format!("\n\n{}", wrapped(&super::visible(&wording_for_stdout(words)))))
         .collect();
     let first = comparison.names().next().unwrap_or_default();
-    let (figures, reading) = (figures(comparison), wrapped(&comparison.reading(first)));
+    let (figures, reading) = (figures(comparison), wrapped(&wording_for_stdout(&comparison.reading(first))));
     let unmodeled: String =
         comparison.unmodeled_settings().iter().map(|words| wrapped(words) + "\n\n").collect();
     let tables = TeamTable::of_comparison(comparison, &comparison.titles());
@@ -90,7 +92,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     }
     let names: Vec<String> =
         comparison.design.policies.iter().map(|policy| policy.name.to_string()).collect();
-    let label = width(&rows, 0);
+    let label = column_width(&rows, 0);
     let named: usize = names.iter().map(|name| name.chars().count().max(10) + 4).sum();
     // Where the names don't fit side by side, numbers stand for them.
     let by_number = label + named > WIDTH;
@@ -103,15 +105,6 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     let legend = names.iter().enumerate().map(|(place, name)| format!("\n{} {name}", number(place)));
     let legend: String = if by_number { legend.collect() } else { String::new() };
     rows.insert(0, [String::new()].into_iter().chain(heads).collect());
-    let widths: Vec<usize> = (0..=names.len()).map(|column| width(&rows, column)).collect();
-    let line = |row: &Vec<String>| {
-        let cells = row.iter().zip(&widths).enumerate().map(|(column, (cell, &width))| match column {
-            0 => format!("{cell:width$}"),
-            _ => format!("  {cell:>width$}"),
-        });
-        format!("\n{}", cells.collect::<String>().trim_end())
-    };
-    let lines: String = rows.iter().map(line).collect();
     let several = comparison.design.replicates.len() > 1;
     let marks = if several {
         format!(" {CLEAR} marks a difference from the first policy whose 95% confidence interval excludes 0.")
@@ -121,11 +114,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     let text = format!(
         "Means of all metrics across the workloads (see `replay --metrics` for definitions).{marks} Another {same} metrics are identical under all policies and are not shown."
     );
-    format!("\n\n{}{legend}\n{lines}", wrapped(&text))
-}
-
-fn width(rows: &[Vec<String>], column: usize) -> usize {
-    rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.chars().count()).max().unwrap_or(0)
+    format!("\n\n{}{legend}\n\n{}", wrapped(&text), aligned(&rows))
 }
 
 /// With its mark, or room for it.

@@ -1,7 +1,7 @@
 //! What failures, checkpoints and placements cost, as text, JSON and CSV cells.
 
 use serde_json::{Map, Value, json};
-use switchyard_experiment::text::{counted, grouped};
+use switchyard_experiment::text::{aligned, counted, grouped};
 use switchyard_experiment::trial::Trial;
 use switchyard_model::{Fleet, Reliability, Repair, SimDuration, Tier};
 use switchyard_scheduler::metrics::{AttemptGroup, Goodput, Resource};
@@ -207,15 +207,7 @@ const fn spread(tier: Tier) -> &'static str {
 fn columns(heading: &[&str], rows: impl Iterator<Item = Vec<String>>) -> Option<String> {
     let heading = heading.iter().map(|name| (*name).to_owned()).collect();
     let rows: Vec<Vec<String>> = std::iter::once(heading).chain(rows).collect();
-    let width = |column| {
-        rows.iter().filter_map(|row| row.get(column)).map(|cell: &String| cell.chars().count()).max()
-    };
-    let cell = |(column, cell): (usize, &String)| match (column, width(column).unwrap_or(0)) {
-        (0, width) => format!("{cell:width$}"),
-        (_, width) => format!("  {cell:>width$}"),
-    };
-    let lines: Vec<String> = rows.iter().map(|row| row.iter().enumerate().map(cell).collect()).collect();
-    (lines.len() > 1).then(|| lines.join("\n"))
+    (rows.len() > 1).then(|| aligned(&rows))
 }
 
 /// The settings without the rows of a fault trace, which would dwarf the results.

@@ -12,7 +12,7 @@ pub(super) fn unit(fleet: &Fleet) -> &'static str {
     if Resource::main(&fleet.capacity()) == Resource::Gpus { "GPU-hours" } else { "CPU-hours" }
 }
 
-pub(super) fn percent(share: f64) -> String {
+pub(crate) fn percent(share: f64) -> String {
     format!("{:.1}%", share * 100.0)
 }
 

@@ -20,8 +20,8 @@ pub(crate) mod pictures;
 pub(crate) mod placements;
 pub(crate) mod pods_json;
 pub(crate) mod pods_table;
-pub(crate) mod policies;
 pub(crate) mod progress;
+mod released;
 pub(crate) mod replay_json;
 pub(crate) mod replay_table;
 pub(crate) mod run_page;
@@ -119,6 +119,23 @@ pub(crate) fn table(rows: &[(&str, String)]) -> String {
     let line = |(name, value): &(&str, String)| {
         let value = lines(value, WIDTH.saturating_sub(width + 2)).join(&below);
         format!("{name:width$}  {value}")
+    };
+    rows.iter().map(line).collect::<Vec<_>>().join("\n")
+}
+
+/// The length of the longest cell in a column.
+fn column_width(rows: &[Vec<String>], column: usize) -> usize {
+    rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.chars().count()).max().unwrap_or(0)
+}
+
+/// A table with every column aligned on the left. No cell is padded beyond `widest`.
+pub(crate) fn left_aligned(head: &[&str], mut rows: Vec<Vec<String>>, widest: usize) -> String {
+    rows.insert(0, head.iter().map(|name| (*name).to_owned()).collect());
+    let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
+    let widths: Vec<usize> = (0..columns).map(|column| column_width(&rows, column).min(widest)).collect();
+    let line = |row: &Vec<String>| {
+        let cells = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}  "));
+        cells.collect::<String>().trim_end().to_owned()
     };
     rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }

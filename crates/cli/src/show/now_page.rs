@@ -3,7 +3,7 @@
 use switchyard_experiment::now::{Answer, Line, LiveCluster, Row, TeamCost};
 use switchyard_queues::{JobState, QueueStatus};
 
-use super::{WIDTH, lines, wrapped};
+use super::{WIDTH, left_aligned, lines, wrapped};
 
 pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
     let further = match answer.reached {
@@ -30,7 +30,7 @@ pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
         parts.push(section(&what_if(answer, place), &[text, summary]));
         parts.extend(costs.map(|costs| {
             let rows = costs.teams.iter().map(|team| team.cells().to_vec());
-            aligned(&TeamCost::COLUMNS.map(|(name, _)| name), rows.collect())
+            left_aligned(&TeamCost::COLUMNS.map(|(name, _)| name), rows.collect(), WIDTH)
         }));
     }
     if answer.found > usize::from(answer.job.is_some()) {
@@ -81,7 +81,7 @@ fn queue_table(queues: &[QueueStatus]) -> String {
         ]
     };
     let head = ["queue", "parent", "GPU quota", "GPUs used", "running", "pending", "reclaim"];
-    aligned(&head, queues.iter().map(cells).collect())
+    left_aligned(&head, queues.iter().map(cells).collect(), WIDTH)
 }
 
 fn table(live: &LiveCluster, answer: &Answer) -> String {
@@ -106,26 +106,9 @@ fn table(live: &LiveCluster, answer: &Answer) -> String {
         cells
     };
     let head: Vec<&str> = head.iter().map(String::as_str).collect();
-    let table = aligned(&head, answer.rows.iter().map(cells).collect());
+    let table = left_aligned(&head, answer.rows.iter().map(cells).collect(), WIDTH);
     match answer.found - answer.rows.len() {
         0 => table,
         more => format!("{table}\nand {more} more (use --all to list them)"),
     }
-}
-
-fn aligned(head: &[&str], mut rows: Vec<Vec<String>>) -> String {
-    rows.insert(0, head.iter().map(|name| (*name).to_owned()).collect());
-    let width = |column: usize| {
-        rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.chars().count().min(WIDTH)).max()
-    };
-    let widths: Vec<usize> = (0..).map_while(width).collect();
-    let line = |row: &Vec<String>| {
-        row.iter()
-            .zip(&widths)
-            .map(|(cell, width)| format!("{cell:width$}  "))
-            .collect::<String>()
-            .trim_end()
-            .to_owned()
-    };
-    rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }

@@ -2,12 +2,13 @@
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_experiment::text::counted;
+use switchyard_model::SimDuration;
 use switchyard_run::baseline::BaselineView;
+use switchyard_run::run_source::conditions_of;
 use switchyard_sim::{Expected, Scenario, Violation, World};
 
 use super::{goodput, ledger};
-use crate::commands::run::conditions_of;
 
 /// Times are in seconds.
 #[derive(Serialize)]
@@ -126,16 +127,11 @@ pub(crate) fn baseline_table(view: &BaselineView) -> String {
 pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
     let figures = figures(scenario, world);
     let wait = world.mean_wait().map_or("no job started".to_owned(), |wait| wait.to_string());
-    let end: SimTime = world.now();
-    let replicas = match figures.replicas {
-        1 => "1 replica".to_owned(),
-        more => format!("{more} replicas"),
-    };
     let usage = world.ledger();
     let mut rows = vec![
         ("scenario", format!("{} (seed {})", figures.scenario, figures.seed)),
         ("fleet", crate::fleet::described(world.fleet())),
-        ("control plane", replicas),
+        ("control plane", counted(figures.replicas, "replica")),
         ("leader", figures.leader),
         ("policy", figures.policy.to_owned()),
     ];
@@ -155,7 +151,7 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
     ]);
     rows.extend(ledger::rows(&usage, world.fleet()));
     rows.extend([
-        ("simulated time", end.to_string()),
+        ("simulated time", world.now().to_string()),
         ("events", figures.events.to_string()),
         ("violations", figures.violations.to_string()),
         ("verdict", figures.verdict),

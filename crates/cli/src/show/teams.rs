@@ -6,7 +6,7 @@ use switchyard_experiment::text::aligned;
 use switchyard_experiment::trial::Trial;
 use switchyard_model::JobId;
 
-use super::WIDTH;
+use super::{WIDTH, column_width};
 
 /// What a run adds to the JSON output if any policy has queues.
 #[derive(Serialize)]
@@ -37,15 +37,7 @@ impl<'a> Json<'a> {
 
 /// A table with the names on the left. Columns that don't fit continue in another block below.
 pub(crate) fn table(table: &TeamTable) -> String {
-    let width = |column: usize| {
-        table
-            .rows
-            .iter()
-            .filter_map(|row| row.get(column))
-            .map(|cell| cell.chars().count())
-            .max()
-            .unwrap_or(0)
-    };
+    let width = |column| column_width(&table.rows, column);
     let mut blocks: Vec<Vec<usize>> = Vec::new();
     for column in 1..table.rows.first().map_or(0, Vec::len) {
         match blocks.last_mut() {

@@ -8,8 +8,7 @@ use switchyard_workload::SlurmConf;
 use crate::commands::sweep::SweepArgs;
 use crate::experiment::axis::{self, Axis};
 use crate::experiment::cell::Cell;
-use crate::experiment::error::ExperimentError;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::options::input::MachineArgs;
 use crate::options::queues::QueueArgs;
 use crate::setting::MachineOptions;
@@ -66,9 +65,11 @@ impl Points {
         for (options, machine) in &mut all.machines {
             options.read_queues(machine, has_teams(all.points.iter().map(|point| &point.cell.policy)))?;
         }
-        let nodes = all.machines.iter().map(|(machine_options, _)| machine_options.nodes()).sum();
+        let nodes: u64 = all.machines.iter().map(|(machine_options, _)| machine_options.nodes()).sum();
         if all.machines.len() > 1 && nodes > NODES_MAX {
-            return Err(ExperimentError::TooManyNodes { nodes, most: NODES_MAX }.into());
+            return refuse!(
+                "the clusters in this sweep have {nodes} nodes in total, and the limit is {NODES_MAX}; use fewer or smaller clusters"
+            );
         }
         Ok(all)
     }
@@ -88,13 +89,13 @@ fn check(args: &SweepArgs, has_conf: bool) -> Result<(), Failure> {
         .map_or(args.replicates.repeats.unwrap_or(1) as usize, |seeds| seeds.0.len());
     let runs = combinations.saturating_mul(seeds);
     if runs > RUNS_MAX {
-        return Err(ExperimentError::TooManyRuns { runs, most: RUNS_MAX }.into());
+        return refuse!("this sweep has {runs} runs, and the limit is {RUNS_MAX}; use fewer values or seeds");
     }
     let varied = |key: &str| args.vary.iter().any(|axis| axis.key.eq_ignore_ascii_case(key));
     for (index, axis) in args.vary.iter().enumerate() {
         let earlier = args.vary.get(..index).unwrap_or_default();
         if earlier.iter().any(|other| other.key.eq_ignore_ascii_case(&axis.key)) {
-            return Err(ExperimentError::VariedTwice { key: axis.key.clone() }.into());
+            return refuse!("{} is varied twice; list all its values in one --vary", axis.key);
         }
     }
     let changes = &args.changes;
@@ -113,10 +114,12 @@ fn check(args: &SweepArgs, has_conf: bool) -> Result<(), Failure> {
         set.into_iter().chain(machines).filter(|(_, set)| *set).map(|(key, _)| (key, format!("--{key}")));
     let params = changes.params.iter().map(|(key, _)| (key.as_str(), "--param".to_owned()));
     if let Some((key, option)) = parts.chain(params).find(|(key, _)| varied(key)) {
-        return Err(ExperimentError::VariedAndSet { key: key.to_owned(), option }.into());
+        return refuse!("{key} is set by both --vary and {option}; remove one of them");
     }
     if args.policy.is_none() && !has_conf && !varied("policy") {
-        return Err(ExperimentError::NoPolicy.into());
+        return refuse!(
+            "no policy specified; add --policy NAME, --vary policy=NAME,... or --slurm-conf FILE"
+        );
     }
     Ok(())
 }

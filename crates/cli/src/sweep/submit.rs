@@ -6,8 +6,7 @@ use switchyard_experiment::text::quoted;
 
 use super::plan::Plan;
 use crate::commands::sweep::{Submit, SweepArgs};
-use crate::experiment::error::ExperimentError;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 
 /// More parts than this are asked for by name only.
 const SHARDS_USUAL: usize = 16;
@@ -21,29 +20,36 @@ const OWN_SHORT: [&str; 2] = ["-o", "-j"];
 /// Refuses what can't work elsewhere.
 pub(crate) fn check(args: &SweepArgs) -> Result<(), Failure> {
     if files(args).any(|file| file.as_os_str() == "-") {
-        return Err(ExperimentError::StandardInput.into());
+        return refuse!("standard input is not available on other nodes; save the trace to a file first");
     }
     if let Some(argument) = std::env::args_os().find(|argument| argument.to_str().is_none()) {
-        return Err(ExperimentError::NotText { argument: argument.to_string_lossy().into_owned() }.into());
+        return refuse!(
+            "an argument is not valid UTF-8, so it can't be written to a script: {}; rename the file",
+            argument.to_string_lossy()
+        );
     }
     let breaks_lines = |c: char| c.is_control() && c != '\t' || matches!(c, '\u{2028}' | '\u{2029}');
     if let Some(argument) = std::env::args().find(|argument| argument.contains(breaks_lines)) {
-        return Err(ExperimentError::ControlCharacter { argument }.into());
+        return refuse!(
+            "an argument contains a line break or another control character, so it can't be written to a script: {argument:?}; use a different name"
+        );
     }
     let spread = &args.spread;
     match spread.submit {
-        Some(Submit::Slurm) if spread.image.is_some() => {
-            Err(ExperimentError::NotInSlurm { option: "--image" }.into())
-        }
-        Some(Submit::Slurm) if spread.claim.is_some() => {
-            Err(ExperimentError::NotInSlurm { option: "--claim" }.into())
-        }
+        Some(Submit::Slurm) if spread.image.is_some() => refuse!("--image requires --submit k8s"),
+        Some(Submit::Slurm) if spread.claim.is_some() => refuse!("--claim requires --submit k8s"),
         Some(Submit::K8s) if spread.claim.is_none() => match files(args).next() {
-            Some(file) => Err(ExperimentError::NoClaim { file: file.display().to_string() }.into()),
+            Some(file) => refuse!(
+                "the pods need the file {}; put it on a PersistentVolumeClaim and pass the claim's name with --claim",
+                file.display()
+            ),
             None => Ok(()),
         },
         Some(Submit::K8s) => match files(args).find(|file| file.is_absolute()) {
-            Some(file) => Err(ExperimentError::NotOnClaim { file: file.display().to_string() }.into()),
+            Some(file) => refuse!(
+                "the pods can only read {} from the claim; use a path relative to the root of the claim",
+                file.display()
+            ),
             None => Ok(()),
         },
         _ => Ok(()),

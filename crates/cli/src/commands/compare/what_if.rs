@@ -1,6 +1,5 @@
 //! `switchyard compare --what-if`: the same jobs and failures, with one thing changed.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_experiment::replay::has_teams;
@@ -12,7 +11,7 @@ use super::CompareArgs;
 use crate::exit::Exit;
 use crate::experiment::cell::Cell;
 use crate::experiment::pool;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::options::conditions::Interval;
 use crate::options::input::OverrunArg;
 use crate::setting::MachineOptions;
@@ -53,14 +52,10 @@ pub(crate) struct WhatIfArgs {
     resize: Option<u32>,
 }
 
-fn refuse<T>(problem: &str) -> Result<T, Failure> {
-    Err(Failure::Question(problem.to_owned()))
-}
-
 impl WhatIfArgs {
     pub(super) fn check(&self) -> Result<(), Failure> {
         if self.mix != Some(MixKind::Training) && (self.run_nodes.is_some() || self.run_days.is_some()) {
-            return refuse("--run-nodes and --run-days require --mix training");
+            return refuse!("--run-nodes and --run-days require --mix training");
         }
         Ok(())
     }
@@ -74,8 +69,8 @@ impl WhatIfArgs {
                 percent as u32
             }
             Some(_) => {
-                return refuse(
-                    "with --mix, --load is a whole percentage of the GPUs, from 10%gpu to 150%gpu",
+                return refuse!(
+                    "with --mix, --load must be a whole-number percentage of the GPUs, from 10%gpu to 150%gpu"
                 );
             }
         };
@@ -91,15 +86,7 @@ impl WhatIfArgs {
 pub(super) fn run(args: &CompareArgs, question: &Question) -> Result<Exit, Failure> {
     let study = study(args, question)?;
     let (threads, mut runs) = (args.replicates.threads(), Runs::new(study.expected_replays(question)));
-    let answer = study.answer(question, &mut |count, task| {
-        let mut done = BTreeMap::new();
-        pool::each(threads, &(0..count).collect::<Vec<_>>(), task, |index, measures| {
-            runs.tick();
-            done.insert(index, measures);
-            Ok(())
-        })?;
-        Ok(done.into_values().collect())
-    });
+    let answer = study.answer(question, &mut |count, task| pool::map(threads, count, task, || runs.tick()));
     runs.clear();
     let answer = answer.map_err(|problem| Failure::Question(format!("--what-if {question}: {problem}")))?;
     show::result(&if args.json { show::json(&answer) } else { answer.to_string() })?;
@@ -109,17 +96,17 @@ pub(super) fn run(args: &CompareArgs, question: &Question) -> Result<Exit, Failu
 fn study(args: &CompareArgs, question: &Question) -> Result<Study, Failure> {
     let CompareArgs { input, machine, what_if, .. } = args;
     let [policy] = &args.policies[..] else {
-        return refuse("with --what-if, --policies names one policy, the baseline");
+        return refuse!("with --what-if, --policies must name exactly one policy, the baseline");
     };
     if input.overrun != OverrunArg::Kill {
-        return refuse(
-            "--what-if always kills jobs at their time limit, so it can't be combined with --overrun",
+        return refuse!(
+            "--what-if always kills jobs at their time limit, so it can't be combined with --overrun"
         );
     }
     let (mut said, mut options) = (Once::default(), MachineOptions::read(machine)?);
     let mix = what_if.mix(input.change.load)?;
     if mix.is_some() && options.nodes() == 0 {
-        return refuse("--mix needs a cluster, such as --hardware dgx-h100 --nodes 64 or --slurm-conf FILE");
+        return refuse!("--mix needs a cluster, such as --hardware dgx-h100 --nodes 64 or --slurm-conf FILE");
     }
     let mut cell = Cell::written(policy.trim(), input.form(), options.conf())?;
     cell.change(&args.changes)?;
@@ -130,8 +117,8 @@ fn study(args: &CompareArgs, question: &Question) -> Result<Study, Failure> {
     options.read_queues(machine, uses_queues)?;
     let loaded = options.load(input, &mut said)?;
     let (Some(spec), fleet) = options.fleet(&loaded, &mut said)? else {
-        return refuse(
-            "--what-if needs a job trace, not pods; for generated jobs on these nodes, use --fleet with --mix",
+        return refuse!(
+            "--what-if needs a job trace, not pods; for generated jobs on these nodes, use --fleet with --mix"
         );
     };
 
@@ -175,11 +162,7 @@ fn study(args: &CompareArgs, question: &Question) -> Result<Study, Failure> {
         (Some(mix), _) => Jobs::Mix(mix),
         (None, None) => Jobs::Trace(fitted(loaded)?),
         (None, Some(recipe)) => {
-            let of_seed = |&seed| {
-                let mut workload = Recipe { seed, ..recipe }.generate(options.processors())?;
-                input.change.cut(&mut workload)?;
-                fitted(workload)
-            };
+            let of_seed = |&seed| fitted(options.generate(input, &Recipe { seed, ..recipe })?);
             Jobs::PerSeed(seeds.iter().map(of_seed).collect::<Result<_, _>>()?)
         }
     };

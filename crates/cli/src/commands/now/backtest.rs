@@ -13,15 +13,15 @@ use switchyard_workload::{ReadOptions, read_from, text_of};
 use super::{NowArgs, given_conf};
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::show::ledger::percent;
 use crate::show::progress::Bar;
-use crate::{open, show};
+use crate::{load, open, show};
 
 pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
     let name = open::name_of(history);
     // Jobs that are still running held their nodes in the past, too.
     let options = ReadOptions { keep_running: true, skip_damaged: true, ..ReadOptions::default() };
-    let (workload, report) = read_from(&name, open::reader_of(history)?, &options)?;
-    show::say(&format!("{name}: {report}"));
+    let workload = load::reported(&name, read_from(&name, open::reader_of(history)?, &options)?);
     let backtest = Backtest::new(workload, site_files(args)?)?;
 
     let moments = backtest.moments(args.moments.into());
@@ -42,7 +42,7 @@ pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
     let mut assumptions = backtest.assumptions.clone();
     if unplaced > 0 {
         assumptions.push(format!(
-            "Across all moments, {} didn't fit on the cluster and were left out, which makes the forecasts too early.",
+            "Across all sampled points in time, {} didn't fit on the cluster and were left out, which makes the forecasts too early.",
             counted(unplaced, "running job")
         ));
     }
@@ -98,10 +98,12 @@ impl Results<'_> {
         ]);
         let scores = match Score::of(&self.samples) {
             Some(scores) => scores_table(&scores),
-            None => show::wrapped("No job had a forecast at any of these moments. Try more with --moments."),
+            None => show::wrapped(
+                "No job had a forecast at any of the sampled times. Use --moments to sample more.",
+            ),
         };
         let naive = show::wrapped(
-            "The naive guess is the median wait of the last 100 jobs that started, and its latest start is their longest \
+            "The naive guess is the median wait of the last 100 jobs that started, and its upper bound is their longest \
              wait. Both columns cover only the jobs with a forecast. A negative bias means that guesses are early.",
         );
         let assumptions: String = self
@@ -145,7 +147,6 @@ impl Results<'_> {
 fn scores_table(scores: &[Score; 2]) -> String {
     let span =
         |secs: u64| SimDuration::from_secs(if secs < 60 { secs } else { (secs + 30) / 60 * 60 }).to_string();
-    let percent = |share: f64| format!("{:.1}%", 100.0 * share);
     let rows = [
         ("", ["forecast", "naive guess"].map(str::to_owned)),
         ("median error", scores.map(|score| span(score.median_error_secs))),

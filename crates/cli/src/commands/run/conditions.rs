@@ -1,7 +1,6 @@
 //! Applies the options for hardware, failures and checkpoints to a scenario.
 
 use switchyard_model::{Fleet, Reliability};
-use switchyard_scheduler::Conditions;
 use switchyard_sim::Scenario;
 
 use crate::conditions;
@@ -43,16 +42,6 @@ pub(super) fn with_reliability(
         Some(problem) => Err(Failure::Question(problem.to_owned())),
         None => Ok(scenario.with_reliability(reliability)),
     }
-}
-
-/// The scenario's settings, as the summary shows them.
-pub(crate) fn conditions_of(scenario: &Scenario) -> Conditions {
-    let mut conditions = Conditions::default();
-    conditions.hardware = scenario.hardware().cloned();
-    conditions.profiles = scenario.profiles().cloned().unwrap_or_default();
-    conditions.reliability = scenario.reliability().cloned().unwrap_or_default();
-    conditions.seed = scenario.seed;
-    conditions
 }
 
 fn needs_hardware(option: &str) -> Failure {
