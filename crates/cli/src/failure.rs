@@ -34,8 +34,6 @@ pub(crate) enum Failure {
     Trace(#[from] ReadError),
     #[error("{source}; fix the row, or use --skip-damaged to skip malformed rows")]
     Row { source: ReadError },
-    #[error("{file}: {problem}")]
-    Json { file: String, problem: String },
     #[error("{file}: expected a JSON object starting with {{, found \"{found}\"")]
     NoObject { file: String, found: String },
     #[error(transparent)]
@@ -126,7 +124,6 @@ impl Failure {
             | Failure::Invalid { .. }
             | Failure::Incident(_)
             | Failure::Kubernetes(_)
-            | Failure::Json { .. }
             | Failure::NoObject { .. }
             | Failure::SlurmConf(_)
             | Failure::FleetYaml(_)

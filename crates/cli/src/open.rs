@@ -106,7 +106,7 @@ pub(crate) fn json_in<T: serde::de::DeserializeOwned>(file: &str, bytes: &[u8]) 
         let found = text.trim().chars().take(FOUND_CHARS).collect();
         return Err(Failure::NoObject { file: file.to_owned(), found });
     }
-    serde_json::from_str(&json).map_err(|error| Failure::Json {
+    serde_json::from_str(&json).map_err(|error| Failure::Invalid {
         file: file.to_owned(),
         problem: switchyard_workload::json_message(&json, &error),
     })

@@ -263,12 +263,7 @@ impl Incident {
         ];
         let filled = values.iter().fold(text.to_owned(), |text, (key, value)| text.replace(key, value));
         let incident: Incident = serde_json::from_str(&filled).map_err(|error| {
-            let said = error.to_string();
-            format!(
-                "line {}: {}",
-                error.line(),
-                said.rsplit_once(" at line ").map_or(&*said, |(problem, _)| problem)
-            )
+            format!("line {}: {}", error.line(), switchyard_workload::json_problem(&filled, &error))
         })?;
         Ok(Incident { text: text.into(), ..incident })
     }

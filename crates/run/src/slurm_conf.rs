@@ -67,8 +67,10 @@ impl SiteImport {
 }
 
 pub(crate) fn fleet_of(file: &InputFile) -> Result<FleetSpec, String> {
-    let fleet: FleetSpec = serde_json::from_str(&plain_json(&file.text()?))
-        .map_err(|error| format!("{}: {error}", file.name))?;
+    let text = file.text()?;
+    let json = plain_json(&text);
+    let fleet: FleetSpec = serde_json::from_str(&json)
+        .map_err(|error| format!("{}: {}", file.name, switchyard_workload::json_message(&json, &error)))?;
     fleet.build().map_err(|error| format!("{}: {error}", file.name))?;
     Ok(fleet)
 }

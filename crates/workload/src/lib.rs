@@ -79,6 +79,7 @@ pub use plain_json::plain_json;
 pub use profile::{Groups, Profile, Spread};
 pub use report::{ChangeKind, Entry, Place, Quirk, Report, SkipReason, Tally, Unmodelled};
 pub use scale::scale_to;
+pub use switchyard_site::parse::json_problem::{json_message, json_problem};
 pub use switchyard_site::slurm_conf::{self, SlurmConf};
 pub use switchyard_site::{FleetYamlError, SiteProblem, check_site, read_fleet_yaml, snapshot};
 pub use terms::fit_terms;

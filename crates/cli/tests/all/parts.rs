@@ -131,7 +131,10 @@ fn a_fleet_by_name_or_from_a_file() {
         &file("bad-fleet.json", "{\"name\": 3}"),
     ]);
     assert_eq!(said.code, 3);
-    assert!(said.err.starts_with("error: bad-fleet.json: invalid type: "), "{}", said.err);
+    assert_eq!(
+        said.err.trim_end(),
+        "error: bad-fleet.json: line 1, column 10: name: expected a string, found 3"
+    );
 }
 
 #[test]

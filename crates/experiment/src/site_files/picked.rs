@@ -132,8 +132,10 @@ impl<'a> Picked<'a> {
         }
         if let Some(file) = self.files.iter_mut().rfind(|file| file.can_be == Role::Site) {
             file.role = Role::Site;
-            let site = serde_json::from_str(&plain_json(file.text))
-                .map_err(|source| SiteError::new(&file.path, &source))?;
+            let json = plain_json(file.text);
+            let site = serde_json::from_str(&json).map_err(|error| {
+                SiteError::new(&file.path, &switchyard_workload::json_message(&json, &error))
+            })?;
             read.own = Some((file.path.to_owned(), site));
         }
         read.roles = self.files.iter().map(|file| (file.path.to_owned(), file.role)).collect();

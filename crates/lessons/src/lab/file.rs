@@ -169,11 +169,8 @@ impl Lab {
             ));
         }
         let text = decode(bytes);
-        let mut lab: Lab = serde_json::from_str(&text).map_err(|error| {
-            let said = error.to_string();
-            let problem = said.rsplit_once(" at line ").map_or(said.as_str(), |(problem, _)| problem);
-            format!("line {}, column {}: {problem}", error.line(), error.column())
-        })?;
+        let mut lab: Lab =
+            serde_json::from_str(&text).map_err(|error| switchyard_workload::json_message(&text, &error))?;
         lab.check_scenario()?;
         let summary = lab.steps.last().ok_or("steps: a lab needs at least one step")?;
         if let Some(question) = lab.question.take() {
@@ -182,7 +179,7 @@ impl Lab {
             lab.has_question = true;
         }
         if let Some((title, _)) = lab.reading.iter().find(|(_, address)| !address.starts_with("https://")) {
-            return Err(format!("reading: the address of \"{title}\" must start with https://"));
+            return Err(format!("reading: the URL of \"{title}\" must start with https://"));
         }
         for (index, step) in lab.steps.iter().enumerate() {
             lab.check_step(index, step).map_err(|problem| step.error(&problem))?;

@@ -142,7 +142,7 @@ impl DetailedJob {
             Some(0) => return Err(JobError::new("segment", "a segment needs at least 1 node")),
             Some(segment) if segment < self.nodes && !self.nodes.is_multiple_of(segment) => {
                 let problem = format!(
-                    "the job's {} nodes are not a multiple of its segment size, {segment}",
+                    "the job's node count ({}) is not a multiple of its segment size ({segment})",
                     self.nodes
                 );
                 return Err(JobError::new("segment", problem));

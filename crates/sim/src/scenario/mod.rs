@@ -175,16 +175,15 @@ impl Scenario {
             let problem = "the file is empty; expected a JSON object".to_owned();
             return Err(ScenarioError::Syntax { line: 1, column: 1, problem });
         }
-        let scenario: Scenario =
-            serde_json::from_str(&switchyard_workload::plain_json(text)).map_err(|error| {
-                let said = error.to_string();
-                let problem = said.split(" at line ").next().unwrap_or(&said).to_owned();
-                // Keys that contradict each other are found once the whole file is read, so they have no position.
-                match error.line() {
-                    0 => ScenarioError::field("hardware", &problem),
-                    line => ScenarioError::Syntax { line, column: error.column(), problem },
-                }
-            })?;
+        let text = switchyard_workload::plain_json(text);
+        let scenario: Scenario = serde_json::from_str(&text).map_err(|error| {
+            let problem = switchyard_workload::json_problem(&text, &error);
+            // Keys that contradict each other are found once the whole file is read, so they have no position.
+            match error.line() {
+                0 => ScenarioError::field("hardware", &problem),
+                line => ScenarioError::Syntax { line, column: error.column(), problem },
+            }
+        })?;
         if scenario.version != SCENARIO_VERSION {
             return Err(ScenarioError::Version { found: scenario.version });
         }

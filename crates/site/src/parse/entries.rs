@@ -173,8 +173,7 @@ impl Cutter<'_> {
             let line = cut
                 .iter()
                 .fold(line, |line, &(first, last)| if first < line { line + last - first } else { line });
-            let said = error.to_string();
-            let problem = said.split(" at line ").next().unwrap_or_default();
+            let problem = super::json_problem::json_problem(&text, &error);
             self.error((line, column), format!("{problem}; export or copy the file again"))
         })
     }

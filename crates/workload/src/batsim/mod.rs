@@ -168,19 +168,15 @@ fn text_of(value: Option<&Value>) -> String {
     }
 }
 
-pub(crate) fn json_error(file: &str, error: &serde_json::Error) -> ReadError {
-    let said = error.to_string();
-    let problem = said.split(" at line ").next().unwrap_or(&said);
-    let problem = match error.is_data() {
-        true => problem.to_owned(),
-        false => format!("invalid JSON: {problem}"),
-    };
-    let (line, column) = (error.line() as u64, error.column() as u64);
-    ReadError::Json { file: file.to_owned(), line, column, problem }
-}
-
 /// A large file is sound JSON, and is not copied.
 pub(crate) fn parse_json<T: serde::de::DeserializeOwned>(file: &str, text: &str) -> Result<T, ReadError> {
-    let parsed = serde_json::from_str(text).or_else(|_| serde_json::from_str(&plain_json(text)));
-    parsed.map_err(|error| json_error(file, &error))
+    serde_json::from_str(text).or_else(|_| {
+        let text = plain_json(text);
+        serde_json::from_str(&text).map_err(|error| {
+            let problem = crate::json_problem(&text, &error);
+            let problem = if error.is_data() { problem } else { format!("invalid JSON: {problem}") };
+            let (line, column) = (error.line() as u64, error.column() as u64);
+            ReadError::Json { file: file.to_owned(), line, column, problem }
+        })
+    })
 }

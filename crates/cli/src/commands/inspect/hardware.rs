@@ -3,7 +3,6 @@
 use std::path::Path;
 
 use clap::value_parser;
-use serde::de::Error as _;
 use serde_json::{Value, json};
 use switchyard_experiment::text::{counted, grouped};
 use switchyard_fabric::{Collective, Hardware, Limit, LlmRun, Measurement, format_bytes, parse_bytes};
@@ -37,7 +36,7 @@ pub(crate) struct HardwareArgs {
     #[arg(long, value_name = "N", value_parser = value_parser!(u32).range(1..))]
     gpus_per_node: Option<u32>,
 
-    /// Network bandwidth per GPU in Gb/s [default: the hardware's]
+    /// Network bandwidth per GPU in Gb/s [default: from the preset or hardware file]
     #[arg(long, value_name = "RATE", value_parser = rate)]
     nic_gbps: Option<f64>,
 
@@ -97,7 +96,7 @@ pub(super) fn looks_like_hardware(name: &str, head: &[u8]) -> bool {
 pub(super) fn read(name: &str, bytes: &[u8]) -> Result<Hardware, Failure> {
     let text = switchyard_workload::text_of(name, bytes)?;
     Hardware::from_json(&switchyard_workload::plain_json(&text))
-        .map_err(|error| Failure::Json { file: name.to_owned(), source: serde_json::Error::custom(error) })
+        .map_err(|error| Failure::Invalid { file: name.to_owned(), problem: error.to_string() })
 }
 
 impl HardwareArgs {
