@@ -179,9 +179,9 @@ impl<'a> Comparison<'a> {
             return format!("The change is the difference from {first} on the same jobs.");
         }
         format!(
-            "sd is the standard deviation over the {n} workloads. The change is the mean of the {n} differences to {first} on the same jobs, \
-         with its 95 % bootstrap interval: one that contains 0 shows no difference. b/w/e counts the workloads in which the policy did \
-         better/worse/equally well; p is that of the sign test."
+            "sd is the standard deviation across the {n} workloads. The change is the mean of the {n} differences from {first} on the \
+             same jobs. If its 95% bootstrap interval contains 0, there is no clear difference. b/w/e counts the workloads in which the \
+             policy did better, worse, or equally well, and p is the p-value of the sign test."
         )
     }
 
@@ -217,7 +217,7 @@ impl<'a> Comparison<'a> {
                  outcome. Add {more}."
             )),
             (2..=4, _) => Some(format!(
-                "With {n} workloads the intervals are too narrow to rely on, and even {n} equal signs come by chance; take 5 or more, for example {more}."
+                "With {n} workloads, the intervals are too narrow to rely on, and a policy could win all {n} by chance. Use 5 or more, for example {more}."
             )),
             _ => None,
         }

@@ -1,6 +1,6 @@
 //! The figures by which policies are compared.
 
-use switchyard_scheduler::metrics::{Better, Goodput, P95_RULE, Row, Unit, definition};
+use switchyard_scheduler::metrics::{Better, Goodput, Row, Unit};
 use switchyard_scheduler::{SlowdownRule, UtilisationOf};
 use switchyard_workload::{Generator, Recipe};
 
@@ -124,7 +124,6 @@ pub fn usual_slowdown(recipe: Option<&Recipe>) -> SlowdownRule {
 
 /// The usual figures. `by_pod` adds those that tell schedulers of pods apart.
 pub fn usual(gpus: bool, by_pod: bool, slowdown: SlowdownRule) -> Vec<Figure> {
-    let wait = definition::WAIT.formula;
     let figure = |key: &str, name: &str, (unit, better), definition: String, value| Figure {
         value: Value::Usual(value),
         ..Figure::new(key, name, unit, Some(better), &definition)
@@ -136,21 +135,21 @@ pub fn usual(gpus: bool, by_pod: bool, slowdown: SlowdownRule) -> Vec<Figure> {
             "mean_wait_s",
             "mean wait",
             time,
-            format!("mean over jobs that started of: {wait}"),
+            "the mean time from a job's submission to its last start, for the jobs that started".to_owned(),
             |trial| trial.summary.mean_wait_secs,
         ),
         figure(
             "p95_wait_s",
             "95th percentile wait",
             time,
-            format!("of the waits, {P95_RULE}; a wait is {wait}"),
+            "95% of the jobs that started waited this long or less".to_owned(),
             |trial| trial.summary.p95_wait_secs,
         ),
         figure(
             "mean_bounded_slowdown",
             "bounded slowdown",
             (FigureUnit::Ratio, Better::Lower),
-            format!("mean over finished jobs of {}", slowdown.definition()),
+            format!("for finished jobs, the {}", slowdown.definition()),
             |trial| trial.summary.mean_bounded_slowdown,
         ),
         figure("utilisation", "utilisation", share, UtilisationOf::Cpus.definition().to_owned(), |trial| {
@@ -188,7 +187,7 @@ pub fn goodput(gpus: bool) -> Vec<Figure> {
             "ETTR",
             share,
             Better::Higher,
-            "productive time over running time, including checkpoint writes, restarts and lost work",
+            "productive time divided by running time, which includes checkpoint writes, restarts and lost work",
             |run| run.ettr,
         ),
         figure(
@@ -271,20 +270,6 @@ impl Figure {
             (Value::Usual(_), "utilisation") => "CPU utilization",
             (Value::Usual(_), "gpu_utilisation") => "GPU utilization",
             _ => &self.name,
-        }
-    }
-
-    /// The definition for the page and the HTML report. JSON keeps the released [`Figure::definition`].
-    pub fn explanation(&self) -> &str {
-        match (&self.value, &*self.key) {
-            (Value::Usual(_), "mean_wait_s") => {
-                "the mean time from a job's submission to its last start, over the jobs that started"
-            }
-            (Value::Usual(_), "p95_wait_s") => "95% of the jobs that started waited this long or less",
-            (Value::Usual(_), "mean_bounded_slowdown") => {
-                self.definition.trim_start_matches("mean over finished jobs of ")
-            }
-            _ => &self.definition,
         }
     }
 

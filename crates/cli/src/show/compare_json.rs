@@ -7,6 +7,8 @@ use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::trial::{MainMetrics, Trial};
 use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RULE};
 
+use super::released;
+
 /// Times are in seconds, utilisation is a fraction of 1.
 #[derive(Serialize)]
 struct Page<'a> {
@@ -22,8 +24,8 @@ struct Page<'a> {
     overrun: &'a str,
     baseline: &'a str,
     policies: Vec<Policy<'a>>,
-    interval_rule: &'a str,
-    sign_test_rule: &'a str,
+    interval_rule: String,
+    sign_test_rule: String,
     figures: Vec<Figure<'a>>,
     runs: Vec<Run<'a>>,
     caution: Option<String>,
@@ -44,7 +46,7 @@ struct Figure<'a> {
     unit: &'a str,
     /// Null where neither way is better by itself.
     better: Option<&'a str>,
-    definition: &'a str,
+    definition: String,
     policies: Vec<Of<'a>>,
 }
 
@@ -98,12 +100,13 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         overrun: design.overrun,
         baseline: comparison.names().next().unwrap_or_default(),
         policies: design.policies.iter().map(policy).collect(),
-        interval_rule: INTERVAL_RULE,
-        sign_test_rule: SIGN_TEST_RULE,
+        interval_rule: released::wording(INTERVAL_RULE),
+        sign_test_rule: released::wording(SIGN_TEST_RULE),
         figures: figures.iter().chain(metrics).map(|compared| figure(comparison, compared)).collect(),
         runs: runs.collect(),
         caution: Some([comparison.unmodeled_settings(), comparison.cautions()].concat().join(" "))
-            .filter(|words| !words.is_empty()),
+            .filter(|words| !words.is_empty())
+            .map(|words| released::wording(&words)),
         not_modeled: [&comparison.unmodeled_settings()[..], &design.not_modeled].concat(),
     })
 }
@@ -131,7 +134,7 @@ fn figure<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Figure<
         key: &figure.key,
         unit: figure.unit.name(),
         better: figure.better.map(Better::name),
-        definition: &figure.definition,
+        definition: released::wording(&figure.definition),
         policies: comparison.names().zip(&compared.rows).map(of).collect(),
     }
 }

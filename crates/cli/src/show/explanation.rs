@@ -1,6 +1,6 @@
 //! Why a job waits, runs or has ended, for people.
 
-use switchyard_model::{Fleet, JobSpec, NodeId, Outcome, Shape, SimDuration, SimTime};
+use switchyard_model::{Fleet, JobSpec, NodeId, Outcome, Shape, SimTime};
 use switchyard_scheduler::{Pending, PriorityBreakdown, Running, Span, Waiting};
 use switchyard_workload::Workload;
 
@@ -17,8 +17,14 @@ pub(crate) fn page(explanation: &Explanation<'_>) -> String {
         ("at", explanation.time(explanation.snapshot.at)),
         ("policy", explanation.setting.policy.name.to_string()),
         ("asks for", asks_for(spec)),
-        ("submitted", explanation.time(spec.submit)),
     ];
+    if !spec.terms.gpu_models.is_empty() {
+        rows.push(("GPU model", spec.terms.gpu_models.join(" or ")));
+    }
+    for (name, count) in spec.terms.resources().iter() {
+        rows.push(("resource", format!("{name}: {count} per node")));
+    }
+    rows.push(("submitted", explanation.time(spec.submit)));
     let snapshot = explanation.snapshot;
     let ended = || snapshot.ended.iter().rev().find(|span| span.job == spec.id);
     if let Some(running) = snapshot.cluster.running_job(spec.id) {
@@ -172,11 +178,7 @@ fn asks_for(spec: &JobSpec) -> String {
         amounts.push(format!("{} MiB", each.memory_mib));
     }
     let limit = super::seconds(SimTime::ZERO + spec.limit);
-    format!("{parts} {word} of {}, for {limit} s ({})", amounts.join(", "), said(spec.limit))
-}
-
-fn said(length: SimDuration) -> String {
-    length.to_string()
+    format!("{parts} {word} of {}, for {limit} s ({})", amounts.join(", "), spec.limit)
 }
 
 /// Without needless digits.

@@ -1,7 +1,9 @@
 //! Why a job waits, runs or has ended, as one JSON object.
 
+use std::sync::Arc;
+
 use serde::Serialize;
-use switchyard_model::{NodeId, Outcome, SimTime};
+use switchyard_model::{NamedResources, NodeId, Outcome, SimTime};
 use switchyard_scheduler::PriorityBreakdown;
 
 use crate::commands::explain::Explanation;
@@ -14,6 +16,8 @@ struct Told<'a> {
     policy: &'a str,
     submit_s: f64,
     time_limit_s: f64,
+    gpu_models: &'a [Arc<str>],
+    resources: NamedResources,
     state: &'static str,
     attempt: Option<u32>,
     start_s: Option<f64>,
@@ -70,6 +74,8 @@ fn told<'a>(explanation: &Explanation<'a>) -> Told<'a> {
         policy: &setting.policy.name,
         submit_s: own(spec.submit),
         time_limit_s: spec.limit.as_secs_f64(),
+        gpu_models: &spec.terms.gpu_models,
+        resources: spec.terms.resources(),
         state: "not submitted",
         last_pass_s: snapshot.pass_at.map(own),
         ..Told::default()

@@ -62,6 +62,7 @@ fn jobs(name: &str, workload: &Workload, report: &Report, profile: &Profile) -> 
         "not_used": report.unmodelled.iter().map(unmodelled).collect::<Vec<_>>(),
         "notes": report.notes,
         "profile": profile_json(profile),
+        "jobs_by_resource": super::inspect_page::requested_resources(workload),
     })
 }
 
@@ -173,9 +174,11 @@ fn slurm_conf(name: &str, conf: &SlurmConf) -> Result<Value, Failure> {
             .collect();
     }
     let settings = conf.settings.iter().map(|setting| (setting.key.to_owned(), json!(setting.value)));
+    let notes = inspect_slurm::conf_notes(conf, &notes);
+    let notes: Vec<String> = notes.iter().map(|note| super::released::wording(note)).collect();
     Ok(json!({
         "file": name, "kind": "slurm_conf", "fleet": machines, "partitions": partitions, "licences": licences,
         "settings": Value::Object(settings.collect()),
-        "notes": inspect_slurm::conf_notes(conf, &notes),
+        "notes": notes,
     }))
 }

@@ -94,7 +94,24 @@ fn facts(workload: &Workload, profile: &Profile) -> Rows {
     rows.extend(
         lists.into_iter().filter(|(_, list)| list.count > 0).map(|(name, list)| (name, groups(list))),
     );
+    for (name, jobs) in requested_resources(workload).iter() {
+        rows.push(("resource", format!("{name}, requested by {}", counted(jobs as usize, "job"))));
+    }
     rows
+}
+
+/// How many jobs request each named resource or accept each GPU model.
+pub(crate) fn requested_resources(workload: &Workload) -> NamedResources {
+    let mut jobs = NamedResources::new();
+    for terms in workload.jobs.iter().map(|job| &job.spec.terms) {
+        for model in &terms.gpu_models {
+            jobs.add(&format!("{}{model}", NamedResources::GPU_PREFIX), 1);
+        }
+        for (name, _) in terms.resources().iter() {
+            jobs.add(name, 1);
+        }
+    }
+    jobs
 }
 
 fn groups(groups: &Groups) -> String {

@@ -6,14 +6,14 @@ use serde::Serialize;
 use switchyard_model::Job;
 use switchyard_scheduler::metrics::{Definition, Metrics, Row, Unit};
 
-use super::wrapped;
+use super::{released, wrapped};
 
 /// A figure as JSON.
 #[derive(Serialize)]
 pub(crate) struct Figure {
     value: Option<f64>,
     unit: &'static str,
-    formula: &'static str,
+    formula: String,
     source: &'static str,
 }
 
@@ -32,7 +32,8 @@ pub(crate) fn figures(metrics: &Metrics, jobs: &[Job]) -> BTreeMap<String, Figur
             Unit::Ratio => "ratio",
             unit => unit.symbol(),
         };
-        (row.key(), Figure { value: row.value, unit, formula: definition.formula, source: definition.source })
+        let formula = released::wording(definition.formula);
+        (row.key(), Figure { value: row.value, unit, formula, source: definition.source })
     };
     rows(metrics, jobs).into_iter().map(figure).collect()
 }

@@ -236,7 +236,7 @@ fn figure(
         title: capital(figure.title()),
         about: format!(
             "{}. {}",
-            capital(figure.explanation()),
+            capital(&figure.definition),
             sentences::reading(comparison, titles.first().map_or("", String::as_str))
         ),
         rows: lines,
@@ -251,7 +251,7 @@ fn overview(comparison: &Comparison<'_>, titles: &[String]) -> Table {
     for Compared { figure, unit, rows: values } in &comparison.figures {
         let cells = values.iter().map(|value| unit.shown(value.sample.mean)).collect();
         rows.push(row(&format!("{}{}", figure.title(), unit.head()), cells));
-        about += &format!("{}: {}. ", capital(figure.title()), figure.explanation());
+        about += &format!("{}: {}. ", capital(figure.title()), figure.definition);
     }
     for summary in comparison.trials.iter().flatten().map(|trial| &trial.summary) {
         rows.push(row("median wait", vec![duration(summary.median_wait_secs)]));

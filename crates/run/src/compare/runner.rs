@@ -303,7 +303,7 @@ fn replicates(recipe: Option<Recipe>, jobs: usize, count: u32) -> Result<Vec<Rep
             let all: Option<_> = (0..u64::from(count)).map(nth).collect();
             all.ok_or_else(|| {
                 format!(
-                    "not enough seeds are left for {count} workloads starting at {}; choose fewer",
+                    "the seed would overflow with {count} workloads starting at {}; choose fewer workloads",
                     recipe.seed
                 )
             })

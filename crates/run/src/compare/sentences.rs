@@ -39,7 +39,7 @@ pub(super) fn headline(comparison: &Comparison<'_>, titles: &[String]) -> String
     let best = rows.min_by(|a, b| a.1.sample.mean.total_cmp(&b.1.sample.mean));
     let Some((name, row, paired)) = best.and_then(|(name, row)| Some((name, row, row.paired?))) else {
         let (jobs, all) = (counted(trial.summary.jobs as u64, "job"), duration(trial.summary.makespan_secs));
-        return format!("With {first}, {jobs} ran in {all} and waited {theirs} on average.");
+        return format!("With {first}, {jobs} finished in {all}, with a mean wait of {theirs}.");
     };
     let (own, n) = (duration(row.sample.mean), row.sample.n);
     if !comparison.any_waited() {

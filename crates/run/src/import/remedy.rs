@@ -4,7 +4,7 @@ const RENAME: &str = "rename the columns in the file's header to submit, runtime
 
 /// A clause with the first words is replaced by the second.
 const REMEDIES: [(&str, &str); 9] = [
-    ("use --columns to choose others", "rename the columns in the file to choose others"),
+    ("use --columns to choose others", "to use different columns, rename them in the file"),
     ("specify it with --columns", "give a column that name in the file's header"),
     ("--columns", RENAME),
     (
@@ -26,12 +26,6 @@ pub fn for_page(message: &str) -> String {
     let message = &message.replacen(
         "rename them or pass --columns",
         "rename each column to the name shown before the equals sign:",
-        1,
-    );
-    // `inspect --json` has to keep the released wording of this note.
-    let message = &message.replacen(
-        "of no concern to a schedule, with their lines:",
-        "these settings don't affect scheduling (line numbers in parentheses):",
         1,
     );
     // What a file said is quoted as it stands.

@@ -89,74 +89,74 @@ macro_rules! definitions {
 }
 
 definitions! {
-    JOBS: "jobs", Jobs, "jobs of the workload", "this program";
+    JOBS: "jobs", Jobs, "jobs in the workload", "this program";
     STARTED: "started", Jobs, "jobs with at least one attempt", "this program";
     FINISHED: "finished", Jobs,
-        "jobs whose last attempt completed, reached its time limit or failed by itself", "this program";
+        "jobs whose last attempt completed, timed out, or failed on its own", "this program";
     NEVER_STARTED: "never_started", Jobs, "jobs that could never start", "this program";
-    ATTEMPTS: "attempts", Attempts, "starts of jobs; a job that is requeued starts again", "this program";
-    BACKFILLED: "backfilled", Jobs, "jobs with an attempt that passed another job", "slurm-scheduler-lab";
-    BACKFILL_STARTS: "backfill_starts", Attempts, "attempts that passed another job", "slurm-scheduler-lab";
-    PREEMPTIONS: "preemptions", Attempts, "attempts that ended to make room", "slurm-scheduler-lab";
+    ATTEMPTS: "attempts", Attempts, "job starts, including restarts after a requeue", "this program";
+    BACKFILLED: "backfilled", Jobs, "jobs that started ahead of an earlier job at least once", "slurm-scheduler-lab";
+    BACKFILL_STARTS: "backfill_starts", Attempts, "attempts that started ahead of an earlier job", "slurm-scheduler-lab";
+    PREEMPTIONS: "preemptions", Attempts, "attempts that ended in a preemption", "slurm-scheduler-lab";
     THRASHED: "thrashed", Jobs, "jobs preempted at least twice", "slurm-scheduler-lab";
     NODE_FAILURES: "node_failures", Attempts, "attempts that ended because a node was lost", "Slurm's NODE_FAIL";
     MAKESPAN: "makespan", Seconds, "last end - first submit, over jobs that started", "Feitelson";
-    WAIT: "wait", Seconds, "start of the job's last attempt - its submission", "slurm-scheduler-lab";
+    WAIT: "wait", Seconds, "time from a job's submission to the start of its last attempt", "slurm-scheduler-lab";
     ATTEMPT_WAIT: "attempt_wait", Seconds,
-        "start of an attempt - when it was eligible: submitted, begin time reached, dependencies met, requeue delay over",
+        "time from when an attempt became eligible (after its submission, begin time, dependencies and requeue delay) to its start",
         "Slurm's Eligible and Start";
     QUEUE_TIME: "queue_time", Seconds,
-        "length of the union of the intervals in which the job was pending: from its submission to its first start, and from each selection for preemption (or loss of a node) to the next start",
+        "total time that a job was pending: from its submission to its first start, and from each preemption or node failure to its next start",
         "k8s-gpu-scheduler-lab, pending time under eviction";
     BOUNDED_SLOWDOWN: "bounded_slowdown", Ratio,
-        "mean over finished jobs of (end - submit) / max(end - start, threshold) for the last attempt, by the rule with its threshold",
+        "mean of (end - submit) / max(end - start, threshold) for the last attempt of each finished job",
         "Feitelson, Rudolph, Schwiegelshohn, Sevcik, Wong: Theory and practice in parallel job scheduling, JSSPP 1997";
     UTILISATION: "utilisation", Share,
-        "delivered / (capacity x horizon), where delivered = sum of amount x (end - start) over attempts that were not preempted and lost no node",
+        "delivered / (capacity x horizon)",
         "Standard Workload Archive; slurm-scheduler-lab";
     OCCUPANCY: "occupancy", Share, "(delivered + lost + locked) / (capacity x horizon)", "this program";
-    NODES_IN_USE: "nodes_in_use", Share, "integral of the nodes with at least one job / (nodes x horizon)", "this program";
+    NODES_IN_USE: "nodes_in_use", Share, "share of nodes that were running at least one job, averaged over the horizon", "this program";
     DELIVERED: "delivered", ResourceHours,
-        "sum of amount x (end - start) over attempts that were not preempted and lost no node, within the horizon",
+        "resource-hours used within the horizon, excluding attempts that were preempted or lost a node",
         "slurm-scheduler-lab";
-    IDLE: "idle", ResourceHours, "integral of the free amount within the horizon", "this program";
+    IDLE: "idle", ResourceHours, "resource-hours that were free within the horizon", "this program";
     LOST: "lost", ResourceHours,
-        "sum of amount x (selection or loss of the node - start) over preempted attempts and those that lost a node, within the horizon",
+        "resource-hours that attempts had used within the horizon when they were selected for preemption or lost a node",
         "slurm-scheduler-lab, lost work";
     LOCKED: "locked", ResourceHours,
-        "sum of amount x (end - selection) over preempted attempts, within the horizon: their grace time",
+        "resource-hours that preempted attempts held during their grace period, within the horizon",
         "slurm-scheduler-lab, grace-locked";
     FRAGMENTATION_A: "fragmentation_a", Share,
-        "integral of what is free on nodes with less free than the smallest request per node among eligible pending jobs that ask for any / integral of what is free",
+        "share of free resource-hours on nodes with too little free for the smallest per-node request of any eligible pending job that needs the resource",
         "k8s-gpu-scheduler-lab, definition A";
     FRAGMENTATION_A_OF_FLEET: "fragmentation_a_of_fleet", Share,
         "the numerator of fragmentation_a / (capacity x horizon)", "k8s-gpu-scheduler-lab, definition A";
     FRAGMENTATION_B: "fragmentation_b", Share,
-        "integral of what is free on nodes with less free than the largest request per node of the workload / integral of what is free",
+        "share of free resource-hours on nodes with too little free for the largest per-node request in the workload",
         "k8s-gpu-scheduler-lab, definition B";
     FRAGMENTATION_C: "fragmentation_c", Share,
-        "integral of what is free on nodes whose node, rack or switch has some in use / integral of what is free; `any`: free GPUs where a GPU or anything else is in use",
+        "share of free resource-hours in nodes, racks or switches where the resource is partly in use; `any` counts free GPUs wherever any resource is in use",
         "k8s-gpu-scheduler-lab and slurm-scheduler-lab, definition C";
     TIER_SHARE: "tier_share", Share,
-        "jobs of several parts (nodes or tasks) whose last attempt spans this tier and no less / jobs of several parts that started",
+        "share of multi-node or multi-task jobs that started for which this is the smallest tier that contains the last attempt",
         "k8s-gpu-scheduler-lab";
     MEAN_TIER: "mean_tier", Ratio,
-        "mean over jobs of several parts that started of 0 for one NVSwitch domain, 1 node, 2 rack, 3 switch, 4 more than one switch",
+        "mean tier of the multi-node or multi-task jobs that started: 0 for one NVSwitch domain, 1 for a node, 2 for a rack, 3 for a switch, and 4 for several switches",
         "this program";
     PENALTY: "assumed_penalty", Ratio,
-        "ASSUMED, not measured: mean over jobs of more than one GPU that started, weighted by their GPUs, of 1.0 for one NVSwitch domain, 1.2 node, 1.4 rack, 1.8 switch, 2.2 more than one switch",
+        "ASSUMED, not measured: mean slowdown of the multi-GPU jobs that started, weighted by GPU count, with 1.0 for one NVSwitch domain, 1.2 for a node, 1.4 for a rack, 1.8 for a switch, and 2.2 for several switches",
         "k8s-gpu-scheduler-lab's assumed table";
     FAIRNESS: "fairness", Ratio,
-        "largest / smallest of delivered / demanded over accounts that were delivered any; demanded = amount x runtime of all the account's jobs",
+        "ratio of the highest to the lowest share of demand met, among accounts that received anything; an account's demand is the size x runtime of all its jobs",
         "k8s-gpu-scheduler-lab, account fairness";
     SIZE_WAIT_RHO: "size_wait_rho", Ratio,
-        "Spearman's rank correlation of size and queue time over jobs that started, ties with their mean rank",
+        "Spearman's rank correlation between size and queue time for jobs that started; ties get their mean rank",
         "k8s-gpu-scheduler-lab, size fairness";
     STARVATION: "starvation", Ratio,
-        "mean queue time of jobs at least as large as the largest node / mean queue time of jobs of size 1, over jobs that started",
+        "mean queue time of jobs at least as large as the largest node / mean queue time of jobs of size 1, counting only jobs that started",
         "k8s-gpu-scheduler-lab, large-job starvation ratio";
     TIME_LIMIT_ACCURACY: "time_limit_accuracy", Share,
-        "sum of (end - start) of the last attempt / sum of time limits, over finished jobs", "slurm-scheduler-lab";
+        "total runtime of finished jobs (last attempt only) / total of their time limits", "slurm-scheduler-lab";
 }
 
 #[cfg(test)]

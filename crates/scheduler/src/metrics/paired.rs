@@ -12,10 +12,10 @@ const RESAMPLES: usize = 4000;
 const CUT: usize = 100;
 
 /// How the interval is found; programs differ in this.
-pub const INTERVAL_RULE: &str = "95 % percentile bootstrap of the mean difference: 4000 resamples with replacement, sorted, 100 cut off at each end";
+pub const INTERVAL_RULE: &str = "95% percentile bootstrap interval for the mean difference, from 4,000 resamples with the lowest and highest 100 dropped";
 
 /// How the probability of the signs is found.
-pub const SIGN_TEST_RULE: &str = "exact two-sided sign test: how likely signs at least as uneven are if better and worse were equally likely; equal pairs do not count";
+pub const SIGN_TEST_RULE: &str = "exact two-sided sign test: the probability of a split at least this uneven if better and worse were equally likely, ignoring ties";
 
 /// Values of one figure, one for each workload.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -134,7 +134,9 @@ fn complete(line: &mut NodeLine, found: &[&GpuLine], notes: &mut Notes) {
         (Some(known), Some(model)) if known != model => {
             notes.add(
                 &at,
-                format!("{nodes}: the GPU model is {model} here but {known} in {there}, which takes precedence."),
+                format!(
+                    "{nodes}: the GPU model is {model} here but {known} in {there}, which takes precedence."
+                ),
             );
         }
         (None, _) if !said.mixed => {

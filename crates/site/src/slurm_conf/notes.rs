@@ -126,7 +126,10 @@ impl Notes {
         };
         let mut list: Vec<Note> = self.single.into_iter().map(say).collect();
         if let Some((at, _)) = self.elsewhere.first() {
-            let said = format!("these settings don't affect scheduling (line numbers in parentheses): {}.", keys(&self.elsewhere));
+            let said = format!(
+                "these settings don't affect scheduling (line numbers in parentheses): {}.",
+                keys(&self.elsewhere)
+            );
             list.push(Note { at: at.clone(), said });
         }
         list

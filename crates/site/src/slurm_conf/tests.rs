@@ -123,7 +123,7 @@ fn what_is_not_used_is_reported_with_its_line() {
             "slurm.conf, line 22: AllowQos of partition all is not modeled, so the real schedule may differ.",
             "slurm.conf, line 16: with CR_Core, Slurm allocates whole cores of 2 CPUs. In the simulation, jobs get only the CPUs they request.",
             "slurm.conf, line 16: Weight on a NodeName line is not modeled, so the real schedule may differ.",
-            "slurm.conf, line 3: of no concern to a schedule, with their lines: SlurmctldHost (3), SlurmUser (4), NodeAddr on a NodeName line (17).",
+            "slurm.conf, line 3: these settings don't affect scheduling (line numbers in parentheses): SlurmctldHost (3), SlurmUser (4), NodeAddr on a NodeName line (17).",
         ]
     );
 }

@@ -71,7 +71,9 @@ fn leaf_switches_are_racks_whatever_the_order_of_the_nodes() {
     assert_eq!(fleet.nodes()[0].rack, RackId(0));
     assert_eq!(
         said,
-        ["topology.conf, line 2: of no concern to a schedule, with their lines: LinkSpeed (2)."]
+        [
+            "topology.conf, line 2: these settings don't affect scheduling (line numbers in parentheses): LinkSpeed (2)."
+        ]
     );
 }
 

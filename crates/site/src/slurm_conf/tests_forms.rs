@@ -96,7 +96,10 @@ fn what_scontrol_prints_is_a_configuration() {
     let conf = read(text);
     let settings: Vec<_> = conf.settings.iter().map(|one| (&*one.value, one.at.line)).collect();
     assert_eq!(settings, [("45", 4), ("priority/multifactor", 8), ("7", 9)]);
-    assert_eq!(said(text), "of no concern to a schedule, with their lines: SlurmctldHost (10).");
+    assert_eq!(
+        said(text),
+        "these settings don't affect scheduling (line numbers in parentheses): SlurmctldHost (10)."
+    );
     assert!(crate::is_slurm_conf(text) && conf.licences.is_empty() && conf.partitions.len() == 1);
     assert_eq!(read("KillWait   = 5 sec\n").settings[0].value, "5");
 }
