@@ -17,8 +17,8 @@ use crate::labs::Labs;
 extern "C" {
     fn assign();
     fn record();
-    #[wasm_bindgen(js_name = hasAssignment)]
-    pub(crate) fn has_assignment() -> bool;
+    #[wasm_bindgen(js_name = isAssigned)]
+    pub(crate) fn is_assigned(file: &str) -> bool;
     /// The student has made these moves in the lab with this file.
     fn played(file: &str, moves: Vec<String>, is_finished: bool);
 }
@@ -52,7 +52,7 @@ fn tell_shell(
     };
     *told = session.path().to_vec();
     let lab = session.lab();
-    // A link can open a lab with another seed or policy, and a hand-in couldn't replay that.
+    // A link can open a lab with another seed or policy, and a submission couldn't replay that.
     if simulation.source.scenario == lab.source().scenario {
         played(&lab.text, write_moves(&told), labs.view().is_some_and(|view| view.is_last));
     }

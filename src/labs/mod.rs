@@ -359,7 +359,7 @@ fn show(
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
         list.place(&current.name, wanted.is_some(), &mut view);
         // An assignment's bar leads to its own next lab, which is rarely the next one in the course.
-        if view.is_last && crate::classroom::has_assignment() {
+        if view.is_last && crate::classroom::is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| !matches!(button.intent, Intent::Lab(LabIntent::Open(_))));
         }
         // The position may only be known after the last step has begun, when a link leads there.

@@ -1,4 +1,4 @@
-// Present, and the way from recording a lab to checking its hand-ins.
+// Present, and the way from recording a lab to checking its submissions.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -35,7 +35,7 @@ test('Present enlarges the page, and a clicker goes through an election in both 
   assertNoErrors(visited);
 });
 
-test('a teacher records three steps, assigns them, and checks two hand-ins and an altered one', async (t) => {
+test('a teacher records three steps, assigns them, and checks two submissions and an altered one', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&nodes=8&t=60&paused=1' });
   const { page } = visited;
   const click = (/** @type {string} */ name) => page.locator('#classroom, #bars').getByRole('button', { name, exact: true }).click();
@@ -88,14 +88,14 @@ test('a teacher records three steps, assigns them, and checks two hand-ins and a
     await visited.press(answer);
     await visited.until('the question is answered', ({ lab }) => lab?.step !== 'step-2' && lab?.ready);
     await visited.act({ lab: 'next' });
-    await click('Hand in');
+    await click('Submit work');
     await fill('Your name', name);
-    files.push(await download('Download hand-in'));
+    files.push(await download('Download submission'));
     await click('Erase my work');
   }
   files.push(files[1].replace('0 of 1', '1 of 1'));
   await page.setInputFiles('#file-picker', files.map((text, index) => ({ name: `${index}.html`, mimeType: 'text/html', buffer: Buffer.from(text) })));
-  await page.getByText(/Verified 2 of 3 hand-ins.*not who made them/).waitFor();
+  await page.getByText(/Verified 2 of 3 submissions.*not who made them/).waitFor();
   const rows = await page.locator('#classroom tr:has(td)').evaluateAll((all) => all.map((row) => [...row.children].map((cell) => cell.textContent).join('|')));
   assert.deepEqual(rows, [
     '=1+1||altered||||2.html: The file was changed after it was saved.',
@@ -106,7 +106,7 @@ test('a teacher records three steps, assigns them, and checks two hand-ins and a
   assertNoErrors(visited);
 });
 
-test('an assigned lab ends with the way to the hand-in, not to the next lab of the course', async (t) => {
+test('an assigned lab ends with the way to the submission, not to the next lab of the course', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1', settings: {} });
   const { page } = visited;
   await visited.act({ teach: 'assign' });
@@ -118,8 +118,13 @@ test('an assigned lab ends with the way to the hand-in, not to the next lab of t
   await visited.until('the lab has begun', ({ lab }) => lab?.name === 'mig' && lab.ready);
   await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig&step=answer'));
   await visited.untilText(/All labs/);
-  await page.getByRole('button', { name: 'Hand in' }).waitFor();
+  await page.getByRole('button', { name: 'Submit work' }).waitFor();
   assert.doesNotMatch(await visited.text(), /Next lab/);
+
+  await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=backfill&step=answer'));
+  await visited.untilText(/Next lab/);
+  await page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&lab=mig&step=answer'));
+  await visited.until('the assigned lab is back', ({ lab }) => lab?.name === 'mig' && lab.ready);
 
   await page.getByRole('button', { name: 'Close assignment' }).click();
   await visited.untilText(/Next lab/);

@@ -54,7 +54,7 @@ export function assign(recorded) {
     hint('The link contains the whole assignment, so it needs no server and no accounts.'),
     field('Title', title),
     list,
-    buttons(button('Create link', share, MAIN), button('Add a lab file', addFiles), button('Check hand-ins', pickHandIns)),
+    buttons(button('Create link', share, MAIN), button('Add a lab file', addFiles), button('Check submissions', pickHandIns)),
   );
   dialog.className = 'wide';
   for (const lab of own) offer('Your labs', lab.title, { file: lab.file });

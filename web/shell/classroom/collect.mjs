@@ -1,4 +1,4 @@
-// The teacher drops hand-ins, and gets a table and a CSV.
+// The teacher drops submissions, and gets a table and a CSV.
 
 import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
@@ -29,9 +29,9 @@ export async function collect(all) {
   await whenReady;
   // The folder may hold the CSV of an earlier check.
   const files = all.filter(({ name }) => !/\.csv$/i.test(name));
-  if (all.length > MOST_HAND_INS) return say(`You can check up to ${MOST_HAND_INS} hand-ins at a time. For more, use the command line.`);
-  const bar = make('progress', { max: files.length, value: 0, ariaLabel: 'Hand-ins checked' });
-  const dialog = showDialog('Checking hand-ins', bar);
+  if (all.length > MOST_HAND_INS) return say(`You can check up to ${MOST_HAND_INS} submissions at a time. For more, use the command line.`);
+  const bar = make('progress', { max: files.length, value: 0, ariaLabel: 'Submissions checked' });
+  const dialog = showDialog('Checking submissions', bar);
   await attempt(async () => {
     for (const { name, file } of files) {
       if (!dialog.isConnected) break;
@@ -57,6 +57,6 @@ function showTable({ summary, columns, rows, csv }) {
   });
   const heads = ['Name', 'Lab', 'Status', 'Progress', 'Attempts', 'Correct', 'First answers'].map((text) => make('th', {}, text));
   const table = make('table', {}, make('tr', {}, ...heads), ...lines);
-  const save = button('Download CSV', () => download('hand-ins', 'csv', csv), { ...MAIN, autofocus: true });
-  showDialog('Hand-ins', hint(summary), make('div', { className: 'table', tabIndex: 0 }, table), buttons(save)).className = 'widest';
+  const save = button('Download CSV', () => download('submissions', 'csv', csv), { ...MAIN, autofocus: true });
+  showDialog('Submissions', hint(summary), make('div', { className: 'table', tabIndex: 0 }, table), buttons(save)).className = 'widest';
 }

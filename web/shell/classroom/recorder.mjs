@@ -29,7 +29,7 @@ export function record() {
   };
   showDialog(
     'Record a lab',
-    hint('Use the page as usual. Wherever students should stop, click Add a step and write a sentence or a question. The lab replays what you do between the steps, and points at what you have selected.'),
+    hint('Use the page as usual. Wherever students should stop, click Add a step and write a sentence or a question. The lab replays what you do between steps and points to whatever you selected.'),
     field('Title', title),
     buttons(button('Start recording', start, MAIN)),
   );

@@ -1,4 +1,4 @@
-// The student opens an assignment's link, plays its labs, and saves a hand-in.
+// The student opens an assignment's link, plays its labs, and saves a submission.
 
 import { whenReady } from '../loading.mjs';
 import { make } from '../make.mjs';
@@ -28,7 +28,8 @@ export function watchAssignments() {
   });
 }
 
-export const hasAssignment = () => current !== undefined;
+/** @param {string} file the text of a lab */
+export const isAssigned = (file) => current?.labs.some((work) => work.file === file) ?? false;
 
 /** @param {string} link */
 async function open(link) {
@@ -61,7 +62,7 @@ function update(isAtEnd = false) {
     showBar('Assignment');
   }, { ariaLabel: 'Close assignment' });
   const next = isAtEnd ? button('Next assigned lab', showLabs, MAIN) : button('Show assignment', showLabs);
-  const show = finished === current.labs.length ? button('Hand in', showLabs, MAIN) : next;
+  const show = finished === current.labs.length ? button('Submit work', showLabs, MAIN) : next;
   showBar('Assignment', make('p', {}, make('b', {}, `${finished} of ${current.labs.length} finished`), ` ${current.title}`), show, leave);
   return keep('localStorage', current.key, { name: current.name, labs: current.labs });
 }
@@ -122,9 +123,9 @@ function showLabs() {
   const where = update() ? 'Your work stays in this browser until you send it.' : 'This browser can’t save your work, so keep this tab open.';
   showDialog(
     assignment.title,
-    hint(`Your hand-in lists every attempt, and scores your first answer to each question. ${where}`),
+    hint(`Your submission lists every attempt, and scores your first answer to each question. ${where}`),
     make('ol', { className: 'rows' }, ...rows),
     field('Your name', name),
-    buttons(button('Download hand-in', handIn, next ? {} : MAIN), button('Erase my work', erase)),
+    buttons(button('Download submission', handIn, next ? {} : MAIN), button('Erase my work', erase)),
   );
 }
