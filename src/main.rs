@@ -57,6 +57,6 @@ fn main() {
 #[cfg(not(target_arch = "wasm32"))]
 #[expect(clippy::print_stderr, reason = "there is nothing else that a terminal could be told")]
 fn main() -> std::process::ExitCode {
-    eprintln!("Switchyard's page runs in a browser: build and serve it with `cargo xtask serve`.");
+    eprintln!("The Switchyard web app runs in a browser: build and serve it with `cargo xtask serve`.");
     std::process::ExitCode::from(2)
 }

@@ -21,7 +21,7 @@ use crate::panels::Page;
 /// How long the way to the next slide takes on the wall clock, in seconds.
 const TRANSITION_SECS: f64 = 1.2;
 const NO_BACKFILL: &str = "No job is about to be backfilled. Turn backfill on, or restart the run.";
-const NO_PHASES: &str = "This demonstration has nothing to show here. Restart the run and try again.";
+const NO_PHASES: &str = "This demo can't run from the current state. Restart the run and try again.";
 
 #[derive(Resource, Default)]
 pub(crate) struct Presenter {

@@ -189,7 +189,7 @@ pub(super) fn work(mut opener: NonSendMut<Opener>, mut shown: Shown, mut redraw:
             }
             Ok(Outcome::Ready) => opener.show(*pending, &mut shown),
             Ok(Outcome::Cancelled) => {
-                opener.failure = Some("The visitor canceled opening the link.".to_owned());
+                opener.failure = Some("The user canceled loading the link.".to_owned());
                 forget_address(&shown.simulation);
             }
             Err(error) => {

@@ -104,7 +104,7 @@ function connect(section) {
   function show(state) {
     play.textContent = state.playing ? 'Pause' : 'Play';
     if (openRequests === 0) hasStrayed = state.private || `job:${state.selectedJob?.id}` !== yourJob;
-    if (state.private) return fill({ why: 'This figure is running your file. Click a step to return to the article.' });
+    if (state.private) return fill({ why: 'This simulation is using your file. Click a step to return to the article.' });
     if (state.seeking) return;
     fill(readout(state));
     const current = experiment ?? passages.filter((passage) => Number(passage.dataset.t) <= state.t).at(-1);

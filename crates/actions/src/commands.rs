@@ -240,7 +240,7 @@ const fn shape(topology: Topology) -> &'static str {
     match topology {
         Topology::Chain => "the leader and one follower cannot reach each other",
         Topology::Bridge => "the leader reaches only one follower, and one replica is isolated",
-        Topology::Star => "every replica can reach only one follower",
+        Topology::Star => "one follower can reach every replica, but the others cannot reach each other",
         Topology::DeafLeader => "the leader can send but not receive",
         Topology::MuteLeader => "the leader can receive but not send",
     }

@@ -271,7 +271,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::Answered { replica, accepted, newest } => {
             let last = newest.map_or(String::new(), |job| format!(", most recently job {job}"));
             let jobs = counted((*accepted).into(), "job");
-            format!("Replica {} reported {jobs} accepted{last}.", replica.letter())
+            format!("Replica {} reported that the cluster has accepted {jobs}{last}.", replica.letter())
         }
         Event::DiskFailed { replica, error } => format!("Replica {} {error} and stopped.", replica.letter()),
         Event::TornTailCut { replica, .. } => {

@@ -151,7 +151,7 @@ fn closely(world: &World, flight: &Flight, message: &Message) -> MessageView {
             let before = place(*prev_index, *prev_term);
             let said = match (agrees, entries.len()) {
                 (true, 0) => {
-                    format!("{to} has {before}, so it will confirm that the logs match up to there.")
+                    format!("{to} has {before}, so it will confirm that the logs match up to that point.")
                 }
                 (true, 1) => format!("{to} has {before}, so it will append the new entry."),
                 (true, count) => format!("{to} has {before}, so it will append all {count} entries."),

@@ -29,7 +29,9 @@ impl PastView {
         let again = history.widest_gap();
         let replayed = match again.is_zero() {
             true => String::new(),
-            false => format!(" Rewinding replays at most {} from the nearest one.", span(again)),
+            false => {
+                format!(" When you rewind, up to {} is replayed from the nearest checkpoint.", span(again))
+            }
         };
         PastView {
             taken: u32::try_from(time.weight().div_ceil(1_000_000)).unwrap_or(u32::MAX),

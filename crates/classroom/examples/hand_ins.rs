@@ -1,4 +1,4 @@
-//! Writes 200 hand-ins into a folder, for timing `switchyard lab FOLDER`. Each student plays four labs with random choices.
+//! Writes 200 submissions into a folder, for timing `switchyard lab FOLDER`. Each student plays four labs with random choices.
 #![allow(clippy::print_stderr, reason = "a benchmark talks to the person who started it")]
 
 use std::error::Error;
@@ -28,7 +28,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             HandIn { name: format!("Student {student}"), title: "Week 1".to_owned(), labs: labs.into() };
         std::fs::write(format!("{folder}/{student}.html"), hand_in.write()?)?;
     }
-    eprintln!("Wrote {STUDENTS} hand-ins to {folder}.");
+    eprintln!("Wrote {STUDENTS} submissions to {folder}.");
     Ok(())
 }
 

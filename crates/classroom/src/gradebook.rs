@@ -1,4 +1,4 @@
-//! Checks hand-ins by replaying them, and collects the results in a table.
+//! Checks submissions by replaying them, and collects the results in a table.
 
 use switchyard_actions::words::counted;
 use switchyard_workload::text_cell;
@@ -26,7 +26,7 @@ pub const COLUMNS: [&str; 13] = [
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Status {
     Verified,
-    /// The runs replay, but most hand-ins for this assignment have different lab files.
+    /// The runs replay, but most submissions for this assignment have different lab files.
     OtherLabs,
     Altered,
     #[default]
@@ -44,7 +44,7 @@ impl Status {
     }
 }
 
-/// One lab of one hand-in, or a whole hand-in that can't be counted.
+/// One lab of one submission, or a whole submission that can't be counted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Row {
     pub file: String,
@@ -122,7 +122,7 @@ impl Gradebook {
             }
             let mut rows = Vec::new();
             for work in &hand_in.labs {
-                let lab = self.replays.replay(work).map_err(|problem| format!("The replay failed, because {problem}."))?;
+                let lab = self.replays.replay(work).map_err(|problem| format!("The replay failed because {problem}."))?;
                 if outcomes(&lab) != work.outcomes {
                     return Err(format!(
                         "Replaying \"{}\" doesn't give the results in the file. It was edited, or saved by a version with different simulation behavior.",
@@ -143,7 +143,7 @@ impl Gradebook {
         self.files.push(rows);
     }
 
-    /// Finds a hand-in that was uploaded twice, or copied.
+    /// Finds a submission that was uploaded twice, or copied.
     fn verified_file_like(&self, row: &Row) -> Option<&str> {
         let mut verified =
             self.files.iter().map(|rows| &rows[0]).filter(|other| other.status == Status::Verified);
@@ -172,7 +172,7 @@ impl Gradebook {
             };
             if most(false) >= most(true) {
                 row.status = Status::OtherLabs;
-                "Its lab files differ from those in other hand-ins with this title."
+                "Its lab files differ from those in other submissions with this title."
                     .clone_into(&mut row.problem);
             }
         }
@@ -188,7 +188,7 @@ impl Gradebook {
 
     pub fn summary(&self) -> String {
         let verified = self.compared().iter().filter(|rows| rows[0].status == Status::Verified).count();
-        format!("Verified {verified} of {}.", counted(self.files.len() as u64, "hand-in"))
+        format!("Verified {verified} of {}.", counted(self.files.len() as u64, "submission"))
     }
 
     /// How many attempts were simulated. The others repeated one of those runs.

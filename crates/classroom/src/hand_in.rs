@@ -1,4 +1,4 @@
-//! The hand-in format: a readable HTML page that ends with the data to replay it, and a checksum.
+//! The submission format: a readable HTML page that ends with the data to replay it, and a checksum.
 
 use serde::{Deserialize, Serialize};
 use switchyard_run::input_file::checksum;
@@ -26,7 +26,7 @@ pub struct HandIn {
 /// A student's attempts at one lab.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Work {
-    /// The whole lab file, so that the hand-in can be replayed after the site's labs have changed.
+    /// The whole lab file, so that the submission can be replayed after the site's labs have changed.
     pub file: String,
     /// The moves of each attempt, as a link's `path` spells them.
     pub attempts: Vec<Vec<String>>,
@@ -35,7 +35,7 @@ pub struct Work {
     pub outcomes: Vec<String>,
 }
 
-/// Whether a file begins like a hand-in, in UTF-8 or UTF-16.
+/// Whether a file begins like a submission, in UTF-8 or UTF-16.
 pub fn is_hand_in(head: &[u8]) -> bool {
     let text: Vec<u8> = head.iter().take(512).copied().filter(|byte| *byte != 0).collect();
     String::from_utf8_lossy(&text).contains("data-switchyard-hand-in")
@@ -60,7 +60,7 @@ impl HandIn {
         for work in &mut self.labs {
             let lab = replays
                 .replay(work)
-                .map_err(|problem| format!("The hand-in can't be written, because {problem}."))?;
+                .map_err(|problem| format!("The submission can't be written because {problem}."))?;
             work.outcomes = outcomes(&lab);
             replayed.push(lab);
         }
@@ -70,14 +70,14 @@ impl HandIn {
         Ok(format!("{page}{CHECKSUM}{:08x} -->\n", checksum(page.as_bytes())))
     }
 
-    /// Returns the hand-in, and whether its checksum is right. Line endings and the encoding may have changed.
+    /// Returns the submission, and whether its checksum is right. Line endings and the encoding may have changed.
     pub(crate) fn read(bytes: &[u8]) -> Result<(Self, bool), String> {
         if !is_hand_in(bytes) {
-            return Err("This file isn't a hand-in.".to_owned());
+            return Err("This file isn't a submission.".to_owned());
         }
         if bytes.len() > MOST_BYTES {
             return Err(format!(
-                "The file is larger than {} MiB, the limit for a hand-in.",
+                "The file is larger than {} MiB, the limit for a submission.",
                 MOST_BYTES >> 20
             ));
         }
@@ -86,7 +86,7 @@ impl HandIn {
             text.split_once("hand-in=\"").and_then(|(_, rest)| rest.split('"').next()?.parse::<u64>().ok());
         if let Some(version) = version.filter(|version| *version > VERSION) {
             return Err(format!(
-                "The file has format version {version}, and this program reads version {VERSION}."
+                "The file uses format version {version}, but this program only reads version {VERSION}."
             ));
         }
         let data = text.split_once(DATA).and_then(|(_, rest)| rest.split_once("</script>"));
@@ -106,13 +106,13 @@ impl HandIn {
             || self.labs.iter().any(|work| work.attempts.len() > MOST_ATTEMPTS)
         {
             return Err(format!(
-                "A hand-in must have 1 to {MOST_LABS} labs, with up to {MOST_ATTEMPTS} attempts each."
+                "A submission must have 1 to {MOST_LABS} labs, with up to {MOST_ATTEMPTS} attempts each."
             ));
         }
         Ok(())
     }
 
-    /// Identifies the assignment's lab files, so that a hand-in with an edited lab stands out.
+    /// Identifies the assignment's lab files, so that a submission with an edited lab stands out.
     pub fn labs_id(&self) -> String {
         let files = self.labs.iter().flat_map(|work| work.file.lines()).collect::<Vec<_>>().join("\n");
         format!("labs-{:08x}", checksum(files.as_bytes()))

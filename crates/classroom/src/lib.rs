@@ -1,4 +1,4 @@
-//! What a teacher needs besides the labs, without a server: assignments, hand-ins and recorded labs. See `docs/teaching.md`.
+//! What a teacher needs besides the labs, without a server: assignments, submissions and recorded labs. See `docs/teaching.md`.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 mod assignment;
@@ -13,6 +13,6 @@ pub use gradebook::{COLUMNS, Gradebook, Row, Status};
 pub use hand_in::{HandIn, MOST_BYTES, Work, is_hand_in};
 pub use recording::{Stop, record};
 
-/// Said wherever hand-ins are written or checked.
+/// Said wherever submissions are written or checked.
 pub const DISCLAIMER: &str =
-    "Checking a hand-in verifies its runs, not who made them or whether they had help.";
+    "Checking a submission verifies its runs, not who made them or whether they had help.";

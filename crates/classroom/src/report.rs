@@ -1,4 +1,4 @@
-//! The readable part of a hand-in.
+//! The readable part of a submission.
 
 use switchyard_actions::words::counted;
 use switchyard_lessons::lab::Transcript;
@@ -43,7 +43,7 @@ pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
         }
     }
     page + &format!(
-        "<br><small>Switchyard hand-in, {}. Send this file as it is: editing it or saving it from a browser makes it invalid. {DISCLAIMER}</small>\n",
+        "<br><small>Switchyard submission, {}. Send this file as it is: editing it or saving it from a browser makes it invalid. {DISCLAIMER}</small>\n",
         hand_in.labs_id()
     )
 }

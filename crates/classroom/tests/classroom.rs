@@ -1,4 +1,4 @@
-//! Records labs, assigns them, hands them in and checks the hand-ins.
+//! Records labs, assigns them, hands them in and checks the submissions.
 #![allow(clippy::unwrap_used)]
 
 use std::sync::Arc;
@@ -134,7 +134,7 @@ fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
         (edited_lab, Status::OtherLabs, "lab files differ"),
         (page[..page.len() - 200].to_owned(), Status::Unreadable, "incomplete"),
         (page.replace("hand-in=\"1\"", "hand-in=\"2\""), Status::Unreadable, "version 2"),
-        ("%PDF-1.7".to_owned(), Status::Unreadable, "isn't a hand-in"),
+        ("%PDF-1.7".to_owned(), Status::Unreadable, "isn't a submission"),
     ];
     let mut files = vec![page.as_bytes(), &utf16];
     files.extend(cases.iter().map(|case| case.0.as_bytes()));
@@ -147,7 +147,7 @@ fn damaged_and_altered_hand_ins_are_reported_and_the_others_count() {
     assert!(
         rows[cases.len()..].iter().all(|row| row.name.starts_with("Zoë") && row.counts == Some([1, 0, 2]))
     );
-    assert_eq!(book.summary(), "Verified 2 of 11 hand-ins.");
+    assert_eq!(book.summary(), "Verified 2 of 11 submissions.");
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn two_hundred_hand_ins_need_one_replay_for_each_distinct_run() {
     let pages: Vec<String> =
         (0..12).map(|n| hand_in("A", &[&format!("a{},a{},n,a{}", n % 3, n / 3 % 2, n / 6)])).collect();
     let book = checked(&pages.iter().cycle().take(200).map(String::as_bytes).collect::<Vec<_>>());
-    assert_eq!((book.summary().as_str(), book.replays()), ("Verified 200 of 200 hand-ins.", 2));
+    assert_eq!((book.summary().as_str(), book.replays()), ("Verified 200 of 200 submissions.", 2));
 }
 
 #[test]

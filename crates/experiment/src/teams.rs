@@ -90,7 +90,7 @@ impl TeamMetric {
             TeamMetric::Wait => {
                 "The mean time from a job's submission to its last start, over the team's jobs that started."
             }
-            TeamMetric::Preemptions => "How often one of the team's running jobs was evicted.",
+            TeamMetric::Preemptions => "The number of times the team's running jobs were evicted.",
             TeamMetric::Lost => "The GPU-hours of work that the team's evicted jobs had not saved.",
         }
     }

@@ -91,7 +91,7 @@ impl LlmRun {
         if micro_batches < 1.0 {
             return Err(invalid(
                 "batch",
-                format!("must be at least micro_batch × {copies} data-parallel copies"),
+                format!("must be at least micro_batch × {copies} data-parallel replicas"),
             ));
         }
         let per_domain = spec.node.gpus * spec.interconnect.nodes;

@@ -57,7 +57,7 @@ impl Health {
 pub enum PartError {
     #[error("{0} doesn't exist on this hardware")]
     Absent(String),
-    #[error("{name} doesn't exist; they are numbered from 0 to {last}")]
+    #[error("{name} doesn't exist; valid numbers are 0 to {last}")]
     OutOfRange { name: String, last: u32 },
     #[error("a degraded part runs at 1% to 99% of full speed, not {0}%")]
     Percent(u8),
@@ -97,7 +97,7 @@ impl Part {
                 ("Lets every GPU in the NVLink domain reach every other at full NVLink speed.", false)
             }
             (Part::NvSwitch(..), Degraded(_)) => {
-                ("Every GPU in the domain loses part of the bandwidth of its links to this chip.", true)
+                ("Every GPU in the domain gets less bandwidth on its links to this chip.", true)
             }
             (Part::NvSwitch(..), Failed) => {
                 ("Jobs that use NVLink in this domain abort, and no GPU job can start there.", false)
@@ -124,9 +124,10 @@ impl Part {
                 "Every node on this leaf loses its NICs on this rail. The other NICs carry the traffic.",
                 true,
             ),
-            (Part::Spine(_), Healthy) => {
-                ("Connects the leaves. Crossing it costs no bandwidth unless the uplinks are full.", true)
-            }
+            (Part::Spine(_), Healthy) => (
+                "Connects the leaves. Traffic crosses it at full speed unless the uplinks are saturated.",
+                true,
+            ),
             (Part::Spine(_), Degraded(_) | Failed) => (
                 "Every leaf loses uplink capacity. Jobs slow down only if their traffic no longer fits.",
                 true,

@@ -255,7 +255,11 @@ impl Fabric {
                         } else {
                             (Cause::Degraded, "Slow")
                         };
-                        (spine, cause, format!("{state}, so the uplinks of leaf {leaf} are full. {gets}"))
+                        (
+                            spine,
+                            cause,
+                            format!("{state}, so the uplinks of leaf {leaf} are saturated. {gets}"),
+                        )
                     }
                     None if is_shared => (
                         Part::Leaf(leaf),

@@ -14,7 +14,7 @@ pub enum LinkError {
     Newer(u64),
     #[error("This link doesn't describe a run. A valid link looks like #v=1&lab=backfill.")]
     NoKeys,
-    #[error("This link is incomplete or damaged. Ask the sender for it again, and copy the whole link.")]
+    #[error("This link is incomplete or damaged. Ask the sender to resend it, and copy the whole link.")]
     Damaged,
     #[error("This link has a typo or is incomplete: {key} is \"{found}\", but should be {expected}.")]
     Value { key: String, found: String, expected: &'static str },

@@ -1,4 +1,4 @@
-//! The parts of the link format that assignments and hand-ins share with it.
+//! The parts of the link format that assignments and submissions share with it.
 
 use std::sync::Arc;
 

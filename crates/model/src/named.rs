@@ -133,7 +133,7 @@ impl From<NamedResources> for BTreeMap<Arc<str>, u64> {
 pub enum NamedResourceError {
     #[error("the gpu:MODEL counts add up to more than the node's GPUs; \"gpus\" is the total of all models")]
     MoreModelsThanGpus,
-    #[error("the number of shards must be a multiple of the node's GPUs")]
+    #[error("the number of shards must be a multiple of the node's GPU count")]
     UnevenShards,
     #[error("a node has 1,000 millicpu for each of its CPUs; set \"cpus\" instead")]
     MillicpuOnNode,

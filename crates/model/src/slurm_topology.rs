@@ -96,9 +96,14 @@ impl Topology {
             for node in members {
                 match is_listed.get_mut(node.index()) {
                     Some(is_listed) if !*is_listed => *is_listed = true,
-                    Some(_) => return problem(format!("nodes lists node {node}, which is already listed")),
+                    Some(_) => {
+                        return problem(format!("nodes includes node {node}, which is already listed"));
+                    }
                     None => {
-                        return problem(format!("nodes lists node {node}, but the last is {}", nodes - 1));
+                        return problem(format!(
+                            "nodes includes node {node}, but the highest node index is {}",
+                            nodes - 1
+                        ));
                     }
                 }
             }

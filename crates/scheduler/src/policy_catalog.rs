@@ -82,7 +82,7 @@ static CATALOG: &[NamedPolicy] = &[
     named(&["first-fit-largest", "D-largest"], || fifo(Discipline::first_fit(PodOrder::Largest)),
         "Baseline for pods: the pod with the most GPUs first.", ""),
     named(&["first-fit-preempt", "D-preempt"], || fifo(Discipline::first_fit(PodOrder::Preempt)),
-        "Baseline for pods: the highest priority first, preempting jobs of lower priority.", ""),
+        "Baseline for pods: the highest priority first, preempting lower-priority jobs.", ""),
     slurm_with(&["slurm-block"], PlacementRule::Block,
         "Slurm with topology/block: a job, or each of its segments, has to fit in one block.",
         "Slurm keeps each job inside one block, such as an NVL72 rack, even if it has to wait. With --segment, only each segment has to fit."),
@@ -100,7 +100,7 @@ static CATALOG: &[NamedPolicy] = &[
         "Like Volcano, but each pod goes to the node with the most GPUs in use."),
     named(&["kai", "K4"], || fifo(Discipline::Queues(Kind::Kai)),
         "KAI Scheduler 0.17 with default settings: gang scheduling with bin packing, consolidation and preemption.",
-        "KAI binds all pods of a job together and packs them. It moves or preempts jobs of low priority to make room."),
+        "KAI binds all pods of a job together and packs them. It moves or preempts low-priority jobs to make room."),
 ];
 
 const fn named(

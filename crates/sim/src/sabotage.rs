@@ -72,7 +72,7 @@ sabotages! {
     CommitMajority "commit_majority" Layer::Consensus(Rule::CommitMajority), CommitRule
         "Committing an entry takes a majority of the voters."
     OwnTermCommits "own_term_commits" Layer::Consensus(Rule::OwnTermCommits), CommitRule
-        "A leader only commits entries from its own term by counting replicas."
+        "A leader never commits entries from previous terms by counting replicas."
     DurableAcks "durable_acks" Layer::Consensus(Rule::DurableAcks), PersistBeforeSend
         "An entry only counts toward a quorum once it is on disk."
     CutOnlyConflicts "cut_only_conflicts" Layer::Consensus(Rule::CutOnlyConflicts), CommittedStays

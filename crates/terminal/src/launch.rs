@@ -148,7 +148,7 @@ pub(super) fn mpirun(context: &Context<'_>, words: &[&str]) -> Printed {
         }
         if left > 0 {
             return refuse!(
-                "There are not enough slots available in the system to satisfy the {wanted} slots that were requested by the application.\n(Give each host its slots, as in -H n01:8,n02:8.)"
+                "There are not enough slots available in the system to satisfy the {wanted} slots that were requested by the application.\n(Specify the number of slots for each host, as in -H n01:8,n02:8.)"
             );
         }
         hosts.retain(|(_, processes)| *processes > 0);

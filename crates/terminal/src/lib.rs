@@ -54,7 +54,7 @@ pub use session::{PROMPT, Session, TerminalView};
 const ORDERS_MAX: usize = 5_000;
 
 const READ_ONLY: &str =
-    "Access/permission denied\n(You can't change the cluster until you name the root cause.)";
+    "Access/permission denied\n(You can't change the cluster until you identify the root cause.)";
 
 /// What a command says instead of an answer. Nothing of its line is carried out.
 #[derive(Debug)]

@@ -98,7 +98,9 @@ fn order_jobs(
         let failed = |why: &str| context.warn(&format!("{why} for job {}", row.text(context, "JobArrayID")));
         match context.world.cluster_state().order_error(order(row)) {
             None => context.send(Intent::Order(order(row))),
-            Some(OrderError::IsSo) if has_open_orders(context.world) => failed("No change yet"),
+            Some(OrderError::IsSo) if has_open_orders(context.world) => {
+                failed("No change has been applied yet")
+            }
             Some(OrderError::IsSo) => {}
             Some(OrderError::HasEnded(_)) => failed("Job has already finished"),
             Some(OrderError::Runs(_) | OrderError::HasStarted(_)) => {

@@ -57,10 +57,10 @@ pub(crate) fn misplaced_snapshot(head: &str) -> Option<Foreign> {
         Part::Configuration => None,
         Part::Partitions if !is_json(head) => None,
         part @ Part::Kubernetes => {
-            Some((part.describe(), "pass it to switchyard now for a forecast, or to switchyard compare"))
+            Some((part.describe(), "pass it to `switchyard now` for a forecast, or to `switchyard compare`"))
         }
-        part if part.stands_alone() => Some((part.describe(), "pass it to switchyard now")),
-        part => Some((part.describe(), "pass it to switchyard now, together with the queue and the nodes")),
+        part if part.stands_alone() => Some((part.describe(), "pass it to `switchyard now`")),
+        part => Some((part.describe(), "pass it to `switchyard now` along with the job and node lists")),
     }
 }
 

@@ -39,7 +39,7 @@ export const WAYS = {
   ],
   placement: [
     ['look', 'Next'], ['guess', 'Just as fast'], ['act', 'Submit both'], ['see', 'Next', /63% longer/, CAPTION],
-    ['damage', 'Slow down one NIC'], ['slowed', 'Measure pairs of nodes'], ['found', 'Next'], ['why', 'Test yourself'],
+    ['damage', 'Slow down one NIC'], ['slowed', 'Benchmark node pairs'], ['found', 'Next'], ['why', 'Test yourself'],
   ],
   'start-now-or-run-fast': [
     ['look', 'Next'], ['guess', 'Splitting is faster'], ['act', 'Submit with --segment=8'],
@@ -71,7 +71,7 @@ export const WAYS = {
     ['dark-hasty', 'Restore power'], ['lost', 'Next', /0 of 5/], ['counted', 'Next'], ['why', 'Test yourself'],
   ],
   'figure-8': [
-    ['look', 'Partition and submit a job'], ['two', 'k'], ['rival', 'Kill E and restart A'], ['guess', "It can't be lost"],
+    ['look', 'Isolate, then submit a job'], ['two', 'k'], ['rival', 'Kill E and restart A'], ['guess', "It can't be lost"],
     ['silent', 'Kill A and restart E', /(Your job, term 1, on disk.+){4}/, 'Diagram'], ['gone', 'Replay without the rules'], ['choose', 'Turn off both rules'],
     ['promised', 'Kill A and restart E'], ['broken', 'Next'], ['counted', 'Next'], ['why', 'Test yourself'],
   ],

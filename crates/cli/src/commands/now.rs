@@ -76,7 +76,7 @@ pub(crate) struct NowArgs {
     #[arg(long, help_heading = "Forecast")]
     pub(crate) no_remedies: bool,
 
-    /// Measure how good forecasts would have been on this job history (sacct output with submit and start times)
+    /// Measure forecast accuracy against this job history (sacct output with submit and start times)
     ///
     /// Rebuilds the queue at many points in the past, forecasts every pending job, and compares the forecasts with the actual start times. Each FILE
     /// is then a slurm.conf or a site file.

@@ -64,7 +64,7 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
          "switchyard compare --generate k8s-lab:300:0 --repeats 5 \\\n    --policies kube-scheduler,multifactor-slurm"),
         ("Try bin packing on your own pods. Add more dumps if finished pods get deleted",
          "kubectl get nodes,pods -A -o json > cluster.json\nswitchyard compare cluster.json --repeats 10 --html report.html \\\n    --policies kube-scheduler,kube-scheduler-pack"),
-        ("Ask what eight more nodes would buy",
+        ("See how much eight more nodes would help",
          "switchyard compare --hardware dgx-h100 --nodes 32 --mix research \\\n    --policies easy-machine --what-if nodes=+8"),
         ("Run the shortest jobs first",
          "switchyard compare my.swf --procs 100 --policies easy,easy+order=shortest \\\n    --slices 20 --json"),
@@ -126,7 +126,7 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
          "switchyard inspect KTH-SP2-1996-2.1-cln.swf.gz --json"),
         ("See which of your settings are modeled",
          "switchyard inspect /etc/slurm/slurm.conf"),
-        ("Look up a normal all-reduce bandwidth for two DGX H100 nodes",
+        ("Look up the expected all-reduce bandwidth for two DGX H100 nodes",
          "switchyard inspect dgx-h100 --nodes 2 --collective all-reduce --bytes 8GiB"),
     ]),
     ("convert", &[

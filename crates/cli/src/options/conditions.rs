@@ -39,7 +39,7 @@ pub(crate) struct ConditionArgs {
     #[arg(long, value_name = "TIME", value_parser = repair, help_heading = HEADING)]
     pub(crate) repair: Option<Repair>,
 
-    /// Make a share of the nodes fail FACTOR times as often, such as 2% or 2%:5 [default factor: 10]
+    /// Make a fraction of the nodes fail FACTOR times as often, such as 2% or 2%:5 [default factor: 10]
     #[arg(long, value_name = "SHARE[:FACTOR]", value_parser = lemons, help_heading = HEADING)]
     pub(crate) lemons: Option<Lemons>,
 
@@ -167,7 +167,7 @@ fn repair(text: &str) -> Result<Repair, String> {
 }
 
 fn lemons(text: &str) -> Result<Lemons, String> {
-    let wrong = || "expected a share of the nodes and an optional factor, such as 2% or 2%:5".to_owned();
+    let wrong = || "expected a fraction of the nodes and an optional factor, such as 2% or 2%:5".to_owned();
     let number = |text: &str| text.trim().parse::<f64>().map_err(|_| wrong());
     let (share, factor) = text.split_once(':').map_or((text, None), |(share, factor)| (share, Some(factor)));
     let share = match share.trim().strip_suffix('%') {

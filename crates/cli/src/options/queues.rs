@@ -18,10 +18,10 @@ pub(crate) struct QueueArgs {
     #[arg(long, value_name = "FILE", help_heading = HEADING)]
     pub(crate) queues: Vec<PathBuf>,
 
-    /// Give an account its own queue with a quota of GPUs, as in research=64 or research=64+16
+    /// Give an account its own queue with a GPU quota, as in research=64 or research=64+16
     ///
     /// The team can borrow up to BORROW idle GPUs, or any number if BORROW is omitted. Repeat the option or use commas for more
-    /// teams. If --queues has a queue of this name, that queue is changed instead.
+    /// teams. If --queues has a queue with this name, that queue is changed instead.
     #[arg(long = "team", value_name = "NAME=QUOTA[+BORROW]", value_delimiter = ',')]
     #[arg(help_heading = HEADING)]
     pub(crate) teams: Vec<Team>,

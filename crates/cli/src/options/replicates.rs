@@ -13,7 +13,7 @@ pub(crate) struct ReplicateArgs {
     #[arg(long, value_name = "SEEDS", value_parser = list::seeds)]
     pub(crate) seeds: Option<Seeds>,
 
-    /// Split the trace into N workloads of equal job count
+    /// Split the trace into N workloads with the same number of jobs
     ///
     /// Each one starts on an empty cluster.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with = "generate")]
@@ -25,7 +25,7 @@ pub(crate) struct ReplicateArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1000), conflicts_with_all = ["seeds", "slices"])]
     pub(crate) repeats: Option<u32>,
 
-    /// Number of runs in parallel [default: number of CPUs]
+    /// Number of parallel runs [default: number of CPUs]
     #[arg(short, long, value_name = "THREADS", value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) jobs: Option<u16>,
 }

@@ -103,7 +103,7 @@ fn a_clusters_own_configuration() {
         "lab.conf, line 5: SelectTypeParameters=CR_Core doesn't track memory, so jobs get as much as they request.\n",
         "lab.conf, line 6: unknown scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5).\n",
         "lab.conf, line 15: OverTimeLimit is not modeled, so the real schedule may differ.\n",
-        "lab.conf, line 2: of no concern to a schedule, with their lines: SlurmctldHost (2).\n",
+        "lab.conf, line 2: these settings don't affect scheduling (line numbers in parentheses): SlurmctldHost (2).\n",
     ] {
         assert!(said.err.contains(line), "{line}: {}", said.err);
     }

@@ -49,7 +49,7 @@ fn the_headline_leads_with_the_reason_and_what_must_end() {
     assert_says(
         &[&dump, "--job", "ocean"],
         &[
-            "Job climate/ocean is waiting for quota. It needs quota for another 4 GPUs.",
+            "Job climate/ocean is waiting for quota. It needs 4 GPUs that climate has lent out.",
             "as soon as genomics/align, genomics/fold or genomics/dock ends.",
         ],
     );

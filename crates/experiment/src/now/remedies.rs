@@ -19,9 +19,9 @@ const WORTHWHILE: i64 = 120;
 /// So many other partitions are tried.
 const PARTITIONS: usize = 2;
 const BY_OPERATOR: &str = "This requires an operator.";
-const BY_PRIORITY_CLASS: &str = "Create the pod again with a higher PriorityClass.";
-const BY_JOB_PRIORITY: &str = "Submit the job again with a higher priority class.";
-const BY_RECLAIM: &str = "This preempts jobs of other teams, and requires an operator.";
+const BY_PRIORITY_CLASS: &str = "Recreate the pod with a higher PriorityClass.";
+const BY_JOB_PRIORITY: &str = "Resubmit the job with a higher priority class.";
+const BY_RECLAIM: &str = "This preempts other teams' jobs and requires an operator.";
 const BY_CONF: &str = "Set this in SchedulerParameters.";
 
 pub(super) struct Candidate {

@@ -95,7 +95,7 @@ impl LimitUse {
             );
         }
         format!(
-            "Runtimes are sampled based on how much of their time limits {} used. Per-user history is used \
+            "Runtimes are sampled from the ratio of runtime to time limit for {}. Per-user history is used \
              for {} with at least {ENOUGH} finished jobs. A running job's runtime is sampled only from jobs that \
              used more of their time limit than it has so far.",
             counted(self.jobs, "finished job"),

@@ -85,8 +85,9 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
         earliest if earliest.bound() > live.initial.at + AT_ONCE => {
             Some(format!(" It should not start before {}.", live.time(earliest.bound())))
         }
-        _ => evidence::last_end(live, spec)
-            .map(|end| format!(" The jobs now running on the nodes it can use end by {}.", live.time(end))),
+        _ => evidence::last_end(live, spec).map(|end| {
+            format!(" The jobs currently running on its eligible nodes will end by {}.", live.time(end))
+        }),
     };
     format!("{subject} has no reliable start time. {unknowns}{}", bound.unwrap_or_default())
 }
@@ -270,7 +271,7 @@ impl Effect {
             -59..60 => "the mean wait stays the same".to_owned(),
             // Those that a change pushes beyond the forecast are missing from the mean.
             secs if self.beyond > 0 => {
-                format!("the jobs within the forecast start {} on average", shift(secs))
+                format!("jobs in the forecast period start {} on average", shift(secs))
             }
             // Running jobs that are preempted have a table of their own.
             secs if live.queue_manager().is_some() => {

@@ -91,7 +91,7 @@ fn user_line(findings: &Findings<'_>, worst: (&Queued, Start), abouts: &[(&Queue
     let (held, unit) = if spec.shape.total().gpus > 0 { (held.gpus, "GPU") } else { (held.cpus, "CPU") };
     let passed = match abouts.iter().filter(passes).count() {
         0 => String::new(),
-        jobs => format!(" and is passed over for {} from other users", counted(jobs, "newer job")),
+        jobs => format!(" and is passed over in favor of {} from other users", counted(jobs, "newer job")),
     };
     let how = if about.at().is_some() { "about" } else { "more than" };
     Line {

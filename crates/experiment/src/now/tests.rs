@@ -159,7 +159,7 @@ fn a_remedy_gains_what_the_same_what_if_gains() {
     assert!(shorter.secs.unwrap() < -5 * 3_600);
     assert!(answer(&live, "3", &[]).remedies.iter().all(|line| line.change.is_none()));
     assert_eq!(told.starved[0].words, "bob: job 2 will have waited about 8 h 58 min in total.");
-    assert!(told.starved[0].detail.contains("passed over for 1 newer job "));
+    assert!(told.starved[0].detail.contains("passed over in favor of 1 newer job "));
 }
 
 #[test]

@@ -95,7 +95,7 @@ impl Metric {
             Metric::Wasted => {
                 "GPU-hours spent on work that was lost, on restarts, and on writing checkpoints"
             }
-            Metric::TrainingTime => "From the training run's submission to its end",
+            Metric::TrainingTime => "The time from submitting the training run until it ends",
             Metric::TrainingEttr => {
                 "Effective training time ratio: the training run's length without any overhead, divided by its actual length"
             }

@@ -135,13 +135,14 @@ impl Mix {
         if self.load < share {
             return refuse(
                 "load",
-                format!("the training run alone is a load of {share}%; raise the load or shrink the run"),
+                format!("the training run alone puts the load at {share}%; raise the load or shrink the run"),
             );
         }
         match pool.max_time {
-            Some(most) if most < time => {
-                refuse("run_days", format!("the training run must fit the partition's time limit of {most}"))
-            }
+            Some(most) if most < time => refuse(
+                "run_days",
+                format!("the training run must fit within the partition's time limit of {most}"),
+            ),
             _ => Ok(()),
         }
     }

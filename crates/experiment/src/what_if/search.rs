@@ -103,7 +103,8 @@ pub(super) fn fewest_nodes(
                 format!("Even {most} can't keep the 95th percentile wait under {wait}."),
                 &baseline,
             ),
-            detail: "The search stops at that size. Try a longer wait or another change.".to_owned(),
+            detail: "The search stops at that size. Try a higher wait time target or a different change."
+                .to_owned(),
             curve: Some(curve),
             method: answer::method(study, &baseline),
             ..Answer::default()
@@ -122,7 +123,7 @@ pub(super) fn fewest_nodes(
         format!("It takes {} to keep the 95th percentile wait under {wait}.", count(nodes, "node"));
     Ok(Answer {
         headline: answer::with_unmodeled(headline, runs),
-        detail: format!("{relative}. The target holds on average, and in {met} of {} runs.", runs.len()),
+        detail: format!("{relative}. The target is met on average, and in {met} of {} runs.", runs.len()),
         curve: Some(curve),
         ..answer::of_change(study, &change, &study.cluster.changed(&change)?, &[baseline, runs.clone()])
     })
@@ -198,7 +199,9 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             .push(format!("These intervals are excluded because some runs didn't finish: {intervals}."));
     }
     let headline = match metric {
-        Metric::TrainingTime => format!("Checkpoint every {interval} to finish soonest, in {value}."),
+        Metric::TrainingTime => {
+            format!("Checkpoint every {interval} for the shortest training time: {value}.")
+        }
         _ => format!("Checkpoint every {interval} to waste the fewest GPU-hours: {value}."),
     };
     Ok(Answer {

@@ -86,7 +86,7 @@ pub(super) fn sentences(opening: &str, teams: &[TeamChange], subject: Option<&st
     let text = |value: f64, noun| counted(amount(value.abs()), noun);
     if preemptions >= 0.05 && hours > 0.0 {
         detail.push(format!(
-            "It costs {} and {}.",
+            "The cost is {} and {}.",
             text(preemptions, "more preemption"),
             text(hours, "GPU-hour")
         ));

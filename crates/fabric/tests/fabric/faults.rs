@@ -102,7 +102,7 @@ fn a_spine_matters_only_when_the_uplinks_are_full() {
     assert_eq!(changes(&mut fabric).len(), 4);
     assert_eq!(
         blamed(&fabric),
-        "Spine 1: Down, so the uplinks of leaf 0 are full. Each GPU gets 200 of 400 Gb/s."
+        "Spine 1: Down, so the uplinks of leaf 0 are saturated. Each GPU gets 200 of 400 Gb/s."
     );
     fabric.set_health(Part::Spine(0), Health::Failed).unwrap();
     assert_eq!(fabric.rate(JOB), Rate::ZERO);
@@ -151,7 +151,7 @@ fn parts_that_do_not_exist_are_refused() {
     );
     assert_eq!(
         error(Part::Nic(NodeId(1), 4), Health::Failed),
-        "NIC 4 on n2 doesn't exist; they are numbered from 0 to 3"
+        "NIC 4 on n2 doesn't exist; valid numbers are 0 to 3"
     );
     assert_eq!(
         error(Part::Gpu(NodeId(9), 0), Health::Failed),

@@ -178,7 +178,7 @@ impl Investigation {
         // To name the hop's component would be to blame it.
         if self.case.incident.cause() == Unknown {
             view.hint = "This is a replay. None of the tools could have revealed the fault that the simulator injected.";
-            return format!("This is all that anyone could see. {}", chain[number].state);
+            return format!("This is all that was visible. {}", chain[number].state);
         }
         let is_there = self.replay == Replay::There;
         for (place, hop) in chain.iter().enumerate().take(number + usize::from(is_there)) {

@@ -175,7 +175,7 @@ fn the_challenges_are_judged() {
     page.frame(59.0).clone().watch(1.0).is_at("faults-open");
     page.act(r#""freeze_database""#).watch(1.0).is_at("faults-met");
 
-    page.press("Other challenges").press("Cut waits without backfill").frame(5.0);
+    page.press("Other challenges").press("Reduce waits without backfill").frame(5.0);
     page.clone().watch(60.0).is_at("waits-open");
     page.press("Smallest first").watch(60.0).is_at("waits-met");
 

@@ -69,7 +69,7 @@ fn page_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
         take_left(&mut cards, if is_roomy { 24.0 } else { 12.0 });
         let padding = if is_roomy { vec2(24.0, 20.0) } else { vec2(12.0, 10.0) };
         card_ui(ui, "Settings", left, padding, &mut |ui| fields::form_ui(ui, view, out));
-        card_ui(ui, "Preview and What if", cards, padding, &mut |ui| {
+        card_ui(ui, "Preview and what-if analysis", cards, padding, &mut |ui| {
             // On a low page, the answer comes first and the preview is scrolled to.
             let room = cards.height() - 2.0 * padding.y - what_if::height(view);
             if room >= SMALL_PREVIEW {

@@ -39,7 +39,7 @@ const COLUMNS: [(Column, u8, f32, &str, &str); 10] = [
     (Column::Latest, 1, 72.0, "latest start", "The latest start in any run, including one where all jobs \
          run to their time limits. Jobs submitted later are not included."),
     (Column::WhatIf, 0, 72.0, "what if", "The median start time with your changes"),
-    (Column::Shift, 2, 112.0, "mean change", "The mean change in start time between runs with the same runtimes"),
+    (Column::Shift, 2, 112.0, "mean change", "How much your changes shift the start time on average, using the same sampled runtimes"),
     (Column::Bar, 3, 76.0, "now", "The range from the earliest to the latest start. A dot marks the median, \
          and a ring marks the median with your changes."),
 ];
@@ -96,7 +96,7 @@ impl<'a> List<'a> {
         for (place, cell) in self.cells(row) {
             let (column, name, about) = match COLUMNS[place] {
                 (Column::User, ..) if self.answer.queues.is_some() => {
-                    (Column::User, "queue", "The job's queue, or the namespace of a pod that has none")
+                    (Column::User, "queue", "The job's queue, or its namespace if it has no queue")
                 }
                 (column, _, _, name, about) => (column, name, about),
             };

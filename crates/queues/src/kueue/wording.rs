@@ -121,7 +121,9 @@ impl Planner<'_> {
         };
         let (asked, quota) = (resource.number(amount), resource.describe(self.ledger.bounds(id, key).quota));
         let detail = match self.ledger.usage(id, key) {
-            0 if amount <= self.ledger.unused(id, key) => format!("It asks for {asked} of {quota}"),
+            0 if amount <= self.ledger.unused(id, key) => {
+                format!("It asks for {asked} of the queue's {quota}")
+            }
             0 => format!("It asks for {asked}, and {queue} owns {quota}"),
             used => {
                 format!(
@@ -155,7 +157,12 @@ impl Planner<'_> {
 
     fn needs_more(&self, demand: &Demand<'_>, key: Key, amount: Amount) -> String {
         let missing = amount - self.ledger.available(self.entry.queue, key);
-        format!("{} needs quota for another {}.", demand.job.name, key.resource.describe(missing))
+        let (job, missing) = (&demand.job.name, key.resource.describe(missing));
+        if amount <= self.ledger.unused(self.entry.queue, key) {
+            format!("{job} needs {missing} that {} has lent out.", self.queue_name())
+        } else {
+            format!("{job} needs quota for another {missing}.")
+        }
     }
 
     pub(super) fn note_no_victims(

@@ -161,8 +161,10 @@ impl Session<'_> {
                 );
             }
             let rank = if successes == 1 { "only one".to_owned() } else { format!("fullest of {successes}") };
-            let detail =
-                format!("It is the {rank} with room in tier {}, the lowest tier that has any.", chosen.tier);
+            let detail = format!(
+                "It is the {rank} with room in tier {}, the lowest tier where the job fits.",
+                chosen.tier
+            );
             (format!("Use HyperNode {}.", chosen.name), detail)
         });
         trial.choices

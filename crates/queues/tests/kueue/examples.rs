@@ -71,7 +71,7 @@ fn reclaim_is_explained_victim_by_victim() {
             [
                 "Spare: Spare job 3. Now genomics is back within its quota.",
                 "Evict: Preempt job 2. It is next in line, and language is still borrowing.",
-                "Wait: Job 5 goes next. It is admitted once the evicted pods are gone, if it still fits.",
+                "Wait: Job 5 goes next. It will be admitted once the evicted pods are gone, if it still fits.",
             ],
         ]
     );
@@ -84,7 +84,7 @@ fn turning_reclaim_on_wakes_the_owner_a_second_later() {
     assert_eq!(decisions, []);
     assert_eq!(
         why(&scheduler, 5)[2],
-        "NoQuota: Job 5 needs quota for another 4 GPUs. Reclaim is off, so climate can't take back what it lent."
+        "NoQuota: Job 5 needs 4 GPUs that climate has lent out. Reclaim is off, so climate can't take back what it lent."
     );
     let mut queues = scheduler.as_teams();
     queues.reclaim = Some(true);

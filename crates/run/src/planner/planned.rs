@@ -228,7 +228,7 @@ impl RunSource {
 
     fn cluster(&self) -> Result<Cluster, String> {
         Ok(Cluster {
-            fleet: self.scenario.fleet.clone().ok_or("this run has no cluster of its own")?,
+            fleet: self.scenario.fleet.clone().ok_or("this run doesn't define a cluster")?,
             site: Site::clone(&self.scenario.environment().site),
             policy: self.policy(&self.scenario.policy)?,
             conditions: conditions_of(&self.scenario),

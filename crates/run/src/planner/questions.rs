@@ -11,7 +11,7 @@ use super::{Choice, Planner, QuestionsView, Stage};
 /// The questions that have a text field: their key, their title in the menu, the first value, and the field's label.
 const EDITABLE: [(&str, &str, &str, &str); 5] = [
     ("nodes", "More or fewer nodes", "-8", "Nodes, such as +8, -4 or 72"),
-    ("p95-wait", "Fewest nodes", "1 h", "Longest 95th percentile wait"),
+    ("p95-wait", "Fewest nodes", "1 h", "Target 95th percentile wait"),
     ("checkpoint", "Checkpoint interval", "30 min", "Checkpoint interval, or off"),
     ("failure-rate", "Failure rate", "13", "Failures per 1,000 node-days"),
     ("spares", "Hot spares", "2", "Hot spares"),
@@ -34,7 +34,7 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
                 "What would failures cost at Meta's RSC-1 failure rate?",
             ),
         },
-        Choice::new("checkpoint=best", "Best checkpoint", "How often should jobs checkpoint?"),
+        Choice::new("checkpoint=best", "Checkpointing", "How often should jobs checkpoint?"),
     ];
     if teams.len() > 1 {
         usual.push(match teams.iter().any(|team| team.reclaims) {
@@ -62,7 +62,7 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
         .collect();
     for team in teams.iter().take(MAX_TEAMS).rev() {
         let quota = (team.quota.unwrap_or(0.0).round() as u32).saturating_add(8);
-        for (own, title, first) in [("borrow", "Borrowing by", 0), ("quota", "Quota of", quota)] {
+        for (own, title, first) in [("borrow", "Borrowing limit for", 0), ("quota", "Quota for", quota)] {
             let own = format!("{own}:{}", team.name);
             let value = if own == key { current.clone() } else { format!("{own}={first}") };
             others.insert(0, Choice::new(value, format!("{title} {}", team.name), ""));
@@ -84,10 +84,10 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
     }
     let presets = Hardware::PRESETS.into_iter().filter_map(Hardware::preset);
     let presets = presets.filter(|preset| plan.hardware.as_ref().is_some_and(|own| own != preset));
-    others.extend(
-        presets
-            .map(|preset| Choice::new(format!("hardware={}", preset.name), &*preset.title, "as many GPUs")),
-    );
+    others
+        .extend(presets.map(|preset| {
+            Choice::new(format!("hardware={}", preset.name), &*preset.title, "same GPU count")
+        }));
     let argument = match key.split_once(':') {
         Some(("quota", _)) => Some("GPUs that the team owns"),
         Some(("borrow", _)) => Some("GPUs the team may borrow (any = no limit)"),

@@ -26,7 +26,7 @@ impl Form<'_> {
             _ => Choice::new(first, title, meaning),
         };
         let named = Policy::all_names().filter(|name| scheduler_of(name) == scheduler);
-        let own = (of_conf && scheduler == "Slurm").then(|| Choice::new("", "As in slurm.conf", ""));
+        let own = (of_conf && scheduler == "Slurm").then(|| Choice::new("", "From slurm.conf", ""));
         let mut policies: Vec<_> =
             own.into_iter().chain(named.map(|name| Choice::new(name, policy_title(name), ""))).collect();
         if policies.iter().all(|choice| choice.value != current) {
@@ -55,7 +55,7 @@ impl Form<'_> {
             rows.push(Row {
                 key: QUEUES_KEY,
                 label: "Queues",
-                about: "Take the queues from your files, or list teams here",
+                about: "Use the queues from your files, or list teams here",
                 input: Input::Segments(choices),
                 text: if given.queues.is_some() { FILES } else { "teams" }.to_owned(),
                 problem: refused.map(|refusal| super::view::sentence(&refusal.1)),

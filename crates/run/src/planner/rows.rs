@@ -95,7 +95,7 @@ impl Form<'_> {
             rows.push(Row {
                 key: CLUSTER_KEY,
                 label: "Cluster",
-                about: "Take the nodes and the scheduler from your files, or generate them",
+                about: "Use the nodes and scheduler from your files, or generate them",
                 input: Input::Segments(vec![
                     Choice::new(FILES, file, ""),
                     Choice::new("generated", "Generated", ""),
@@ -193,8 +193,8 @@ impl Form<'_> {
         };
         let rates = [
             (0.0, "No failures"),
-            (Reliability::LLAMA3_RATE, "As in Llama 3 training"),
-            (Reliability::RSC1_RATE, "As in Meta's RSC-1"),
+            (Reliability::LLAMA3_RATE, "Llama 3 training rate"),
+            (Reliability::RSC1_RATE, "Meta's RSC-1 rate"),
             (33.0, "Once a month per node"),
         ];
         let mut rates = rates.map(choice).to_vec();
@@ -249,8 +249,8 @@ impl Form<'_> {
             self.choice_row(
                 Field::RunDays,
                 "Run length",
-                "Without failures and checkpoints",
-                Input::Text("days of computing"),
+                "Excludes time lost to failures and checkpoints",
+                Input::Text("days of compute"),
             ),
         ]
     }
@@ -296,7 +296,7 @@ impl Form<'_> {
             time(
                 Field::Repair,
                 "Repair time",
-                "A fixed time, or typical: a median of 20 h with a long tail, as in production",
+                "Enter a fixed time, or \"typical\" for a median of 20 h with a long tail, as seen in production",
                 "until a failed node is back",
                 repair,
             ),
@@ -331,7 +331,12 @@ impl Form<'_> {
         };
         let rows = [
             ("Age weight", "PriorityWeightAge", "favors jobs that have waited", usual.age),
-            ("Share weight", "PriorityWeightFairshare", "favors teams below their share", usual.fairshare),
+            (
+                "Fair-share weight",
+                "PriorityWeightFairshare",
+                "favors teams below their share",
+                usual.fairshare,
+            ),
             ("Size weight", "PriorityWeightJobSize", "favors large jobs", usual.job_size),
         ];
         let row = |(index, (label, about, after, usual)): (usize, (_, _, _, u32))| {

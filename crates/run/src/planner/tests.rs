@@ -76,7 +76,7 @@ fn each_impossible_setting_is_explained_next_to_its_field() {
     }
     assert_eq!(problems(&form(&[], &[training, ("run_days", "?"), ("workload", "small")])), [""; 0]);
     let too_long = problems(&form(&[("slurm.conf", CONF)], &[training]));
-    assert_eq!(too_long, ["Run length: The training run must fit the partition's time limit of 1 d."]);
+    assert_eq!(too_long, ["Run length: The training run must fit within the partition's time limit of 1 d."]);
     assert!(
         problems(&form(&[("slurm.conf", CONF)], &[("hardware", "dgx-h100")]))[0].starts_with("Hardware: ")
     );

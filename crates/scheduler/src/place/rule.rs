@@ -123,10 +123,10 @@ impl PlacementRule {
         match self {
             PlacementRule::FirstFit => "The lowest-numbered nodes that have room.",
             PlacementRule::BestFit => {
-                "The node that is left with the fewest free GPUs (or CPUs, for jobs without GPUs)."
+                "The node that would be left with the fewest free GPUs (or CPUs, for jobs without GPUs)."
             }
             PlacementRule::WorstFit => {
-                "The node that is left with the most free GPUs (or CPUs, for jobs without GPUs)."
+                "The node that would be left with the most free GPUs (or CPUs, for jobs without GPUs)."
             }
             PlacementRule::Topology => {
                 "The smallest part of the topology that has room: a node, a rack, or a switch."

@@ -68,7 +68,7 @@ impl Discipline {
                 "Every job has a reservation, and all reservations are recomputed at every event."
             }
             Discipline::ConservativeMachine => {
-                "Every job reserves specific nodes, and moves earlier when resources free up."
+                "Every job reserves specific nodes, and its reservation moves earlier when resources free up."
             }
             Discipline::Slurm(_) | Discipline::SlurmWith { .. } => {
                 "Slurm: a strict main scheduling pass at every event, plus periodic backfill cycles."

@@ -26,7 +26,7 @@ impl Reason {
             ),
             Reason::Topology(problem) => problem.evidence(),
             Reason::Queued { detail, .. } => detail.to_string(),
-            Reason::NoQueue { .. } => "Each job goes to the queue with the name of its account.".to_owned(),
+            Reason::NoQueue { .. } => "Each job goes to the queue named after its account.".to_owned(),
             Reason::EvictionLoop { .. } => {
                 "A real scheduler would keep evicting. The simulation pauses the loop until a job arrives or finishes.".to_owned()
             }
@@ -60,7 +60,7 @@ Reason::NamedResource { name, ask, fits } => {
                 PassingBy::Nobody => "Backfill is off, so jobs start strictly in order.",
                 PassingBy::Backfill => "It fits now, but backfill is off, so jobs start strictly in order.",
                 PassingBy::Cycle => {
-                    "It fits now, but the main scheduler goes in order, and no backfill cycle has started it yet."
+                    "It fits now, but the main scheduler starts jobs in order, and no backfill cycle has started it yet."
                 }
                 PassingBy::MovingUp => MOVING_UP,
             }

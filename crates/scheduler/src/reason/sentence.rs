@@ -27,7 +27,7 @@ impl fmt::Display for Reason {
             Reason::TooSpread { ask, most, .. } => {
                 write!(f, "Needs {} on at most {}.", pieces(ask), counted(*most, "node"))
             }
-            Reason::NamedResource { name, .. } => write!(f, "Needs more \"{name}\" than is free."),
+            Reason::NamedResource { name, .. } => write!(f, "Not enough \"{name}\" is free."),
             Reason::Licences { name, asked, total, .. } if asked > total => {
                 write!(f, "Can never run: needs {} for \"{name}\".", counted(*asked, "license"))
             }

@@ -102,12 +102,12 @@ impl fmt::Display for Stopped {
                 let saved = if saved.is_zero() { "none".to_owned() } else { format!("only {saved}") };
                 write!(
                     f,
-                    "Job {job} would practically never finish: after {interruptions} interruptions, it has saved {saved} of its {work} of work."
+                    "Job {job} is unlikely to ever finish: after {interruptions} interruptions, it has checkpointed {saved} of its {work} runtime."
                 )
             }
             Stopped::TooFewNodes { job, waited, down } => write!(
                 f,
-                "Job {job} would practically never finish: it waited {waited} for enough healthy nodes, with {down} still under repair."
+                "Job {job} is unlikely to ever finish: it waited {waited} for enough healthy nodes, with {down} still under repair."
             ),
             Stopped::FailedPart { job } => {
                 write!(f, "Job {job} can't finish, because it needs a failed part that is never repaired.")

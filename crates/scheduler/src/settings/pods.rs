@@ -5,8 +5,8 @@ use crate::{Discipline, PodOrder, Policy};
 
 /// Each key with the values that it takes.
 const KEYS: [(&str, &str); 6] = [
-    ("gangs", "wait, and the policy must be kube-scheduler"),
-    ("preempt", "never, and the policy must be kube-scheduler"),
+    ("gangs", "\"wait\", and the policy must be kube-scheduler"),
+    ("preempt", "\"never\", and the policy must be kube-scheduler"),
     ("speed", "an integer from 1 to 1000, and the policy must be kube-scheduler"),
     ("attempt", "from 0.1 to 1000 milliseconds, and the policy must be kube-scheduler"),
     ("queue", "1.32 for kube-scheduler, or none for a first-fit policy"),
@@ -20,7 +20,7 @@ impl Policy {
             return Ok(false);
         };
         if !self.discipline.binds_pods() {
-            return Err(self.no_part(key, "scheduling pod by pod", "a policy such as kube-scheduler"));
+            return Err(self.no_part(key, "per-pod scheduling", "a policy such as kube-scheduler"));
         }
         match set(&mut self.discipline, key, value) {
             Some(()) => Ok(true),

@@ -136,7 +136,7 @@ fn the_pending_reason_names_the_resource() {
             let [sentence, _, code] = told(&pass(policy, &mut cluster, 2), 2);
             assert_eq!(
                 (sentence, &*code),
-                (format!("Needs more \"{name}\" than is free."), "Resources"),
+                (format!("Not enough \"{name}\" is free."), "Resources"),
                 "{policy}"
             );
         }

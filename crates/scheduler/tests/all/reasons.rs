@@ -158,7 +158,7 @@ fn a_reservation_names_no_node_that_has_just_been_given_away() {
 fn behind_the_head_until_a_cycle_comes() {
     let on = Policy::named("slurm").unwrap();
     let on_evidence =
-        "It fits now, but the main scheduler goes in order, and no backfill cycle has started it yet.";
+        "It fits now, but the main scheduler starts jobs in order, and no backfill cycle has started it yet.";
     let off_evidence = "It fits now, but backfill is off, so jobs start strictly in order.";
     for (policy, evidence) in [(on.clone(), on_evidence), (on.backfill_off(), off_evidence)] {
         let mut cluster = gpu_cluster(2);

@@ -123,7 +123,7 @@ invariants! {
         "A job never has two attempts running at the same time, and no attempt runs twice."
         "runs(j, k) and runs(j, l) at one moment => k = l"
     EndsOnce "ends_once" "A job ends once"
-        "A job is accepted, started and ended, in that order. It ends once, and only after it has ended on all its nodes."
+        "A job is accepted, then starts, and then ends. It ends only once, after it has stopped on all its nodes."
         "each job is pending, running or ended; ended is final, and no part of an ended job runs"
     GangWhole "gang_whole" "All-or-nothing starts"
         "A job starts with everything it requested on all its nodes, or not at all."

@@ -48,7 +48,7 @@ impl Ledger {
         match self.answered {
             Some((last, first)) if last == seq && first != reply => findings
                 .broken(Invariant::ExactlyOnce, || {
-                    format!("request {seq} is answered with {first:?}, and then with {reply:?}")
+                    format!("request {seq} gets the reply {first:?}, and then {reply:?}")
                 }),
             Some((last, _)) if last >= seq => {}
             _ => self.answered = Some((seq, reply)),

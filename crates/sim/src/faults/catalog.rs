@@ -248,7 +248,7 @@ catalog! {
         GpuFailed "gpu_failed" Gpu "failed GPU" "The GPU's job aborts and is requeued. The GPU is out of service until it is repaired." {
             health: Some(Failed),
             logs: &[log(Node, "kernel", Once, XID_79)],
-            begin: inject("Fail GPU", "You failed {target}."),
+            begin: inject("Fail GPU", "You took down {target}."),
             end: repair("Repair GPU", REPAIRED),
             caption: Some(["{target} failed.", "Any job on it aborts and is requeued. The node's other GPUs keep working."]),
         }
@@ -269,7 +269,7 @@ catalog! {
                 log(Node, "kernel", Once, "{sxid} 20034, Fatal, Link 28 LTSSM Fault Up"),
                 log(Node, "kernel", OnAbort, "NVRM: Xid (PCI:0000:01:00): 45, Preemptive cleanup, due to previous errors"),
             ],
-            begin: inject("Fail NVSwitch", "You failed {target}."),
+            begin: inject("Fail NVSwitch", "You took down {target}."),
             end: repair("Repair NVSwitch", REPAIRED),
             caption: Some([
                 "{target} failed.",
@@ -285,7 +285,7 @@ catalog! {
             begin: inject("Fail NVLink", "You took down an NVLink on {target}."),
             end: repair("Repair NVLink", "You repaired the NVLink on {target}."),
             caption: Some([
-                "An NVLink of {target} failed.",
+                "An NVLink on {target} failed.",
                 "A job that uses it aborts and is requeued. This GPU accepts no jobs, but the others still run at full speed.",
             ]),
         }
@@ -294,10 +294,10 @@ catalog! {
             assumed: true,
             health: Some(Degraded(50)),
             logs: &[log(Node, "kernel", Repeated(0, 60), "nvidia-nvswitch0: SXid (PCI:0000:80:00.0): 20001, Non-fatal, Link {number} TX Replay Error")],
-            begin: inject("Slow down NVLinks", "You made the NVLinks of {target} retransmit packets."),
-            end: repair("Restore NVLink speed", "You restored the NVLinks of {target} to full speed."),
+            begin: inject("Slow down NVLinks", "You made the NVLinks on {target} retransmit packets."),
+            end: repair("Restore NVLink speed", "You restored the NVLinks on {target} to full speed."),
             caption: Some([
-                "The NVLinks of {target} run at half speed.",
+                "The NVLinks on {target} run at half speed.",
                 "They retransmit corrupted packets. The job keeps running, but its collectives wait for the slowest link.",
             ]),
         }
@@ -305,7 +305,7 @@ catalog! {
             assumed: true,
             health: Some(Failed),
             logs: &[log(Node, "kernel", Once, LINK_DOWN)],
-            begin: inject("Fail NIC", "You failed {target}."),
+            begin: inject("Fail NIC", "You took down {target}."),
             end: repair("Repair NIC", REPAIRED),
             caption: Some(["{target} failed.", "The node's other NICs carry its traffic, so a job that spans nodes may slow down."]),
         }
@@ -325,22 +325,22 @@ catalog! {
             assumed: true,
             health: Some(Failed),
             logs: &[log(Node, "kernel", Once, LINK_DOWN), log(Controller, "opensm", Once, SWITCH_LOST)],
-            begin: inject("Fail leaf switch", "You failed {target}."),
+            begin: inject("Fail leaf switch", "You took down {target}."),
             end: repair("Repair leaf switch", REPAIRED),
             caption: Some([
                 "{target} failed.",
                 "Every node on it loses its link to this switch. Jobs that span nodes move their traffic to the other NICs.",
             ]),
         }
-        SpineFailed "spine_failed" Spine "failed spine" "Every leaf loses uplink capacity. Jobs slow down if their traffic no longer fits." {
+        SpineFailed "spine_failed" Spine "failed spine" "Every leaf loses uplink capacity. Jobs slow down if their traffic exceeds the remaining capacity." {
             assumed: true,
             health: Some(Failed),
             logs: &[log(Controller, "opensm", Once, SWITCH_LOST)],
-            begin: inject("Fail spine switch", "You failed {target}."),
+            begin: inject("Fail spine switch", "You took down {target}."),
             end: repair("Repair spine switch", REPAIRED),
             caption: Some([
                 "{target} failed.",
-                "The other spines carry its traffic. Jobs slow down only if the remaining uplinks are full.",
+                "The other spines carry its traffic. Jobs slow down only if the remaining uplinks are saturated.",
             ]),
         }
     }

@@ -165,7 +165,7 @@ impl Scope {
             Scope::Cluster => "no target",
             Scope::Account => "an account",
             Scope::Node => "a node",
-            Scope::AnyNodes => "a node, or none for all",
+            Scope::AnyNodes => "an optional node (all nodes by default)",
             Scope::Gpu => "a node and a GPU",
             Scope::Job => "a job",
             Scope::Replica => "a replica",

@@ -86,7 +86,7 @@ impl LinkConditions {
         let share = |parameter| self.get(parameter) > ALL_PPM;
         let long = |parameter| self.get(parameter) > DAY_MICROS;
         if [TailPpm, LossPpm, DuplicatePpm, ReorderPpm, ClogPpm].into_iter().any(share) {
-            Some("a message rate is above 1000000 ppm")
+            Some("a per-message probability is above 1000000 ppm (100%)")
         } else if [LatencyMicros, JitterMicros, TailMicros, ReplayMicros, ClogMicros].into_iter().any(long) {
             Some("a network delay is longer than a day")
         } else if self.get(Capacity) > u64::from(u32::MAX) {

@@ -53,7 +53,10 @@ fn a_full_link_drops_what_is_beyond_its_capacity() {
     assert!(full <= 3, "one on each link: {full}");
     let set = BTreeMap::from([(LinkParameter::LossPpm, 1_000_001)]);
     let refused = world.apply(Command::Weather { on: link("* > *"), set }).unwrap_err();
-    assert_eq!(refused.to_string(), "Invalid link conditions: a message rate is above 1000000 ppm.");
+    assert_eq!(
+        refused.to_string(),
+        "Invalid link conditions: a per-message probability is above 1000000 ppm (100%)."
+    );
 }
 
 #[test]

@@ -226,8 +226,7 @@ impl Nodes {
             }
             for name in names {
                 if is_unequal && !seen.index.contains_key(name.as_str()) {
-                    let sentence =
-                        "sinfo lists nodes of different sizes together, so they are all assumed to be the smallest size";
+                    let sentence = "sinfo lists nodes of different sizes together, so they are all assumed to be the smallest size";
                     assumptions.missing(Affects::Node(&name), sentence, "scontrol show node");
                 }
                 let mut node = Node { name: name.into(), ..described.clone() };

@@ -169,7 +169,8 @@ impl<'a> Row<'a> {
         let licences = record.get("Licenses").split_once('|').map_or(record.get("Licenses"), |(first, _)| {
             assumptions
                 .about_job("When a job accepts any of several licenses, the first one is used", &self.label);
-            assumptions.unmodeled(Affects::Job(&self.label), "a choice among licenses, and uses the first");
+            assumptions
+                .unmodeled(Affects::Job(&self.label), "alternative licenses, so the first one is used");
             first
         });
         let terms = JobConstraints {

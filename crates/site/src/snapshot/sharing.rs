@@ -138,7 +138,7 @@ pub(super) fn block(
         if candidates().count() != 1 {
             let command =
                 if owners.is_empty() { "scontrol -a -d show job" } else { "scontrol show topology" };
-            let sentence = "Some nodes are BLOCKED, and the files don't say by which job";
+            let sentence = "Some nodes are BLOCKED, but the files don't say which job is blocking them";
             assumptions.missing(Affects::Node(&node.name), sentence, command);
         }
     }

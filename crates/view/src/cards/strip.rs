@@ -73,7 +73,7 @@ impl StripCard {
         let mut figures = counted(strip.units.into(), unit(world.fleet()));
         match strip.ettr {
             Some(ettr) if has_checkpoints => {
-                figures += &format!(", {:.0}% of running time productive", 100.0 * ettr);
+                figures += &format!(", productive for {:.0}% of its runtime", 100.0 * ettr);
             }
             _ if !has_checkpoints => figures += ", no checkpoints",
             _ => {}

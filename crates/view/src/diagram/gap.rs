@@ -200,7 +200,7 @@ impl GapView {
 
     /// For screen readers.
     pub fn description(&self) -> String {
-        let mut text = "Nodes against time.".to_owned();
+        let mut text = "Chart of node usage over time.".to_owned();
         if let Some(size) = self.gap_size() {
             text += &format!(" The gap before job {} is {size}.", self.before);
         }

@@ -51,7 +51,7 @@ fn the_log_shows_the_job_on_four_disks_and_then_on_one() {
             .collect::<Vec<_>>()
     };
     let mut page = Page::open("figure-8");
-    for button in ["Partition and submit a job", "Kill replica A", "Kill E and restart A", "It can't be lost"]
+    for button in ["Isolate, then submit a job", "Kill replica A", "Kill E and restart A", "It can't be lost"]
     {
         page.press(button).watch(15.0);
     }

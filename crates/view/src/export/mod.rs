@@ -124,7 +124,7 @@ impl Export {
             }
             File::Scene => Vec::new(),
             File::Scenario if world.has_hidden_faults() => {
-                return Err("the scenario would reveal the answer; name the cause first".to_owned());
+                return Err("the scenario would reveal the answer; identify the root cause first".to_owned());
             }
             File::Scenario => self.scenario()?.to_json().into(),
             File::Jobs => jobs_file(&self.source)?.into(),

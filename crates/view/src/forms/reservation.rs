@@ -109,7 +109,7 @@ impl ReservationForm {
         let mut summary = format!("This reserves {}.", extent(count, start, end, self.now));
         if busy > 0 {
             summary += &format!(
-                " Jobs that are running on {busy} of them won't be stopped, and may run into the reservation."
+                " Jobs that are running on {busy} of them won't be stopped and may overlap the reservation."
             );
         }
         let user = if draft.is_maintenance { "root" } else { VISITOR };

@@ -14,7 +14,7 @@ pub(super) fn accounting(world: &World) -> InspectorView {
     let queue = world.accounting_queue() as u64;
     if world.has_hidden_faults() {
         view.say("records when each job ran");
-        view.detail = "Use its tools to find out whether it is working.".to_owned();
+        view.detail = "Use the terminal to check whether it is working.".to_owned();
         return view;
     } else if accounting.is_down() {
         view.chip("down", Tone::Bad, Some(Mark::Cross));
@@ -51,7 +51,7 @@ pub(super) fn storage(world: &World) -> InspectorView {
     let mut view = InspectorView::new(world, Thing::Storage);
     if world.has_hidden_faults() {
         view.say("holds controller state and the database");
-        view.detail = "Use its tools to find out whether it is working.".to_owned();
+        view.detail = "Use the terminal to check whether it is working.".to_owned();
         return view;
     } else if world.storage_is_read_only() {
         view.chip("read-only", Tone::Bad, Some(Mark::Cross));

@@ -66,7 +66,7 @@ fn progress(world: &World, job: JobId, view: &mut InspectorView) {
                 format!("{}, {}", moment(end, now), relative(now, end))
             }),
         );
-        view.about("At its current speed. The scheduler doesn't know this and uses the time limit instead.");
+        view.about("Estimated from the job's current speed. The scheduler doesn't know this and uses the time limit instead.");
     }
     if strip.checkpoints > 0 {
         view.fact("Checkpoints", strip.checkpoints.to_string());

@@ -15,7 +15,7 @@ pub(super) fn slides(world: &World, scenario: &Scenario) -> Option<Vec<Slide>> {
     let lease = world.timing().lease();
     let is_dead = matches!(world.interventions().last()?.command, Command::CrashNode(_));
     let (subject, phase, wait) = if is_dead {
-        ("Node failure", "Node fails", "A silent node might still be running, so the scheduler waits")
+        ("Node failure", "Node fails", "An unresponsive node might still be running, so the scheduler waits")
     } else {
         ("Network partition", "Partition", "Cut off from the leader, a node may keep running jobs for")
     };

@@ -76,7 +76,7 @@ pub(super) fn read(source: &mut Source<'_>, layout: &Layout, jobs: &mut Jobs<'_>
         jobs.add(line, outcome)?;
     }
     let note = if layout.is_pai {
-        "Read as Alibaba PAI's task table: each task is a job, with one task per instance. The table has no submit \
+        "Read as Alibaba PAI's task table: each PAI task becomes a job, and its instances become the job's tasks. The table has no submit \
          times, so each job's start time is used as its submit time."
     } else {
         "Read as Alibaba's spot GPU trace: CPUs and GPUs are per worker, the organization is the user and account, and \

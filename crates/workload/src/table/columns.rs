@@ -325,12 +325,12 @@ impl<'l> Columns<'l> {
                     ("per node", "_total")
                 };
                 let (amount, unit) = if meaning == Meaning::MemoryMib {
-                    ("memory", " with its unit")
+                    ("memory", " and include the unit")
                 } else {
                     (meaning.name(), "")
                 };
                 notes.push(format!(
-                    "The column {name} is read as an amount {of}; to change that, rename it to {amount}{other}{unit}."
+                    "The column {name} is read as the amount {of}; to change that, rename it to {amount}{other}{unit}."
                 ));
             }
         }

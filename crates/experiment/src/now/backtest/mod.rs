@@ -54,7 +54,7 @@ impl Backtest {
             )));
         }
         let mut assumptions = vec![
-            "A history doesn't record priorities, fair share, reservations or nodes that were down, so the forecasts lack them. \
+            "The job history doesn't record priorities, fair share, reservations or nodes that were down, so the forecasts don't account for them. \
              Jobs that were canceled while pending are missing from the queue."
                 .to_owned(),
         ];

@@ -168,7 +168,7 @@ fn read_levels(topology: &Field<'_>, unmodeled: &mut Vec<String>) -> Result<Vec<
     }
     if levels.last().is_some_and(|last| **last != *HOSTNAME) {
         levels.push(HOSTNAME.into());
-        let finding = setting(topology, "a lowest level above the node in spec.levels");
+        let finding = setting(topology, "a lowest level other than kubernetes.io/hostname in spec.levels");
         if !unmodeled.contains(&finding) {
             unmodeled.push(finding);
         }

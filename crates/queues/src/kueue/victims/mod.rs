@@ -107,7 +107,7 @@ impl<'a> Search<'a, '_> {
         self.notes.add(StepKind::Evict, holder.id, &|| {
             let name = job_name(cluster, holder.id);
             if holder.is_evicted() {
-                (format!("Count on {name}."), "It is already being evicted.".to_owned())
+                (format!("Count {name} as a victim."), "It is already being evicted.".to_owned())
             } else {
                 (format!("Preempt {name}."), reason())
             }
@@ -123,7 +123,8 @@ impl<'a> Search<'a, '_> {
                 victims.remove(position);
                 let (cluster, job) = (self.cluster, self.job);
                 self.notes.spare(holder.id, &|| {
-                    let detail = format!("Evicting the other victims frees enough for {}.", job.name);
+                    let detail =
+                        format!("Evicting the other victims frees enough resources for {}.", job.name);
                     (format!("Spare {}.", job_name(cluster, holder.id)), detail)
                 });
             } else {

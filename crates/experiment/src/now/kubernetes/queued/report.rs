@@ -145,7 +145,7 @@ pub struct TeamCost {
 impl TeamCost {
     /// The headings for [`cells`](Self::cells), each with its meaning.
     pub const COLUMNS: [(&'static str, &'static str); 6] = [
-        ("team", "The name of its queue"),
+        ("team", "The name of the team's queue"),
         ("started", "Pending jobs that start right away, before any job ends"),
         ("preempted", "Running jobs that are preempted right away"),
         ("GPU-hours lost", "The work that the preempted jobs have done so far"),
