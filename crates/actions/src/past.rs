@@ -65,7 +65,7 @@ mod tests {
             before.reach.starts_with("You can go back to the start, 6 h ago. 361 checkpoints"),
             "{before:?}"
         );
-        assert!(before.reach.ends_with("at most 1 min from the nearest one."), "{before:?}");
+        assert!(before.reach.ends_with("up to 1 min is replayed from the nearest checkpoint."), "{before:?}");
         time.set_bound(8);
         let after = PastView::of(&time);
         assert!(after.taken <= 8 && after.taken < before.taken, "{before:?} {after:?}");

@@ -208,7 +208,7 @@ fn every_hardware_fault_is_listed_injected_and_repaired() {
         let is_listed = |world: &World| said(world, "inject").contains(&format!("inject {} ", kind.word()));
         assert!(is_listed(&world) && !is_listed(&super::tests::busy()), "{kind:?}");
         assert!(
-            said(&world, &format!("inject {} {target}99", kind.word())).contains("numbered from 0"),
+            said(&world, &format!("inject {} {target}99", kind.word())).contains("valid numbers are 0 to"),
             "{kind:?}"
         );
         assert_eq!(enter(&mut world, &format!("inject {} {target}", kind.word())), "");

@@ -277,7 +277,7 @@ fn kubectl_lists_a_dump_s_queues_as_the_real_cluster_did() {
     let mut kueue = kubectl_on(&recorded("kueue/dumps/teams_and_flavors"));
     assert_has(
         &kueue("get localqueues -A"),
-        &["training infra infra 2 2", "training trading trading 2 3", "when the dump was taken"],
+        &["training infra infra 2 2", "training trading trading 2 3", "at the time of the dump"],
     );
     assert_has(
         &kueue("describe workload job-j03-6faa6"),

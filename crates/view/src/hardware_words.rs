@@ -48,5 +48,5 @@ pub(crate) fn longer(step: &Step, than: &Step) -> Option<String> {
 }
 
 pub(crate) const fn assumed(is_assumed: bool) -> &'static str {
-    if is_assumed { " This rule is assumed, not measured." } else { "" }
+    if is_assumed { " This behavior is assumed, not measured." } else { "" }
 }

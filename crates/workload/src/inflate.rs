@@ -19,7 +19,7 @@ pub enum InflateError {
     NoGpus,
     /// The demand is no usable number, or so large that the pods would not fit into memory.
     #[error(
-        "a demand of {demand} times the cluster's GPUs is out of range; use a value above 0 and at most {DEMAND_MAX}"
+        "a demand of {demand} times the cluster's GPU capacity is out of range; use a value above 0 and at most {DEMAND_MAX}"
     )]
     Demand {
         /// What was asked for.

@@ -29,7 +29,8 @@ pub(crate) fn page(args: &PodsArgs, setting: &Setting, run: &PodRun) -> String {
 }
 
 fn workload(args: &PodsArgs, setting: &Setting) -> String {
-    let demand = args.demand.map_or(String::new(), |times| format!(", {times} times the GPUs"));
+    let demand =
+        args.demand.map_or(String::new(), |times| format!(", resampled to {times} times the GPU capacity"));
     let order = match args.order() {
         OrderArg::File => String::new(),
         OrderArg::Shuffled => format!(", shuffled with seed {}", args.seed),

@@ -218,7 +218,7 @@ fn the_files_beside_a_configuration_are_read() {
     assert_eq!(page["fleet"]["classes"][0]["gpu_model"], "h100");
     let replay = ["replay", "--generate", "poisson:9:1", "--slurm-conf", &conf];
     let said = switchyard(&replay);
-    let drained = "gres.conf, line 2: n4: 1 GPU, but 2 in slurm.conf, line 2, which takes precedence (Slurm would drain these nodes).\n";
+    let drained = "gres.conf, line 2: n4: 1 GPU here but 2 in slurm.conf, line 2, which takes precedence (Slurm would drain these nodes).\n";
     assert!(said.code == 0 && said.err.contains(drained), "{}", said.err);
 
     // Others can be named; a mistake in them is told with its place.

@@ -195,7 +195,7 @@ fn a_reason_that_the_files_do_not_explain_replaces_the_start_time() {
     assert_eq!(
         told.headline,
         "Your job 2 has no reliable start time. Slurm reports Licenses, which these files don't explain. Add the \
-         output of `scontrol show licenses`. The jobs now running on the nodes it can use end by 14:00."
+         output of `scontrol show licenses`. The jobs currently running on its eligible nodes will end by 14:00."
     );
     assert_eq!((told.unknowns[0].kind, told.rows[0].start.latest.at()), (UnknownKind::Reason, None));
     assert!(told.remedies.iter().all(|line| line.change.is_none()));

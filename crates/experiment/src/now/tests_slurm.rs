@@ -261,7 +261,10 @@ fn a_blocked_node_is_free_when_its_blocker_ends() {
         start(&[nodes.clone(), running(1, 15, "NumCPUs=8 Exclusive=TOPO"), waits.clone()], &[]),
         "15:00"
     );
-    warns(&[nodes, running(1, 15, "NumCPUs=8"), waits], "BLOCKED, and the files don't say by which job (n2)");
+    warns(
+        &[nodes, running(1, 15, "NumCPUs=8"), waits],
+        "BLOCKED, but the files don't say which job is blocking them (n2)",
+    );
 }
 
 #[test]

@@ -32,7 +32,7 @@ pub fn fit(
     let without_memory = workload.jobs.iter().filter(|job| job.spec.shape.total().memory_mib == 0).count();
     if without_memory > 0 && conf.is_some_and(SlurmConf::gives_default_memory) {
         notes.push(format!(
-            "Jobs that request no memory ({without_memory}) use none in the simulation. Slurm \
+            "Jobs with no memory request ({without_memory} in total) use no memory in the simulation. Slurm \
              would give them its default, or all the memory on their nodes."
         ));
     }

@@ -251,7 +251,7 @@ fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) -> String {
         Change::FailureRate(_) => "Without failures".to_owned(),
         Change::Spares(spares) => format!("With {}", count(*spares, "hot spare")),
         Change::Reclaim(on) => if *on { "With reclaim" } else { "Without reclaim" }.to_owned(),
-        Change::Quota(team, gpus) => format!("If {team} owns {}", count(*gpus, "GPU")),
+        Change::Quota(team, gpus) => format!("If {team} has a quota of {}", count(*gpus, "GPU")),
         Change::Borrow(team, Some(0)) => format!("If {team} can't borrow"),
         Change::Borrow(team, Some(gpus)) => format!("If {team} can borrow {}", count(*gpus, "GPU")),
         Change::Borrow(team, None) => format!("If {team} can borrow freely"),

@@ -167,7 +167,7 @@ impl Session<'_> {
             }
             (Failure::NoCandidates, Eviction::Consolidation) => "No preemptible job is running.".to_owned(),
             (Failure::NoCandidates, Eviction::Reclaim) => {
-                "None of the queues over their share has a job that can be evicted.".to_owned()
+                "No queue that is over its share has a job that can be evicted.".to_owned()
             }
             (Failure::NoCandidates, Eviction::Preempt) => {
                 format!("No job of lower priority in {} may be evicted.", self.queue_name(queue))

@@ -53,8 +53,8 @@ fn a_small_job_reclaims_a_whole_gang() {
     assert_eq!(
         sentences(&decisions[0].steps),
         [
-            "Job 2 is within climate's fair share. With it, the queue uses 1 GPU, and its fair share is 1 GPU.",
-            "Evict job 1. Queue genomics uses 8 GPUs, and its fair share is 7 GPUs. It is left with 0 GPUs.",
+            "Job 2 is within climate's fair share. With this job, the queue uses 1 GPU, and its fair share is 1 GPU.",
+            "Evict job 1. Queue genomics uses 8 GPUs, and its fair share is 7 GPUs. After the eviction, it uses 0 GPUs.",
         ]
     );
     assert_eq!(reasons(&scheduler, 2).0, StepKind::Wait);
@@ -120,10 +120,7 @@ fn consolidation_moves_a_job_for_a_gang_of_unequal_pods() {
     );
     let decisions = cycle(&mut scheduler, NOW);
     assert_eq!(decisions[0].action, Action::Evict(vec![pod(2, 0)], Cause::Consolidation));
-    assert_eq!(
-        sentences(&decisions[0].steps)[1],
-        "Move job 2. It is evicted, and there is room for it to restart on n0."
-    );
+    assert_eq!(sentences(&decisions[0].steps)[1], "Move job 2. It is evicted and can restart on n0.");
 }
 
 #[test]

@@ -64,7 +64,7 @@ fn reclaim_is_explained_victim_by_victim() {
         decisions.iter().map(|decision| lines(&decision.steps)).collect::<Vec<_>>(),
         [
             [
-                "Check: Job 5 is within climate's quota. It asks for 4 of 4 GPUs.",
+                "Check: Job 5 is within climate's quota. It asks for 4 of the queue's 4 GPUs.",
                 "Check: No GPU quota is free. Other queues have borrowed from climate.",
                 "Evict: Preempt job 4. Among borrowers, it has the lowest priority and was admitted last.",
             ],
@@ -109,7 +109,7 @@ fn quota_without_room_is_explained_and_times_out() {
     assert_eq!(
         why(&scheduler, 3),
         [
-            "Check: Job 3 has quota. Kueue evicts it in 30 min unless all its pods have started.",
+            "Check: Job 3 has quota. Kueue will evict it in 30 min unless all its pods have started.",
             "NoRoom: No node has room for its pod. 0/2 nodes are available: 2 Insufficient nvidia.com/gpu.",
         ]
     );

@@ -57,7 +57,7 @@ fn stock_spreads_and_binpack_packs() {
 #[test]
 fn a_team_borrows_up_to_its_limit() {
     assert_eq!(placement(&teams(None, None), 2), [0]);
-    let expected = "Queue genomics would exceed its limit. The job needs 4 GPUs on top of 4 GPUs, and the queue's limit is 6 GPUs.";
+    let expected = "Queue genomics would exceed its limit. The job needs 4 GPUs on top of the 4 GPUs already counted, and the queue's limit is 6 GPUs.";
     assert_eq!(reason(&teams(None, Some(2)), 2), (StepKind::NoQuota, expected.to_owned()));
 }
 
@@ -80,10 +80,10 @@ fn reclaim_is_explained() {
     assert_eq!(
         sentences(&eviction.steps),
         [
-            "Job 3 tries to reclaim. It needs room for 1 more pod. Queue climate uses 0 GPUs and deserves 4 GPUs.",
+            "Job 3 tries to reclaim. It needs room for 1 more pod. Queue climate uses 0 GPUs, and its deserved share is 4 GPUs.",
             "Look for victims on n0. The reclaim action picks any node where evictions make room. The plugins allow evicting 1 pod here.",
-            "Evict job 2. Queue genomics uses 8 GPUs and deserves 4 GPUs.",
-            "Spare job 1. The capacity plugin allows no more evictions from its queue. Queue genomics uses 4 GPUs and deserves 4 GPUs.",
+            "Evict job 2. Queue genomics uses 8 GPUs, and its deserved share is 4 GPUs.",
+            "Spare job 1. The capacity plugin allows no more evictions from its queue. Queue genomics uses 4 GPUs, and its deserved share is 4 GPUs.",
             "Hold n0 for job 3. The hold ends with this cycle, so another job may take the room first.",
         ]
     );

@@ -87,7 +87,7 @@ fn the_sentence_claims_no_more_than_there_is() {
     assert!(said(&[[0, 60, 9, 60, 1]], &[Run]).starts_with("No job could start"));
     assert_eq!(
         said(&JOBS, &[ToEnd]),
-        "With EASY (aggregate), 3 jobs ran in 15 min and waited 3 min on average."
+        "With EASY (aggregate), 3 jobs finished in 15 min, with a mean wait of 3 min."
     );
 }
 

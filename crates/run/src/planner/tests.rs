@@ -65,7 +65,7 @@ fn each_impossible_setting_is_explained_next_to_its_field() {
         (&[training, ("run_nodes", "33")], "Run size: The training run can use at most 32 nodes."),
         (
             &[training, ("load", "50")],
-            "GPU load: The training run alone is a load of 75%; raise the load or shrink the run.",
+            "GPU load: The training run alone puts the load at 75%; raise the load or shrink the run.",
         ),
         (
             &[("checkpoint", "10 s")],

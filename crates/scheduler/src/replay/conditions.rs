@@ -62,7 +62,7 @@ impl PartFault {
 pub enum Stopped {
     /// It reached [`Conditions::until`].
     Until,
-    /// A job is interrupted so often that it would practically never finish.
+    /// A job is interrupted so often that it is unlikely to ever finish.
     NoProgress {
         /// The job.
         job: JobId,

@@ -301,7 +301,7 @@ catalog! {
                 "They retransmit corrupted packets. The job keeps running, but its collectives wait for the slowest link.",
             ]),
         }
-        NicFailed "nic_failed" Nic "failed NIC" "The job's other NICs carry the traffic. Without any working NIC, it hangs." {
+        NicFailed "nic_failed" Nic "failed NIC" "The job's other NICs carry the traffic. If no NIC is working, the job hangs." {
             assumed: true,
             health: Some(Failed),
             logs: &[log(Node, "kernel", Once, LINK_DOWN)],

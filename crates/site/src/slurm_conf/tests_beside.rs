@@ -316,8 +316,8 @@ fn contradictions_are_said_with_both_lines() {
     assert_eq!(
         said,
         [
-            "gres.conf, line 1: a: 2 GPUs, but 4 in slurm.conf, line 1, which takes precedence (Slurm would drain these nodes).",
-            "gres.conf, line 1: a: the GPU model is a100, but v100 in slurm.conf, line 1, which takes precedence.",
+            "gres.conf, line 1: a: 2 GPUs here but 4 in slurm.conf, line 1, which takes precedence (Slurm would drain these nodes).",
+            "gres.conf, line 1: a: the GPU model is a100 here but v100 in slurm.conf, line 1, which takes precedence.",
             "gres.conf, line 2: b: 1 GPU, but no Gres=gpu in slurm.conf, line 2. As in Slurm, no GPUs are allocated.",
             "gres.conf, line 3: c: mixed GPU models (x, y) are treated as identical, and jobs can't request them by model.",
         ]

@@ -105,7 +105,7 @@ impl Ledger {
             return;
         }
         if let Some(place) = placement.nodes().map(switchyard_model::NodeId::index).find(lacks) {
-            let sentence = "The generic resources of running jobs don't fit their nodes";
+            let sentence = "Running jobs hold more generic resources (GRES) than their nodes can provide";
             assumptions.gap(GapKind::Allocation, Affects::Node(&nodes[place].name), sentence, "");
         } else if spec.add_resources(&wanted).is_ok() {
             let shards = wanted.get(NamedResources::SHARD);

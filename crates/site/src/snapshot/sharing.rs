@@ -128,7 +128,7 @@ pub(super) fn block(
         match candidates().max_by_key(|(.., left)| *left) {
             Some(&(owner, ..)) => {
                 assumptions.about(
-                    "BLOCKED nodes count as part of the job with --exclusive=topo that keeps them idle",
+                    "BLOCKED nodes count as part of the --exclusive=topo job that keeps them idle",
                     &node.name,
                 );
                 allocations[owner].add_node(place, node);

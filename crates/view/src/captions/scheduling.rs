@@ -88,7 +88,7 @@ pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
         value: grouped(shown.failed.abs_diff(other.failed)),
         unit: String::new(),
         detail: "Compared with the baseline".to_owned(),
-        about: "The difference in the number of failed jobs. A failure shortens the queue, but its work is lost.",
+        about: "The difference in the number of failed jobs. When a job fails, the queue gets shorter, but the job's work is lost.",
         tone: if shown.failed > other.failed { Tone::Bad } else { Tone::Good },
     };
     let waiting = Cost {

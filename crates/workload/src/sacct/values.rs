@@ -269,7 +269,8 @@ pub(crate) fn gres_gpus(text: &str) -> Option<u64> {
 /// Whether a list such as `gpu:2,mic:1` has anything but GPUs.
 pub(super) fn has_other_gres(text: &str) -> bool {
     // Device lists such as `(IDX:0,2)` have commas of their own.
-    text.split(',').any(|item| item.starts_with(|c: char| c.is_ascii_lowercase()) && !item.starts_with("gpu"))
+    let is_name = |item: &&str| item.starts_with(|c: char| c.is_ascii_lowercase()) && *item != "none";
+    text.split(',').filter(is_name).any(|item| !item.contains("gpu"))
 }
 
 #[cfg(test)]

@@ -89,3 +89,29 @@ fn a_replay_keeps_finished_jobs_and_skips_those_without_a_queue() {
     let labeled = finished_pod("a", &json!({"kueue.x-k8s.io/queue-name": "main"}));
     assert_eq!(read(&[labeled]), [("team".to_owned(), 0, 1)]);
 }
+
+#[test]
+fn a_job_that_one_dump_has_as_pending_is_kept_in_either_order() {
+    let node = json!({"kind": "Node", "metadata": {"name": "n"}, "status": {"allocatable": {"cpu": "8"}}});
+    let pod_sets = json!([{"count": 1, "template": {"spec": {"containers": [{}]}}}]);
+    let pending = kueue("Workload", "job", &json!({"queueName": "main", "podSets": pod_sets}));
+    let mut finished = pending.clone();
+    finished["status"] = json!({"conditions": [{"type": "Finished", "status": "True"}]});
+    let (team, main) = (
+        kueue("ClusterQueue", "team", &json!({})),
+        kueue("LocalQueue", "main", &json!({"clusterQueue": "team"})),
+    );
+    let of_volcano =
+        json!({"apiVersion": "scheduling.volcano.sh/v1beta1", "kind": "PodGroup", "metadata": {"name": "g"}});
+    let old = json!({"items": [node, team, main, pending, of_volcano]}).to_string();
+    let new = json!({"items": [finished]}).to_string();
+    for files in [[("old", &*old), ("new", &*new)], [("new", &*new), ("old", &*old)]] {
+        let (dump, _) = Dump::with_queues(&files).unwrap();
+        let nodes = dump.nodes();
+        let trace = dump.trace(nodes).unwrap();
+        assert_eq!(trace.jobs.len(), 1);
+        assert!(
+            trace.notes.iter().any(|note| note.ends_with("the queues of Volcano, whose jobs are skipped."))
+        );
+    }
+}

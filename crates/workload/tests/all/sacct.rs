@@ -147,7 +147,7 @@ fn generic_resources_other_than_gpus_are_reported() {
         let text = HEADER.replace("JobName", "ReqGRES") + &GOOD.replace("|job", &format!("|{gres}"));
         read_text(&text).unwrap().1.changed.count(ChangeKind::OtherGres)
     };
-    assert_eq!(["gpu:2,mic:1", "gpu:2(IDX:0,2)", ""].map(reported), [1, 0, 0]);
+    assert_eq!(["gpu:2,mic:1", "gpu:2(IDX:0,2)", "gres:gpu:2", "none", ""].map(reported), [1, 0, 0, 0, 0]);
 }
 
 #[test]

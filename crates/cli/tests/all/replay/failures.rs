@@ -76,7 +76,7 @@ fn a_run_that_can_never_finish_says_why_and_exits_with_5() {
         let said = switchyard(&args("replay", &trace, &options));
         let last = said.err.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(said.code, 5, "{}", said.err);
-        assert!(last.split_once("would practically never finish").unwrap().1.contains(advice), "{last}");
+        assert!(last.split_once("is unlikely to ever finish").unwrap().1.contains(advice), "{last}");
     }
 }
 

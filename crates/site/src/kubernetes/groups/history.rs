@@ -10,10 +10,35 @@ use super::pod_groups::queue_label;
 use super::workloads::{Workloads, holds, queue_name};
 use super::{Builder, Groups, Key, priority};
 use crate::kubernetes::object::label;
+use crate::kubernetes::queue_objects::scheduler_of;
+use crate::kubernetes::spec::namespace;
 use crate::kubernetes::{KubernetesError, ListedPod};
-use crate::parse::json::at;
+use crate::parse::json::{at, text};
 
 impl Groups {
+    /// Takes note of an object from a series of dumps in any order. A job that is pending in one of them stays so, because no
+    /// dump may have caught its pods.
+    ///
+    /// # Errors
+    /// If it is a ConfigMap with a malformed configuration.
+    pub fn add_to_history(&mut self, object: &Value) -> Result<(), KubernetesError> {
+        let key = (namespace(object), text(object, "metadata.name"));
+        let earlier = match (object["kind"].as_str(), scheduler_of(object)) {
+            (Some("Workload" | "PodGroup"), Some(kind)) => self.groups.get(&(kind.project(), key)),
+            (Some("Job"), Some(Kind::Volcano)) => self.volcano_jobs.get(&key),
+            _ => None,
+        };
+        if !earlier.is_some_and(is_pending) || is_pending(object) {
+            self.add(object)?;
+        }
+        Ok(())
+    }
+
+    /// The schedulers other than `kind` that have jobs here.
+    pub fn other_schedulers(&self, kind: Kind) -> BTreeSet<&'static str> {
+        self.groups.keys().map(|(project, _)| *project).filter(|project| *project != kind.project()).collect()
+    }
+
     /// Gives each pod the queue, priority and gang of its job, as a forecast would. Returns the pods that pending jobs will
     /// get. `node_labels` are the keys that Kueue may have added to a pod's node selector.
     ///
@@ -41,13 +66,8 @@ impl Groups {
             with_pods.insert(key);
         }
 
-        let is_pending = |object: &Value| {
-            // A Workload that a pod owns gets no other pod.
-            let is_of_pod = at(object, "metadata.ownerReferences")[0]["kind"] == "Pod";
-            at(object, "status.admission").is_null() && holds(object, "Finished").is_none() && !is_of_pod
-        };
         objects.retain(|key, object| !with_pods.contains(key) && is_pending(object));
-        builder.source.volcano_jobs.retain(|_, job| at(job, "status.state.phase") == "Pending");
+        builder.source.volcano_jobs.retain(|_, job| is_pending(job));
         builder.source.batch_jobs.clear();
         for group in builder.groups(objects)? {
             for &index in &group.pods {
@@ -91,6 +111,15 @@ impl ListedPod {
         self.group = Some(format!("{namespace}/{group}"));
         (self.spec.priority, self.priority_class) = (priority, None);
     }
+}
+
+/// Whether a Workload, PodGroup or Volcano Job is still waiting to get its pods.
+fn is_pending(object: &Value) -> bool {
+    let has_started = |phase| !matches!(&*text(object, phase), "" | "Pending" | "Inqueue");
+    // A Workload that a pod owns gets no other pod.
+    let is_of_pod = at(object, "metadata.ownerReferences")[0]["kind"] == "Pod";
+    let is_admitted = !at(object, "status.admission").is_null() || holds(object, "Finished").is_some();
+    !(is_admitted || is_of_pod || has_started("status.phase") || has_started("status.state.phase"))
 }
 
 /// Undoes the node selector that Kueue added when it admitted a pod, since a replay may choose another flavor or rack.

@@ -98,10 +98,7 @@ pub(crate) struct Group {
 
 impl Groups {
     /// Takes note of an object, and returns whether it was of a kind that only matters here.
-    ///
-    /// # Errors
-    /// If it is a ConfigMap with a malformed configuration.
-    pub fn add(&mut self, object: &Value) -> Result<bool, KubernetesError> {
+    pub(crate) fn add(&mut self, object: &Value) -> Result<bool, KubernetesError> {
         let key = || (namespace(object), text(object, "metadata.name"));
         match (object["kind"].as_str(), scheduler_of(object)) {
             (Some("Workload" | "PodGroup"), Some(kind)) => {

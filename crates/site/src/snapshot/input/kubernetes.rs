@@ -67,7 +67,7 @@ impl Objects {
             }
             Object::List => {}
             _ if is_noted => {}
-            _ => assumptions.about("Objects of some kinds are ignored", &text(entry, "kind")),
+            _ => assumptions.about("Some kinds of objects are ignored", &text(entry, "kind")),
         }
         Ok(())
     }

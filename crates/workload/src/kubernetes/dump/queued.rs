@@ -42,7 +42,7 @@ impl Dump {
                 fractions += usize::from(object["kind"] == "Pod" && round_up_fraction(&mut object));
                 settings.extend(unmodeled(&object));
                 dump.inventory.add(&object);
-                groups.add(&object)?;
+                groups.add_to_history(&object)?;
                 let parsed = Object::read(&object)?;
                 if let Object::Pod(pod) = &parsed {
                     groups.add_pod(pod, &object);
@@ -51,6 +51,8 @@ impl Dump {
             })?;
             read.push(file);
         }
+        let others = queues.scheduler().map(|kind| groups.other_schedulers(kind)).unwrap_or_default();
+        settings.extend(others.iter().map(|other| format!("the queues of {other}, whose jobs are skipped")));
         let label_keys = label_keys(&queues);
         let future = groups.enqueue(read.iter_mut().flat_map(|file| file.pods.values_mut()), &label_keys)?;
         if let Some(newest) = read.iter_mut().max_by_key(|file| file.latest) {
@@ -62,7 +64,7 @@ impl Dump {
             dump.insert(file);
         }
         let counts = [
-            (unqueued, "pods that aren't in any queue, which are skipped"),
+            (unqueued, "pods outside the simulated queues, which are skipped"),
             (fractions, "fractional GPU requests, which are rounded up to whole GPUs"),
         ];
         let counts = counts.into_iter().filter(|(count, _)| *count > 0);
