@@ -99,7 +99,7 @@ fn order_jobs(
         match context.world.cluster_state().order_error(order(row)) {
             None => context.send(Intent::Order(order(row))),
             Some(OrderError::IsSo) if has_open_orders(context.world) => {
-                failed("No change has been applied yet")
+                failed("No change has been applied yet");
             }
             Some(OrderError::IsSo) => {}
             Some(OrderError::HasEnded(_)) => failed("Job has already finished"),
