@@ -75,7 +75,7 @@ fn reclaim_is_explained_victim_by_victim() {
             ],
         ]
     );
-    assert_eq!(why(&scheduler, 5)[2], "Evict: Count on job 4. It is already being evicted.");
+    assert_eq!(why(&scheduler, 5)[2], "Evict: Count job 4 as a victim. It is already being evicted.");
 }
 
 #[test]
