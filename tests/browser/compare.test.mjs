@@ -110,7 +110,7 @@ test('a year of jobs runs to the end, and opens at any moment', needs(KTH), asyn
   await visited.drop(tracePath(KTH));
   await visited.press('Run all jobs: The cluster that the trace came from');
   const { words, command } = await results(visited);
-  assert.match(words, /^With Backfill \(EASY\), 28,4\d\d jobs ran/);
+  assert.match(words, /^With Backfill \(EASY\), 28,4\d\d jobs finished/);
   const { written } = await run(command, '--starts', 'starts.csv');
   assert.ok((await save(visited, /^Start times/)) === written, 'the same schedule');
 
