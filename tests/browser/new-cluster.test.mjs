@@ -33,7 +33,7 @@ test('an engineer describes 64 DGX H100 nodes and answers three questions', asyn
   await visited.untilText(/Enter a whole number from 1 to 2,048/);
   await visited.fill('Nodes', '64');
   await visited.press(/^Failure rate:/);
-  await visited.press('As in Meta\'s RSC-1');
+  await visited.press('Meta\'s RSC-1 rate');
   await visited.press('Checkpoints: 4 h');
 
   assert.match((await answerTo(visited, 'nodes=+8')).words, /^With 8 more nodes, the mean wait drops from/);
