@@ -195,7 +195,7 @@ fn carry_out(intent: &PlannerIntent, planner: &mut Planner, out: &mut Outputs) -
             }
         }
         PlannerIntent::CopyCommand => {
-            copy(&planner.command().ok_or("Fix the form and the question first.")?);
+            copy(&planner.command().ok_or("Fix the errors in your settings and question first.")?);
         }
         PlannerIntent::Save => {
             let source = source(planner)?;

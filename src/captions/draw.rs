@@ -8,7 +8,7 @@ use switchyard_panels::{
     Annotations, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_callouts,
     paint_labels, paint_roles,
 };
-use switchyard_view::captions::{Anchor, Note, Shot, anchor_bounds};
+use switchyard_view::captions::{Anchor, Note, Shot, anchor_bounds, scenery_bounds};
 use switchyard_view::layout::hardware_labels::{callout_obstacles, callouts, close_up_labels, node_names};
 use switchyard_view::layout::labels::{Label, labels, overview_labels};
 use switchyard_view::layout::pick::Bounds;
@@ -59,10 +59,12 @@ fn draw(
     let focus = &captions.shown().focus;
     let seen = |anchor| on_screen(&anchor_bounds(&scene.0, anchor)?, &sight);
     let arrow = |&(from, to, tone)| Some((seen(Anchor::Thing(from))?, seen(Anchor::Thing(to))?, tone));
+    let scenery = if focus.notes.is_empty() { Vec::new() } else { scenery_bounds(&scene.0) };
     let annotations = Annotations {
         notes: focus.notes.iter().filter_map(|note| Some((note, seen(note.anchor)?))).collect(),
         arrows: focus.arrows.iter().filter_map(arrow).collect(),
         subjects: spotlight.boxes.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
+        scenery: scenery.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
     };
     let subject = |note: &Note| (note.text.clone(), seen(note.anchor).unwrap_or(egui::Rect::ZERO));
     drawn.subjects = focus.notes.iter().map(subject).collect();

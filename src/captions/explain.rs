@@ -55,7 +55,7 @@ pub(super) fn answer(
                 let text = tour.current(&scene.0).map(|stop| stop.text());
                 spoken.write(Announce(
                     Topic::Answer,
-                    text.unwrap_or_else(|| "That is the end of the tour.".to_owned()),
+                    text.unwrap_or_else(|| "That's the end of the tour.".to_owned()),
                 ));
             }
             // These come with the question itself, or help to look at the answer.

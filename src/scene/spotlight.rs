@@ -12,7 +12,7 @@ use crate::redraw::RedrawState;
 use crate::render::{Dimming, MOST_SPOTS, Picture};
 
 /// How far the rest fades into the background.
-const STRENGTH: f32 = 0.62;
+const STRENGTH: f32 = 0.5;
 const FADE_SECS: f32 = 0.35;
 /// Outlines and marks are a little larger than the things that they belong to.
 const MARGIN: Vec3 = Vec3::new(0.02, 0.04, 0.08);

@@ -417,7 +417,7 @@ pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> Str
             format!("GPU {slot} on {node} fell off the bus")
         }
         Evidence::DeadGpu { fault: GpuFault::Unavailable, .. } => {
-            format!("a hardware failure aborted it on {node}")
+            format!("a hardware failure on {node} aborted it")
         }
     }
 }

@@ -182,9 +182,10 @@ fn closely(world: &World, flight: &Flight, message: &Message) -> MessageView {
             fields.push(("May match up to", hint_index.to_string()));
             ("AppendEntries response", format!("{to} will send earlier entries."))
         }
-        Body::HeartbeatReply { .. } | Body::ConfirmReply { .. } => {
-            ("Heartbeat response", format!("{from} acknowledges {to}, which extends the leader's lease."))
-        }
+        Body::HeartbeatReply { .. } | Body::ConfirmReply { .. } => (
+            "Heartbeat response",
+            format!("{from} acknowledges {to} as leader, which extends the leader's lease."),
+        ),
         Body::PreVote { last_index, last_term } => {
             fields.push(("Last entry", place(*last_index, *last_term)));
             let said = format!(

@@ -10,8 +10,7 @@ use crate::intent::Intent;
 use crate::kubernetes;
 use crate::queue::Why;
 use crate::switch::on_its_way;
-use crate::words::moment;
-use crate::words::relative;
+use crate::words::{deadline, moment, relative};
 
 /// What is different here from a replay, for policies of which that is so.
 const CHARGED_AT_THE_END: &str =
@@ -242,10 +241,10 @@ impl Expected {
         }
     }
 
-    /// The time in a narrow column; a dash where nobody can tell.
+    /// The time rounded up to the minute, as captions give it, or a dash if it is unknown.
     pub fn short(&self, now: SimTime) -> String {
         match self {
-            Expected::At(at) => moment(*at, now),
+            Expected::At(at) => deadline(*at, now),
             Expected::Unknown(_) => "-".to_owned(),
         }
     }

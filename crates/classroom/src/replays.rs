@@ -33,8 +33,8 @@ impl Replays {
         for (number, moves) in work.attempts.iter().enumerate() {
             let failed =
                 |why: &str| format!("attempt {} at \"{}\" can't be replayed: {why}", number + 1, lab.title);
-            let moves =
-                read_moves(moves).map_err(|_| failed("its moves are malformed, or there are too many"))?;
+            let moves = read_moves(moves)
+                .map_err(|_| failed("its recorded actions are malformed, or there are too many"))?;
             attempts.push(if let Some(same) = known.iter().find_map(|other| other.for_same_run(&moves)) {
                 same
             } else {

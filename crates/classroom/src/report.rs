@@ -43,7 +43,7 @@ pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
         }
     }
     page + &format!(
-        "<br><small>Switchyard submission, {}. Send this file as it is: editing it or saving it from a browser makes it invalid. {DISCLAIMER}</small>\n",
+        "<br><small>Switchyard submission, {}. Send this file as is: editing it or saving it from a browser makes it invalid. {DISCLAIMER}</small>\n",
         hand_in.labs_id()
     )
 }

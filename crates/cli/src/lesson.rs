@@ -18,7 +18,7 @@ const MOST_STEPS: usize = 200;
 pub(crate) struct LessonArgs {
     /// Choose the answer or button with this label when it appears (can be repeated, in order)
     ///
-    /// By default, the lab lets time pass if it can, and otherwise presses the last button.
+    /// By default, the command advances the simulation if it can, and otherwise presses the last button.
     #[arg(long, value_name = "LABEL", requires = "files")]
     press: Vec<String>,
     /// Instead of listing the steps, print a metric's distribution at the start of a step (can be repeated)
@@ -158,7 +158,7 @@ fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
             measure.figure.unit.words(values[(percent * values.len()).div_ceil(100).max(1) - 1])
         });
         format!(
-            "{}: median {median}, middle 90% {low} to {high}, all {} seeds {least} to {most}",
+            "{}: median {median}, middle 90% from {low} to {high}, range across {} seeds from {least} to {most}",
             measure.words, args.seeds
         )
     };

@@ -28,7 +28,7 @@ pub enum Error {
     #[error(transparent)]
     Pods(#[from] KubernetesError),
     #[error(
-        "policy \"{policy}\" runs this workload pod by pod, which doesn't support hardware, failures or checkpoints; {advice}"
+        "policy \"{policy}\" runs this workload pod by pod, so it doesn't support hardware, failures or checkpoints; {advice}"
     )]
     PodsUnderConditions { policy: Arc<str>, advice: &'static str },
 }

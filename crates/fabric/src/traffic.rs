@@ -305,8 +305,11 @@ impl Fabric {
             )
         } else {
             let gpus = model.work.exchanges[0].map_or(0, |exchange| exchange.size);
-            let groups =
-                if gpus > 0 { format!(", which splits its groups of {gpus}") } else { String::new() };
+            let groups = if gpus > 0 {
+                format!(", which splits its {gpus}-GPU communication groups")
+            } else {
+                String::new()
+            };
             format!("Its GPUs are spread unevenly over {domains} {kind}{groups}.")
         };
         Some(Bottleneck {

@@ -44,7 +44,7 @@ pub(crate) fn check(incident: &Incident) -> Result<(), String> {
         (chain.iter().all(|hop| hop.at <= *observe), "observe: ends before the last hop; increase it"),
         (incident.difficulty != Difficulty::MultiLayer || chain.len() >= 3, "difficulty: multi_layer requires at least 3 hops"),
         (!incident.confirmed_by.is_empty(), "confirmed_by: must have a command that shows the symptom"),
-        (checks.all(is_sound), "a check must have \"run\", and either \"hangs\": true, \"shows\" or \"lacks\""),
+        (checks.all(is_sound), "a check must have \"run\", plus \"shows\", \"lacks\" or \"hangs\": true"),
         (scoring.iter().all(|entry| (0.0..=1.0).contains(&entry.credit)), "scoring: each credit must be from 0 to 1"),
         (scoring.iter().all(|entry| incident.entry_for(entry.component).is_some_and(|first| std::ptr::eq(first, entry))), "scoring: each component can appear only once"),
         (scoring.iter().all(|entry| !is_blank(&entry.rationale)), "scoring: every entry must have a rationale"),

@@ -1,15 +1,14 @@
 //! The short labels and arrows with which a caption points into the scene.
 
 use egui::epaint::CubicBezierShape;
-use egui::{Color32, Painter, Pos2, Rect, Shape, Stroke, StrokeKind, Vec2, pos2, vec2};
-use switchyard_view::captions::{Note, Tone};
+use egui::{Color32, Id, Painter, Pos2, Rect, Shape, Stroke, StrokeKind, Vec2, pos2, vec2};
+use switchyard_view::captions::{Anchor, Note, Tone};
 
+use crate::note_placement::{Slot, Surroundings, leader_line};
 use crate::ui_colours::UiColours;
 use crate::widgets::strong_font;
 
 const PADDING: Vec2 = vec2(8.0, 4.0);
-/// Between a label and what it names.
-const GAP: f32 = 7.0;
 /// The step from one vote's box to the next.
 const BALLOT: f32 = 16.0;
 
@@ -20,32 +19,43 @@ pub struct Annotations<'a> {
     pub arrows: Vec<(Rect, Rect, Tone)>,
     /// Everything that is lit. Labels keep off it.
     pub subjects: Vec<Rect>,
+    /// Racks, replicas and jobs. Labels keep off them where there is room.
+    pub scenery: Vec<Rect>,
 }
 
 /// Paints them within `free`, and returns each label's text and place.
 pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) -> Vec<(String, Rect)> {
     let (colors, painter) = (UiColours::of_context(painter.ctx()), painter.with_clip_rect(free));
     let mut obstacles = view.subjects.clone();
+    obstacles.extend(view.notes.iter().map(|(_, subject)| subject.expand(2.0)));
     for (from, to, tone) in &view.arrows {
         let curve = paint_arrow(&painter, *from, *to, colors.tone(*tone));
         obstacles.extend(
-            (0..=12_u8)
-                .map(|step| Rect::from_center_size(curve.sample(f32::from(step) / 12.0), Vec2::splat(8.0))),
+            (0..=24_u8)
+                .map(|step| Rect::from_center_size(curve.sample(f32::from(step) / 24.0), Vec2::splat(12.0))),
         );
     }
-    let mut placed: Vec<(String, Rect)> = Vec::new();
+    let memory = Id::new("places of notes");
+    let previous: Vec<(Anchor, Slot)> = painter.ctx().data(|data| data.get_temp(memory)).unwrap_or_default();
+    let (mut texts, mut labels, mut slots) = (Vec::new(), Vec::new(), Vec::new());
     for (note, subject) in view.notes.iter().filter(|(_, subject)| free.intersects(*subject)) {
         let ink = colors.tone(note.tone);
         let size = if free.width() < 500.0 { 12.0 } else { 14.0 };
         let text = painter.layout(note.text.clone(), strong_font(size), ink, (free.width() / 2.0).min(240.0));
         let ballots = note.votes.map_or(0.0, |(_, needed)| needed as f32 * BALLOT + 3.0);
-        let Some(rect) =
-            place(text.size() + 2.0 * PADDING + vec2(ballots, 0.0), *subject, free, &obstacles, &placed)
+        let around = Surroundings {
+            within: free.shrink(4.0),
+            subjects: &obstacles,
+            scenery: &view.scenery,
+            labels: &labels,
+        };
+        let was_at = previous.iter().find(|(anchor, _)| *anchor == note.anchor).map(|(_, slot)| *slot);
+        let Some((slot, rect)) =
+            around.place(text.size() + 2.0 * PADDING + vec2(ballots, 0.0), *subject, was_at)
         else {
             continue;
         };
-        let (from, to) = (rect.clamp(subject.center()), subject.clamp(rect.center()));
-        painter.line_segment([from, to], Stroke::new(1.2, ink.gamma_multiply(0.8)));
+        painter.line_segment(leader_line(rect, *subject), Stroke::new(1.2, ink.gamma_multiply(0.8)));
         painter.rect_filled(rect, 5.0, colors.backdrop.gamma_multiply(0.88));
         if let Some((votes, needed)) = note.votes {
             for vote in 0..needed {
@@ -61,32 +71,12 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
             }
         }
         painter.galley((rect.min + PADDING + vec2(ballots, 0.0)).round(), text, ink);
-        placed.push((note.text.clone(), rect));
+        texts.push(note.text.clone());
+        labels.push(rect);
+        slots.push((note.anchor, slot));
     }
-    placed
-}
-
-/// The nearest place around `subject` that covers nothing, or else the one that covers the least. Never on another label.
-fn place(
-    size: Vec2,
-    subject: Rect,
-    free: Rect,
-    obstacles: &[Rect],
-    labels: &[(String, Rect)],
-) -> Option<Rect> {
-    let within = free.shrink(4.0);
-    let candidates = [0.0, 22.0, 48.0, 80.0].into_iter().flat_map(|away| {
-        let reach = (subject.size() + size) / 2.0 + Vec2::splat(GAP + away);
-        [vec2(0.0, -1.0), vec2(-1.0, 0.0), vec2(1.0, 0.0), vec2(0.0, 1.0)].map(|way| {
-            let rect = Rect::from_center_size(subject.center() + way * reach, size);
-            rect.translate((within.min - rect.min).max(Vec2::ZERO) + (within.max - rect.max).min(Vec2::ZERO))
-        })
-    });
-    let covered = |rect: &Rect| {
-        let overlaps = obstacles.iter().chain([&subject]).map(|obstacle| obstacle.intersect(*rect));
-        overlaps.filter(Rect::is_positive).map(|overlap| overlap.area() as u32).sum::<u32>()
-    };
-    candidates.filter(|rect| labels.iter().all(|(_, label)| !label.intersects(*rect))).min_by_key(covered)
+    painter.ctx().data_mut(|data| data.insert_temp(memory, slots));
+    texts.into_iter().zip(labels).collect()
 }
 
 /// An arrow between neighbors arches over them. One that leads down to the queue swings out to the left, around the replicas.

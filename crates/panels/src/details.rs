@@ -242,7 +242,7 @@ fn title_ui(ui: &mut Ui, mut row: Rect, tab: Tab, can_close: bool, out: &mut Out
 const fn tools_width(view: &TabView) -> f32 {
     match view {
         TabView::Gantt(_) => 150.0,
-        TabView::Queue(_) => 360.0,
+        TabView::Queue(_) => 240.0,
         TabView::Raft(_) | TabView::Terminal(_) | TabView::Events(_) => 330.0,
         _ => 0.0,
     }

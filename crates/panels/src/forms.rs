@@ -9,13 +9,13 @@ use switchyard_view::forms::{
 };
 
 use crate::access::Accessible;
+use crate::control::{Control, Look};
 use crate::focus::is_entered;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{dialog, gold_button, muted, rule, small};
 
 const WIDTH: f32 = 440.0;
-const BUTTON_WIDTH: f32 = 66.0;
 const LABEL_WIDTH: f32 = 84.0;
 
 /// What the visitor has entered in the open form.
@@ -47,19 +47,17 @@ impl Forms {
 
 /// The buttons that open the forms, in the room that is left in a row laid out from the right.
 pub(crate) fn open_buttons_ui(ui: &mut Ui, out: &mut Outbox) {
-    ui.with_layout(Layout::left_to_right(Align::Center), |ui| {
-        for (label, name, intent) in [
-            ("Submit", "Submit a job", Intent::ShowSubmitJob(true)),
-            ("Reserve", "Reserve nodes", Intent::ShowNewReservation(true)),
-        ] {
-            // The menu has both, so a narrow panel can do without.
-            if ui.available_width() >= BUTTON_WIDTH
-                && ui.button(label).on_hover_text(name).named(|| name.into()).clicked()
-            {
-                out.push(intent);
-            }
+    for (label, name, intent) in [
+        ("Reserve", "Reserve nodes", Intent::ShowNewReservation(true)),
+        ("Submit", "Submit a job", Intent::ShowSubmitJob(true)),
+    ] {
+        let control = Control::new(name, Look::Quiet).label(label).size(14.0);
+        // The menu has both, so a narrow panel can do without.
+        if ui.available_width() >= control.width(ui) {
+            let (_, rect) = ui.allocate_space(vec2(control.width(ui), ui.available_height()));
+            control.sends(ui, rect, intent, name, out);
         }
-    });
+    }
 }
 
 /// Returns whether the visitor closed it.

@@ -39,6 +39,7 @@ mod message;
 mod message_shape;
 mod metrics;
 mod new_cluster;
+mod note_placement;
 mod now;
 mod outbox;
 mod overflow;

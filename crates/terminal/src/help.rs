@@ -73,7 +73,7 @@ pub const TOOLS: [Tool; 57] = [
     tool("ssh NODE nvidia-smi nvlink -s [-i GPU]", "Show the speed of each NVLink"),
     tool(
         "ssh NODE nvidia-smi mig -lgi|-lgip|-lgipp",
-        "List MIG instances, the profiles that still fit, or their legal placements",
+        "List MIG instances, the profiles that still fit, or their possible placements",
     ),
     tool("ssh NODE nvidia-smi --gpu-reset -i GPU", "Reset a GPU after a memory error"),
     tool("ssh NODE perfquery|ibstat", "Show the counters or state of a node's fabric ports"),

@@ -50,7 +50,7 @@ fn figures(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
     );
     let lost = row(
         "GPU-hours lost",
-        "GPU time of attempts that failed, were interrupted or were canceled.",
+        "GPU time used by attempts that failed, were interrupted or were canceled.",
         |tally| (tally.lost + 1_800) / 3_600,
     );
     [failed, lost].into_iter().chain(tally_rows(shown, other)).collect()

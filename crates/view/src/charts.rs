@@ -118,7 +118,7 @@ impl ChartsView {
             ],
         };
         let wait = Chart {
-            title: "Mean wait of started jobs",
+            title: "Mean wait (started jobs)",
             about: "The average time from submission to start, over all starts so far. Jobs that are still pending aren't included.",
             now: world.mean_wait().map_or_else(|| "no jobs started".to_owned(), span),
             unit: " min",

@@ -93,7 +93,7 @@ impl JobColours {
             }
             Colouring::Wait => {
                 let until = if waits { now } else { record.started_at };
-                let minutes = until.since(record.spec.submit).as_micros() / 60_000_000;
+                let minutes = until.since(record.queued_at()).as_micros() / 60_000_000;
                 WAITS.iter().take_while(|(end, _)| *end <= minutes).count() as u64
             }
             Colouring::Term => {

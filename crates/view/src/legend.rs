@@ -46,7 +46,7 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
 
 /// The messages, each kind in its own shape, for the help page.
 pub const MESSAGES: [(Kind, &str); 7] = [
-    (Kind::Append(3), "Log entries, one brick each"),
+    (Kind::Append(3), "Log entries (one block per entry)"),
     (Kind::Heartbeat, "Heartbeat"),
     (Kind::Answer, "Response"),
     (Kind::Vote, "Vote request or vote"),

@@ -120,7 +120,7 @@ impl MetricsView {
                 Quantity::Utilization,
                 format!("{unit} utilization"),
                 format!(
-                    "The share of all {} {unit}s that are allocated to a job right now, even a stuck one. Nodes that are down count as idle.",
+                    "The share of all {} {unit}s that are currently allocated to jobs, including stalled jobs. Nodes that are down count as idle.",
                     grouped(all.into())
                 ),
             ),

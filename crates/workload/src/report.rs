@@ -151,7 +151,7 @@ impl ChangeKind {
             ChangeKind::OverLimit => {
                 "ran past the time limit; both values are kept, and the overrun rule applies"
             }
-            ChangeKind::ZeroRuntime => "ran for 0 s (less than half a second); kept",
+            ChangeKind::ZeroRuntime => "ran for less than half a second; kept",
             ChangeKind::NoLimit => {
                 "no time limit in the trace; the runtime (at least 1 s) is used unless \
                  the partition sets a limit"

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobSpec, SimTime};
+use switchyard_model::SimTime;
+use switchyard_sim::JobRecord;
 
 use super::{Cause, Waiters, Why};
 use crate::accounts::Accounts;
@@ -33,7 +34,7 @@ impl QueueFilter {
     /// Its name on the page, for one of the [`WAYS`](Self::WAYS).
     pub const fn name(self) -> &'static str {
         match self {
-            Self::All => "All",
+            Self::All => "All jobs",
             Self::ByAccount | Self::Account(_) => "By team",
             Self::ByReason | Self::Cause(_) => "By reason",
         }
@@ -54,19 +55,19 @@ pub struct Tally {
     pub gpus: u64,
     /// Processors that they ask for.
     pub cpus: u64,
-    /// When the first of them was submitted.
+    /// When the first of them entered the queue.
     pub oldest: Option<SimTime>,
     /// When the first of them is expected to start.
     pub starts: Option<SimTime>,
 }
 
 impl Tally {
-    fn count(&mut self, spec: &JobSpec, starts: Option<SimTime>) {
-        let total = spec.shape.total();
+    fn count(&mut self, record: &JobRecord, starts: Option<SimTime>) {
+        let total = record.spec.shape.total();
         self.jobs += 1;
         self.gpus += u64::from(total.gpus);
         self.cpus += u64::from(total.cpus);
-        self.oldest = Some(self.oldest.map_or(spec.submit, |oldest| oldest.min(spec.submit)));
+        self.oldest = self.oldest.into_iter().chain([record.queued_at()]).min();
         self.starts = self.starts.into_iter().chain(starts).min();
     }
 }
@@ -94,7 +95,7 @@ pub(super) fn groups(waiters: &Waiters, accounts: &Accounts, by: QueueFilter) ->
             _ => accounts.place(&record.spec.account).map(QueueFilter::Account),
         };
         let Some(filter) = of else { continue };
-        tallies.entry(filter).or_default().count(&record.spec, waiter.planned);
+        tallies.entry(filter).or_default().count(record, waiter.planned);
     }
     let group = |(filter, tally)| {
         let (name, account) = match filter {
@@ -126,7 +127,7 @@ pub(super) fn chosen(waiters: &Waiters, accounts: &Accounts, filter: QueueFilter
             _ => true,
         };
         if shown {
-            tally.count(&record.spec, waiter.planned);
+            tally.count(record, waiter.planned);
             places.extend(u32::try_from(place));
         }
     }

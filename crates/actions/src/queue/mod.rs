@@ -42,6 +42,8 @@ pub struct QueueRow {
     pub spec: Arc<JobSpec>,
     /// The number of its account.
     pub account: u8,
+    /// When it was submitted, or last requeued.
+    pub queued_at: SimTime,
     /// Why it waits.
     pub why: Why,
     /// The reason that `squeue` shows.
@@ -63,7 +65,7 @@ impl QueueRow {
 
     /// How long it has been pending, to the minute.
     pub fn waits(&self, now: SimTime) -> String {
-        let secs = now.since(self.spec.submit).as_micros() / 1_000_000;
+        let secs = now.since(self.queued_at).as_micros() / 1_000_000;
         span(SimDuration::from_secs(if secs < 60 { secs } else { secs - secs % 60 }))
     }
 }
@@ -151,6 +153,7 @@ impl QueueView {
             place: place + 1,
             spec: Arc::clone(&record.spec),
             account: self.accounts.number(&record.spec.account),
+            queued_at: record.queued_at(),
             expected: Expected::of(planned, &why),
             is_bound,
             why,
@@ -216,9 +219,9 @@ mod tests {
     #![allow(clippy::unwrap_used, clippy::panic)]
     use super::*;
     use crate::testing::{job, pass, world};
-    use switchyard_model::JobId;
+    use switchyard_model::{JobId, NodeId};
     use switchyard_scheduler::Reason;
-    use switchyard_sim::Command;
+    use switchyard_sim::{Command, Order};
 
     fn view(world: &World) -> QueueView {
         shown(world, Sort::default(), QueueFilter::All)
@@ -243,8 +246,8 @@ mod tests {
         let [first, second] = rows.as_slice() else { panic!("{rows:?}") };
         assert_eq!((first.spec.id.0, first.account, first.place), (2, 5, 1));
         assert_eq!(first.why.sentence(), "Needs 4 nodes; 1 is free.");
-        assert_eq!(first.expected.short(view.now), "00:10:03", "when job 1 must have ended");
-        assert_eq!(second.expected.short(view.now), "00:20:03", "when job 2 must have ended");
+        assert_eq!(first.expected.short(view.now), "00:11", "job 1 ends by 00:10:03");
+        assert_eq!(second.expected.short(view.now), "00:21", "job 2 ends by 00:20:03");
         assert_eq!((first.why.slurm(), first.waits(view.now).as_str()), ("Resources", "58 s"));
         assert!(matches!(second.why, Why::Reason(Reason::WouldDelayReservation { head: JobId(2), .. })));
         assert_eq!(second.why.slurm(), "Priority");
@@ -260,6 +263,18 @@ mod tests {
         assert_eq!(said(&world), [(3, no()), (2, no())], "by submission");
         pass(&mut world, 30);
         assert_eq!(said(&world).first().unwrap().1, "Needs 4 nodes; 1 is free.");
+    }
+
+    #[test]
+    fn a_requeued_job_is_pending_since_the_requeue() {
+        let mut world = world(4, vec![job(1, "a", 1, 9_000, 4), job(2, "b", 2, 9_000, 4)], 1_200);
+        world.apply(Command::Order(Order::Hold(JobId(2)))).unwrap();
+        world.apply(Command::CrashNode(NodeId(0))).unwrap();
+        // The lease of five minutes runs out first.
+        pass(&mut world, 450);
+        let view = shown(&world, Sort::default().after(Column::Wait), QueueFilter::All);
+        let waits: Vec<_> = view.rows(0..2).map(|row| (row.spec.id.0, row.waits(view.now))).collect();
+        assert_eq!(waits, [(2, "27 min".to_owned()), (1, "2 min".to_owned())]);
     }
 
     #[test]

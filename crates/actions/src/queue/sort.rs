@@ -57,6 +57,7 @@ impl Sort {
 pub(super) fn sorted(waiters: &Waiters, places: impl IntoIterator<Item = u32>, sort: Sort) -> Vec<u32> {
     struct Entry<'a> {
         spec: &'a JobSpec,
+        queued_at: SimTime,
         start: SimTime,
         place: u32,
     }
@@ -65,7 +66,8 @@ pub(super) fn sorted(waiters: &Waiters, places: impl IntoIterator<Item = u32>, s
             Column::Start => waiters.get(place as usize)?.planned.unwrap_or(SimTime::MAX),
             _ => SimTime::ZERO,
         };
-        Some(Entry { spec: &waiters.record(waiters.job(place as usize)?)?.spec, start, place })
+        let record = waiters.record(waiters.job(place as usize)?)?;
+        Some(Entry { spec: &record.spec, queued_at: record.queued_at(), start, place })
     };
     let mut all: Vec<Entry<'_>> = places.into_iter().filter_map(entry).collect();
     let size = |one: &Entry<'_>| {
@@ -80,7 +82,7 @@ pub(super) fn sorted(waiters: &Waiters, places: impl IntoIterator<Item = u32>, s
         }
         Column::Size => size(one).cmp(&size(other)),
         Column::Limit => one.spec.limit.cmp(&other.spec.limit),
-        Column::Wait => other.spec.submit.cmp(&one.spec.submit),
+        Column::Wait => other.queued_at.cmp(&one.queued_at),
         Column::Start => one.start.cmp(&other.start),
     };
     all.sort_by(|one, other| {

@@ -41,7 +41,7 @@ impl Why {
                     .to_owned()
             }
             Why::NotSeenYet => "It was submitted or changed after the last scheduling pass.".to_owned(),
-            Why::Gone => "The next scheduling pass removes it from the queue.".to_owned(),
+            Why::Gone => "The next scheduling pass will remove it from the queue.".to_owned(),
             Why::NoLeader => "No jobs start until a leader is elected.".to_owned(),
             Why::LeaderCatchesUp => {
                 "The leader first has to apply the log entries from earlier terms.".to_owned()

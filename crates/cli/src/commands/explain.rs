@@ -96,7 +96,7 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     let setting = prepare(&args.input, &args.machine, &args.policy)?;
     if setting.pods.is_some() && setting.policy.discipline.is_kubernetes() {
         show::say(
-            "explain treats each gang as a job with whole CPUs and no pod affinity, so replay may differ.",
+            "explain treats each gang as a job with whole CPUs and no pod affinity, so its results may differ from those of replay.",
         );
     }
     let at = moment(args.at, &setting.workload)?;

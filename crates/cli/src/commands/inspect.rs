@@ -97,11 +97,12 @@ fn find(args: &InspectArgs, name: &str, head: Vec<u8>, input: Box<dyn BufRead>) 
             let (nodes, report) = openb::read_nodes(name, &all()?)?;
             Found::PodNodes(nodes, report)
         }
-        Some(FileKind::FleetYaml) => {
-            Found::Fleet { spec: read_fleet_yaml(name, &text(all()?)?)?, format: "fleet in YAML" }
-        }
+        Some(FileKind::FleetYaml) => Found::Fleet {
+            spec: read_fleet_yaml(name, &text(all()?)?)?,
+            format: "cluster description (YAML)",
+        },
         Some(FileKind::FleetJson) => {
-            Found::Fleet { spec: open::json_in(name, &all()?)?, format: "fleet in JSON" }
+            Found::Fleet { spec: open::json_in(name, &all()?)?, format: "cluster description (JSON)" }
         }
         Some(FileKind::SlurmConf) => {
             let beside = SlurmArgs::default();

@@ -40,7 +40,7 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
     ("explain", &[
         ("Why was job 4711 still pending at 14:30?",
          "switchyard explain 4711 jobs.txt --at 2026-03-01T14:30 \\\n    --slurm-conf /etc/slurm/slurm.conf"),
-        ("Explain a job one day after the start of an SWF trace",
+        ("Explain a job's state one day into an SWF trace",
          "switchyard explain 4711 jobs.swf --at 86400 --policy easy"),
         ("Use a generated workload",
          "switchyard explain 120 --generate seed-lab:300:5 --at 14000 \\\n    --policy multifactor-easy"),

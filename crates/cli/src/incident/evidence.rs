@@ -28,7 +28,7 @@ pub(crate) fn problems(case: &Case) -> Result<Vec<String>, String> {
     let (mut world, mut healthy, mut open) = (case.world()?, case.healthy_world()?, case.open_world()?);
     let (incident, mut problems) = (&case.incident, Vec::new());
     for hop in &incident.chain {
-        let name = format!("the hop {} at {}", hop.component.word(), hop.at);
+        let name = format!("the {} hop at {}", hop.component.word(), hop.at);
         for world in [&mut world, &mut healthy, &mut open] {
             world.run_until(case.seen_at(hop), u64::MAX);
         }

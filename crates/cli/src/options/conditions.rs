@@ -47,7 +47,7 @@ pub(crate) struct ConditionArgs {
     #[arg(long, value_name = "N", help_heading = HEADING)]
     pub(crate) spares: Option<u32>,
 
-    /// Compute time between checkpoints, such as 60m, or none
+    /// Checkpoint interval (in compute time), such as 60m, or none
     #[arg(long, value_name = "DURATION", value_parser = interval, help_heading = HEADING)]
     pub(crate) checkpoint: Option<Interval>,
 

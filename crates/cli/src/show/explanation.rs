@@ -103,7 +103,7 @@ impl Explanation<'_> {
                 }
                 None => rows.push((
                     "predicted start",
-                    "unknown, because no expected event would let it start".to_owned(),
+                    "unknown; it is blocked indefinitely or too far back in the queue to predict".to_owned(),
                 )),
             }
         }

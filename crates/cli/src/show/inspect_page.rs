@@ -199,7 +199,7 @@ fn nodes_page(name: &str, nodes: &[PodNode], report: &TableReport) -> String {
     for node in nodes.iter().filter(|node| node.gpus > 0) {
         *kinds.entry((&node.model, node.gpus)).or_insert(0u64) += 1;
     }
-    let kinds = kinds.iter().map(|((model, gpus), nodes)| format!("{nodes} of {gpus} x {model}"));
+    let kinds = kinds.iter().map(|((model, gpus), nodes)| format!("{nodes} with {gpus} x {model}"));
     let gpus: u64 = nodes.iter().map(|node| u64::from(node.gpus)).sum();
     let rows = vec![
         ("nodes", nodes.len().to_string()),
@@ -237,7 +237,7 @@ fn fleet(spec: &FleetSpec) -> Result<String, Failure> {
         let node = class.node;
         let model = class.gpu_model.as_deref().map(|model| format!(" ({model})")).unwrap_or_default();
         format!(
-            "\n  {}: {} of {}, {}{model}, {}",
+            "\n  {}: {} with {}, {}{model}, {}",
             class.name,
             counted(class.count as usize, "node"),
             counted(node.cpus, "CPU"),

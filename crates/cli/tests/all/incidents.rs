@@ -27,7 +27,7 @@ fn evidence_that_comes_too_early_or_proves_nothing_is_found() {
     };
     let early = check("early.json", "\"5 s\"", "\"2 s\"");
     assert!(
-        early.code == 7 && early.out.contains("the hop slurm.slurmdbd at 2 s: \"sacct\" prints"),
+        early.code == 7 && early.out.contains("the slurm.slurmdbd hop at 2 s: \"sacct\" prints"),
         "{}",
         early.out
     );

@@ -38,8 +38,8 @@ pub(super) fn keep_reported(
              sorts by partition and priority).",
 (0, 0) => "Pending jobs keep their reported priorities.",
         (0, _) => "Pending jobs keep their reported priorities, and fair share does not change.",
-        (_, 0) => "Pending jobs keep their reported priorities and gain more as they age.",
-        _ => "Pending jobs keep their reported priorities and gain more as they age. Fair share does not change.",
+        (_, 0) => "Pending jobs start with their reported priorities, which increase with age.",
+        _ => "Pending jobs start with their reported priorities, which increase with age. Fair share does not change.",
     });
     let fitted = fitted(&levels, rules.weights.age);
     live.policy.order = Order::Multifactor(rules);

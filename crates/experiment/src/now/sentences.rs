@@ -83,7 +83,7 @@ fn of_job(findings: &Findings<'_>, subject: &str, spec: &JobSpec) -> String {
     let bound = match range.earliest {
         Start::Never => None,
         earliest if earliest.bound() > live.initial.at + AT_ONCE => {
-            Some(format!(" It should not start before {}.", live.time(earliest.bound())))
+            Some(format!(" It is not expected to start before {}.", live.time(earliest.bound())))
         }
         _ => evidence::last_end(live, spec).map(|end| {
             format!(" The jobs currently running on its eligible nodes will end by {}.", live.time(end))
@@ -182,10 +182,10 @@ pub(super) fn spread(findings: &Findings<'_>) -> String {
         _ if findings.queue.is_empty() => return String::new(),
         0 | 1 => "Every job is assumed to run until its time limit".to_owned(),
         runs if findings.live.evidence.is_kubernetes && !findings.live.limit_use.has_history() => format!(
-            "A pod can end at any time up to its deadline. The latest start is the worst of {runs} runs"
+            "A pod can end at any time up to its deadline. The upper bound is the latest start time across {runs} runs"
         ),
         runs => format!(
-            "The range comes from {}. The latest start is the worst of {runs} runs",
+            "The range is based on {}. The upper bound is the latest start time across {runs} runs",
             findings.live.limit_use.source()
         ),
     };
@@ -282,8 +282,11 @@ impl Effect {
         let lost = [(&self.stuck, "can no longer start"), (&self.at_risk, "might never start")];
         let lost = lost.iter().filter(|(jobs, _)| !jobs.is_empty());
         let lost: Vec<String> = lost.map(|(jobs, what)| format!("{} {what}", named(live, jobs))).collect();
-        let text =
-            if lost.is_empty() { average } else { format!("{}; otherwise {average}", lost.join(" and ")) };
+        let text = if lost.is_empty() {
+            average
+        } else {
+            format!("{}; apart from that, {average}", lost.join(" and "))
+        };
         match self.freed {
             0 => text,
             freed => format!("{text}, and {} can now start", counted(freed, "job")),

@@ -117,7 +117,7 @@ fn each_change_moves_the_starts() {
     let line = &answer(&blocked(Some(75)), "", &[(Drain, "n1")]).what_ifs[0];
     assert_eq!(
         line.words,
-        "With n1 drained, job 3 can no longer start; otherwise jobs start 4 h earlier on average."
+        "With n1 drained, job 3 can no longer start; apart from that, jobs start 4 h earlier on average."
     );
     assert!(line.detail.ends_with("The drained nodes should be idle around 13:00 (by 14:00 at the latest)."));
 }

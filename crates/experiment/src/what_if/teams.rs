@@ -78,7 +78,7 @@ pub(super) fn sentences(opening: &str, teams: &[TeamChange], subject: Option<&st
     };
     let second = first.and_then(|first| if size(&first) < 0.0 { loser } else { winner });
     let mut detail: Vec<String> = Vec::new();
-    detail.extend(second.and_then(TeamChange::wait_clause).map(|clause| format!("In return, {clause}.")));
+    detail.extend(second.and_then(TeamChange::wait_clause).map(|clause| format!("Meanwhile, {clause}.")));
     let growth = |value: fn(&TeamChange) -> [f64; 2]| {
         teams.iter().map(|team| value(team)[1] - value(team)[0]).sum::<f64>()
     };

@@ -45,7 +45,10 @@ pub(super) fn costs_ui(ui: &mut Ui, answer: &Answer) {
     let Some(costs) = answer.team_costs(0) else { return };
     ui.label(strong("Cost to each team", 13.5)).heading();
     ui.label(&costs.summary);
-    ui.label(small(ui, "Mean waits include running jobs, which wait only if they are preempted."));
+    ui.label(small(
+        ui,
+        "Mean wait times include running jobs, which add wait time only if they are preempted.",
+    ));
     if ui.available_width() < TABLE_WIDTH {
         for team in &costs.teams {
             ui.label(team.sentence());

@@ -8,6 +8,7 @@ use switchyard_actions::queue::{QueueFilter, QueueView, Tally};
 use switchyard_actions::words::{grouped, span};
 
 use super::{ROW, words};
+use crate::control::{Control, Look, menu, menu_item};
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
@@ -15,13 +16,13 @@ use crate::panel_layout::MIDDLE;
 use crate::ui_colours::UiColours;
 use crate::widgets::{paint_swatch, small, strong, swatch};
 
-/// All jobs, or how many there are of each account or reason.
+/// A menu that lists all jobs, or groups them by team or by reason.
 pub(crate) fn filter_ui(ui: &mut Ui, view: &QueueView, out: &mut Outbox) {
-    for way in QueueFilter::WAYS.into_iter().rev() {
-        if ui.selectable_label(way.name() == view.filter.name(), way.name()).clicked() {
-            out.push(Intent::FilterQueue(way));
-        }
-    }
+    let control = Control::new("Group jobs", Look::Quiet).label(view.filter.name()).size(14.0).with_menu();
+    let (id, rect) = ui.allocate_space(vec2(control.width(ui), ui.available_height()));
+    menu(&control.show(ui, id, rect), |ui| {
+        QueueFilter::WAYS.map(|way| menu_item(ui, way.name(), Intent::FilterQueue(way), out)).to_vec()
+    });
 }
 
 /// A row for each group; a click shows its jobs.
@@ -56,6 +57,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
             body.rows(if roomy { ROW } else { 32.0 }, view.groups().len(), |mut row| {
                 let Some(group) = view.groups().get(row.index()) else { return };
                 let tally = &group.tally;
+                row.set_overline(true);
                 let mut named = false;
                 row.col(|ui| {
                     if let Some(account) = group.account {
@@ -87,5 +89,5 @@ fn share_ui(ui: &mut Ui, share: f32, account: Option<u8>) {
     let bar = egui::Rect::from_min_size(rect.min, vec2((rect.width() * share).max(2.0), rect.height()));
     let fill = account.map_or(colours.muted, |account| colours.account(account));
     paint_swatch(ui, bar, 0, fill);
-    response.on_hover_text(format!("{:.0} %", share * 100.0));
+    response.on_hover_text(format!("{:.0}%", share * 100.0));
 }

@@ -3,8 +3,8 @@
 mod groups;
 
 use egui::{
-    Align, Button, CornerRadius, Label, Layout, RichText, ScrollArea, Sense, Shape, Stroke, TextStyle, Ui,
-    Vec2, pos2, vec2,
+    Align, Button, CornerRadius, FontId, Label, Layout, RichText, ScrollArea, Sense, Shape, Stroke,
+    TextStyle, Ui, Vec2, pos2, vec2,
 };
 use egui_extras::{Column, TableBuilder};
 use switchyard_actions::intent::Intent;
@@ -24,6 +24,9 @@ use crate::widgets::{muted, paint_swatch, small, strong, swatch};
 pub(crate) use groups::filter_ui;
 
 const ROW: f32 = 28.0;
+/// The height of a row in a panel that is at least `HIGH`.
+const ROOMY_ROW: f32 = 36.0;
+const HIGH: f32 = 300.0;
 /// The height of a row in a narrow panel: two lines, and room for a finger.
 const TALL_ROW: f32 = 44.0;
 /// From these widths on, the queue is a table; has the requests too; has the evidence and the axis of start times; and has
@@ -40,7 +43,7 @@ const JOB: Head = ("Job", "The job ID", Some(By::Job));
 const TEAM: Head = ("Team", "The account that the job is charged to", Some(By::Account));
 const SIZE: Head = ("Size", "Number of nodes or tasks × GPUs (or CPUs) per node or task", Some(By::Size));
 const LIMIT: Head = ("Time limit", "How long the job may run before it is stopped", Some(By::Limit));
-const PENDING: Head = ("Pending", "Time since the job was submitted", Some(By::Wait));
+const PENDING: Head = ("Pending", "Time since the job was submitted or last requeued", Some(By::Wait));
 const PRIORITY: Head =
     ("Priority", "Slurm's multifactor priority. Run sprio in the terminal to see the factors", None);
 const REASON: Head =
@@ -72,6 +75,8 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
     ui.spacing_mut().item_spacing.y = 0.0;
     let exact = |width: f32| Column::exact(width).clip(true);
     let newly_selected = newly_selected(ui, view, selected);
+    let row_height = if ui.available_height() >= HIGH { ROOMY_ROW } else { ROW };
+    ui.style_mut().text_styles.insert(TextStyle::Body, FontId::proportional(14.0));
     let mut table = TableBuilder::new(ui)
         // The keyboard goes from job to job and not from cell to cell: the number of a job takes the focus.
         .sense(Sense::CLICK)
@@ -81,10 +86,10 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
     let columns = [
         (PLACE, exact(26.0), has_requests),
         (JOB, exact(44.0), true),
-        (TEAM, exact(if has_requests { 126.0 } else { 76.0 }), true),
+        (TEAM, exact(if has_requests { 126.0 } else { 80.0 }), true),
         (SIZE, exact(if has_requests { 94.0 } else { 46.0 }), true),
         (LIMIT, exact(62.0), has_requests),
-        (PENDING, exact(66.0), true),
+        (PENDING, exact(64.0), true),
         (PRIORITY, exact(62.0), has_requests && view.has_priorities()),
         (REASON, Column::remainder().at_least(120.0).clip(true), true),
         (EVIDENCE, exact(244.0), wide),
@@ -121,10 +126,11 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
             }
         })
         .body(|body| {
-            body.rows(ROW, view.len(), |mut row| {
+            body.rows(row_height, view.len(), |mut row| {
                 let Some(job) = view.row(row.index()) else { return };
                 let thing = Thing::Job(job.spec.id);
                 row.set_selected(selected == Some(thing));
+                row.set_overline(true);
                 let named = cells(&mut row, view, &job, width);
                 if named || row.response().clicked() {
                     out.push(Intent::Select(Some(thing)));
@@ -178,7 +184,7 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
     }
     let mut named = false;
     row.col(|ui| {
-        let name = Label::new(strong(job.spec.id.to_string(), 12.5)).sense(Sense::click()).selectable(false);
+        let name = Label::new(strong(job.spec.id.to_string(), 13.5)).sense(Sense::click()).selectable(false);
         named = scroll_to_if_focused(ui.add(name).named(|| format!("Job {}", job.spec.id))).clicked();
     });
     row.col(|ui| {
@@ -209,8 +215,7 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
         row.col(|ui| drop(ui.add(Label::new(muted(ui, job.code).monospace()).truncate())));
     }
     row.col(|ui| {
-        let starts = Label::new(strong(job.expected.short(view.now), 12.5)).truncate();
-        ui.add(starts)
+        ui.add(Label::new(job.expected.short(view.now)).truncate())
             .named(|| format!("{} {}", view.start_heading(), job.expected.short(view.now)))
             .on_hover_text(job.expected.about());
     });

@@ -29,7 +29,7 @@ impl Session<'_> {
         let (used, quota) = (self.used(ticket.queue), self.rules.queues[ticket.queue].quota);
         let (text, detail) = match used.excess(quota) {
             Some(resource) => (
-                format!("{job} takes {queue} over its quota."),
+                format!("{job} puts {queue} over its quota."),
                 format!(
                     "The queue now uses {}, and its quota is {}. It may borrow up to its limit.",
                     resource.describe(used[resource]),

@@ -166,7 +166,11 @@ impl Kueue {
         (status.timed_out_at, status.requeue_at) = (Some(now), Some(now + backoff));
         log.truncate(id, 0);
         note(log, StepKind::Check, id, &|| {
-            let detail = format!("After {}, {} still had no node.", ready.timeout, unbound_pods(job, holder));
+            let detail = format!(
+                "After {}, {} still hadn't been scheduled.",
+                ready.timeout,
+                unbound_pods(job, holder)
+            );
             (format!("{} wasn't ready in time.", job.name), detail)
         });
         note(log, StepKind::Evict, id, &|| match job.kueue.is_deactivated {

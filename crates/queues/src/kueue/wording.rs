@@ -140,7 +140,7 @@ impl Planner<'_> {
         let text = match self.available(key) {
             0 if key.resource == Resource::Gpu => "No GPU quota is free.".to_owned(),
             0 => format!("No {} quota is free.", key.resource.name()),
-            available => format!("Available quota is only {}.", key.resource.describe(available)),
+            available => format!("The available quota is only {}.", key.resource.describe(available)),
         };
         let is_capped = self.ledger.usage(id, key) + amount > self.ledger.bounds(id, key).ceiling;
         let detail = if self.rules.tree[id].parent.is_none() {

@@ -137,7 +137,8 @@ impl<'s> Session<'s> {
                 (0..).zip(&session.cluster.nodes).filter(|&(index, node)| filter.passes(index, node, None));
             let free: Vec<Usage> = nodes.map(|(_, node)| node.future_idle()).collect();
             if free.is_empty() {
-                let detail = "Its selectors, taints, cordons or extended resources rule out every node.";
+                let detail =
+                    "Every node is ruled out by node selectors, taints, cordons or extended resources.";
                 return (format!("No node matches {name}."), detail.to_owned());
             }
             let most = free.iter().fold(Resources::ZERO, |most, &free| most.max(free.into()));
@@ -147,7 +148,7 @@ impl<'s> Session<'s> {
             let size = quantity(resource, wanted[resource]);
             if room > 0 {
                 let detail =
-                    format!("It needs {needed} at once, with {size} each. Nothing is reserved for it.");
+                    format!("It needs {needed} pods at once, with {size} each. Nothing is reserved for it.");
                 return (format!("There is room for only {}.", count(room as usize, "pod")), detail);
             }
             let detail = if short.is_some() {
@@ -339,7 +340,7 @@ impl<'s> Session<'s> {
                 Failure::NeverPreempts => "Its preemptionPolicy is Never.".to_owned(),
                 Failure::AboveDeserved => {
                     format!(
-                        "It would take its queue past its share. {}",
+                        "It would put its queue over its share. {}",
                         session.standing(session.entry(job).queue)
                     )
                 }
@@ -437,7 +438,7 @@ impl<'s> Session<'s> {
     pub(super) fn note_pipelined(&mut self, pod: PodKey, node: u32) {
         self.note(pod.job, StepKind::Wait, pod.job, &|session, _| {
             let text = format!("Hold {} for {}.", session.node_name(node), session.pod_name(pod));
-            (text, "The hold ends with this cycle, so another job may take the room first.".to_owned())
+            (text, "The hold ends with this cycle, so another job may take the resources first.".to_owned())
         });
     }
 }

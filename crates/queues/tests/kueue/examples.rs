@@ -121,7 +121,7 @@ fn quota_without_room_is_explained_and_times_out() {
     assert_eq!(
         lines(&cycle(&mut scheduler, 1800)[0].steps),
         [
-            "Check: Job 3 wasn't ready in time. After 30 min, its pod still had no node.",
+            "Check: Job 3 wasn't ready in time. After 30 min, its pod still hadn't been scheduled.",
             "Evict: Evict job 3. It gives up its quota, and may try again in 1 min.",
         ]
     );

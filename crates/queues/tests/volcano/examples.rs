@@ -84,7 +84,7 @@ fn reclaim_is_explained() {
             "Look for victims on n0. The reclaim action picks any node where evictions make room. The plugins allow evicting 1 pod here.",
             "Evict job 2. Queue genomics uses 8 GPUs, and its deserved share is 4 GPUs.",
             "Spare job 1. The capacity plugin allows no more evictions from its queue. Queue genomics uses 4 GPUs, and its deserved share is 4 GPUs.",
-            "Hold n0 for job 3. The hold ends with this cycle, so another job may take the room first.",
+            "Hold n0 for job 3. The hold ends with this cycle, so another job may take the resources first.",
         ]
     );
     assert_eq!(reason(&scheduler, 3).0, StepKind::Wait);

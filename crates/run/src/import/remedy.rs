@@ -5,7 +5,7 @@ const RENAME: &str = "rename the columns in the file's header to submit, runtime
 /// A clause with the first words is replaced by the second.
 const REMEDIES: [(&str, &str); 9] = [
     ("use --columns to choose others", "to use different columns, rename them in the file"),
-    ("specify it with --columns", "give a column that name in the file's header"),
+    ("specify it with --columns", "rename the matching column in the file's header"),
     ("--columns", RENAME),
     (
         "list the columns in order",

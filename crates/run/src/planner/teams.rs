@@ -23,7 +23,10 @@ impl TeamTable {
     pub const COLUMNS: [(&str, &str); 3] = [
         ("Name", "The name of the team's queue. Jobs go to the queue named after their account."),
         ("Quota", "The GPUs that the team owns"),
-        ("May borrow", "How many more GPUs it may use while they are idle. Leave it empty for no limit."),
+        (
+            "May borrow",
+            "How many idle GPUs the team may borrow beyond its quota. Leave it empty for no limit.",
+        ),
     ];
 
     /// `text` may be invalid, and `teams` is the last valid value. `accounts` are those of the trace, if there is one.

@@ -127,7 +127,7 @@ impl Layout {
             Some(width) if width == bounds.inner_width * bounds.most_inner => {
                 format!("{nodes} in one block of {}", width * blocks.base)
             }
-            Some(width) => format!("{nodes} in {inner} within one of {}", width * blocks.base),
+            Some(width) => format!("{nodes} in {inner}, all within one block of {}", width * blocks.base),
             None => format!("{nodes} in {inner}"),
         }
     }

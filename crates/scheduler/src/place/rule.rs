@@ -142,7 +142,7 @@ impl PlacementRule {
                 "Slurm's topology/block: a job waits until one block has room for it, or for each of its segments."
             }
             PlacementRule::Tree => {
-                "Slurm's topology/tree: as few leaf switches as it can find, close together."
+                "Slurm's topology/tree: tries to place a job on a small number of nearby leaf switches."
             }
         }
     }

@@ -49,7 +49,7 @@ impl Reason {
             }
             Reason::BehindHead { passing: PassingBy::MovingUp, .. }
             | Reason::NotReached { passing: PassingBy::MovingUp } => {
-                "A running job has to finish, so that reservations move earlier.".to_owned()
+                "A running job has to finish before reservations can move earlier.".to_owned()
             }
             Reason::NotReached { .. } => "A scheduling pass or backfill cycle has to reach it.".to_owned(),
             Reason::NodesUnavailable { unavailable: 0, .. } => {

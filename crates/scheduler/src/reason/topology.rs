@@ -105,7 +105,7 @@ impl TopologyProblem {
             match counts.as_slice() {
                 [] => "A job can't span switches that have no common switch above them.".to_owned(),
                 [only] => format!("The only block with {what} has {only}."),
-                _ => format!("The highest counts of {what} per block are {}.", joined(&counts, "and")),
+                _ => format!("The blocks with the most {what} have {}.", joined(&counts, "and")),
             }
         };
         match self {

@@ -53,7 +53,7 @@ fn sixteen_nodes_wait_beside_forty_free_ones_unless_they_come_in_segments() {
             words(&waiting),
             [
                 "Needs 16 nodes in one block; 40 nodes are free, but no block has more than 10.",
-                "The highest counts of free nodes per block are 10, 10, 10 and 10.",
+                "The blocks with the most free nodes have 10, 10, 10 and 10.",
                 "Running jobs have to finish and free up nodes that are close together. With --segment=8, it would fit now.",
             ]
         );

@@ -370,6 +370,11 @@ impl ClusterState {
 }
 
 impl JobRecord {
+    /// When an unfinished job last entered the queue: at its submission, or when it was requeued.
+    pub fn queued_at(&self) -> SimTime {
+        self.spec.submit.max(self.ended_at)
+    }
+
     fn submitted(spec: Arc<JobSpec>) -> Self {
         JobRecord {
             spec,

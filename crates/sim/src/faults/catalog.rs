@@ -353,5 +353,5 @@ const SWITCH_LOST: &str =
 
 const NO_ACCOUNTING: [&str; 2] = [
     "Accounting isn't responding, but jobs keep running.",
-    "Only reports need it. The backlog is {backlog} so far.",
+    "Only reporting depends on it. The backlog is {backlog} so far.",
 ];

@@ -281,7 +281,7 @@ fn check_initial(initial: &InitialState, fleet: &Fleet) -> Result<(), ScenarioEr
     } else if let Some(index) = initial.running.iter().position(|job| job.placement.0.is_empty()) {
         (
             format!("running[{index}].placement"),
-            "a job that runs in the initial state needs at least one node",
+            "a job that is running in the initial state needs at least one node",
         )
     } else if let Some(index) = initial.unavailable.iter().position(|out| fleet.node(out.node).is_none()) {
         (format!("unavailable[{index}].node"), "the initial state names a node that is not in the cluster")

@@ -130,7 +130,7 @@ fn what_does_not_fit_the_machines_is_said() {
             "topology.conf, line 1: s0 lists nodes that are not in slurm.conf: c5, c6.",
             "topology.conf, line 2: c4: already connected to switch s0, which takes precedence.",
             "topology.conf, line 1: the switches form 2 disconnected trees. As in Slurm, a job can't span them.",
-            "topology.conf, line 1: no switch lists g4, login; these nodes are placed in a separate rack.",
+            "topology.conf, line 1: no switch is connected to g4, login; these nodes are placed in a separate rack.",
         ]
     );
     let (_, said) = built(&conf(NODES));
@@ -184,7 +184,7 @@ fn of_the_topologies_in_yaml_the_default_one_counts() {
     assert_eq!(
         said,
         [
-            "topology.conf, line 17: no switch lists login; these nodes are placed in a separate rack.",
+            "topology.conf, line 17: no switch is connected to login; these nodes are placed in a separate rack.",
             "topology.conf, line 11: topology blocks is used for all partitions. Ignored: trees, none.",
         ]
     );

@@ -204,8 +204,10 @@ impl TopologyConf {
         alone.sort();
         if !alone.is_empty() {
             let named: Vec<&Arc<str>> = alone.iter().map(|id| &names[id.index()]).collect();
-            let said =
-                format!("no switch lists {}; these nodes are placed in a separate rack.", some(&named));
+            let said = format!(
+                "no switch is connected to {}; these nodes are placed in a separate rack.",
+                some(&named)
+            );
             notes.add(&self.switches[0].at, said);
             racks.push(RackSpec { nodes: alone, switch: above.len() as u32 });
         }

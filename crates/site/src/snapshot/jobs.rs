@@ -250,12 +250,12 @@ impl Planner<'_> {
         for (applies, sentence) in [
             (
                 choices.len() > 1 && !record.has("Partition"),
-                "A job whose partition isn't listed waits in the least busy one",
+                "Pending jobs whose partition isn't listed are assigned to the least busy partition",
             ),
             (
                 asked[CPUS].is_none() || asked[GPUS].is_none() && total[GPUS] > 0,
-                "Pending jobs whose CPUs or GPUs aren't listed get the typical per-node share of their \
-                 partition's running jobs, or all of a node's CPUs",
+                "Pending jobs whose CPUs or GPUs aren't listed get as many per node as a typical running job in \
+                 their partition, or all of a node's CPUs",
             ),
             (
                 asked[GPUS].is_some_and(|gpus| gpus < total[GPUS]),

@@ -133,7 +133,7 @@ fn gpus(
         let models = gpu_models(context);
         let known =
             models.iter().find(|known| known.eq_ignore_ascii_case(model)).ok_or_else(|| match &*models {
-                [] => invalid("This cluster's GPUs have no model name, so omit it."),
+                [] => invalid("This cluster doesn't define GPU models, so omit the model name."),
                 _ => invalid(&format!("The GPU models are {}.", models.join(", "))),
             })?;
         job.gpu_model = Some(Arc::clone(known));

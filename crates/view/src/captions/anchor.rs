@@ -11,11 +11,12 @@ use crate::layout::control::{CROWN, LogLevels};
 use crate::layout::drawer::Drawer;
 use crate::layout::fabric::SwitchRows;
 use crate::layout::labels::rest_of_queue;
+use crate::layout::lane::lane_blocks;
 use crate::layout::measures::HEAD_HEIGHT;
 use crate::layout::parts::rack_bounds;
 use crate::layout::pick::{Bounds, bounds_of};
 use crate::layout::pose::Pose;
-use crate::layout::racks::{Showing, placed_racks};
+use crate::layout::racks::{Showing, full_racks, placed_racks};
 use crate::scene_state::{Node, SceneState};
 
 /// The box around an anchor. A pending job that is too far back to be drawn is at the end of the queue.
@@ -67,6 +68,14 @@ pub fn close_up_bounds(scene: &SceneState, most: usize) -> Vec<Bounds> {
         boxes.push(SwitchRows::of(scene, network).bounds());
     }
     boxes
+}
+
+/// The racks, replicas and pending jobs that a label would hide. Distant racks show too little to matter.
+pub fn scenery_bounds(scene: &SceneState) -> Vec<Bounds> {
+    let racks = full_racks(scene).map(|placed| rack_bounds(&placed));
+    let replicas = scene.replicas.iter().filter_map(|replica| own_box(scene, Thing::Replica(replica.id)));
+    let jobs = lane_blocks(&scene.queue).into_iter().map(|block| block.bounds());
+    racks.chain(replicas).chain(jobs).collect()
 }
 
 fn jobs_on(node: &Node) -> impl Iterator<Item = JobId> {

@@ -89,7 +89,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         ),
         Detail::CommittedLine => (
             "Commit index",
-            "Every log entry below the squares is stored on a majority of the replicas, so it is committed and final.",
+            "The squares mark the commit index. Every log entry below them is stored on a majority of the replicas, so it is committed and final.",
         ),
         Detail::Message(kind) => ("Message", about_message(kind)),
         Detail::ReplicaLink => (
@@ -110,7 +110,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
             "This cable links a rack to the control plane. It glows with traffic and turns red when it is cut.",
         ),
         Detail::Feed => {
-            ("Power feed", "This rail powers the racks behind it. If it fails, they all go down together.")
+            ("Power feed", "This busway powers the racks behind it. If it fails, they all go down together.")
         }
         Detail::Pipe => (
             "Service connection",

@@ -87,6 +87,15 @@ fn shot(world: &World, nodes: &BTreeSet<NodeId>) -> Shot {
     }
 }
 
+/// The node nearest to the top of its rack, whose label can go above the racks.
+fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<NodeId> {
+    let fleet = world.fleet();
+    nodes.max_by_key(|node| {
+        let rack = fleet.racks().get(fleet.node(*node)?.rack.index())?;
+        rack.nodes.iter().position(|other| other == node)
+    })
+}
+
 /// What has become of the jobs on `nodes`, which were killed at `at`.
 pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Option<Caption> {
     let subject = Subject::of(world, nodes)?;
@@ -121,10 +130,10 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
         };
         lit.extend(victims.iter().flat_map(|victim| &victim.nodes).copied().map(Thing::Node));
         let mut notes = vec![killed];
-        let survivor = largest.nodes.iter().rev().find(|node| !nodes.contains(node));
+        let survivor = highest(world, largest.nodes.iter().copied().filter(|node| !nodes.contains(node)));
         notes.extend(survivor.map(|node| {
             let text = format!("Job {} stuck for {}", largest.job, whole_minutes(world.now().since(at)));
-            Note::at(Thing::Node(*node), Tone::Plain, text)
+            Note::at(Thing::Node(node), Tone::Plain, text)
         }));
         let focus = Focus { lit, notes, shot: shot(world, nodes), ..Focus::default() };
         return Some(
@@ -208,11 +217,11 @@ fn aftermath(
         let mut notes =
             vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued at {when}", pending.job))];
         let is_idle = |node: &&NodeId| !nodes.contains(node) && !is_busy(world, **node);
-        let idle: Vec<Thing> = pending.nodes.iter().filter(is_idle).copied().map(Thing::Node).collect();
-        if let Some(node) = idle.last() {
-            notes.push(Note::at(*node, Tone::Plain, why_idle(world, pending, idle.len())));
+        let idle: Vec<NodeId> = pending.nodes.iter().filter(is_idle).copied().collect();
+        if let Some(node) = highest(world, idle.iter().copied()) {
+            notes.push(Note::at(Thing::Node(node), Tone::Plain, why_idle(world, pending, idle.len())));
         }
-        lit.extend(idle);
+        lit.extend(idle.into_iter().map(Thing::Node));
         let arrows = from.map(|from| (from, job, Tone::Bad)).into_iter().collect();
         Caption::new(Topic::Requeued, title, body).pointing(Focus {
             arrows,

@@ -54,7 +54,7 @@ fn aborted(world: &World, fabric: &Fabric, part: Part, at: SimTime, happened: &s
         count => (counted(count as u64, "job"), "they"),
     };
     let why = match part {
-        Part::NvSwitch(..) => "Every GPU has links on that chip. ",
+        Part::NvSwitch(..) => "Every GPU is connected to that NVSwitch. ",
         _ => "",
     };
     let is_pending = victims.iter().any(|victim| victim.is_pending(world));

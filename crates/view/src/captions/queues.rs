@@ -15,7 +15,7 @@ pub(super) fn reclaim_set(on: bool) -> Caption {
     } else {
         (
             "Reclaim is off, so borrowed GPUs stay borrowed.",
-            "A team gets its quota back only as those jobs finish.",
+            "A team gets its quota back only when the jobs that borrowed it finish.",
         )
     };
     Caption::new(Topic::Setting, title, body)

@@ -56,7 +56,7 @@ impl StepCard {
         if is_stalled || longer(&traffic.now, &traffic.repaired).is_some() {
             let has_fault = traffic.bottleneck.as_ref().is_some_and(|found| found.cause != Cause::Shared);
             rows.push(row(
-                if has_fault { "Repaired" } else { "No neighbors" },
+                if has_fault { "Repaired" } else { "No contention" },
                 traffic.nodes,
                 &traffic.repaired,
             ));

@@ -11,9 +11,9 @@ use switchyard_actions::words::{
     counted, counted_are, deadline, grouped, listed, minute, moment, node_name, node_names, ordinal,
     relative, shape, span, unit, units_of,
 };
-use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimTime};
+use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
-use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, World};
+use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, StretchKind, World};
 
 use super::caption::{DETAIL_CHARS, HEADLINE_CHARS, fits};
 use super::{FreeBars, InspectorView, Tone, act, command_act};
@@ -126,7 +126,7 @@ fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorVi
     let bound: Vec<NodeId> = world.cluster_state().bound_pods(job).iter().map(|pod| pod.share.node).collect();
     if !bound.is_empty() {
         view.chip("partially scheduled", Tone::Warn, Some(Mark::HalfStarted));
-        view.fact("Pods on", node_names(world.fleet(), &bound));
+        view.fact("Pods bound to", node_names(world.fleet(), &bound));
         view.about(
             "If the other pods are not scheduled within the job's time limit, all its pods are deleted and recreated.",
         );
@@ -162,13 +162,21 @@ fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorVi
             }
         }
     }
-    view.fact("Pending for", span(now.since(record.spec.submit)));
+    view.fact("Pending for", span(now.since(record.queued_at())));
     if !kubernetes::is_in_force(world) {
         view.fact("Slurm reason", code);
     }
     let held = if record.held { Order::Release(job) } else { Order::Hold(job) };
     view.acts.push(command_act(world, Command::Order(held)));
     view.acts.push(command_act(world, Command::Order(Order::Cancel(job))));
+}
+
+/// The time that a job spent in the queue, without the attempts that were interrupted.
+fn wait_time(world: &World, record: &JobRecord) -> SimDuration {
+    let requeued = (record.attempt > 1).then(|| world.progress_strip(record.spec.id)).flatten();
+    let Some(strip) = requeued else { return record.started_at.since(record.spec.submit) };
+    let pending = strip.stretches.iter().filter(|stretch| stretch.kind == StretchKind::Pending);
+    pending.fold(SimDuration::ZERO, |sum, stretch| sum + stretch.until.since(stretch.from))
 }
 
 fn in_queue(place: Option<usize>) -> String {
@@ -284,7 +292,7 @@ fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
     view.fact("Allocated", units);
     view.fact("Started", format!("{}, {}", moment(record.started_at, now), relative(now, record.started_at)));
     view.fact("Ends by", format!("{}, {}", moment(end, now), relative(now, end)));
-    view.fact("Wait time", span(record.started_at.since(record.spec.submit)));
+    view.fact("Wait time", span(wait_time(world, record)));
     view.acts.push(act(Intent::CutSelected, "Isolate its nodes"));
     view.acts.push(command_act(world, Command::Order(Order::Requeue(record.spec.id))));
     view.acts.push(command_act(world, Command::Order(Order::Cancel(record.spec.id))));
@@ -317,6 +325,6 @@ fn finished(world: &World, record: &JobRecord, outcome: Outcome, view: &mut Insp
     view.fact("Ended", moment(record.ended_at, world.now()));
     if record.attempt > 0 {
         view.fact("Runtime", ran);
-        view.fact("Wait time", span(record.started_at.since(record.spec.submit)));
+        view.fact("Wait time", span(wait_time(world, record)));
     }
 }

@@ -121,7 +121,7 @@ fn explain_state(world: &World, id: NodeId, agent: &Agent, known: NodeState, vie
             (
                 "is dead, but not yet marked down".to_owned(),
                 format!(
-                    "It might only be unreachable, so the leader {then} after its {lease} lease expires."
+                    "It might just be unreachable, so the leader {then} only after its {lease} lease expires."
                 ),
             )
         }

@@ -17,7 +17,7 @@ pub(super) fn slides(world: &World, scenario: &Scenario) -> Option<Vec<Slide>> {
     let (subject, phase, wait) = if is_dead {
         ("Node failure", "Node fails", "An unresponsive node might still be running, so the scheduler waits")
     } else {
-        ("Network partition", "Partition", "Cut off from the leader, a node may keep running jobs for")
+        ("Network partition", "Partition", "A node that is cut off from the leader may keep running jobs for")
     };
     let mut slides = vec![Slide::new(world, phase, subject, first.title.clone(), first.focus.clone())];
     let (mut ahead, mut last) = (Ahead::of(world), first);

@@ -42,7 +42,7 @@ pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
     let mut assumptions = backtest.assumptions.clone();
     if unplaced > 0 {
         assumptions.push(format!(
-            "Across all sampled points in time, {} didn't fit on the cluster and were left out, which makes the forecasts too early.",
+            "The forecasts are optimistic because they leave out {} that didn't fit on the cluster (counted across all sampled points in time).",
             counted(unplaced, "running job")
         ));
     }
@@ -104,7 +104,7 @@ impl Results<'_> {
         };
         let naive = show::wrapped(
             "The naive guess is the median wait of the last 100 jobs that started, and its upper bound is their longest \
-             wait. Both columns cover only the jobs with a forecast. A negative bias means that guesses are early.",
+             wait. Both columns cover only the jobs with a forecast. A negative bias means that jobs started later than predicted.",
         );
         let assumptions: String = self
             .assumptions

@@ -105,7 +105,7 @@ fn allocate(ui: &mut Ui, height: f32) -> Rect {
 fn title_ui(ui: &mut Ui, view: LearnView<'_>, shows_glossary: bool, is_wide: bool) {
     let colors = UiColours::of(ui);
     let (title, about) = match shows_glossary {
-        true => ("Glossary", "Each term links to the lab that shows it."),
+        true => ("Glossary", "Each term links to the lab that demonstrates it."),
         false => (
             "Learn how a GPU cluster works, one idea at a time.",
             "Each lab takes about three minutes: make a prediction, try it, and see why.",

@@ -60,7 +60,7 @@ impl Rules {
         let (declared, mut queues): (Vec<Declared>, Vec<QueueRules>) = declarations.into_iter().unzip();
         if queues.len() * flavors.len() > MAX_QUEUES_TIMES_FLAVORS {
             return Err(QueueError::new(format!(
-                "There are {} queues and {} flavors, but their product can be at most {MAX_QUEUES_TIMES_FLAVORS}.",
+                "There are {} queues and {} flavors, but at most {MAX_QUEUES_TIMES_FLAVORS} queue-flavor combinations are supported.",
                 queues.len(),
                 flavors.len()
             )));

@@ -65,7 +65,7 @@ fn next_cycle() -> Reason {
     Reason::Queued {
         kind: StepKind::Wait,
         text: "It is waiting for the next scheduling cycle.".into(),
-        detail: "The cluster has changed since the scheduler last tried it.".into(),
+        detail: "The cluster has changed since the last attempt to schedule this job.".into(),
     }
 }
 

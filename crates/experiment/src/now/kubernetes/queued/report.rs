@@ -286,12 +286,12 @@ impl QueuedCluster<'_> {
             _ => format!("{} start", counted(started, "job")),
         };
         let mut text = match preempted {
-            0 => format!("Right away, {starts} and no job is preempted."),
+            0 => format!("Immediate effect: {starts} and no job is preempted."),
             1 => format!(
-                "Right away, {starts} and job {victims} is preempted, losing {lost} GPU-hours of work."
+                "Immediate effect: {starts} and job {victims} is preempted, losing {lost} GPU-hours of work."
             ),
             _ => format!(
-                "Right away, {starts} and jobs {victims} are preempted, losing {lost} GPU-hours of work."
+                "Immediate effect: {starts} and jobs {victims} are preempted, losing {lost} GPU-hours of work."
             ),
         };
         let [before, after] =

@@ -172,7 +172,7 @@ impl QueuedCluster<'_> {
             Prerequisites::None => "doesn't have to wait for any job to end".to_owned(),
             Prerequisites::Any(jobs) if jobs.len() > NAMED + 1 => {
                 format!(
-                    "can start as soon as any of {} jobs ends, such as {}",
+                    "can start as soon as any one of {} jobs (such as {}) ends",
                     grouped(jobs.len()),
                     self.names(jobs.iter().take(2), "or")
                 )
