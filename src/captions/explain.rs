@@ -16,7 +16,7 @@ use crate::access::Announce;
 use crate::camera::pointer::Clicked;
 use crate::camera::{InputCapture, Sight};
 use crate::driver::{IntentMessage, Simulation};
-use crate::scene::{CurrentScene, Hovered};
+use crate::scene::{CurrentScene, Hovered, Selected};
 
 #[derive(Resource, Default)]
 pub(super) struct Explanation {
@@ -79,13 +79,16 @@ pub(super) fn answer(
 
 pub(super) fn hover(
     (simulation, scene, sight): (Res<Simulation>, Res<CurrentScene>, Res<Sight>),
-    (hovered, captured, buttons): (Res<Hovered>, Res<InputCapture>, Res<ButtonInput<MouseButton>>),
+    (hovered, selected): (Res<Hovered>, Res<Selected>),
+    (captured, buttons): (Res<InputCapture>, Res<ButtonInput<MouseButton>>),
     window: Single<&Window>,
     time: Res<Time<Real>>,
     mut last: Local<f64>,
     mut explanation: ResMut<Explanation>,
 ) {
-    let is_free = !captured.pointer && buttons.get_pressed().len() == 0;
+    // The caption already describes what is selected.
+    let is_described = hovered.0.is_some() && hovered.0 == selected.thing();
+    let is_free = !captured.pointer && buttons.get_pressed().len() == 0 && !is_described;
     let Some(at) = window.cursor_position().filter(|_| is_free) else { return explanation.hover = None };
     if time.elapsed_secs_f64() - *last < EVERY && !hovered.is_changed() {
         return;

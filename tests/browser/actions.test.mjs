@@ -57,7 +57,7 @@ test('every action shows its cost and can be undone', async (t) => {
   await t.test('Kill the leader: a candidate collects votes and wins', async () => {
     const before = await visited.pauseAt(START);
     await visited.press('Kill the leader');
-    await visited.untilCaption(/^There is no leader, so the Raft replicas hold an election\. Each ring is a random election timer/);
+    await visited.untilCaption(/^There is no leader, so the Raft replicas hold an election\. Each ring is a randomized election timer/);
     await visited.key('e');
     const won = await visited.untilCaption(/^Replica [A-E] won 3 of 5 votes and is the new leader\. .* Real Slurm uses a backup controller/);
     assert.notEqual(won.leader, before.leader);

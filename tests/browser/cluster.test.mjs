@@ -126,7 +126,7 @@ test('clicking a node explains it, panels keep their clicks', async (t) => {
   // The caption and the metrics lie over the scene, and a click on them must not reach it.
   for (const [x, y] of [[220, 20], [1150, 560]]) await visited.click(x, y);
   assert.deepEqual((await visited.state()).selected, found);
-  await visited.press('Inspect');
+  await visited.press('More info');
   await visited.untilText(/\bn\d\d\b/, 'Selection panel');
   await visited.key('Escape');
   await visited.until('nothing is selected', (state) => state.selected === null && state.captions.title.startsWith('Break this'));

@@ -103,7 +103,7 @@ test('limits that are changed by hand in a dropped trace are repeated with its j
   }
   await visited.press('Time limits: Exact');
   await visited.act({ select: { job: 1 } });
-  await visited.press('Inspect');
+  await visited.press('More info');
   await visited.fill('Time limit in minutes', '1\n');
   await visited.untilText(/timed out/);
 

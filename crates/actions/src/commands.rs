@@ -112,7 +112,7 @@ pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
         Command::Drain { node, reason, down } => row(Switch, Some(Node(*node)), "Drain",
             format!("You asked to {} {} ({reason}).", if *down { "take down" } else { "drain" }, node_name(fleet, *node))),
         Command::SetDaemon { daemon, mode } => row(Switch, None, "Change daemon mode",
-            format!("You set the mode of {} to {}.", daemon_name(*daemon), mode.word())),
+            format!("You set the mode of the {} daemon to {}.", daemon_name(*daemon), mode.word())),
         Command::ActOnAbsentEvidence(true) => row(Broken, None, "Act on missing data",
             "You told the daemons to treat missing readings as failures.".to_owned()),
         Command::ActOnAbsentEvidence(false) => row(Mended, None, "Ignore missing data",

@@ -38,7 +38,7 @@ pub fn sentence(world: &World, finding: &Finding) -> String {
             let whose =
                 job.map_or("not attributed to a job".to_owned(), |job| format!("attributed to job {job}"));
             format!(
-                "The exporter sees {per_second} errors per second on the port of {} ({whose}) and {} the node.",
+                "The exporter sees {per_second} errors per second on {}'s port ({whose}) and {} the node.",
                 name(node),
                 does(enforced, "drain")
             )

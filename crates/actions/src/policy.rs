@@ -29,9 +29,9 @@ pub const EASY: &str =
 const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len() + Policy::TOPOLOGY_NAMES.len() + Policy::QUEUE_NAMES.len()] = [
     ("fcfs", "Strict FIFO", None),
     ("sjf", "Shortest job first", None),
-    ("easy", "EASY (aggregate)", Some("Backfill that reserves a total amount of resources for the first job, rather than specific nodes.")),
+    ("easy", "EASY (aggregate)", Some("Backfill that reserves enough resources for the first job, but not specific nodes.")),
     ("easy-machine", "Backfill (EASY)", Some(EASY)),
-    ("easy-aggregate", "EASY (relaxed)", Some("Like EASY (aggregate), but long jobs may also use resources that are spare right now.")),
+    ("easy-aggregate", "EASY (relaxed)", Some("Like EASY (aggregate), but a long job may start only if it leaves enough resources free right now for the first job in the queue.")),
     ("conservative", "Conservative", Some("Every job gets a reservation. A job may start early only if it delays none of them.")),
     ("conservative-replan", "Conservative, replanned", Some("Every job gets a reservation, and all reservations are recomputed after each event.")),
     ("conservative-machine", "Conservative (per node)", Some("Like Conservative, but each reservation is for specific nodes.")),
@@ -236,7 +236,7 @@ impl Expected {
                 Expected::Unknown("It can never fit on this cluster.")
             }
             (None, Why::Reason(_)) => Expected::Unknown(
-                "Either it cannot start under current conditions, or the forecast has not reached it yet. Pause to forecast all jobs.",
+                "Either it cannot start under current conditions, or its forecast has not been computed yet. Pause to forecast all jobs.",
             ),
         }
     }

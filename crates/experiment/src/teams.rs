@@ -88,7 +88,7 @@ impl TeamMetric {
     pub const fn definition(self) -> &'static str {
         match self {
             TeamMetric::Wait => {
-                "The mean time from a job's submission to its last start, over the team's jobs that started."
+                "The mean time from a job's submission to its last start, for the team's jobs that started."
             }
             TeamMetric::Preemptions => "The number of times the team's running jobs were evicted.",
             TeamMetric::Lost => "The GPU-hours of work that the team's evicted jobs had not saved.",

@@ -170,7 +170,7 @@ impl Layout {
             Part::Gpu(node, gpu) => format!("GPU {gpu} on {}", name(node)),
             Part::NvLink(node, gpu) => format!("NVLink of GPU {gpu} on {}", name(node)),
             Part::NvSwitch(node, chip) => match *self.domain_nodes(node) {
-                [first, .., last] => format!("NVSwitch {chip} of {} to {}", name(first), name(last)),
+                [first, .., last] => format!("NVSwitch {chip} for {} through {}", name(first), name(last)),
                 _ => format!("NVSwitch {chip} on {}", name(node)),
             },
             Part::Nic(node, nic) => format!("NIC {nic} on {}", name(node)),

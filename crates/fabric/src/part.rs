@@ -107,7 +107,7 @@ impl Part {
                 ("The job keeps running, but its collectives wait for the slowest link.", true)
             }
             (Part::NvLink(..), Failed) => (
-                "A job that uses these links aborts, and the GPU is out of service. The others still run at full speed.",
+                "A job that uses these links aborts, and the GPU is out of service. The other GPUs still run at full speed.",
                 false,
             ),
             (Part::Nic(..), Healthy) => ("Carries traffic between its GPUs and other NVLink domains.", false),

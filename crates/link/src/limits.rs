@@ -52,7 +52,10 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
         match command {
             Command::CutLink(on) => {
                 let is_all = (on.from, on.to) == (End::Everyone, End::Everyone);
-                require(!is_all || nodes <= 256, "cutting every link in a cluster of more than 256 nodes")?;
+                require(
+                    !is_all || nodes <= 256,
+                    "disconnecting every network link in a cluster of more than 256 nodes",
+                )?;
                 cuts += 1;
             }
             Command::Partition(_) | Command::Mute(_) => cuts += 1,

@@ -139,7 +139,7 @@ impl Keys {
             policy: policy.map(Arc::from),
             lease_secs: self.get("lease", WHOLE, whole)?.map(|secs| secs.clamp(11, 86_400)),
             from: self.get("from", SECONDS, moment)?,
-            limits: self.get("from_limits", "a limit model, such as exact", |text| text.parse().ok())?,
+            limits: self.get("from_limits", "a time limit model, such as exact", |text| text.parse().ok())?,
         })
     }
 

@@ -21,12 +21,16 @@ impl FleetSpec {
     pub fn about(name: &str) -> Option<&'static str> {
         Some(match name {
             "yard" => {
-                "32 nodes of 8 GPUs in 8 racks. Each node is modeled on NVIDIA's HGX H100 \
+                "32 nodes in 8 racks, with 8 GPUs per node. Each node is modeled on NVIDIA's HGX H100 \
                  (datasheet: 4 NVSwitches, 900 GB/s per GPU); 64 CPUs and 1 TiB are round numbers."
             }
-            "seed-lab" => "16 nodes of 8 CPUs and 2 GPUs, the default of slurm-scheduler-lab.",
-            "k8s-lab" => "26 nodes of 8, 4 and 2 GPUs in 6 racks, the default of k8s-gpu-scheduler-lab.",
-            "k8s-lab-homogeneous" => "17 nodes of 8 GPUs, the homogeneous cluster of k8s-gpu-scheduler-lab.",
+            "seed-lab" => "16 nodes with 8 CPUs and 2 GPUs each, the default in slurm-scheduler-lab.",
+            "k8s-lab" => {
+                "26 nodes in 6 racks, with 8, 4 or 2 GPUs per node. The default in k8s-gpu-scheduler-lab."
+            }
+            "k8s-lab-homogeneous" => {
+                "17 nodes with 8 GPUs each, the homogeneous cluster in k8s-gpu-scheduler-lab."
+            }
             _ => return None,
         })
     }

@@ -194,7 +194,7 @@ const SIZE: &str = "a size from 1B to 1024TiB, such as 256MiB or 16GB";
 pub enum ProfileError {
     #[error("unknown profile \"{0}\"; expected data-parallel, tensor-parallel, mixture-of-experts, or none")]
     Name(String),
-    #[error("profile {} has no parameter \"{key}\"; it has {}", .profile.name(), .profile.parameters().join(", "))]
+    #[error("profile {} has no parameter \"{key}\"; valid parameters: {}", .profile.name(), .profile.parameters().join(", "))]
     Parameter { profile: Parallelism, key: String },
     #[error("profile parameter \"{0}\" is given twice")]
     Repeated(String),

@@ -1,8 +1,6 @@
 //! The dialogs that submit a job and create a reservation.
 
-use egui::{
-    Align, Button, Context, FontId, Frame, Id, Label, Layout, Modal, Response, RichText, TextEdit, Ui,
-};
+use egui::{Align, Button, Context, FontId, Frame, Id, Label, Modal, Response, RichText, TextEdit, Ui, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_view::forms::{
     FormView, JobDraft, JobForm, Request, ReservationDraft, ReservationForm, SizeUnit,

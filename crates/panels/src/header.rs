@@ -112,7 +112,7 @@ fn preference_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Respo
     };
     let mut items = vec![
         switch(ui, "Captions", view.state.captions(), Intent::ToggleCaptions),
-        switch(ui, "Present", view.state.projector, Intent::ToggleProjector)
+        switch(ui, "Presenter view", view.state.projector, Intent::ToggleProjector)
             .explained("Show the scene with a large caption, one step at a time"),
         menu_item(ui, "Switch theme", Intent::ToggleTheme, out),
         menu_item(ui, "Shortcuts and legend", Intent::ToggleHelp, out),

@@ -19,7 +19,6 @@ const ROW: f32 = 22.0;
 pub(crate) fn messages_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     if view.messages.is_empty() {
         ui.add(Label::new(muted(ui, "No Raft messages are in flight.")).wrap());
-        next_ui(ui, out);
         return;
     }
     ui.label(muted(ui, format!("{} in flight", counted(view.messages.len() as u64, "Raft message"))));

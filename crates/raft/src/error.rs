@@ -238,6 +238,6 @@ pub enum CompactError {
 fn ask(leader: Option<PeerId>) -> String {
     match leader {
         Some(id) => format!("try replica {id}"),
-        None => "no leader is known, try again later".to_owned(),
+        None => "no leader is known, so try again later".to_owned(),
     }
 }

@@ -196,7 +196,7 @@ impl Timing {
             self.accounting_retry_micros,
         ];
         if durations.into_iter().any(|micros| micros > DAY_MICROS) || self.election_ticks > TICKS_MAX {
-            Some("a duration in timing is longer than a day, or election_ticks is above 10000")
+            Some("a duration in `timing` is longer than a day, or timing.election_ticks is above 10000")
         } else if self.tick_micros == 0 {
             Some("timing.tick_micros must be at least 1")
         } else if self.heartbeat_ticks == 0 || self.election_ticks <= self.heartbeat_ticks {

@@ -152,7 +152,7 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
         (Filter(body), _, Some(piped)) => body(&options(rest)?, &piped.lines().collect::<Vec<_>>()),
         (Filter(_), None, None) => {
             refuse!(
-                "{name}: the only files in this terminal are job outputs (slurm-JOB.out). To filter a command, use a pipe: squeue | {name}"
+                "{name}: the only files in this terminal are job outputs (slurm-JOB.out). To filter a command's output, use a pipe: squeue | {name}"
             )
         }
     }

@@ -62,7 +62,7 @@ pub const TOOLS: [Tool; 57] = [
     tool("mpirun -H NODE:8,NODE:8 all_reduce_perf", "Do the same without Slurm, even on drained nodes"),
     tool(
         "ssh NODE all_reduce_perf -b 8 -e 8G -f 2 -g 8",
-        "Benchmark it within a node (also alltoall_perf, all_gather_perf and reduce_scatter_perf)",
+        "Run the benchmark within a node (also alltoall_perf, all_gather_perf and reduce_scatter_perf)",
     ),
     tool("cat slurm-JOB.out", "Show a job's output"),
     tool(
@@ -93,7 +93,7 @@ pub const TOOLS: [Tool; 57] = [
     tool("curl NODE/metrics", "Show the metrics that a node exports"),
     tool(
         "inject|repair [FAULT TARGET]",
-        "Inject or repair a silent or hardware fault (omit the arguments to list faults)",
+        "Inject or repair a silent fault or a hardware fault (omit the arguments to list faults)",
     ),
     tool("daemon [reaper|validator|ports MODE]", "Set an automation daemon to off, observe or enforce"),
     tool("kubectl get nodes|pods|events [-A] [-o wide]", "List nodes, pods or events"),

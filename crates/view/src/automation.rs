@@ -35,7 +35,7 @@ const fn about(daemon: Daemon) -> &'static str {
             "Checks a job's GPUs when the job ends, and drains the node if one is unhealthy."
         }
         Daemon::Ports => {
-            "Attributes a fabric port's errors to the only job using it. In enforce mode, it drains nodes with a bad port."
+            "Attributes a fabric port's errors to a job if no other job is using the port. In enforce mode, it drains nodes with a bad port."
         }
     }
 }

@@ -192,7 +192,7 @@ impl ChartsView {
                 now: format!("mean {}", instead(&mean_here, &mean_there)),
                 ..chart(
                     busy,
-                    "Allocated to a job. The mean covers the time since your last change.",
+                    "The number allocated to jobs. The mean covers the time since your last change.",
                     "",
                     0,
                     &|point| point.busy.into(),
@@ -223,7 +223,7 @@ pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
 }
 
 fn instead(here: &str, there: &str) -> String {
-    if here == there { format!("{here} in both") } else { format!("{here} vs. {there}") }
+    if here == there { format!("{here} in both runs") } else { format!("{here} vs. {there}") }
 }
 
 pub(crate) fn hours(at: SimTime) -> f64 {

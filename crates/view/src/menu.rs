@@ -117,7 +117,7 @@ fn of_hosts(world: &World, thing: Thing, commands: impl IntoIterator<Item = Comm
     acts.extend(
         fault_commands(world, thing, true).chain(commands).map(|command| command_act(world, command)),
     );
-    acts.push(act(Intent::Show(thing), "Zoom to"));
+    acts.push(act(Intent::Show(thing), "Zoom in"));
     acts.extend(thing.node().map(|node| act(Intent::OpenNode(Some(node)), "Open node")));
     MenuGroup { title: thing_name(world, thing), acts }
 }
@@ -188,7 +188,7 @@ fn signal(world: &World) -> MenuGroup {
 
 fn service(world: &World, thing: Thing) -> MenuGroup {
     let mut group = command_group(world, thing_name(world, thing), fault_commands(world, thing, true));
-    group.acts.push(act(Intent::Show(thing), "Zoom to"));
+    group.acts.push(act(Intent::Show(thing), "Zoom in"));
     group
 }
 
@@ -227,7 +227,7 @@ mod tests {
         let mut world = world(4, vec![], 30);
         let node = Thing::Node(NodeId(1));
         let gpus = ["Inject memory error in GPU 0", "Disconnect GPU 0"];
-        let usual = ["Kill", "Isolate", "Pause process", "Drain", "Zoom to", "Open node"];
+        let usual = ["Kill", "Isolate", "Pause process", "Drain", "Zoom in", "Open node"];
         let silent = ["Hung driver", "Faulty fabric port", "Missing telemetry"];
         assert_eq!(words(&world, node), [&usual[..], &gpus, &silent].concat());
         world.apply(Command::Order(Order::Drain(NodeId(1)))).unwrap();
@@ -236,7 +236,7 @@ mod tests {
         world.apply(Command::CrashNode(NodeId(1))).unwrap();
         assert_eq!(
             words(&world, node),
-            [&["Restart", "Heal partition", "Resume", "Zoom to", "Open node"][..], &silent].concat()
+            [&["Restart", "Heal partition", "Resume", "Zoom in", "Open node"][..], &silent].concat()
         );
     }
 
@@ -278,22 +278,22 @@ mod tests {
         let ends_with = |world: &World, last: [&str; 3]| {
             words(world, Thing::Leaf(rack)).ends_with(&last.map(str::to_owned))
         };
-        assert!(ends_with(&world, ["Fail leaf switch", "Cut power feed", "Zoom to"]));
+        assert!(ends_with(&world, ["Fail leaf switch", "Cut power feed", "Zoom in"]));
         world.apply(Command::FailLeaf(rack)).unwrap();
-        assert!(ends_with(&world, ["Restore leaf switch", "Cut power feed", "Zoom to"]));
+        assert!(ends_with(&world, ["Restore leaf switch", "Cut power feed", "Zoom in"]));
     }
 
     #[test]
     fn a_service_is_spoiled_or_mended_as_it_stands() {
         let mut world = world(2, vec![], 30);
-        assert_eq!(words(&world, Thing::Storage), ["Make read-only", "Zoom to", "Stalled volume"]);
-        assert_eq!(words(&world, Thing::Accounting)[..3], ["Freeze database", "Kill daemon", "Zoom to"]);
+        assert_eq!(words(&world, Thing::Storage), ["Make read-only", "Zoom in", "Stalled volume"]);
+        assert_eq!(words(&world, Thing::Accounting)[..3], ["Freeze database", "Kill daemon", "Zoom in"]);
         world.apply(Command::MakeStorageReadOnly).unwrap();
         world.apply(Command::FreezeDatabase).unwrap();
         world.apply(Command::CrashAccounting).unwrap();
         world.apply(Command::Inject(Fault::new(FaultKind::StorageStall))).unwrap();
-        assert_eq!(words(&world, Thing::Storage), ["Make writable", "Zoom to", "Repair stalled volume"]);
-        assert_eq!(words(&world, Thing::Accounting)[..3], ["Unfreeze database", "Restart daemon", "Zoom to"]);
+        assert_eq!(words(&world, Thing::Storage), ["Make writable", "Zoom in", "Repair stalled volume"]);
+        assert_eq!(words(&world, Thing::Accounting)[..3], ["Unfreeze database", "Restart daemon", "Zoom in"]);
     }
 
     #[test]

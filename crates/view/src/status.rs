@@ -1,7 +1,7 @@
 //! The state of the cluster in a sentence or two: whether jobs can start, and whether running jobs continue.
 
 use switchyard_actions::quorum::{Quorum, electable, reaches};
-use switchyard_actions::words::{counted, moment};
+use switchyard_actions::words::{counted, moment, span};
 use switchyard_model::{ReplicaId, SimTime};
 use switchyard_sim::{Endpoint, Sabotage, World};
 
@@ -32,8 +32,16 @@ pub(crate) fn status(world: &World) -> String {
 /// What will happen to the running jobs while no leader can be elected.
 pub(crate) fn running_jobs_now(world: &World) -> Option<String> {
     let nodes = Nodes::of(world, &electable(world));
-    let stopped = || (nodes.fenced > 0).then(|| "Running jobs stopped when their leases expired.".to_owned());
+    let lease = span(world.timing().lease());
+    let stopped =
+        || (nodes.fenced > 0).then(|| format!("Nodes stop their jobs after {lease} without a leader."));
     running_jobs(world, &nodes).or_else(stopped)
+}
+
+/// Whether every node that is up has lost its lease or is idle, and can't reach a replica that could lead.
+pub(crate) fn have_all_jobs_stopped(world: &World) -> bool {
+    let nodes = Nodes::of(world, &electable(world));
+    nodes.fenced > 0 && nodes.expiring == 0 && nodes.connected == 0
 }
 
 /// The nodes with power, by whether they can renew their leases.

@@ -13,8 +13,9 @@ use switchyard_sim::{Command, Event, World};
 const PARTS: usize = 240;
 /// Marks that are closer than this share of the tape lie on each other: one is shown.
 const CLOSE: f32 = 0.008;
-/// The tape ends at one of these, in minutes, so that it doesn't creep while time passes.
-const ENDS: [u64; 13] = [5, 10, 20, 30, 60, 120, 180, 360, 720, 1_440, 2_880, 5_760, 10_080];
+/// The tape ends at one of these, in minutes, so that it doesn't creep while time passes. They are far apart because the
+/// playhead jumps back at each.
+const ENDS: [u64; 9] = [5, 10, 60, 180, 720, 1_440, 2_880, 5_760, 10_080];
 
 /// A part of the tape in which one term lasted.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -121,6 +122,24 @@ fn end_of(now: SimTime) -> SimTime {
     ends.into_iter().find(|end| *end > now).unwrap_or(SimTime::from_secs(weeks * 10_080 * MINUTE))
 }
 
+/// When each leader's term began, and when the cluster was left without a leader.
+pub(crate) fn leader_changes(world: &World) -> impl Iterator<Item = (SimTime, Option<u64>)> {
+    let mut leads = None;
+    world.landmarks().iter().filter_map(move |record| {
+        let begun = leads.map_or(0, |(term, _)| term);
+        leads = match &record.event {
+            Event::LeaderElected { term, replica } if *term > begun => Some((*term, *replica)),
+            Event::LeaderStoodDown { term, .. } if *term == begun => None,
+            // A leader that is killed has no chance to step down.
+            Event::Intervened(Command::CrashReplica(dead)) if leads.is_some_and(|(_, led)| led == *dead) => {
+                None
+            }
+            _ => return None,
+        };
+        Some((record.at, leads.map(|(term, _)| term)))
+    })
+}
+
 fn bands(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<Band> {
     let mut bands = vec![Band { from: share(world.began()), to: 0.0, term: None }];
     let mut turn = |at: SimTime, term: Option<u64>| {
@@ -130,20 +149,7 @@ fn bands(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<Band> {
         }
         bands.push(Band { from: at, to: at, term });
     };
-    let mut leads = None;
-    for record in world.landmarks() {
-        let begun = leads.map_or(0, |(term, _)| term);
-        leads = match &record.event {
-            Event::LeaderElected { term, replica } if *term > begun => Some((*term, *replica)),
-            Event::LeaderStoodDown { term, .. } if *term == begun => None,
-            // Who dies says nothing.
-            Event::Intervened(Command::CrashReplica(dead)) if leads.is_some_and(|(_, led)| led == *dead) => {
-                None
-            }
-            _ => continue,
-        };
-        turn(record.at, leads.map(|(term, _)| term));
-    }
+    leader_changes(world).for_each(|(at, term)| turn(at, term));
     turn(world.now(), None);
     bands.retain(|band| band.to > band.from);
     bands

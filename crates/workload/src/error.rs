@@ -91,7 +91,7 @@ pub enum ReadError {
     #[error(
         "{file}, line {line}: unrecognized format; expected the Standard Workload Format (18 numbers \
          separated by spaces), sacct --parsable2 output (columns separated by \"|\"), a table with a \
-         header or JSON; found \"{found}\""
+         header, or JSON; found \"{found}\""
     )]
     UnknownFormat { file: String, line: u64, found: String },
     /// A table whose columns say nothing here.

@@ -42,6 +42,8 @@ pub struct QueueRow {
     pub spec: Arc<JobSpec>,
     /// The number of its account.
     pub account: u8,
+    /// The GPUs that it requests, or the CPUs on a cluster without GPUs.
+    pub units: u32,
     /// When it was submitted, or last requeued.
     pub queued_at: SimTime,
     /// Why it waits.
@@ -83,6 +85,7 @@ pub struct QueueView {
     pub sort: Sort,
     /// Which part of it is shown.
     pub filter: QueueFilter,
+    has_gpus: bool,
     waiters: Waiters,
     accounts: Accounts,
     listing: Listing,
@@ -106,6 +109,7 @@ impl QueueView {
             summary: summary(world, accounts, filter, listing.tally),
             sort,
             filter,
+            has_gpus: world.fleet().has_gpus(),
             waiters,
             accounts: accounts.clone(),
             listing,
@@ -131,6 +135,11 @@ impl QueueView {
         self.listing.priorities.is_some()
     }
 
+    /// The heading of the column of [`units`](QueueRow::units).
+    pub const fn units_heading(&self) -> &'static str {
+        if self.has_gpus { "GPUs" } else { "CPUs" }
+    }
+
     /// The heading of the column of start times: "Starts by" only if they are all upper bounds.
     pub const fn start_heading(&self) -> &'static str {
         if self.waiters.starts_are_bounds() { "Starts by" } else { "Expected start" }
@@ -149,10 +158,12 @@ impl QueueView {
         };
         let Waiter { job, why, code, planned, is_bound } = self.waiters.get(place)?;
         let record = self.waiters.record(job)?;
+        let total = record.spec.shape.total();
         Some(QueueRow {
             place: place + 1,
             spec: Arc::clone(&record.spec),
             account: self.accounts.number(&record.spec.account),
+            units: if self.has_gpus { total.gpus } else { total.cpus },
             queued_at: record.queued_at(),
             expected: Expected::of(planned, &why),
             is_bound,

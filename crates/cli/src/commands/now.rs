@@ -35,7 +35,7 @@ pub(crate) struct NowArgs {
     #[arg(long, short, value_name = "ID")]
     pub(crate) job: Option<String>,
 
-    /// Show one user's jobs, or one queue's under Kueue, Volcano or KAI
+    /// Show one user's jobs, or the jobs in one Kueue, Volcano or KAI queue
     #[arg(long, short, visible_alias = "queue", value_name = "NAME", conflicts_with = "job")]
     pub(crate) user: Option<String>,
 
@@ -126,7 +126,7 @@ pub(crate) struct WhatIfArgs {
     #[arg(long = "move", value_name = "IDS=PARTITION")]
     moved: Vec<String>,
 
-    /// Turn reclaim on or off in every queue of Kueue, Volcano or KAI, and show what that costs each team
+    /// Turn reclaim on or off in every Kueue, Volcano or KAI queue, and show what that costs each team
     #[arg(long, value_name = "on|off")]
     reclaim: Vec<String>,
 

@@ -279,7 +279,7 @@ fn slurm_conf(name: &str, conf: &SlurmConf) -> Result<String, Failure> {
                 ));
             }
             for (licence, count) in &site.licences {
-                page.push_str(&format!("\nlicence {licence}: {count}"));
+                page.push_str(&format!("\nlicense {licence}: {count}"));
             }
         }
     }

@@ -47,7 +47,7 @@ pub(crate) fn check(args: &SweepArgs) -> Result<(), Failure> {
         },
         Some(Submit::K8s) => match files(args).find(|file| file.is_absolute()) {
             Some(file) => refuse!(
-                "the pods can only read {} from the claim; use a path relative to the root of the claim",
+                "the pods can't read {} because it is an absolute path; use a path relative to the root of the claim",
                 file.display()
             ),
             None => Ok(()),

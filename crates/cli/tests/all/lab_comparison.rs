@@ -88,7 +88,7 @@ fn an_old_pod_and_one_that_fits_nowhere_are_left_out_with_a_word() {
     assert_eq!(mean_waits(&args[1..]), [1000.0]);
     let notes = figures(&args)["notes"].to_string();
     assert!(notes.contains("(1 of 4). First example, in namespace team: 0/2 nodes are available"), "{notes}");
-    assert!(notes.contains("those that started waited 0.0 min"), "{notes}");
+    assert!(notes.contains("those that ran on the real cluster waited 0.0 min"), "{notes}");
 }
 
 #[test]

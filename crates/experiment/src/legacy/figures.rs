@@ -20,7 +20,7 @@ type Column = (&'static str, &'static str, FigureUnit, Option<Better>, f64, &'st
 const COLUMNS: [Column; 21] = [
     ("makespan_h", "makespan", Counted("h"), LOWER, 0.05, "time from the start of the trace until the last pod ends"),
     ("utilisation", "utilisation", Share, Some(Better::Higher), 0.0005, "GPUs × duration of finished pods / (all GPUs × makespan)"),
-    ("mean_wait_s", "mean wait", Minutes, LOWER, 30.0, "mean time during which any of a job's pods was pending, over the jobs that started"),
+    ("mean_wait_s", "mean wait", Minutes, LOWER, 30.0, "mean time during which any of a job's pods was pending, for the jobs that started"),
     ("p95_wait_s", "p95 wait", Minutes, LOWER, 30.0, "95th percentile of the job wait times"),
     ("stranded_gang_gpu_h", "stranded", Counted("GPU-h"), LOWER, 0.05, "GPU-hours held by pods before the last pod of their job was bound"),
     ("fragmentation_a", "frag. A", Share, LOWER, 0.0005, "share of free GPU time on nodes with too few free GPUs for \

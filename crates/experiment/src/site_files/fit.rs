@@ -33,7 +33,7 @@ pub fn fit(
     if without_memory > 0 && conf.is_some_and(SlurmConf::gives_default_memory) {
         notes.push(format!(
             "Jobs with no memory request ({without_memory} in total) use no memory in the simulation. Slurm \
-             would give them its default, or all the memory on their nodes."
+             would give them the default amount, or all the memory on their nodes."
         ));
     }
     if policy.follows_calendar() && workload.unix_start.is_none() {

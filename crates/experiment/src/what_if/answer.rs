@@ -235,7 +235,9 @@ fn label(cluster: &Cluster, change: &Change) -> String {
 fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) -> String {
     let (before, after) = (baseline.nodes(), changed.nodes());
     match change {
-        Change::Nodes(_) | Change::MoreNodes(_) if after == before => "With the same nodes".to_owned(),
+        Change::Nodes(_) | Change::MoreNodes(_) if after == before => {
+            "With the same number of nodes".to_owned()
+        }
         Change::Nodes(_) | Change::MoreNodes(_) => {
             format!(
                 "With {}",

@@ -91,7 +91,11 @@ pub(super) fn sentences(opening: &str, teams: &[TeamChange], subject: Option<&st
             text(hours, "GPU-hour")
         ));
     } else if preemptions <= -0.05 && hours < 0.0 {
-        detail.push(format!("It saves {} and {}.", text(preemptions, "preemption"), text(hours, "GPU-hour")));
+        detail.push(format!(
+            "It avoids {} and saves {}.",
+            text(preemptions, "preemption"),
+            text(hours, "GPU-hour")
+        ));
     }
     (headline, detail.join(" "))
 }

@@ -120,7 +120,7 @@ fn a_failed_nvswitch_aborts_the_nvlink_jobs_of_its_whole_rack() {
     let chip = Part::NvSwitch(NodeId(0), 17);
     assert_eq!(changes(&mut fabric), [(1, Effect::Abort(chip)), (2, Effect::Abort(chip))]);
     assert_eq!((fabric.unusable(NodeId(17)), fabric.unusable(NodeId(18))), (GpuSet::first(4), GpuSet(0)));
-    assert_eq!(fabric.part_name(chip), "NVSwitch 17 of n01 to n18");
+    assert_eq!(fabric.part_name(chip), "NVSwitch 17 for n01 through n18");
     assert_eq!(
         fabric.measure(Collective::AllReduce, 1024, &on(9..10, 0..1)),
         Err(MeasureError::Failed(chip))

@@ -11,7 +11,7 @@ use crate::widgets::{medium_font, paint_dashed_rect, paint_hatch, strong_font};
 
 pub(super) const HEIGHT: f32 = 102.0;
 
-const ABOUT: &str = "Solid segments are work saved by a checkpoint, and the bright segments between them are checkpoint writes. An interruption loses the work since the last checkpoint, which is hatched.";
+const ABOUT: &str = "Solid segments are work saved by a checkpoint, and the bright segments between them are checkpoint writes. Hatched segments are lost work: an interruption discards everything since the last checkpoint.";
 
 pub(super) fn ui(ui: &Ui, whole: Rect, card: &StripCard, color: Color32) {
     let (colors, mut rest) = (UiColours::of(ui), whole);

@@ -111,9 +111,9 @@ fn legend_entries(
 ) -> impl DoubleEndedIterator<Item = (Option<Kind>, &'static str, &'static str)> {
     let has_plan = view.has_plan();
     [
-        (Some(Kind::Ran), "Finished", "The job has ended"),
+        (Some(Kind::Ran), "Ended", "The job completed, failed, timed out or was canceled"),
         (Some(Kind::Runs), "Running", "The job is running now"),
-        (Some(Kind::UntilLimit), "Time limit", "The job may run until then, but most jobs finish earlier"),
+        (Some(Kind::UntilLimit), "Time limit", "The job may run until its time limit, but most jobs finish earlier"),
         (Some(Kind::Planned), "Expected", "When the job would run if every job used its full time limit and no new jobs arrived"),
         (Some(Kind::Reserved), "Reserved", "Reserved for the first job in the queue. The dashed line marks the start of its reservation (the shadow time)"),
         (None, "Backfilled", BACKFILLED),

@@ -147,7 +147,7 @@ fn footer_ui(ui: &mut Ui, footer: Rect, margin: f32, view: &PlannerView, out: &m
 
     let import = Control::new("Import your cluster or jobs…", Look::Quiet);
     let import = if is_narrow { import.label("Import…") } else { import };
-    let about = "A slurm.conf, kubectl dump, job trace or hardware file fills in the matching fields. Your files never leave the browser.";
+    let about = "Import a slurm.conf, kubectl dump, job trace or hardware file to fill in the matching fields. Your files never leave the browser.";
     let place = take_left(&mut row, import.width(ui));
     import.sends(ui, place, Intent::OpenFilePicker, about, out);
 

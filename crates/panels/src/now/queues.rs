@@ -15,7 +15,7 @@ const TABLE_WIDTH: f32 = 480.0;
 pub(super) fn reclaim_ui(ui: &mut Ui, view: &NowView, answer: &Answer, out: &mut Outbox) {
     let Some(report) = answer.queues.as_ref().filter(|report| report.now.has_teams()) else { return };
     let setting = if report.now.reclaims() { "off" } else { "on" };
-    let meaning = "With reclaim, a team takes back the quota that it has lent by preempting the jobs that borrowed it. \
+    let meaning = "With reclaim, a team takes back its quota by preempting the jobs that borrowed it. \
         In Kueue, the setting is reclaimWithinCohort. This only changes the forecast.";
     match view.changes.iter().position(|change| change.0 == ChangeKind::Reclaim) {
         Some(place) => intent_button(ui, "Undo the reclaim change", Intent::Now(NowIntent::Undo(place)), out),

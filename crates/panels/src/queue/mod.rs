@@ -87,7 +87,12 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
         (PLACE, exact(26.0), has_requests),
         (JOB, exact(44.0), true),
         (TEAM, exact(if has_requests { 126.0 } else { 80.0 }), true),
-        (SIZE, exact(if has_requests { 94.0 } else { 46.0 }), true),
+        (SIZE, exact(94.0), has_requests),
+        (
+            (view.units_heading(), "The total that the job requests", Some(By::Size)),
+            exact(40.0),
+            !has_requests,
+        ),
         (LIMIT, exact(62.0), has_requests),
         (PENDING, exact(64.0), true),
         (PRIORITY, exact(62.0), has_requests && view.has_priorities()),
@@ -195,9 +200,12 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
         }
     });
     row.col(|ui| {
-        ui.add(Label::new(shape_short(&job.spec.shape)).truncate());
         if has_requests {
+            ui.add(Label::new(shape_short(&job.spec.shape)).truncate());
             slices(ui, job);
+        } else {
+            let units = grouped(job.units.into());
+            ui.add(Label::new(&units).truncate()).named(|| format!("{units} {}", view.units_heading()));
         }
     });
     let limit = has_requests.then(|| ("time limit", span(job.spec.limit)));

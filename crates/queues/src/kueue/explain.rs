@@ -110,7 +110,7 @@ impl Kueue {
             }
         } else {
             let detail = || "A partially admitted job never scales up.".to_owned();
-            notes.add(StepKind::Wait, job.id, &|| (format!("{name} runs with only {all}."), detail()));
+            notes.add(StepKind::Wait, job.id, &|| (format!("{name} is running with only {all}."), detail()));
         }
         notes.flush(job.id, None, log);
     }

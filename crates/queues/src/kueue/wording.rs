@@ -53,7 +53,7 @@ impl Planner<'_> {
             Fit::TooLarge => "is too small",
             Fit::MayNotPreempt | Fit::NoVictims => "doesn't have enough free quota",
             Fit::Preempt | Fit::Reclaim => "would need preemption",
-            Fit::Fits if level > 0 => "has quota to borrow",
+            Fit::Fits if level > 0 => "has enough quota if the job borrows",
             Fit::Fits => "has enough quota",
         };
         let (wanted, available) = (key.resource.describe(amount), key.resource.number(self.available(key)));

@@ -429,7 +429,7 @@ impl<'s> Session<'s> {
                         .to_owned()
                 }
                 Some(Plugin::Proportion | Plugin::Capacity) => session.standing(entry.queue),
-                _ => "The conformance plugin allows any pod that isn't system-critical.".to_owned(),
+                _ => "The conformance plugin allows evicting any pod that isn't system-critical.".to_owned(),
             };
             (format!("Evict {}.", session.pod_name(victim)), detail)
         });

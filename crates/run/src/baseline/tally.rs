@@ -23,7 +23,7 @@ pub fn tally_rows(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
     vec![
         row(
             "GPU-hours wasted",
-            "GPU time of jobs that stalled, slowed down, or were killed by a bad GPU or a daemon.",
+            "GPU time lost when jobs stalled, slowed down, or were killed by a bad GPU or a daemon.",
             |tally| (tally.wasted + 1_800) / 3_600,
         ),
         row(

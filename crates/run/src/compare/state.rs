@@ -140,7 +140,7 @@ impl CompareState {
                 let found = plan.variants().into_iter().zip(plan.titles()).nth(variant);
                 let ((policy, limits), name) = found.ok_or("That policy was not part of the comparison.")?;
                 if subject.replays_dump(plan) || subject.policy(policy)?.discipline.is_per_pod() {
-                    return Err("The scene can't show a replay in which pods run independently. Compare with Kubernetes instead.".to_owned());
+                    return Err("The scene can't show a replay in which pods run independently. Run the comparison with the Kubernetes policy instead.".to_owned());
                 }
                 let at = SimTime::from_micros(micros.min(results.until_micros));
                 let notice = sentences::opened(&name, &subject.policy(policy)?, at);

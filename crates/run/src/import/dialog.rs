@@ -106,7 +106,7 @@ impl Import {
                 "Add a job trace or a kubectl dump, or generate jobs for these queues."
             }
             _ => {
-                "Add a trace (sacct, SWF, CSV or JSON), a slurm.conf with its folder, a queue snapshot, a \
+                "Add a trace (sacct, SWF, CSV or JSON), a folder containing slurm.conf, a queue snapshot, a \
                  scenario or a lab. Your files never leave the browser."
             }
         };

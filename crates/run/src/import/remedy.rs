@@ -14,7 +14,7 @@ const REMEDIES: [(&str, &str); 9] = [
     ("with --delimiter", "export the file with sacct --parsable2"),
     (
         "pass it with --site",
-        "to use it here, start it with one of the keys \"partitions\", \"qos\", \"associations\", \"licenses\" or \"reservations\"",
+        "to use it here, make sure its first key is \"partitions\", \"qos\", \"associations\", \"licenses\" or \"reservations\"",
     ),
     ("--site", "add a JSON site file that defines them"),
     ("--fleet", "add a JSON file that describes the nodes"),

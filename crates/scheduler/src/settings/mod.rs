@@ -153,7 +153,7 @@ impl Policy {
 
     fn set_preempt(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
         if self.discipline.slurm_params().is_none() {
-            return Err(self.no_part(key, "preemption by Slurm's schedulers", "the slurm discipline"));
+            return Err(self.no_part(key, "Slurm preemption", "the slurm discipline"));
         }
         if key.eq_ignore_ascii_case("PreemptType") {
             self.preempt = preempt::of_type(value, self.preempt.take())?;

@@ -106,7 +106,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
         }
         if text.contains('?') {
             assumptions.about_job(
-                "When any one of several dependencies is enough, only the one likely to be satisfied first is used",
+                "For OR dependencies (separated by ?), only the one likely to be satisfied first is used",
                 &entry.label,
             );
             conditions = conditions.into_iter().min_by_key(|one| met(one, jobs)).into_iter().collect();

@@ -110,7 +110,9 @@ impl Planner<'_> {
                 let limit = of_partition.filter_map(secs).find(|&limit| limit > elapsed);
                 let sentence = match limit {
                     Some(_) => "Jobs whose time limit isn't listed get their partition's limit",
-                    None => "Jobs whose time limit isn't listed get one day, or twice their runtime so far",
+                    None => {
+                        "Jobs whose time limit isn't listed get a limit of one day or twice their runtime so far, whichever is longer"
+                    }
                 };
                 self.assumptions.about_job(sentence, &row.label);
                 limit.unwrap_or(DAY.max(2 * elapsed))

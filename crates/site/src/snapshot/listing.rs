@@ -85,8 +85,8 @@ impl QueueListing {
     pub fn finish(&self, skip_damaged: bool, keep_running: bool) -> Result<Listing> {
         let assumptions = &mut Assumptions::default();
         assumptions.say(
-            "This file is a queue listing, replayed from each job's submit time. Use switchyard \
-             now to forecast from its current state",
+            "This file is a queue listing, replayed from each job's submit time. Run \"switchyard \
+             now\" to forecast from its current state",
         );
         let (mut rows, mut skipped) = (Vec::new(), Vec::new());
         for record in self.0.all(Kind::Job) {

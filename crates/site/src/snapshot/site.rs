@@ -277,8 +277,8 @@ pub(super) fn reservations(
             }
             if days > 0 {
                 assumptions.about(
-                    "Recurring reservations block other jobs for the next two weeks. Jobs that request one \
-                     run during its next occurrence",
+                    "Recurring reservations block other jobs for the next two weeks. A job that requests such a reservation \
+                     runs during its next occurrence",
                     name,
                 );
             }

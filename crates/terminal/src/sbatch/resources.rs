@@ -118,7 +118,7 @@ fn gpus(
         [request] => request,
         _ => {
             return refuse!(
-                "sbatch: this terminal takes one GPU request: --gpus, --gpus-per-node, --gpus-per-task or --gres."
+                "sbatch: this terminal accepts only one GPU option: --gpus, --gpus-per-node, --gpus-per-task or --gres."
             );
         }
     };

@@ -15,7 +15,7 @@ pub(super) fn read(
 ) -> Result<(), Complaint> {
     if let Some(name) = options.value("-p") {
         if name.contains(',') {
-            return refuse!("sbatch: this terminal takes one partition per job");
+            return refuse!("sbatch: this terminal supports only one partition per job");
         }
         if context.partitions().iter().all(|partition| *partition.name != *name) {
             return refuse!(

@@ -187,12 +187,12 @@ impl Caption {
             Some(node) if open == Some(node) => None,
             Some(node) => Some(Offer::main("Open node", Intent::OpenNode(Some(node)))),
             None if view.thing.part().is_some() => None,
-            None => Some(Offer::new("Zoom to", Intent::Frame)),
+            None => Some(Offer::new("Zoom in", Intent::Frame)),
         };
         let actions = view.acts.iter().filter(|act| act.intent != Intent::Frame);
         let actions = actions.map(|act| Offer::new(&act.words, act.intent.clone()));
         let mut offers: Vec<Offer> = closer.into_iter().chain(actions).take(2).collect();
-        offers.push(Offer::new("Inspect", Intent::OpenTab(Tab::Selected)));
+        offers.push(Offer::new("More info", Intent::OpenTab(Tab::Selected)));
         Caption { offers, ..Self::new(Topic::Selection, &view.headline, &view.detail) }
     }
 

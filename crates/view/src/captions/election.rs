@@ -3,7 +3,7 @@
 use glam::Vec3;
 use switchyard_actions::quorum::{Quorum, electable, reaches};
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{listed, span};
+use switchyard_actions::words::{grouped, listed};
 use switchyard_model::{ReplicaId, SimDuration, SimTime};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, Event, Replica, World, replica_of};
@@ -11,6 +11,7 @@ use switchyard_sim::{Endpoint, Event, Replica, World, replica_of};
 use super::caption::{Anchor, Caption, Cost, Focus, Note, Shot, Tone, Topic, replicas};
 use crate::layout::control::replica_pose;
 use crate::layout::measures::COLUMN;
+use crate::tape::leader_changes;
 
 /// How long the camera stays with a new leader, in seconds.
 const RESULT_SECS: f64 = 5.0;
@@ -92,6 +93,9 @@ pub(super) fn under_way(world: &World) -> Caption {
             )
         }
         None if majority(world).1 == 1 => "The only replica is about to elect itself.".to_owned(),
+        None if !minority(world, &electable(world)).is_empty() => {
+            "The majority side has no leader, so it holds an election.".to_owned()
+        }
         None => "There is no leader, so the Raft replicas hold an election.".to_owned(),
     };
     let candidates = all.iter().filter(|status| matches!(status.role, Role::PreCandidate | Role::Candidate));
@@ -99,7 +103,7 @@ pub(super) fn under_way(world: &World) -> Caption {
     let leading =
         candidates.max_by_key(|status| (status.term, status.role == Role::Candidate, status.granted.len()));
     let Some(candidate) = leading else {
-        let body = "Each ring is a random election timer. The first follower to time out asks for votes.";
+        let body = "Each ring is a randomized election timer. The first follower to time out asks for votes.";
         return Caption::new(Topic::Electing, title, body).pointing(control_plane(world, Vec::new()));
     };
     let (id, needed) = (replica_of(candidate.id), majority(world).0);
@@ -133,12 +137,8 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
     let (needed, voters) = majority(world);
     let (letter, apart) = (leader.letter(), minority(world, &[leader]));
     let Some(elected) = elected_at(world, leader, since) else { return unaffected(world, leader, &apart) };
-    let gap = elected.since(since);
-    let (value, unit) = match gap.as_secs_f64() {
-        secs if secs < 100.0 => (format!("{secs:.1}"), "seconds".to_owned()),
-        _ => (span(gap), String::new()),
-    };
-    let pause = format!("{value} {unit}").trim_end().to_owned();
+    let cost = scheduling_paused(elected.since(since), "Until a new leader was elected");
+    let pause = format!("{} {}", cost.value, cost.unit);
     let (title, body) = if apart.is_empty() {
         let elsewhere = if switchyard_actions::kubernetes::is_in_force(world) {
             "Kubernetes stores its state in etcd, which uses Raft too."
@@ -159,14 +159,6 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
             ),
         )
     };
-    let cost = Cost {
-        label: "Scheduling paused",
-        value,
-        unit,
-        detail: "Until a new leader was elected".to_owned(),
-        about: "The time from your action until a new leader was elected. No job can start without a leader.",
-        tone: Tone::Plain,
-    };
     let mut notes = vec![Note::at(Thing::Replica(leader), Tone::Good, "New leader")];
     // The logs change color with the new term, which would otherwise look like a change in health.
     let followers = world.voters().filter(|replica| replica.is_up() && apart.is_empty()).map(Replica::id);
@@ -182,6 +174,21 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
             .pointing(Focus { secs: Some(RESULT_SECS), ..focus })
             .costing(Some(cost)),
     )
+}
+
+fn scheduling_paused(duration: SimDuration, detail: &str) -> Cost {
+    let (value, unit) = match duration.as_secs_f64() {
+        secs if secs < 100.0 => (format!("{secs:.1}"), "seconds"),
+        secs => (grouped((secs / 60.0).round() as u64), "minutes"),
+    };
+    Cost {
+        label: "Scheduling paused",
+        value,
+        unit: unit.to_owned(),
+        detail: detail.to_owned(),
+        about: "How long the cluster went without a working leader. No job can start without one.",
+        tone: Tone::Plain,
+    }
 }
 
 fn pronouns(replicas: &[ReplicaId]) -> (&'static str, &'static str) {
@@ -219,8 +226,13 @@ pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
     };
     let body = format!("{why} {}", crate::status::running_jobs_now(world).unwrap_or_default());
     let focus = Focus { secs: Some(RESULT_SECS), shot: Shot::Cluster, ..control_plane(world, Vec::new()) };
-    Some(
-        Caption::new(Topic::NoQuorum, "There is no quorum, so no new job can start.", body.trim_end())
-            .pointing(focus),
-    )
+    let title = if crate::status::have_all_jobs_stopped(world) {
+        "There is no quorum, so all jobs have stopped."
+    } else {
+        "There is no quorum, so no new job can start."
+    };
+    let leaderless_since = leader_changes(world).last().filter(|(_, term)| term.is_none()).map(|(at, _)| at);
+    let cost = leaderless_since
+        .map(|at| Cost { tone: Tone::Bad, ..scheduling_paused(world.now().since(at), "So far") });
+    Some(Caption::new(Topic::NoQuorum, title, body.trim_end()).pointing(focus).costing(cost))
 }

@@ -98,7 +98,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         ),
         Detail::Reservation => (
             "Reservation",
-            "The outlined nodes are reserved for the first job in the queue. Other jobs may use them if they will finish before it starts.",
+            "The outlined nodes are reserved for the first job in the queue. Another job can use them only if it will finish before the reservation begins.",
         ),
         Detail::NodeMark(health) => about_health(health),
         Detail::Wall => (
@@ -121,7 +121,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         }
         Detail::Lane => (
             "Queue",
-            "Pending jobs wait here, with the first one next to the signal light. The numbers show their positions.",
+            "Pending jobs wait here, with the first one next to the signal light. A larger block is a larger job.",
         ),
     }
 }

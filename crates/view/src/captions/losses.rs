@@ -1,6 +1,6 @@
 //! The jobs that a fault interrupted, and the work that they lost.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_actions::words::{counted, grouped, span, unit, units_of};
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
@@ -16,6 +16,8 @@ pub(super) struct Victim {
     /// GPUs, or CPUs on a cluster without GPUs.
     pub units: u32,
     pub started: SimTime,
+    /// When the first of its nodes failed.
+    pub hit: SimTime,
     /// When it went back to the queue, if it has.
     pub requeued: Option<SimTime>,
     /// When it started again, if it has.
@@ -32,29 +34,42 @@ impl Victim {
     }
 }
 
-/// The largest job comes first. Jobs that ended without being requeued, such as at their time limit, are only counted.
+/// The same as [`victims_of_each`] for nodes that all failed at `at`.
 pub(super) fn victims(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> (Vec<Victim>, u64) {
+    victims_of_each(world, &nodes.iter().map(|node| (*node, at)).collect())
+}
+
+/// The jobs that were on these nodes when each failed, the largest first. Jobs that ended without being requeued, such as at
+/// their time limit, are only counted.
+pub(super) fn victims_of_each(world: &World, faults: &BTreeMap<NodeId, SimTime>) -> (Vec<Victim>, u64) {
+    let (mut found, mut ended) = (Vec::<Victim>::new(), 0);
+    let (Some(first), Some(last)) = (faults.values().min(), faults.values().max()) else {
+        return (found, ended);
+    };
     let attempts = world.attempts();
-    let running_then = attempts.since(at).into_iter().filter_map(|place| attempts.get(place));
-    let (mut found, mut ended) = (Vec::new(), 0);
-    for attempt in running_then.take_while(|attempt| attempt.from <= at) {
+    let running_then = attempts.since(*first).into_iter().filter_map(|place| attempts.get(place));
+    for attempt in running_then.take_while(|attempt| attempt.from <= *last) {
         let Some(record) = world.cluster_state().job(attempt.job) else {
             debug_assert!(false, "job {} has an attempt but no record", attempt.job);
             continue;
         };
         let placement = attempt.lost.as_deref().unwrap_or(&record.placement);
-        if !placement.nodes().any(|node| nodes.contains(&node)) {
-            continue;
-        }
+        let was_running =
+            |at: &SimTime| attempt.from <= *at && attempt.until.is_none_or(|until| until >= *at);
+        let hits = placement.nodes().filter_map(|node| faults.get(&node).copied()).filter(was_running);
+        let Some(hit) = hits.min() else { continue };
         if attempt.until.is_some() && attempt.lost.is_none() {
             ended += 1;
             continue;
         }
+        // A job that was hit again after its restart counts once.
+        found.retain(|victim| victim.job != attempt.job);
         found.push(Victim {
             job: attempt.job,
             nodes: placement.nodes().collect(),
             units: units_of(world.fleet(), &placement.total()),
             started: attempt.from,
+            hit,
             requeued: attempt.until,
             restarted: (record.attempt > attempt.number).then_some(record.started_at),
         });

@@ -14,6 +14,7 @@ mod nodes;
 mod offers;
 mod parts;
 mod queues;
+mod repairs;
 mod scenario;
 mod scheduling;
 mod story;

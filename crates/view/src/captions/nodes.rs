@@ -10,7 +10,7 @@ use switchyard_model::{NodeId, ReplicaId, SimTime};
 use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic};
-use super::losses::{Victim, cost, has_checkpoints, lost_work, victims, whole_minutes};
+use super::losses::{Victim, cost, has_checkpoints, lost_work, victims, victims_of_each, whole_minutes};
 
 /// Some nodes as the subject of a sentence, with the words that agree with it.
 struct Subject {
@@ -91,21 +91,22 @@ fn shot(world: &World, nodes: &BTreeSet<NodeId>) -> Shot {
 fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<NodeId> {
     let fleet = world.fleet();
     nodes.max_by_key(|node| {
-        let rack = fleet.racks().get(fleet.node(*node)?.rack.index())?;
+        let rack = fleet.racks().get(fleet.node(*node)?.rack.0 as usize)?;
         rack.nodes.iter().position(|other| other == node)
     })
 }
 
-/// What has become of the jobs on `nodes`, which were killed at `at`.
-pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Option<Caption> {
-    let subject = Subject::of(world, nodes)?;
+/// What has become of the jobs on the nodes that were killed, each at its own time.
+pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option<Caption> {
+    let nodes: &BTreeSet<NodeId> = &kills.keys().copied().collect();
+    let (subject, at) = (Subject::of(world, nodes)?, *kills.values().min()?);
     let Subject { name, is, it, .. } = &subject;
     let killed = Note::at(
         subject.thing,
         Tone::Bad,
         format!("{} killed at {}", subject.short, minute(at, world.now())),
     );
-    let (victims, ended) = victims(world, nodes, at);
+    let (victims, ended) = victims_of_each(world, kills);
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     let Some(largest) = victims.first() else {
         let body = format!("The cluster has less capacity until {it} {is} restarted.");
@@ -132,7 +133,8 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
         let mut notes = vec![killed];
         let survivor = highest(world, largest.nodes.iter().copied().filter(|node| !nodes.contains(node)));
         notes.extend(survivor.map(|node| {
-            let text = format!("Job {} stuck for {}", largest.job, whole_minutes(world.now().since(at)));
+            let text =
+                format!("Job {} stuck for {}", largest.job, whole_minutes(world.now().since(largest.hit)));
             Note::at(Thing::Node(node), Tone::Plain, text)
         }));
         let focus = Focus { lit, notes, shot: shot(world, nodes), ..Focus::default() };
@@ -153,7 +155,7 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
 /// The same for nodes that were cut off at `at`.
 pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Option<Caption> {
     let subject = Subject::of(world, nodes)?;
-    let Subject { name, is, its, .. } = &subject;
+    let Subject { name, is, it, its, .. } = &subject;
     let note = Note::at(subject.thing, Tone::Bad, format!("{} cut off", subject.short));
     let (victims, _) = victims(world, nodes, at);
     let lit: Vec<Thing> = match subject.thing {
@@ -175,11 +177,11 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
     let is_running = nodes.iter().any(|node| is_busy(world, *node));
     if is_running || victims.iter().all(|victim| victim.requeued.is_none()) {
         let body = if is_broken(world, Sabotage::AgentsFenceThemselves) {
-            "The rule that makes a node stop its jobs when its lease expires is turned off.".to_owned()
+            "Self-fencing is turned off, so a node doesn't stop its jobs when its lease expires.".to_owned()
         } else {
             let lease = span(world.timing().lease());
             format!(
-                "A node that can't reach the leader for {lease} stops its jobs, so that no job runs twice."
+                "If {it} can't reach the leader for {lease}, {it} must stop {its} jobs, so that no job runs twice."
             )
         };
         let focus = Focus { lit, notes: vec![note], shot: shot(world, nodes), ..Focus::default() };

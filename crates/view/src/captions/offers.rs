@@ -2,6 +2,7 @@
 
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::intent::Intent;
+use switchyard_actions::quorum::Quorum;
 use switchyard_actions::resolve::{has_power, is_partitioned};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::node_name;
@@ -10,8 +11,11 @@ use switchyard_sim::{Command, Intervention, World};
 
 use super::caption::Offer;
 
-/// Repairs what the last action broke. If that is fine again, it repairs whatever broke most recently before.
+/// Repairs what the last action broke, unless the quorum has to come back first. If that is fine again, it repairs whatever broke most recently before.
 pub(super) fn repair(world: &World, action: &[Intervention]) -> Option<Offer> {
+    if let Some(offer) = restore_quorum(world) {
+        return Some(offer);
+    }
     let rack = world.fleet().racks().iter().find(|rack| {
         let crashes = |node| action.iter().any(|one| one.command == Command::CrashNode(node));
         action.len() > 1 && rack.nodes.iter().copied().all(crashes) && !has_power(world, Thing::Rack(rack.id))
@@ -25,6 +29,23 @@ pub(super) fn repair(world: &World, action: &[Intervention]) -> Option<Offer> {
         let (label, intent) = repair_of(world, &one.command, is_last_action)?;
         Some(Offer { label, intent, is_main: is_last_action })
     })
+}
+
+/// Without a quorum, no other repair lets a job start.
+fn restore_quorum(world: &World) -> Option<Offer> {
+    let helps: fn(&Command) -> bool = match Quorum::of(world) {
+        Quorum::Led(_) | Quorum::Electing => return None,
+        Quorum::Split => |command| {
+            matches!(
+                command,
+                Command::Partition(_) | Command::CutLink(_) | Command::Mute(_) | Command::Topology(_)
+            )
+        },
+        Quorum::TooFew { .. } => |command| matches!(command, Command::CrashReplica(_)),
+    };
+    let mut causes = world.interventions().iter().rev().filter(|one| helps(&one.command));
+    let (label, intent) = causes.find_map(|one| repair_of(world, &one.command, false))?;
+    Some(Offer { label, intent, is_main: true })
 }
 
 fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(String, Intent)> {

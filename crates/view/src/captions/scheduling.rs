@@ -91,10 +91,15 @@ pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
         about: "The difference in the number of failed jobs. When a job fails, the queue gets shorter, but the job's work is lost.",
         tone: if shown.failed > other.failed { Tone::Bad } else { Tone::Good },
     };
+    let (value, time_unit) = if extra.abs() < 1.0 {
+        (format!("{:.0}", 60.0 * extra.abs()), "minutes")
+    } else {
+        (hours(extra.abs()), "hours")
+    };
     let waiting = Cost {
         label: if extra > 0.0 { "Extra wait time" } else { "Wait time saved" },
-        value: hours(extra.abs()),
-        unit: "hours".to_owned(),
+        value,
+        unit: time_unit.to_owned(),
         detail: "Summed over all jobs".to_owned(),
         about: "The total time that jobs have spent pending since your change, compared with the baseline.",
         tone: if extra > 0.0 { Tone::Bad } else { Tone::Good },
@@ -110,7 +115,7 @@ pub(super) fn stranded(world: &World) -> Option<Cost> {
     let (stranded, unit) = (world.stranded(), unit(world.fleet()));
     let time = world.ledger().stranded.as_hours_f64();
     (time >= LEAST_HOURS && kubernetes::is_in_force(world)).then(|| Cost {
-        label: "Held idle",
+        label: "Allocated but idle",
         value: hours(time),
         unit: format!("{unit}-hours"),
         detail: format!("{} held right now", counted(stranded.units.into(), unit)),

@@ -1,20 +1,20 @@
 //! Words the consequences of the last action, from the state of the world.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use switchyard_actions::events::sentence;
 use switchyard_actions::fault_display;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::words::{capitalised, counted};
-use switchyard_model::{NodeId, ReplicaId};
+use switchyard_model::{NodeId, ReplicaId, SimTime};
 use switchyard_run::baseline::{BaselineView, split_last_act, visitor_acts};
 use switchyard_run::scenario_file::attribute;
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 
 use super::caption::{Caption, Focus, Offer, Topic};
-use super::{election, nodes, offers, parts, queues, scheduling};
+use super::{election, nodes, offers, parts, queues, repairs, scheduling};
 use crate::status::status;
 use crate::summary::RunSummary;
 
@@ -112,9 +112,12 @@ fn consequence(world: &World, action: &[Intervention], context: Context<'_>) -> 
         (None, compared) => {
             let mut done = sentence(world, &Event::Intervened(last.command.clone()));
             attribute(&mut done, context.scenario, last.at.as_secs_f64());
-            match compared {
-                Some(compared) => Caption { body: format!("{done} {}", compared.body), ..compared },
-                None => Caption::of_text(Topic::Change, &format!("{done} {}", status(world))),
+            match (repairs::losses(world, action), compared) {
+                (Some((lost, cost)), _) => {
+                    Caption::of_text(Topic::Change, &format!("{done} {lost}")).costing(Some(cost))
+                }
+                (None, Some(compared)) => Caption { body: format!("{done} {}", compared.body), ..compared },
+                (None, None) => Caption::of_text(Topic::Change, &format!("{done} {}", status(world))),
             }
         }
     })
@@ -124,17 +127,11 @@ fn consequence(world: &World, action: &[Intervention], context: Context<'_>) -> 
 fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option<Caption> {
     let Intervention { at, command } = action.last()?;
     match command {
-        Command::CrashNode(_) => {
-            let crashed = action.iter().filter_map(|one| match one.command {
-                Command::CrashNode(node) => Some(node),
-                _ => None,
-            });
-            nodes::killed(world, &(&crashed.collect::<BTreeSet<NodeId>>() & &nodes::dead_nodes(world)), *at)
-        }
+        Command::CrashNode(_) => nodes::killed(world, &recent_kills(world, *at)),
         Command::FailFeed(feed) => {
             let mut dark = nodes::dead_nodes(world);
             dark.retain(|node| world.network().hosts().feed(Endpoint::Node(*node)) == Some(*feed));
-            nodes::killed(world, &dark, *at)
+            nodes::killed(world, &dark.into_iter().map(|node| (node, *at)).collect())
         }
         Command::Partition(side) | Command::Mute(side)
             if side.iter().all(|host| matches!(host, Endpoint::Replica(_)))
@@ -158,6 +155,18 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
         Command::Inject(fault) if fault.part().is_some() => parts::broken(world, fault, *at),
         _ => from_catalog(world, command),
     }
+}
+
+/// The nodes that were killed at `at` and are still down. Those that were killed shortly before belong to the same story,
+/// because their jobs were still stuck.
+fn recent_kills(world: &World, at: SimTime) -> BTreeMap<NodeId, SimTime> {
+    let (dead, lease) = (nodes::dead_nodes(world), world.timing().lease());
+    let recent = world.interventions().iter().filter(|one| at.since(one.at) < lease);
+    let kills = recent.filter_map(|one| match one.command {
+        Command::CrashNode(node) if dead.contains(&node) => Some((node, one.at)),
+        _ => None,
+    });
+    kills.collect()
 }
 
 /// The caption in the catalog entry of the fault that this command starts.

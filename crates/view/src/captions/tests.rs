@@ -84,6 +84,61 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
 }
 
 #[test]
+fn nodes_that_are_killed_in_quick_succession_share_one_caption() {
+    let mut world = full();
+    world.apply(Command::CrashNode(NodeId(1))).unwrap();
+    pass(&mut world, 5);
+    world.apply(Command::CrashNode(NodeId(0))).unwrap();
+    assert_eq!(told(&world).title, "2 nodes are down, and 2 jobs are stuck.");
+    pass(&mut world, 60);
+    // 32 GPUs for half an hour.
+    assert_eq!(told(&world).body, "The 2 jobs lost 16.0 GPU-hours and went back to the queue.");
+
+    world.apply(Command::CrashNode(NodeId(3))).unwrap();
+    assert!(told(&world).title.starts_with("Node n4 is down"), "a later kill is a story of its own");
+}
+
+#[test]
+fn restarting_a_node_does_not_bring_back_the_lost_work() {
+    let mut world = full();
+    press(&mut world, &Intent::KillNode);
+    pass(&mut world, 5);
+    press(&mut world, &Intent::Restart(Thing::Node(NodeId(1))));
+    pass(&mut world, 60);
+    let caption = told(&world);
+    assert_eq!(
+        caption.text(),
+        "You restarted node n2. That doesn't bring back the 11.9 GPU-hours that job 2 lost."
+    );
+    assert_eq!(caption.cost.unwrap().label, "Lost work");
+}
+
+#[test]
+fn an_outage_of_the_control_plane_shows_its_length_and_then_the_lost_work() {
+    let mut world = full();
+    for _ in 0..3 {
+        press(&mut world, &Intent::KillLeader);
+        pass(&mut world, 5);
+    }
+    pass(&mut world, 175);
+    let caption = told(&world);
+    assert_eq!(caption.title, "There is no quorum, so all jobs have stopped.");
+    assert_eq!(
+        caption.cost.map(|cost| (cost.value, cost.unit)),
+        Some(("3".to_owned(), "minutes".to_owned()))
+    );
+
+    world.apply(Command::CrashNode(NodeId(0))).unwrap();
+    let repair = told(&world).offers.remove(0);
+    assert!(repair.is_main && repair.label.starts_with("Restart replica"), "{repair:?}");
+    pass(&mut world, 1);
+    press(&mut world, &repair.intent);
+    pass(&mut world, 90);
+    let lost = format!("{:.1}", world.ledger().interrupted.as_hours_f64());
+    assert_eq!(told(&world).body, format!("That doesn't bring back the {lost} GPU-hours that 2 jobs lost."));
+}
+
+#[test]
 fn an_idle_node_costs_no_work_and_the_last_one_cannot_be_killed_twice() {
     let mut world = world(1, vec![job(1, "a", 900, 60, 1)], 30);
     press(&mut world, &Intent::KillNode);
@@ -208,8 +263,8 @@ fn backfill_is_compared_once_it_makes_a_difference() {
     assert_eq!(caption.title, "2 jobs are pending. With backfill, it would be 1.");
     // Job 3 has been pending from 120 s to 840 s.
     assert_eq!(
-        caption.cost.map(|cost| (cost.label, cost.value)),
-        Some(("Extra wait time", "0.2".to_owned()))
+        caption.cost.map(|cost| format!("{}: {} {}", cost.label, cost.value, cost.unit)).unwrap(),
+        "Extra wait time: 12 minutes"
     );
 }
 

@@ -35,7 +35,7 @@ const PROFILES: [ProfileChoice; 4] = [
     ProfileChoice {
         profile: Profile::TENSOR_PARALLEL,
         label: "Tensor parallel",
-        about: "Groups of GPUs share each layer of the model, so they need NVLink between them.",
+        about: "Each layer of the model is split across a group of GPUs, which need NVLink between them.",
     },
     ProfileChoice {
         profile: Profile::MIXTURE_OF_EXPERTS,

@@ -101,7 +101,7 @@ fn running(world: &World, status: &Status, applied: u64, view: &mut InspectorVie
         ),
         (Role::PreCandidate, _) => (
             "is checking whether it could win an election".to_owned(),
-            "This pre-vote does not raise the term, so an isolated replica cannot disrupt the others."
+            "This pre-vote does not increment the term, so an isolated replica cannot disrupt the others."
                 .to_owned(),
         ),
         (Role::Candidate, _) => (
@@ -130,7 +130,7 @@ fn running(world: &World, status: &Status, applied: u64, view: &mut InspectorVie
     );
     view.fact("Committed", format!("{}, {} applied", counted(status.commit, "entry"), grouped(applied)));
     view.about(
-        "The commit index: the log entries that are known to be stored on a majority of the replicas.",
+        "The commit index: the last log entry that is known to be stored on a majority of the replicas.",
     );
     if let Some(vote) = status.vote {
         view.fact("Voted for", letter(vote).to_string());

@@ -32,7 +32,7 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     for (job, share) in kubernetes::held_on(world, id) {
         let units =
             counted(units_on(world.fleet(), id, &share.resources()).into(), unit_on(world.fleet(), id));
-        view.link("Held idle", format!("job {job}, {units}"), Thing::Job(job));
+        view.link("Held by", format!("job {job}, {units}"), Thing::Job(job));
     }
     for (gpu, fault) in agent.gpus().iter() {
         let known = if knows(world, id, gpu) { "" } else { " (not detected yet)" };

@@ -200,7 +200,7 @@ impl InspectorView {
             limit: limit::LimitView::of(world, thing),
             priority: priority::PriorityView::of(world, thing),
             facts: Vec::new(),
-            acts: vec![act(Intent::Frame, "Zoom to")],
+            acts: vec![act(Intent::Frame, "Zoom in")],
             opens: thing.node(),
         }
     }

@@ -126,7 +126,7 @@ fn describe(world: &World, fabric: &Fabric, part: Part, view: &mut InspectorView
         }
         Part::NvLink(node, gpu) => {
             view.say("connect to the NVSwitches");
-            view.detail = format!("They carry this GPU's data to the other GPUs: {}.", link_rate(hardware));
+            view.detail = format!("They carry this GPU's data to the other GPUs ({}).", link_rate(hardware));
             carried(world, fabric, node, view, |traffic| {
                 traffic
                     .nvlinks

@@ -13,7 +13,7 @@ pub(super) fn accounting(world: &World) -> InspectorView {
     let accounting = world.accounting();
     let queue = world.accounting_queue() as u64;
     if world.has_hidden_faults() {
-        view.say("records when each job ran");
+        view.say("keeps a history of all jobs");
         view.detail = "Use the terminal to check whether it is working.".to_owned();
         return view;
     } else if accounting.is_down() {
@@ -24,7 +24,7 @@ pub(super) fn accounting(world: &World) -> InspectorView {
         view.headline = "The accounting database is not responding.".to_owned();
     } else {
         view.chip("up", Tone::Plain, None);
-        view.say("records when each job ran and how it ended");
+        view.say("keeps a history of all jobs");
     }
     view.detail = match queue {
         0 if accounting.is_down() || accounting.is_frozen() => {

@@ -44,7 +44,7 @@ pub(super) fn complete(world: &World, job: JobId, view: &mut InspectorView) {
         }
         _ => {
             view.say("is running at full speed");
-            view.detail = format!("It has {size}, and a time limit of {}.", span(record.spec.limit));
+            view.detail = format!("It has {size}, with a time limit of {}.", span(record.spec.limit));
         }
     }
 }

@@ -167,7 +167,7 @@ fn reservation(scene: &SceneState) -> Option<Label> {
     let rack = scene.racks.iter().rev().max_by_key(reserved).filter(|rack| reserved(rack) > 0)?;
     let whom = format!("job {}", kept.job);
     let text = if kept.may_move {
-        format!("Reserved for {whom}, expected at {}", kept.from)
+        format!("Reserved for {whom}, expected to start at {}", kept.from)
     } else {
         format!("Reserved for {whom}, which starts by {}", kept.from)
     };

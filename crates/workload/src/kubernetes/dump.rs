@@ -364,7 +364,7 @@ fn recorded(gangs: &[Vec<JobPod<'_>>]) -> Option<String> {
     let hours = gangs.last()?[0].created.since(gangs.first()?[0].created).as_secs_f64() / 3600.0;
     let minutes = waits.iter().sum::<f64>() / waits.len().max(1) as f64 / 60.0;
     Some(format!(
-        "the jobs were submitted over {hours:.1} h, and on the real cluster those that started waited \
+        "the jobs were submitted over {hours:.1} h, and those that ran on the real cluster waited \
          {minutes:.1} min on average."
     ))
 }

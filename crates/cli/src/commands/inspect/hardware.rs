@@ -48,7 +48,7 @@ pub(crate) struct HardwareArgs {
     #[arg(long)]
     no_nvls: bool,
 
-    /// Estimate the step time of training a language model
+    /// Estimate the training step time for a language model
     ///
     /// For example: params=70.6B,layers=80,hidden=8192,seq=8192,batch=256,tp=4,pp=4. The other keys are cp, vp,
     /// micro_batch, recompute, sharding, flops_per_token, and efficiency.

@@ -166,7 +166,7 @@ fn compare_sweep_and_what_if_agree_on_each_team() {
     assert_eq!(answer["headline"], "Without reclaim, a waits 0 s instead of 45 min.");
     assert_eq!(
         answer["detail"],
-        "Meanwhile, b waits 1.5 h instead of 0 s. It saves 1 preemption and 2 GPU-hours."
+        "Meanwhile, b waits 1.5 h instead of 0 s. It avoids 1 preemption and saves 2 GPU-hours."
     );
 }
 

@@ -116,7 +116,7 @@ impl Settings {
         }
         let schedulers = Field::objects(objects, "kubescheduler.config.k8s.io", "KubeSchedulerConfiguration");
         if schedulers.iter().any(|scheduler| scheduler.key("profiles").is_set()) {
-            unmodeled.push("the profiles of the KubeSchedulerConfiguration".to_owned());
+            unmodeled.push("profiles in the KubeSchedulerConfiguration".to_owned());
         }
         Ok(settings)
     }

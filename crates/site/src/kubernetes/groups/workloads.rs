@@ -310,7 +310,7 @@ impl<'a> Builder<'a> {
             ));
         }
         if flavors.iter().any(|(_, other)| *other != flavor) {
-            group.caveats.push(Caveat::unmodeled("several flavors at once"));
+            group.caveats.push(Caveat::unmodeled("multiple flavors in one workload"));
         }
         if holds(workload, "Admitted").is_none() && !list(workload, "status.admissionChecks").is_empty() {
             group.awaits_admission_checks = true;
