@@ -90,7 +90,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.press('Try another repair');
   await reach(visited, 'repair');
   await visited.press('Restore the storage server');
-  await visited.untilText(/Yes, sacct responds again/, CAPTION);
+  await visited.untilText(/Yes, sacct is responding again/, CAPTION);
   await visited.untilText(/wrap +main .+ RUNNING/);
   await visited.press('Finish');
   assert.equal(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), `v=1&incident=${number}`);

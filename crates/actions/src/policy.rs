@@ -31,7 +31,7 @@ const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNE
     ("sjf", "Shortest job first", None),
     ("easy", "EASY (aggregate)", Some("Backfill that reserves enough resources for the first job, but not specific nodes.")),
     ("easy-machine", "Backfill (EASY)", Some(EASY)),
-    ("easy-aggregate", "EASY (relaxed)", Some("Like EASY (aggregate), but a long job may start only if it leaves enough resources free right now for the first job in the queue.")),
+    ("easy-aggregate", "EASY (strict)", Some("Like EASY (aggregate), but a long job may start only if it leaves enough resources free right now for the first job in the queue.")),
     ("conservative", "Conservative", Some("Every job gets a reservation. A job may start early only if it delays none of them.")),
     ("conservative-replan", "Conservative, replanned", Some("Every job gets a reservation, and all reservations are recomputed after each event.")),
     ("conservative-machine", "Conservative (per node)", Some("Like Conservative, but each reservation is for specific nodes.")),

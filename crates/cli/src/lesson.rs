@@ -158,7 +158,7 @@ fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
             measure.figure.unit.words(values[(percent * values.len()).div_ceil(100).max(1) - 1])
         });
         format!(
-            "{}: median {median}, middle 90% from {low} to {high}, range across {} seeds from {least} to {most}",
+            "{}: median {median}, middle 90% {low} to {high}, all {} seeds {least} to {most}",
             measure.words, args.seeds
         )
     };

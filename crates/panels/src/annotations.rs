@@ -28,8 +28,13 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
     let (colors, painter) = (UiColours::of_context(painter.ctx()), painter.with_clip_rect(free));
     let mut obstacles = view.subjects.clone();
     obstacles.extend(view.notes.iter().map(|(_, subject)| subject.expand(2.0)));
+    // The label of a node whose job went back to the queue goes beside that arrow, where the floor is empty.
+    let mut stand_ins: Vec<(Rect, Rect)> = Vec::new();
     for (from, to, tone) in &view.arrows {
         let curve = paint_arrow(&painter, *from, *to, colors.tone(*tone));
+        if leads_down(*from, *to) {
+            stand_ins.push((*from, Rect::from_center_size(curve.sample(0.45), Vec2::splat(4.0))));
+        }
         obstacles.extend(
             (0..=24_u8)
                 .map(|step| Rect::from_center_size(curve.sample(f32::from(step) / 24.0), Vec2::splat(12.0))),
@@ -39,6 +44,7 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
     let previous: Vec<(Anchor, Slot)> = painter.ctx().data(|data| data.get_temp(memory)).unwrap_or_default();
     let (mut texts, mut labels, mut slots) = (Vec::new(), Vec::new(), Vec::new());
     for (note, subject) in view.notes.iter().filter(|(_, subject)| free.intersects(*subject)) {
+        let subject = stand_ins.iter().find(|(from, _)| from == subject).map_or(subject, |(_, arrow)| arrow);
         let ink = colors.tone(note.tone);
         let size = if free.width() < 500.0 { 12.0 } else { 14.0 };
         let text = painter.layout(note.text.clone(), strong_font(size), ink, (free.width() / 2.0).min(240.0));
@@ -79,9 +85,13 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
     texts.into_iter().zip(labels).collect()
 }
 
+fn leads_down(from: Rect, to: Rect) -> bool {
+    to.top() > from.bottom()
+}
+
 /// An arrow between neighbors arches over them. One that leads down to the queue swings out to the left, around the replicas.
 fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> CubicBezierShape {
-    let points: [Pos2; 4] = if to.top() > from.bottom() {
+    let points: [Pos2; 4] = if leads_down(from, to) {
         let (start, end) =
             (from.center_bottom() + vec2(0.0, 3.0), to.left_top() + vec2(-4.0, 0.25 * to.height()));
         let drop = end.y - start.y;

@@ -22,6 +22,8 @@ const PER_SUBJECT_PIXEL: f32 = 40.0;
 const PER_LINE_PIXEL: f32 = 12.0;
 /// A line through another subject could be read as pointing at it.
 const PER_CROSSING: f32 = 400.0;
+/// A label that lines up with its subject is easier to match with it.
+const FOR_DIAGONAL: f32 = 350.0;
 /// A label stays where it is unless another place is clearly better, so it doesn't flicker while the scene moves.
 const FOR_MOVING: f32 = 300.0;
 
@@ -65,7 +67,8 @@ impl Surroundings<'_> {
             let rect = slot.rect(size, subject, self.within);
             let [from, to] = leader_line(rect, subject);
             let moving = if previous == Some(slot) { 0.0 } else { FOR_MOVING };
-            let least = PER_LINE_PIXEL * from.distance(to) + moving;
+            let diagonal = if slot.direction.abs().min_elem() > 0.0 { FOR_DIAGONAL } else { 0.0 };
+            let least = PER_LINE_PIXEL * from.distance(to) + moving + diagonal;
             if best.is_some_and(|(cost, ..)| cost <= least)
                 || self.labels.iter().any(|label| label.intersects(rect))
             {

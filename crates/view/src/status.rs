@@ -38,10 +38,10 @@ pub(crate) fn running_jobs_now(world: &World) -> Option<String> {
     running_jobs(world, &nodes).or_else(stopped)
 }
 
-/// Whether every node that is up has lost its lease or is idle, and can't reach a replica that could lead.
+/// While there is no quorum: whether leases have expired, and no node runs a job anymore.
 pub(crate) fn have_all_jobs_stopped(world: &World) -> bool {
     let nodes = Nodes::of(world, &electable(world));
-    nodes.fenced > 0 && nodes.expiring == 0 && nodes.connected == 0
+    nodes.fenced > 0 && nodes.expiring == 0
 }
 
 /// The nodes with power, by whether they can renew their leases.

@@ -199,7 +199,7 @@ fn nodes_page(name: &str, nodes: &[PodNode], report: &TableReport) -> String {
     for node in nodes.iter().filter(|node| node.gpus > 0) {
         *kinds.entry((&node.model, node.gpus)).or_insert(0u64) += 1;
     }
-    let kinds = kinds.iter().map(|((model, gpus), nodes)| format!("{nodes} with {gpus} x {model}"));
+    let kinds = kinds.iter().map(|((model, gpus), nodes)| format!("{nodes} of {gpus} x {model}"));
     let gpus: u64 = nodes.iter().map(|node| u64::from(node.gpus)).sum();
     let rows = vec![
         ("nodes", nodes.len().to_string()),
@@ -279,7 +279,7 @@ fn slurm_conf(name: &str, conf: &SlurmConf) -> Result<String, Failure> {
                 ));
             }
             for (licence, count) in &site.licences {
-                page.push_str(&format!("\nlicense {licence}: {count}"));
+                page.push_str(&format!("\nlicence {licence}: {count}"));
             }
         }
     }

@@ -57,8 +57,8 @@ pub(crate) fn page(metrics: &Metrics, jobs: &[Job]) -> String {
     let horizon = metrics.options.horizon.definition();
     let slowdown = metrics.options.slowdown.definition();
     let blocks: String = kinds.iter().map(block).collect();
-    let [horizon, slowdown] =
-        [format!("horizon: {horizon}"), format!("bounded slowdown: {slowdown}")].map(|text| wrapped(&text));
+    let [horizon, slowdown] = [format!("horizon: {horizon}"), format!("bounded slowdown by: {slowdown}")]
+        .map(|text| wrapped(&text));
     format!("{horizon}\n{slowdown}{blocks}")
 }
 

@@ -149,7 +149,7 @@ fn a_configuration_and_fleets() {
     );
     let said = switchyard(&["inspect", &conf]);
     assert!(
-        said.out.contains("partition gpu: 2 nodes") && said.out.contains("license matlab: 3"),
+        said.out.contains("partition gpu: 2 nodes") && said.out.contains("licence matlab: 3"),
         "{}",
         said.out
     );

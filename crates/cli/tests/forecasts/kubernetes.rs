@@ -215,7 +215,7 @@ fn the_headline_says_where_the_scheduler_and_the_model_disagree() {
     let unbound = "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/1 nodes are available.";
     assert_admits(
         &[n1(), running("a", "n1", 15, gpus(1)), unschedulable(next(), unbound)],
-        &["unbound", "pvc,pv", "should not start before"],
+        &["unbound", "pvc,pv", "is not expected to start before"],
     );
     assert_admits(&[running("a", "n1", 15, gpus(1)), next()], &["no nodes", "kubectl get nodes"]);
     assert_admits(&[n1(), running("a", "n1", 15, gpus(2)), next()], &["node n1 request more"]);

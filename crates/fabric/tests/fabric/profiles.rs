@@ -67,7 +67,7 @@ fn errors_name_the_field() {
         ("dp:compute=NaN", "\"compute\" must be"),
         ("dp:gradients=-1GB", "\"gradients\" must be"),
         ("moe:group=1000", "\"group\" must be"),
-        ("dp:group=2", "no parameter \"group\"; it has compute, gradients"),
+        ("dp:group=2", "no parameter \"group\"; valid parameters: compute, gradients"),
         ("tp:count=1:count=2", "\"count\" is given twice"),
         ("gpus=8-2:dp", "\"gpus\" must be a count or a range"),
         ("team=a:dp", "\"team\" is not a known condition"),

@@ -7,7 +7,7 @@ use switchyard_actions::policy::Expected;
 use switchyard_actions::queue::{QueueFilter, QueueView, Tally};
 use switchyard_actions::words::{grouped, span};
 
-use super::{ROW, words};
+use super::{ROW, paint_rule_above, words};
 use crate::control::{Control, Look, menu, menu_item};
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
@@ -53,11 +53,11 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
                 row.col(|ui| drop(ui.label(small(ui, head))));
             }
         })
-        .body(|body| {
+        .body(|mut body| {
+            let painter = body.ui_mut().painter().clone();
             body.rows(if roomy { ROW } else { 32.0 }, view.groups().len(), |mut row| {
                 let Some(group) = view.groups().get(row.index()) else { return };
                 let tally = &group.tally;
-                row.set_overline(true);
                 let mut named = false;
                 row.col(|ui| {
                     if let Some(account) = group.account {
@@ -74,6 +74,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
                     words(&mut row, starts.as_deref().unwrap_or("unknown"));
                     row.col(|ui| share_ui(ui, units(tally) as f32 / all as f32, group.account));
                 }
+                paint_rule_above(&painter, &row);
                 if named || row.response().clicked() {
                     out.push(Intent::FilterQueue(group.filter));
                 }

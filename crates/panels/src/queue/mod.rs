@@ -3,7 +3,7 @@
 mod groups;
 
 use egui::{
-    Align, Button, CornerRadius, FontId, Label, Layout, RichText, ScrollArea, Sense, Shape, Stroke,
+    Align, Button, CornerRadius, FontId, Label, Layout, Painter, RichText, ScrollArea, Sense, Shape, Stroke,
     TextStyle, Ui, Vec2, pos2, vec2,
 };
 use egui_extras::{Column, TableBuilder};
@@ -130,19 +130,26 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
                 });
             }
         })
-        .body(|body| {
+        .body(|mut body| {
+            let painter = body.ui_mut().painter().clone();
             body.rows(row_height, view.len(), |mut row| {
                 let Some(job) = view.row(row.index()) else { return };
                 let thing = Thing::Job(job.spec.id);
                 row.set_selected(selected == Some(thing));
-                row.set_overline(true);
                 let named = cells(&mut row, view, &job, width);
+                paint_rule_above(&painter, &row);
                 if named || row.response().clicked() {
                     out.push(Intent::Select(Some(thing)));
                 }
             });
         });
     note_overflow(ui, &list);
+}
+
+/// The table's own overline has gaps between the columns.
+fn paint_rule_above(painter: &Painter, row: &egui_extras::TableRow<'_, '_>) {
+    let (rect, color) = (row.response().rect, UiColours::of_context(painter.ctx()).line);
+    painter.hline(rect.x_range(), rect.top().round() + 0.5, Stroke::new(1.0, color));
 }
 
 fn words(row: &mut egui_extras::TableRow<'_, '_>, words: impl Into<RichText>) {

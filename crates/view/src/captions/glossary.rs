@@ -98,7 +98,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         ),
         Detail::Reservation => (
             "Reservation",
-            "The outlined nodes are reserved for the first job in the queue. Another job can use them only if it will finish before the reservation begins.",
+            "The outlined nodes are reserved for the first job in the queue. Another job can use them if it will finish before the reservation begins.",
         ),
         Detail::NodeMark(health) => about_health(health),
         Detail::Wall => (

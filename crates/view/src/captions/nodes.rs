@@ -101,14 +101,15 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
     let nodes: &BTreeSet<NodeId> = &kills.keys().copied().collect();
     let (subject, at) = (Subject::of(world, nodes)?, *kills.values().min()?);
     let Subject { name, is, it, .. } = &subject;
-    let killed = Note::at(
-        subject.thing,
-        Tone::Bad,
-        format!("{} killed at {}", subject.short, minute(at, world.now())),
-    );
+    let when = if kills.values().all(|other| *other == at) {
+        format!(" at {}", minute(at, world.now()))
+    } else {
+        String::new()
+    };
+    let killed = Note::at(subject.thing, Tone::Bad, format!("{} killed{when}", subject.short));
     let (victims, ended) = victims_of_each(world, kills);
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
-    let Some(largest) = victims.first() else {
+    if victims.is_empty() {
         let body = format!("The cluster has less capacity until {it} {is} restarted.");
         let title = match ended {
             0 => format!("{name} {is} down, but no job lost any work."),
@@ -116,9 +117,10 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
         };
         let caption = Caption::new(Topic::Change, title, body);
         return Some(caption.pointing(Focus::briefly(lit, vec![killed])));
-    };
-    let (jobs, is_one) = jobs(&victims);
-    if victims.iter().any(|victim| victim.requeued.is_none()) {
+    }
+    let stuck: Vec<Victim> = victims.iter().filter(|victim| victim.requeued.is_none()).cloned().collect();
+    if let Some(largest) = stuck.first() {
+        let (jobs, is_one) = jobs(&stuck);
         let title = format!("{name} {is} down, and {jobs} {} stuck.", if is_one { "is" } else { "are" });
         let body = if is_broken(world, Sabotage::RequeueWaitsForTheLease) {
             "With leases turned off, the scheduler requeues jobs as soon as a node misses its heartbeats."
@@ -129,7 +131,7 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
                 "An unresponsive node might still be running, so the scheduler waits {lease} to requeue its jobs."
             )
         };
-        lit.extend(victims.iter().flat_map(|victim| &victim.nodes).copied().map(Thing::Node));
+        lit.extend(stuck.iter().flat_map(|victim| &victim.nodes).copied().map(Thing::Node));
         let mut notes = vec![killed];
         let survivor = highest(world, largest.nodes.iter().copied().filter(|node| !nodes.contains(node)));
         notes.extend(survivor.map(|node| {
@@ -142,6 +144,7 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
             Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)),
         );
     }
+    let (jobs, is_one) = jobs(&victims);
     let title = match (has_checkpoints(world), is_one) {
         (true, true) => format!("{name} {is} down, so {jobs} rolls back to its last checkpoint."),
         (true, false) => format!("{name} {is} down, so {jobs} roll back to their last checkpoints."),

@@ -3,28 +3,24 @@
 use std::collections::BTreeMap;
 
 use switchyard_actions::words::counted;
-use switchyard_model::{NodeId, SimDuration, SimTime};
-use switchyard_sim::{Command, Intervention, World};
+use switchyard_model::{NodeId, SimTime};
+use switchyard_sim::{Command, Endpoint, Intervention, World};
 
 use super::caption::Cost;
 use super::losses::{cost, lost_work, victims_of_each};
-
-/// Once nodes can reach a leader again, the jobs that they had stopped are requeued within this time.
-const REQUEUED_WITHIN: SimDuration = SimDuration::from_secs(60);
+use crate::tape::leader_changes;
 
 /// A sentence about the jobs that lost work to the fault that `action` repaired, and the amount.
 pub(super) fn losses(world: &World, action: &[Intervention]) -> Option<(String, Cost)> {
     let last = action.last()?;
-    let (faults, until) = match last.command {
-        Command::RestartNode(_) => (crashes(world, action), SimTime::MAX),
-        Command::Heal | Command::RestartReplica(_) if has_outlasted_leases(world, last.at) => {
-            let all = world.fleet().nodes().iter().map(|node| (node.id, last.at));
-            (all.collect(), last.at + REQUEUED_WITHIN)
-        }
+    let faults = match last.command {
+        Command::RestartNode(_) => crashes(world, action),
+        Command::RestartReplica(_) => outage(world, last.at)?,
+        Command::Heal => outage(world, last.at).or_else(|| isolation(world, last.at))?,
         _ => return None,
     };
     let (mut victims, _) = victims_of_each(world, &faults);
-    victims.retain(|victim| victim.requeued.is_some_and(|at| at <= until));
+    victims.retain(|victim| victim.requeued.is_some());
     let (cost, lost) = (cost(world, &victims)?, lost_work(world, &victims));
     let sentence = match &victims[..] {
         [only] => format!("That doesn't bring back the {lost} that job {} lost.", only.job),
@@ -43,7 +39,25 @@ fn crashes(world: &World, action: &[Intervention]) -> BTreeMap<NodeId, SimTime> 
     action.iter().filter_map(crash).collect()
 }
 
-/// Whether anything had been done early enough for leases to expire before `repaired`.
-fn has_outlasted_leases(world: &World, repaired: SimTime) -> bool {
-    world.interventions().first().is_some_and(|first| repaired.since(first.at) >= world.timing().lease())
+/// All nodes, if the cluster had been without a leader for so long that their leases had expired by `repaired`.
+fn outage(world: &World, repaired: SimTime) -> Option<BTreeMap<NodeId, SimTime>> {
+    let (since, term) = leader_changes(world).take_while(|(at, _)| *at <= repaired).last()?;
+    let has_expired = term.is_none() && repaired.since(since) >= world.timing().lease();
+    has_expired.then(|| world.fleet().nodes().iter().map(|node| (node.id, since)).collect())
+}
+
+/// The nodes that the last partition cut off, if it had lasted until their leases expired.
+fn isolation(world: &World, healed: SimTime) -> Option<BTreeMap<NodeId, SimTime>> {
+    let mut earlier = world.interventions().iter().rev().filter(|one| one.at < healed);
+    let last = earlier.find(|one| matches!(one.command, Command::Partition(_) | Command::Heal))?;
+    let Command::Partition(side) = &last.command else { return None };
+    if healed.since(last.at) < world.timing().lease() {
+        return None;
+    }
+    // A side with replicas may have kept the leader.
+    let node = |host: &Endpoint| match host {
+        Endpoint::Node(node) => Some((*node, last.at)),
+        _ => None,
+    };
+    side.iter().map(node).collect()
 }

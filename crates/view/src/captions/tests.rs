@@ -87,9 +87,11 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
 fn nodes_that_are_killed_in_quick_succession_share_one_caption() {
     let mut world = full();
     world.apply(Command::CrashNode(NodeId(1))).unwrap();
-    pass(&mut world, 5);
+    pass(&mut world, 12);
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
     assert_eq!(told(&world).title, "2 nodes are down, and 2 jobs are stuck.");
+    pass(&mut world, 12);
+    assert_eq!(told(&world).title, "2 nodes are down, and job 1 is stuck.");
     pass(&mut world, 60);
     // 32 GPUs for half an hour.
     assert_eq!(told(&world).body, "The 2 jobs lost 16.0 GPU-hours and went back to the queue.");
@@ -111,6 +113,21 @@ fn restarting_a_node_does_not_bring_back_the_lost_work() {
         "You restarted node n2. That doesn't bring back the 11.9 GPU-hours that job 2 lost."
     );
     assert_eq!(caption.cost.unwrap().label, "Lost work");
+}
+
+#[test]
+fn healing_counts_only_the_jobs_that_the_partition_stopped() {
+    let after = |secs| {
+        let mut world = full();
+        world.apply(Command::Partition([Endpoint::Node(NodeId(0))].into())).unwrap();
+        pass(&mut world, secs);
+        press(&mut world, &Intent::Heal);
+        pass(&mut world, 60);
+        told(&world)
+    };
+    assert_eq!(after(5).cost, None);
+    // 8 GPUs for half an hour.
+    assert_eq!(after(60).body, "That doesn't bring back the 4.0 GPU-hours that job 1 lost.");
 }
 
 #[test]

@@ -171,12 +171,14 @@ fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorVi
     view.acts.push(command_act(world, Command::Order(Order::Cancel(job))));
 }
 
-/// The time that a job spent in the queue, without the attempts that were interrupted.
+/// How long a job was pending before its last start. As in Slurm, a requeue starts the count again.
 fn wait_time(world: &World, record: &JobRecord) -> SimDuration {
     let requeued = (record.attempt > 1).then(|| world.progress_strip(record.spec.id)).flatten();
     let Some(strip) = requeued else { return record.started_at.since(record.spec.submit) };
-    let pending = strip.stretches.iter().filter(|stretch| stretch.kind == StretchKind::Pending);
-    pending.fold(SimDuration::ZERO, |sum, stretch| sum + stretch.until.since(stretch.from))
+    let mut waits = strip.stretches.iter().filter(|stretch| stretch.kind == StretchKind::Pending);
+    waits
+        .find(|wait| wait.until == record.started_at)
+        .map_or(SimDuration::ZERO, |wait| wait.until.since(wait.from))
 }
 
 fn in_queue(place: Option<usize>) -> String {

@@ -2,7 +2,7 @@
 
 use glam::Vec3;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{counted, ordinal};
+use switchyard_actions::words::{capitalised, counted, ordinal};
 use switchyard_model::{NodeId, ReplicaId};
 
 use super::control::{LogLevels, replica_pose};
@@ -261,7 +261,7 @@ fn service_names(scene: &SceneState) -> Option<Label> {
     let at = Pose::on_arc(CONTROL_RADIUS + STORAGE.z / 2.0 + 0.4, f32::midpoint(from, to)).at;
     let troubled = scene.services.iter().find(|service| service.state != ServiceState::Up);
     let thing = troubled.or(scene.services.last())?.kind.thing();
-    Some(Label::new(at, names.join(", "), LabelKind::Services).of(thing))
+    Some(Label::new(at, capitalised(&names.join(", ")), LabelKind::Services).of(thing))
 }
 
 fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
@@ -360,11 +360,11 @@ mod tests {
         };
         let named = |text: &str, thing| Some((text.to_owned(), Some(thing)));
         let (up, frozen) = (ServiceState::Up, ServiceState::Frozen);
-        assert_eq!(text(up, up), named("storage, accounting", Thing::Accounting));
-        assert_eq!(text(up, frozen), named("storage, accounting frozen", Thing::Accounting));
+        assert_eq!(text(up, up), named("Storage, accounting", Thing::Accounting));
+        assert_eq!(text(up, frozen), named("Storage, accounting frozen", Thing::Accounting));
         assert_eq!(
             text(ServiceState::ReadOnly, up),
-            named("state directory read-only, accounting", Thing::Storage)
+            named("State directory read-only, accounting", Thing::Storage)
         );
         assert_eq!(service_names(&SceneState::default()), None);
     }
