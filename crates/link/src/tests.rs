@@ -240,7 +240,7 @@ fn a_refusal_names_its_cause() {
         (format!("z={}", packing::deflate(&"0".repeat(5_000_000))), "256 KiB"),
         (format!("i={}", "1:heal,".repeat(2_001)), "2,000 interventions"),
         (format!("nodes=2048&i={}", "1:mute:A,".repeat(33)), "this many network partitions"),
-        ("nodes=257&i=1:cut_link:*-*&t=2".to_owned(), "every link"),
+        ("nodes=257&i=1:cut_link:*-*&t=2".to_owned(), "every network link"),
         (r#"i=1:{"weather":{"on":"*-*","set":{"latency_micros":0}}}"#.to_owned(), "zero latency"),
         (r#"t=1e6&i=9:{"hold":{"on":"*-*"}}"#.to_owned(), "50,000 messages"),
         (scenario(r#""workload":{"generate":{"name":"yard","jobs":5001,"seed":1}}"#), "5,000 jobs"),

@@ -64,7 +64,7 @@ fn thousands_of_lanes_and_rows_are_drawn_as_quickly_as_a_few() {
 #[test]
 fn the_head_of_a_column_sorts_by_it() {
     let mut page = open(yard(1_800), Tab::Queue);
-    page.get_by_label("Size").click();
+    page.get_by_label("GPUs").click();
     assert_eq!(sent(&mut page), [Intent::SortQueue(Column::Size)]);
 }
 

@@ -281,11 +281,11 @@ mod tests {
         let mut world = world(4, vec![job(1, "a", 1, 9_000, 4), job(2, "b", 2, 9_000, 4)], 1_200);
         world.apply(Command::Order(Order::Hold(JobId(2)))).unwrap();
         world.apply(Command::CrashNode(NodeId(0))).unwrap();
-        // The lease of five minutes runs out first.
+        // The job is requeued when the lease of 20 seconds has run out.
         pass(&mut world, 450);
         let view = shown(&world, Sort::default().after(Column::Wait), QueueFilter::All);
         let waits: Vec<_> = view.rows(0..2).map(|row| (row.spec.id.0, row.waits(view.now))).collect();
-        assert_eq!(waits, [(2, "27 min".to_owned()), (1, "2 min".to_owned())]);
+        assert_eq!(waits, [(2, "27 min".to_owned()), (1, "7 min".to_owned())]);
     }
 
     #[test]

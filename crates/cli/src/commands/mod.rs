@@ -62,7 +62,7 @@ pub(crate) enum Command {
     Run(run::RunArgs),
     /// Run randomized fault injection and check every invariant
     Check(check::CheckArgs),
-    /// Run a lab (a lesson from the web page), collect its metrics, or check students' submissions
+    /// Run one of the web page's labs, collect its metrics, or check student submissions
     Lab(lab::LabArgs),
     /// Investigate simulated incidents, or benchmark an agent on them
     Incident(incident::IncidentArgs),

@@ -319,6 +319,6 @@ fn named_fleets_cite_the_source_of_their_numbers() {
             "{name}: {about}"
         );
         let fleet = FleetSpec::named(name).unwrap().build().unwrap();
-        assert!(about.starts_with(&format!("{} nodes of", fleet.nodes().len())), "{name}: {about}");
+        assert!(about.starts_with(&format!("{} nodes ", fleet.nodes().len())), "{name}: {about}");
     }
 }

@@ -86,7 +86,7 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
 #[test]
 fn nodes_that_are_killed_in_quick_succession_share_one_caption() {
     let mut world = full();
-    world.apply(Command::CrashNode(NodeId(1))).unwrap();
+    world.apply(Command::CrashNode(NodeId(2))).unwrap();
     pass(&mut world, 12);
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
     assert_eq!(told(&world).title, "2 nodes are down, and 2 jobs are stuck.");
