@@ -44,24 +44,31 @@ fn names() -> Vec<String> {
 
 #[test]
 fn every_lab_can_be_handed_on_by_link_after_every_move() {
-    for name in names() {
-        let (mut page, base) = (Page::open(&name), Base::Lab(name.as_str().into()));
-        assert!(link_of(&page, base.clone()).len() < 50);
-        for turn in 0..16_usize {
-            let view = page.view();
-            let controls = view.answers.iter().chain(&view.buttons);
-            let control = controls.filter(|one| one.leads_on && one.text != "Skip ahead").cycle().nth(turn);
-            match control {
-                _ if turn == 3 => page.act(r#"{"crash_node":"n0"}"#),
-                _ if turn == 9 => page.send(&LabIntent::Back),
-                _ if page.playing.is_some() && turn % 2 == 0 => page.frame(0.37),
-                Some(control) => page.press(&control.text),
-                None if page.playing.is_some() => page.frame(15.0),
-                None => break,
-            };
-            change_settings(&mut page, turn);
-            page = sent(&page, base.clone());
+    // Opening a link replays its run, so on one thread this would take minutes.
+    std::thread::scope(|scope| {
+        for name in names() {
+            scope.spawn(move || share_after_every_move(&name));
         }
+    });
+}
+
+fn share_after_every_move(name: &str) {
+    let (mut page, base) = (Page::open(name), Base::Lab(name.into()));
+    assert!(link_of(&page, base.clone()).len() < 50);
+    for turn in 0..16_usize {
+        let view = page.view();
+        let controls = view.answers.iter().chain(&view.buttons);
+        let control = controls.filter(|one| one.leads_on && one.text != "Skip ahead").cycle().nth(turn);
+        match control {
+            _ if turn == 3 => page.act(r#"{"crash_node":"n0"}"#),
+            _ if turn == 9 => page.send(&LabIntent::Back),
+            _ if page.playing.is_some() && turn % 2 == 0 => page.frame(0.37),
+            Some(control) => page.press(&control.text),
+            None if page.playing.is_some() => page.frame(15.0),
+            None => break,
+        };
+        change_settings(&mut page, turn);
+        page = sent(&page, base.clone());
     }
 }
 
