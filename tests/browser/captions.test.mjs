@@ -57,7 +57,7 @@ test('a partition is explained on a phone and in a small frame', async (t) => {
   const visited = await visitReady(t, { settings: { ...PHONE, deviceScaleFactor: 1 } });
   await visited.pauseAt(600);
   await visited.act({ partition: ['n0', 'n1', 'n2', 'n3'] });
-  await captioned(visited, /^Rack R1 is cut off, but its jobs keep running\. .* for 5 min stops its jobs/);
+  await captioned(visited, /^Rack R1 is cut off, but its jobs keep running\. .* for 5 min, it must stop its jobs/);
   await visited.untilNote(/^R1 cut off$/);
   await visited.page.setViewportSize({ width: 800, height: 450 });
   await visited.runTo(920);

@@ -118,10 +118,11 @@ test('clicking a node explains it, panels keep their clicks', async (t) => {
   const visited = await busyYard(t);
   await visited.act('pause');
   await visited.settle();
-  await visited.click(583, 247);
+  // Aim well inside the node, because the camera drifts until the visitor's first action.
+  await visited.click(566, 247);
   const { selected: found } = await visited.untilCaption(/\bn\d\d\b/);
   assert.notEqual(found, null, 'something in the middle of the scene can be selected');
-  assert.match(await visited.text('What is happening'), /\nOpen node\n.+\nInspect$/s);
+  assert.match(await visited.text('What is happening'), /\nOpen node\n.+\nMore info$/s);
   await visited.shot('selected');
   // The caption and the metrics lie over the scene, and a click on them must not reach it.
   for (const [x, y] of [[220, 20], [1150, 560]]) await visited.click(x, y);

@@ -8,7 +8,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 /** @type {[number, number]} A GPU in the fifth of eight racks, on a page of 1280 by 720. */
-const GPU = [583, 247];
+const GPU = [566, 247];
 
 /**
  * @param {number[]} [rect]

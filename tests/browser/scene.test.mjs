@@ -8,7 +8,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 /** @type {[number, number]} A node in the fifth of eight racks, on a page of 1280 by 720. */
-const RACK = [583, 247];
+const RACK = [566, 247];
 /** @type {[number, number]} The last rack, above its nodes. */
 const LAST = [803, 196];
 

@@ -83,7 +83,7 @@ fn test_crates(skipped: &mut Vec<Skipped>) -> Outcome<u32> {
 fn test_in_browser(skipped: &mut Vec<Skipped>) -> Outcome<u32> {
     let browser = browsers::ensure()?;
     install_hugo()?;
-    // The Rust tests have built it, and unlike the installed command, it is optimized.
+    // The Rust tests have built it, and unlike the installed command, its simulation is optimized.
     let switchyard = paths::program(&paths::target().join("debug"), "switchyard");
     step("Browser tests", "about ten minutes", || {
         let mut passed = 0;
