@@ -73,9 +73,9 @@ test('a first visit fetches what the manifest counts, each file once', PUBLISHED
   assertNoErrors(visited);
 });
 
-test('a first visit of 4,000,000 bytes fails the check', async (t) => {
+test('a first visit of 5,000,000 bytes fails the check', async (t) => {
   const path = join(await temporaryFolder(t), 'manifest.json');
-  for (const [brotli, status] of [[3_999_999, 0], [4_000_000, 1]]) {
+  for (const [brotli, status] of [[4_999_999, 0], [5_000_000, 1]]) {
     writeFileSync(path, JSON.stringify({ first_visit: { files: [], bytes: 9e6, brotli }, files: {} }));
     assert.equal(spawnSync(process.execPath, [join(CHECKOUT, 'xtask/publish/size.mjs'), path]).status, status);
   }
