@@ -32,9 +32,19 @@ pub(crate) fn difference(old: &str, new: &str) -> Option<String> {
         json("", &old.into(), &new.into())
     } else {
         let mut lines = new.lines();
-        let lost =
-            old.lines().find(|old| !lines.any(|new| new.split_whitespace().eq(old.split_whitespace())));
+        let lost = old.lines().find(|old| !lines.any(|new| is_same_line(old, new)));
         lost.map(|line| format!("the line {line:?} is missing in:\n{new}"))
+    }
+}
+
+/// Whether two lines of text have the same words. A final `<text>` stands for a sentence, whose wording may change.
+fn is_same_line(old: &str, new: &str) -> bool {
+    let mut words = new.split_whitespace();
+    match old.strip_suffix("<text>") {
+        Some(start) => {
+            start.split_whitespace().all(|word| words.next() == Some(word)) && words.next().is_some()
+        }
+        None => words.eq(old.split_whitespace()),
     }
 }
 
@@ -73,6 +83,7 @@ fn additions_pass_and_changes_do_not() {
         (r#"{"a":[null]}"#, r#"{"b":1,"a":[null]}"#, ["{}", r#"{"a":[1]}"#, r#"{"a":[null,1]}"#]),
         (r#"{"a":"<text>"}"#, r#"{"a":["b"]}"#, ["{}", r#"{"a":null}"#, r#"{"a":[1]}"#]),
         ("a,b\n1,2", "a,b,c\n1,2,3", ["b,a\n2,1", "a,b\n1,3", "a,b\n"]),
+        ("a 1 <text>", "a  1 (any words)", ["a 1", "a 2 (any words)", "a 12 (any words)"]),
         ("a 1\nb 2", "a   1\nc 3\nb   2", ["b 2\na 1", "a 1\nb 3", ""]),
     ] {
         assert_eq!(difference(old, added), None);

@@ -80,3 +80,5 @@ macro_rules! sessions {
 sessions!(flags exit_codes replay formats experiments scenarios);
 // Recorded from commit ecea619.
 sessions!(flags_0_2 replay_0_2 now lab_comparison lessons incidents);
+// Recorded from commit 082562b9.
+sessions!(flags_082562b9 failures queues what_if);

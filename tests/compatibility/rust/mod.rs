@@ -44,6 +44,7 @@ macro_rules! members {
     };
 }
 
+mod at_082562b9;
 mod model;
 mod programs;
 mod raft;
