@@ -1,15 +1,18 @@
-//! The settings of the New cluster form. Each has one key and one spelling, shared by the form, links and kept runs.
+//! The settings of the New cluster form, and how links and kept runs store them.
+//!
+//! The settings table parses and prints every value. This adapter adds what belongs to the stored format: its defaults, its key
+//! names, and the limits that keep a run small enough for a browser.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_experiment::what_if::words::{self, compact};
+use switchyard_experiment::form::Form;
+use switchyard_experiment::settings::{FrontEnd, PolicySpec, RunSpec, Setting, duration, table, values};
 use switchyard_experiment::what_if::{Mix, MixKind};
-use switchyard_fabric::Hardware;
+use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{Reliability, Repair, SimDuration};
 use switchyard_queues::Team;
-use switchyard_scheduler::Policy;
+use switchyard_workload::LoadScale;
 
 /// The largest cluster that the form generates.
 pub const MOST_NODES: u32 = 2_048;
@@ -17,260 +20,226 @@ pub const MOST_TEAMS: usize = 50;
 /// The size and the policy of a cluster that no file describes.
 pub const DEFAULT_NODES: u32 = 32;
 pub const DEFAULT_POLICY: &str = "easy-machine";
-/// The `slurm.conf` names of [`ClusterPlan::weights`].
-pub const WEIGHT_NAMES: [&str; 3] = ["PriorityWeightAge", "PriorityWeightFairshare", "PriorityWeightJobSize"];
+const DEFAULT_SEED: u64 = 56;
+const MAX_DURATION: SimDuration = SimDuration::from_secs(365 * 86_400);
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Field {
-    Hardware,
-    Nodes,
-    Policy,
-    AgeWeight,
-    FairShareWeight,
-    SizeWeight,
-    Workload,
-    Load,
-    RunNodes,
-    RunDays,
-    FailureRate,
-    Checkpoint,
-    CheckpointWrite,
-    Restart,
-    Repair,
-    Spares,
-    Seed,
-    Teams,
-    Reclaim,
-}
-
-impl Field {
-    /// All fields with their keys. The workload comes before the load, because it sets the load's default.
-    pub const KEYS: [(Field, &'static str); 19] = [
-        (Field::Hardware, "hardware"),
-        (Field::Nodes, "nodes"),
-        (Field::Policy, "policy"),
-        (Field::AgeWeight, "weight_age"),
-        (Field::FairShareWeight, "weight_fairshare"),
-        (Field::SizeWeight, "weight_size"),
-        (Field::Workload, "workload"),
-        (Field::Load, "load"),
-        (Field::RunNodes, "run_nodes"),
-        (Field::RunDays, "run_days"),
-        (Field::FailureRate, "failure_rate"),
-        (Field::Checkpoint, "checkpoint"),
-        (Field::CheckpointWrite, "checkpoint_write"),
-        (Field::Restart, "restart"),
-        (Field::Repair, "repair"),
-        (Field::Spares, "spares"),
-        (Field::Seed, "seed"),
-        (Field::Teams, "teams"),
-        (Field::Reclaim, "reclaim"),
-    ];
-    pub const WEIGHTS: [Field; 3] = [Field::AgeWeight, Field::FairShareWeight, Field::SizeWeight];
-
-    pub const fn key(self) -> &'static str {
-        Self::KEYS[self as usize].1
-    }
-
-    pub fn named(key: &str) -> Option<Field> {
-        Self::KEYS.iter().find(|(_, own)| *own == key).map(|(field, _)| *field)
-    }
-}
-
-/// A cluster, its workload and its failures. `None` leaves a setting to the visitor's files, or to its default.
+/// A cluster, its workload and its failures. A setting without a value is left to the visitor's files.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "BTreeMap<String, String>", try_from = "BTreeMap<String, String>")]
 pub struct ClusterPlan {
-    /// Without it, a job runs at the same speed wherever it is placed.
-    pub hardware: Option<Hardware>,
-    pub nodes: Option<u32>,
-    pub policy: Option<Arc<str>>,
-    /// They only apply to a policy with multifactor priority.
-    pub weights: [Option<u32>; 3],
-    pub mix: Mix,
-    pub reliability: Reliability,
-    pub seed: u64,
-    /// The queues of Kueue, Volcano and KAI, unless files give them.
-    pub teams: Vec<Team>,
-    pub reclaim: Option<bool>,
+    pub spec: RunSpec,
 }
 
 /// Links and kept runs leave these values out, so they belong to those formats and must never change.
 impl Default for ClusterPlan {
     fn default() -> Self {
-        let mut reliability = Reliability::default();
-        reliability.checkpoint_write = SimDuration::from_secs(60);
-        reliability.restart = SimDuration::from_secs(600);
-        ClusterPlan {
-            hardware: None,
-            nodes: None,
-            policy: None,
-            weights: [None; 3],
-            mix: Mix::new(MixKind::Research),
-            reliability,
-            seed: 56,
-            teams: Vec::new(),
-            reclaim: None,
-        }
+        let mut spec = RunSpec::default();
+        spec.hardware = Some(None);
+        spec.mix = Some(MixKind::Research);
+        spec.run_days = Some(30);
+        spec.failure_rate = Some(0.0);
+        spec.checkpoint = Some(None);
+        spec.checkpoint_write = Some(SimDuration::from_secs(60));
+        spec.restart = Some(SimDuration::from_secs(600));
+        spec.repair = Some(Repair::Typical);
+        spec.spares = Some(0);
+        spec.seed = Some(DEFAULT_SEED);
+        ClusterPlan { spec }
+    }
+}
+
+/// The name of a setting in links, kept runs and the form's intents.
+pub fn stored_key(setting: &Setting) -> String {
+    match setting.key {
+        "mix" => "workload".to_owned(),
+        "team" => "teams".to_owned(),
+        key => key.replace('-', "_"),
     }
 }
 
 impl ClusterPlan {
     /// The cluster of a new visit.
     pub fn first() -> Self {
-        ClusterPlan {
-            hardware: Hardware::preset("dgx-h100"),
-            seed: crate::sizes::FIRST_SEED,
-            ..Self::default()
+        let mut plan = Self::default();
+        plan.spec.hardware = Some(Hardware::preset("dgx-h100"));
+        plan.spec.seed = Some(crate::sizes::FIRST_SEED);
+        plan
+    }
+
+    /// Without it, a job runs at the same speed wherever it is placed.
+    pub fn hardware(&self) -> Option<&Hardware> {
+        self.spec.hardware()
+    }
+
+    pub fn profiles(&self) -> Profiles {
+        self.spec.profiles.clone().unwrap_or_else(Profiles::mixed)
+    }
+
+    pub fn seed(&self) -> u64 {
+        self.spec.seed.unwrap_or(DEFAULT_SEED)
+    }
+
+    pub fn teams(&self) -> &[Team] {
+        self.spec.teams.as_deref().unwrap_or_default()
+    }
+
+    /// The workload mix, at the plan's load.
+    pub fn mix(&self) -> Mix {
+        let mix = self.spec.mix().unwrap_or(Mix::new(MixKind::Research));
+        match self.spec.load {
+            Some(LoadScale::GpuPercent(percent)) => Mix { load: percent as u32, ..mix },
+            _ => mix,
         }
     }
 
-    /// A field as [`set`](Self::set) reads it. It is empty where the plan leaves it open.
-    pub fn get(&self, field: Field) -> String {
-        let optional = |number: Option<u32>| number.map(|number| number.to_string()).unwrap_or_default();
-        let reliability = &self.reliability;
-        match field {
-            Field::Hardware => match &self.hardware {
-                None => "none".to_owned(),
-                Some(preset) if preset.is_preset() => preset.name.to_string(),
-                Some(own) => serde_json::to_string(own).unwrap_or_default(),
-            },
-            Field::Nodes => optional(self.nodes),
-            Field::Policy => self.policy.as_deref().unwrap_or_default().to_owned(),
-            Field::AgeWeight => optional(self.weights[0]),
-            Field::FairShareWeight => optional(self.weights[1]),
-            Field::SizeWeight => optional(self.weights[2]),
-            Field::Workload => self.mix.kind.to_string(),
-            Field::Load => self.mix.load.to_string(),
-            Field::RunNodes => optional(self.mix.run_nodes),
-            Field::RunDays => self.mix.run_days.to_string(),
-            Field::FailureRate => reliability.failure_rate.to_string(),
-            Field::Checkpoint => reliability.checkpoint.map_or("off".to_owned(), compact),
-            Field::CheckpointWrite => compact(reliability.checkpoint_write),
-            Field::Restart => compact(reliability.restart),
-            Field::Repair => match reliability.repair {
-                Repair::Fixed(time) => compact(time),
-                _ => "typical".to_owned(),
-            },
-            Field::Spares => reliability.spares.to_string(),
-            Field::Seed => self.seed.to_string(),
-            Field::Teams => self.teams.iter().map(Team::to_string).collect::<Vec<_>>().join(","),
-            Field::Reclaim => self.reclaim.map_or("", |on| if on { "on" } else { "off" }).to_owned(),
+    /// Sets the GPU load of the mix. A load that equals the mix's default follows the mix when another one is chosen.
+    pub fn set_load(&mut self, percent: u32) {
+        let is_default = percent == Mix::new(self.mix().kind).load;
+        self.spec.load = (!is_default).then_some(LoadScale::GpuPercent(percent.into()));
+    }
+
+    /// The changes to make to the jobs. They leave out the load, because a mix is generated for it and a trace keeps its own.
+    pub fn form(&self) -> Form {
+        Form { load: None, ..self.spec.form() }
+    }
+
+    pub fn reliability(&self) -> Reliability {
+        let mut reliability = Reliability::default();
+        self.spec.apply_to_reliability(&mut reliability);
+        reliability
+    }
+
+    /// Chooses a policy, or leaves it to the files, and drops the changes that were made to the previous one.
+    pub fn replace_policy(&mut self, policy: Option<PolicySpec>) {
+        self.spec.policy = policy;
+        for setting in [
+            &table::ORDER,
+            &table::DISCIPLINE,
+            &table::PLACEMENT,
+            &table::BACKFILL,
+            &table::PREEMPT,
+            &table::PARAM,
+        ] {
+            self.spec.clear(setting);
         }
     }
 
+    /// A setting as [`set`](Self::set) reads it. It is empty if the plan leaves it open.
+    pub fn get(&self, setting: &Setting) -> String {
+        if *setting == table::LOAD {
+            return self.mix().load.to_string();
+        }
+        self.spec.get(setting).unwrap_or_default()
+    }
+
+    /// Parses a setting's value. Empty text clears a setting that has no default.
+    ///
     /// # Errors
-    /// Says what to enter instead. The plan stays as it was.
-    pub fn set(&mut self, field: Field, text: &str) -> Result<(), String> {
-        let (text, reliability) = (text.trim(), &mut self.reliability);
-        let optional = |least, most| (!text.is_empty()).then(|| words::whole(text, least, most)).transpose();
-        match field {
-            Field::Hardware if text == "none" => self.hardware = None,
-            Field::Hardware => {
-                self.hardware = Some(text.parse::<Hardware>().map_err(|error| error.to_string())?);
-            }
-            Field::Nodes => self.nodes = optional(1, MOST_NODES)?,
-            Field::Policy if text.is_empty() => self.policy = None,
-            Field::Policy => self.policy = Some(Policy::named(text).map_err(|error| error.to_string())?.name),
-            Field::AgeWeight => self.weights[0] = optional(0, 1_000_000_000)?,
-            Field::FairShareWeight => self.weights[1] = optional(0, 1_000_000_000)?,
-            Field::SizeWeight => self.weights[2] = optional(0, 1_000_000_000)?,
-            Field::Workload => {
-                let (old, new) = (self.mix, Mix::new(text.parse()?));
-                let load = if old.load == Mix::new(old.kind).load { new.load } else { old.load };
-                self.mix = Mix { kind: new.kind, load, ..old };
-            }
-            Field::Load => {
-                self.mix.load = words::whole(text.trim_end_matches('%'), Mix::LOADS.0, Mix::LOADS.1)?;
-            }
-            Field::RunNodes => self.mix.run_nodes = optional(1, MOST_NODES)?,
-            Field::RunDays => self.mix.run_days = words::whole(text, 1, Mix::MOST_DAYS)?,
-            Field::FailureRate => reliability.failure_rate = words::failure_rate(text)?,
-            Field::Checkpoint => reliability.checkpoint = words::interval(text)?,
-            Field::CheckpointWrite => reliability.checkpoint_write = words::duration(text)?,
-            Field::Restart => reliability.restart = words::duration(text)?,
-            Field::Repair if text.eq_ignore_ascii_case("typical") => reliability.repair = Repair::Typical,
-            Field::Repair => {
-                let time = words::duration(text).map_err(|expected| format!("{expected}, or typical"))?;
-                reliability.repair = Repair::Fixed(time);
-            }
-            Field::Spares => reliability.spares = words::whole(text, 0, MOST_NODES)?,
-            Field::Seed => self.seed = text.parse().map_err(|_| "enter a whole number, such as 56")?,
-            Field::Teams => self.teams = teams(text)?,
-            Field::Reclaim => {
-                self.reclaim = match &*text.to_ascii_lowercase() {
-                    "" => None,
-                    "on" => Some(true),
-                    "off" => Some(false),
-                    _ => return Err("enter on or off".to_owned()),
-                }
-            }
+    /// Says what to enter instead. The plan is unchanged.
+    pub fn set(&mut self, setting: &Setting, text: &str) -> Result<(), String> {
+        setting.check_support(FrontEnd::Page)?;
+        let text = text.trim();
+        let mut changed = self.clone();
+        if *setting == table::LOAD {
+            // The stored format only has GPU loads, and writes them without a unit.
+            let percent = text.trim_end_matches("gpu").trim_end_matches('%');
+            changed.set_load(values::whole(percent, Mix::LOADS.0, Mix::LOADS.1)?);
+        } else if text.is_empty() && !Self::default().spec.has(setting) {
+            changed.spec.clear(setting);
+        } else {
+            changed.spec.set(setting, text)?;
         }
+        changed.normalize();
+        changed.check_limits()?;
+        *self = changed;
         Ok(())
     }
 
-    /// The hardware, and every other field that differs from its default.
-    pub fn entries(&self) -> impl Iterator<Item = (&'static str, String)> {
-        let default = ClusterPlan { mix: Mix::new(self.mix.kind), ..Self::default() };
-        Field::KEYS.into_iter().filter_map(move |(field, key)| {
-            let is_default = match field {
-                Field::Hardware => false,
-                Field::Workload => self.mix.kind == Self::default().mix.kind,
-                _ => self.get(field) == default.get(field),
-            };
-            (!is_default).then(|| (key, self.stored(field)))
-        })
+    /// Gives equal plans equal values, and rounds the durations that the stored format keeps in whole seconds.
+    fn normalize(&mut self) {
+        self.set_load(self.mix().load);
+        let spec = &mut self.spec;
+        spec.teams.take_if(|teams| teams.is_empty());
+        for time in durations(spec) {
+            *time = duration::whole_seconds(*time);
+        }
     }
 
-    /// A field as links store it. Teams use colons there, unless a name has one.
-    fn stored(&self, field: Field) -> String {
-        let text = self.get(field);
+    fn check_limits(&mut self) -> Result<(), String> {
+        let spec = &mut self.spec;
+        for (count, min) in [(spec.nodes, 1), (spec.run_nodes, 1), (spec.spares, 0)] {
+            count.map(|count| values::whole(&count.to_string(), min, MOST_NODES)).transpose()?;
+        }
+        let problem = if spec.cpus.max(spec.gpus).is_some_and(|count| count > 1_024) {
+            "a node can have at most 1,024 CPUs and 1,024 GPUs".to_owned()
+        } else if spec.failure_rate.is_some_and(|rate| rate > 1_000.0) {
+            "enter 0 to 1,000 failures per 1,000 node-days, such as 6.5".to_owned()
+        } else if spec.checkpoint.flatten().is_some_and(|interval| interval < SimDuration::from_secs(60)) {
+            "the shortest interval is 1 min; enter off for no checkpoints".to_owned()
+        } else if durations(spec).any(|time| *time > MAX_DURATION) {
+            "the maximum duration is 365 days".to_owned()
+        } else if spec.teams.as_ref().is_some_and(|teams| teams.len() > MOST_TEAMS) {
+            format!("there can be at most {MOST_TEAMS} teams; use manifests for more")
+        } else if let Some(policy) = spec.policy.as_ref().filter(|policy| policy.needs_config()) {
+            format!("{policy} needs --scheduler-config, so it only runs on the command line")
+        } else {
+            return Ok(());
+        };
+        Err(problem)
+    }
+
+    /// The settings that differ from the stored format's defaults.
+    pub fn changed_settings(&self) -> impl Iterator<Item = &'static Setting> {
+        let default = Self::default();
+        self.spec.given().filter(move |setting| self.spec.get(setting) != default.spec.get(setting))
+    }
+
+    /// The stored keys and values: the hardware, and every other setting that differs from its default.
+    pub fn entries(&self) -> impl Iterator<Item = (String, String)> {
+        let others = self.changed_settings().filter(|setting| **setting != table::HARDWARE);
+        std::iter::once(&table::HARDWARE)
+            .chain(others)
+            .map(|setting| (stored_key(setting), self.stored(setting)))
+    }
+
+    /// A value as links store it. Teams use colons there, unless a name has one.
+    fn stored(&self, setting: &Setting) -> String {
+        let text = self.get(setting);
         let is_plain =
-            field == Field::Teams && self.teams.iter().all(|team| !team.name.contains([':', '=', '+']));
+            *setting == table::TEAM && self.teams().iter().all(|team| !team.name.contains([':', '=', '+']));
         if is_plain { text.replace(['=', '+'], ":") } else { text }
     }
 
-    /// Reads the fields that `text_of` finds by their keys.
+    /// Reads the settings that `text_of` finds by their stored keys.
     ///
     /// # Errors
     /// Names the first key whose value is invalid.
-    pub fn read<'a>(text_of: impl Fn(&str) -> Option<&'a str>) -> Result<Self, String> {
+    pub fn read<T: AsRef<str>>(text_of: impl Fn(&Setting) -> Option<T>) -> Result<Self, String> {
         let mut plan = Self::default();
-        for (field, key) in Field::KEYS {
-            if let Some(text) = text_of(key) {
-                plan.set(field, text)
-                    .map_err(|problem| format!("the value of {key} is invalid; {problem}"))?;
+        for setting in Setting::all() {
+            if let Some(text) = text_of(setting) {
+                plan.set(setting, text.as_ref()).map_err(|problem| {
+                    format!("the value of {} is invalid; {problem}", stored_key(setting))
+                })?;
             }
         }
         Ok(plan)
     }
 }
 
-/// Reads teams separated by commas. A colon may stand for the `=` and the `+`, which need escaping in a link.
-fn teams(text: &str) -> Result<Vec<Team>, String> {
-    let mut teams: Vec<Team> = Vec::new();
-    for part in text.split(',').filter(|part| !part.trim().is_empty()) {
-        let part =
-            if part.contains('=') { part.to_owned() } else { part.replacen(':', "=", 1).replace(':', "+") };
-        let new = part.parse::<Team>().map_err(|_| {
-            format!(
-                "team {} needs a name, and its quota and borrowing limit must be whole numbers of GPUs",
-                teams.len() + 1
-            )
-        })?;
-        if teams.iter().any(|other| other.name == new.name) {
-            return Err(format!("two teams are named \"{}\"", new.name));
-        } else if teams.len() == MOST_TEAMS {
-            return Err(format!("there can be at most {MOST_TEAMS} teams; use manifests for more"));
-        }
-        teams.push(new);
-    }
-    Ok(teams)
+/// The durations of checkpoints, restarts and repairs.
+fn durations(spec: &mut RunSpec) -> impl Iterator<Item = &mut SimDuration> {
+    let repair = match &mut spec.repair {
+        Some(Repair::Fixed(time) | Repair::Median(time)) => Some(time),
+        _ => None,
+    };
+    let checkpoint = spec.checkpoint.as_mut().and_then(Option::as_mut);
+    [checkpoint, spec.checkpoint_write.as_mut(), spec.restart.as_mut(), repair].into_iter().flatten()
 }
 
 impl From<ClusterPlan> for BTreeMap<String, String> {
     fn from(plan: ClusterPlan) -> Self {
-        plan.entries().map(|(key, text)| (key.to_owned(), text)).collect()
+        plan.entries().collect()
     }
 }
 
@@ -278,7 +247,7 @@ impl TryFrom<BTreeMap<String, String>> for ClusterPlan {
     type Error = String;
 
     fn try_from(entries: BTreeMap<String, String>) -> Result<Self, String> {
-        Self::read(|key| entries.get(key).map(String::as_str))
+        Self::read(|setting| entries.get(&stored_key(setting)))
     }
 }
 
@@ -287,47 +256,48 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
 
+    /// The keys of version 1, in the order in which links list them, each with its default and another value.
+    const RELEASED: [(&str, &str, &str); 19] = [
+        ("hardware", "none", r#"{"base": "pcie", "title": "Ours"}"#),
+        ("nodes", "", "1,024"),
+        ("policy", "", "seed-lab"),
+        ("weight_age", "", "1"),
+        ("weight_fairshare", "", "2"),
+        ("weight_size", "", "3"),
+        ("workload", "research", "Training"),
+        ("load", "104", "104%"),
+        ("run_nodes", "", "9"),
+        ("run_days", "30", "7"),
+        ("failure_rate", "0", "3.79"),
+        ("checkpoint", "off", "1 h 30 min"),
+        ("checkpoint_write", "1min", "44.6 s"),
+        ("restart", "10min", "0"),
+        ("repair", "typical", "1.5 days"),
+        ("spares", "0", "2"),
+        ("seed", "56", "7"),
+        ("teams", "", "a=8, b:16:4"),
+        ("reclaim", "", "On"),
+    ];
+
     #[test]
     fn the_defaults_of_the_stored_formats_stay_as_released() {
-        let texts =
-            Field::KEYS.map(|(field, _)| format!("{}={}", field.key(), ClusterPlan::default().get(field)));
-        assert_eq!(
-            texts.join(" "),
-            "hardware=none nodes= policy= weight_age= weight_fairshare= weight_size= workload=research load=104 \
-             run_nodes= run_days=30 failure_rate=0 checkpoint=off checkpoint_write=1min restart=10min repair=typical \
-             spares=0 seed=56 teams= reclaim="
-        );
+        for (key, default, _) in RELEASED {
+            assert_eq!(ClusterPlan::default().get(Setting::named(key).unwrap()), default, "{key}");
+        }
     }
 
     #[test]
-    fn every_field_survives_being_written_and_read() {
-        let values = [
-            r#"{"base": "pcie", "title": "Ours"}"#,
-            "1,024",
-            "seed-lab",
-            "1",
-            "2",
-            "3",
-            "Training",
-            "104%",
-            "9",
-            "7",
-            "3.79",
-            "1 h 30 min",
-            "45 s",
-            "0",
-            "1.5 days",
-            "2",
-            "7",
-            "a=8, b:16:4",
-            "On",
-        ];
+    fn the_released_keys_keep_their_order_and_spelling() {
         let mut plan = ClusterPlan::default();
-        for ((field, _), text) in Field::KEYS.into_iter().zip(values) {
-            plan.set(field, text).unwrap();
+        for (key, _, text) in RELEASED {
+            plan.set(Setting::named(key).unwrap(), text).unwrap();
         }
-        assert_eq!(plan.entries().count(), Field::KEYS.len());
-        assert_eq!([Field::Checkpoint, Field::Repair].map(|field| plan.get(field)), ["90min", "36h"]);
+        let (keys, texts): (Vec<String>, Vec<String>) = plan.entries().unzip();
+        assert_eq!(keys, RELEASED.map(|(key, ..)| key));
+        assert_eq!(
+            texts[1..].join(" "),
+            "1024 seed-lab 1 2 3 training 104 9 7 3.79 90min 45s 0s 36h 2 7 a:8,b:16:4 on"
+        );
         assert_eq!(
             serde_json::from_str::<ClusterPlan>(&serde_json::to_string(&plan).unwrap()).unwrap(),
             plan
@@ -337,20 +307,21 @@ mod tests {
     #[test]
     fn an_invalid_value_changes_nothing() {
         let invalid = [
-            (Field::Nodes, "0"),
-            (Field::Nodes, "6,4"),
-            (Field::Nodes, "2049"),
-            (Field::FailureRate, "NaN"),
-            (Field::Checkpoint, "60"),
-            (Field::Restart, "-5 min"),
-            (Field::Repair, "1e9 days"),
-            (Field::Teams, "a=8,a=4"),
-            (Field::Teams, "a=-1"),
-            (Field::Reclaim, "maybe"),
+            ("nodes", "0"),
+            ("nodes", "6,4"),
+            ("nodes", "2049"),
+            ("failure_rate", "NaN"),
+            ("checkpoint", "59"),
+            ("restart", "-5 min"),
+            ("repair", "1e9 days"),
+            ("teams", "a=8,a=4"),
+            ("teams", "a=-1"),
+            ("reclaim", "maybe"),
+            ("site", "site.json"),
         ];
-        for (field, text) in invalid {
+        for (key, text) in invalid {
             let mut plan = ClusterPlan::first();
-            assert!(plan.set(field, text).is_err(), "{text}");
+            assert!(plan.set(Setting::named(key).unwrap(), text).is_err(), "{text}");
             assert_eq!(plan, ClusterPlan::first());
         }
     }

@@ -2,15 +2,13 @@
 
 use std::path::Path;
 
+use switchyard_experiment::settings::RunSpec;
 use switchyard_fabric::Hardware;
 use switchyard_model::{FleetSpec, Resources, Shape};
 use switchyard_workload::{Workload, fleet_for, read_fleet_yaml};
 
 use crate::failure::{Failure, refuse};
 use crate::open;
-use crate::options::conditions::ConditionArgs;
-use crate::options::input::MachineArgs;
-use crate::options::queues::QueueArgs;
 
 pub(crate) use switchyard_experiment::form::AMPLE_MEMORY_MIB;
 pub(crate) use switchyard_experiment::text::described;
@@ -18,13 +16,13 @@ pub(crate) use switchyard_experiment::text::described;
 const SEVERAL: &str = "--fleet, --procs and --nodes each describe the whole cluster; use only one of them";
 
 /// The fleet of the options; `None` where they don't describe one.
-pub(crate) fn described_by(args: &MachineArgs) -> Result<Option<FleetSpec>, Failure> {
+pub(crate) fn described_by(spec: &RunSpec) -> Result<Option<FleetSpec>, Failure> {
     let uniform = |name: String, count, cpus, gpus| {
         Some(FleetSpec::uniform(&name, count, Resources { cpus, gpus, memory_mib: AMPLE_MEMORY_MIB }))
     };
-    Ok(match (&args.fleet, args.procs, args.nodes, args.cpus, args.gpus) {
+    Ok(match (&spec.fleet, spec.procs, spec.nodes, spec.cpus, spec.gpus) {
         (None, None, None, None, None) => None,
-        (Some(name), None, None, None, None) => Some(named(name)?),
+        (Some(name), None, None, None, None) => Some(named(Path::new(name))?),
         (None, Some(procs), None, None, None) => uniform(format!("{procs} processors"), procs, 1, 0),
         (None, None, Some(nodes), Some(cpus), gpus) => {
             uniform(format!("{nodes} nodes"), nodes, cpus, gpus.unwrap_or(0))
@@ -41,65 +39,17 @@ pub(crate) fn described_by(args: &MachineArgs) -> Result<Option<FleetSpec>, Fail
     })
 }
 
-impl MachineArgs {
-    /// The options that a sweep can vary.
-    pub(crate) fn varied() -> impl Iterator<Item = &'static str> {
-        ["fleet", "procs", "nodes", "cpus", "gpus", "site"]
-            .into_iter()
-            .chain(ConditionArgs::VARIED)
-            .chain(QueueArgs::VARIED)
-    }
-
-    /// Whether the option of this name is given.
-    pub(crate) fn has(&self, key: &str) -> bool {
-        match key {
-            "fleet" => self.fleet.is_some(),
-            "procs" => self.procs.is_some(),
-            "nodes" => self.nodes.is_some(),
-            "cpus" => self.cpus.is_some(),
-            "gpus" => self.gpus.is_some(),
-            "site" => self.site.is_some(),
-            _ => self.conditions.has(key) || self.queues.has(key),
-        }
-    }
-
-    /// Whether any option describes the machines, beside a `slurm.conf`.
-    pub(crate) fn describes_machines(&self) -> bool {
-        ["fleet", "procs", "nodes"].iter().any(|key| self.has(key))
-    }
-
-    /// Gives the option of this name another value.
-    pub(crate) fn set(&mut self, key: &str, value: &str) -> Result<(), Failure> {
-        let number = |least: u32| match value.parse::<u32>() {
-            Ok(number) if number >= least => Ok(Some(number)),
-            _ => refuse!("{key} must be an integer from {least} to 4294967295, found \"{value}\""),
-        };
-        let invalid = |problem| Failure::Question(format!("invalid value \"{value}\" for {key}: {problem}"));
-        match key {
-            "fleet" => self.fleet = Some(value.into()),
-            "procs" => self.procs = number(1)?,
-            "nodes" => self.nodes = number(1)?,
-            "cpus" => self.cpus = number(1)?,
-            "gpus" => self.gpus = number(0)?,
-            "site" => self.site = Some(value.into()),
-            _ if QueueArgs::can_vary(key) => self.queues.set(key, value).map_err(invalid)?,
-            _ => self.conditions.set(key, value).map_err(invalid)?,
-        }
-        Ok(())
-    }
-}
-
 /// Like [`described_by`], for a cluster that is made of `hardware`.
-pub(crate) fn made_of(hardware: &Hardware, args: &MachineArgs) -> Result<Option<FleetSpec>, Failure> {
-    if args.cpus.is_some() || args.gpus.is_some() || args.procs.is_some() {
+pub(crate) fn made_of(hardware: &Hardware, spec: &RunSpec) -> Result<Option<FleetSpec>, Failure> {
+    if spec.cpus.is_some() || spec.gpus.is_some() || spec.procs.is_some() {
         return refuse!(
             "--hardware already describes each node; use --nodes without --cpus, --gpus or --procs"
         );
     }
-    Ok(match (&args.fleet, args.nodes) {
+    Ok(match (&spec.fleet, spec.nodes) {
         (None, None) => None,
         (None, Some(nodes)) => Some(hardware.fleet(nodes)?),
-        (Some(name), None) => Some(named(name)?),
+        (Some(name), None) => Some(named(Path::new(name))?),
         (Some(_), Some(_)) => return refuse!("{SEVERAL}"),
     })
 }

@@ -32,6 +32,7 @@ mod show;
 mod site;
 mod store;
 mod sweep;
+mod unused;
 mod usage;
 
 use std::process::ExitCode;

@@ -4,28 +4,16 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
 use crate::failure::{Failure, refuse};
-use crate::options::input::{InputArgs, MachineArgs};
-use crate::options::policy::PolicyChangeArgs;
+use crate::options::input::InputArgs;
+use crate::options::settings::SettingArgs;
 
 /// The files that this call writes, each with its option.
 static OUTPUTS: OnceLock<Vec<(&'static str, PathBuf)>> = OnceLock::new();
 
 /// The files that a command names to be read.
-pub(crate) fn read_by<'a>(
-    input: &'a InputArgs,
-    machine: &'a MachineArgs,
-    policy: &'a PolicyChangeArgs,
-) -> Vec<&'a Path> {
-    let files = [&machine.fleet, &machine.site, &policy.scheduler_config];
-    files
-        .into_iter()
-        .flatten()
-        .chain(&input.trace)
-        .chain(&machine.queues.queues)
-        .chain(machine.slurm.files())
-        .map(PathBuf::as_path)
-        .chain(machine.conditions.files())
-        .collect()
+pub(crate) fn read_by<'a>(input: &'a InputArgs, settings: &'a SettingArgs) -> Vec<&'a Path> {
+    let inputs = input.trace.iter().chain(&input.scheduler_config).chain(input.slurm.files());
+    inputs.map(PathBuf::as_path).chain(settings.files()).collect()
 }
 
 /// Refuses a file that is written and read, or written twice, and one that can't be there: nobody wants to hear that after

@@ -1,5 +1,6 @@
 //! Makes one trace of pods from several files: `kubectl` dumps, the openb lists, or jobs and the nodes to run them on.
 
+use switchyard_experiment::settings::duration;
 use switchyard_kube::Node;
 use switchyard_model::{FleetSpec, PodRecord, Progress, SimDuration};
 use switchyard_queues::Queues;
@@ -26,7 +27,7 @@ pub(crate) struct PodArgs {
     pub(crate) demand: Option<f64>,
 
     /// Keep only the last N days of a pod trace
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Workload")]
+    #[arg(long, value_name = "N", value_parser = |text: &str| duration::parse_days(text, u32::MAX), help_heading = "Workload")]
     pub(crate) last_days: Option<u32>,
 }
 

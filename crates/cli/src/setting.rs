@@ -1,25 +1,27 @@
-//! From the command line to what a replay needs: the workload, the machines, the site, the policy.
+//! Reads the input files and builds what a replay needs: the workload, the cluster, the site and the policy.
 
 use std::sync::Arc;
 
+use switchyard_experiment::form::Form;
 use switchyard_experiment::replay::{has_teams, jobs_of};
-use switchyard_experiment::site_files::{Fitted, fit, give_rights};
-use switchyard_fabric::Hardware;
+use switchyard_experiment::settings::{Group, RunSpec, Unused};
+use switchyard_experiment::site_files::{Fitted, OF_CONF, fit, give_rights};
+use switchyard_experiment::what_if::Pool;
 use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Conditions, Policy, Progress, ReplayOptions};
 use switchyard_workload::kubernetes::PodTrace;
-use switchyard_workload::{Recipe, SlurmConf, Workload};
+use switchyard_workload::{LimitModel, Recipe, SlurmConf, Workload};
 
 use crate::failure::{Failure, refuse};
 use crate::fleet::{self, described};
 use crate::open::Opened;
-use crate::options::input::{InputArgs, MachineArgs};
-use crate::options::policy::PolicyArgs;
-use crate::options::queues::QueueArgs;
+use crate::options::input::InputArgs;
+use crate::options::settings::SettingArgs;
 use crate::pod_input::{self, Request};
 use crate::show::Once;
 use crate::show::progress::Bar;
+use crate::unused::{self, PriorityColumn};
 use crate::{conditions, conf, load, policy, queues, site};
 
 /// What is replayed.
@@ -35,6 +37,8 @@ pub(crate) struct Setting {
     /// For Kueue, Volcano and KAI, with the seed of their random choices.
     pub(crate) queues: Arc<Queues>,
     pub(crate) seed: u64,
+    pub(crate) limits: LimitModel,
+    pub(crate) unused: Vec<Unused>,
 }
 
 impl Setting {
@@ -58,36 +62,46 @@ impl Setting {
     }
 }
 
-/// Reads all files, and says what they don't say themselves.
-pub(crate) fn prepare(
-    input: &InputArgs,
-    machine: &MachineArgs,
-    changes: &PolicyArgs,
-) -> Result<Setting, Failure> {
+/// Reads all files, and prints notes about what they leave open.
+pub(crate) fn prepare(input: &InputArgs, settings: &SettingArgs) -> Result<Setting, Failure> {
     let mut said = Once::default();
-    let mut machine_options = MachineOptions::read(machine)?;
-    let policy = policy::compose(changes, machine_options.conf())?;
-    machine_options.read_queues(machine, has_teams([&policy]))?;
-    let workload = machine_options.load(input, &mut said)?;
+    let spec = settings.spec()?;
+    let mut machine_options = MachineOptions::read(input, &spec)?;
+    let variant =
+        policy::build(spec.policy.as_ref(), &[&spec], input.form(&spec), input, machine_options.conf())?;
+    policy::check_config_is_used(input, [&variant.policy])?;
+    if let Some(conf) =
+        machine_options.conf().filter(|_| spec.policy.iter().any(|policy| policy.base != OF_CONF))
+    {
+        said.say(format!("{}: its scheduler settings are ignored because --policy is set.", conf.name));
+    }
+    variant.notes.into_iter().chain(spec.load_warning()).for_each(|note| said.say(note));
+    machine_options.use_queues(has_teams([&variant.policy]));
+    let mut workload = machine_options.load(input, &mut said)?;
     let (_, fleet) = machine_options.fleet(&workload, &mut said)?;
-    let mut site = site::of(machine, machine_options.conf(), &fleet, &mut said)?;
+    let mut site = site::of(&spec, machine_options.conf(), &fleet, &mut said)?;
+    let seed = input.seed(&spec);
+    let mut form = variant.form;
+    if spec.mix.is_some() {
+        workload = machine_options.generate_mix(&fleet, &site, &mut form, seed)?;
+    }
     let Fitted { workload, policy, notes } =
-        fit(workload, &input.form(), machine_options.conf(), &fleet, &site, policy)?;
+        fit(workload, &form, machine_options.conf(), &fleet, &site, variant.policy)?;
     notes.into_iter().for_each(|note| said.say(note));
-    if changes.changes.preempt.is_some()
+    if variant.grants_preemption
         && let Some(note) = give_rights(&mut site, &workload.jobs, &policy)
     {
         said.say(note);
     }
-    let hardware = machine_options.hardware.as_ref();
-    let mut conditions = conditions::of(&machine.conditions, hardware, &fleet, &workload, &mut said)?;
-    let seed = input.generate.map_or(0, |recipe| recipe.seed);
+    let mut conditions = conditions::of(&spec, &fleet, &workload, &mut said)?;
     if let Some(conditions) = &mut conditions {
         conditions.queues = Arc::clone(&machine_options.queues);
-        let implied = conditions::implied_repair(&machine.conditions, &fleet, &workload, &mut said);
+        let implied = conditions::implied_repair(&spec, &fleet, &workload, &mut said);
         conditions.reliability.repair = implied.unwrap_or(conditions.reliability.repair);
         conditions.seed = conditions.seed.wrapping_add(seed);
     }
+    let run = unused::Run { spec: &spec, policy: &policy, conditions: conditions.as_ref(), fleet: &fleet };
+    let unused = unused::report(input, machine_options.priorities, &[run]);
     Ok(Setting {
         workload,
         pods: machine_options.pods,
@@ -97,80 +111,73 @@ pub(crate) fn prepare(
         conditions,
         queues: machine_options.queues,
         seed,
+        limits: form.limits,
+        unused,
     })
 }
 
-/// What the command line says about the machines.
+/// The cluster that the settings and the input files describe.
 pub(crate) struct MachineOptions {
+    pub(crate) spec: RunSpec,
     conf: Option<Arc<SlurmConf>>,
-    /// The fleet of the options or of the `slurm.conf`; without, it is derived from the workload.
-    spec: Option<FleetSpec>,
+    /// The fleet of the settings or of the `slurm.conf`. Without one, the cluster is sized to fit the workload.
+    fleet_spec: Option<FleetSpec>,
     /// Set by [`load`](Self::load) if the input is a trace of pods. Its nodes are then the cluster.
     pub(crate) pods: Option<PodTrace>,
-    pub(crate) hardware: Option<Hardware>,
-    /// A cluster that is sized to fit the workload gets this many more nodes.
-    spares: u32,
-    /// Whether a seed changes when nodes fail or are repaired.
-    pub(crate) has_failures: bool,
-    /// Set by [`read_queues`](Self::read_queues) if a policy has queues.
-    queue_args: Option<QueueArgs>,
-    /// Those of the options, and after [`load`](Self::load) also those of a dump.
+    /// Set by [`load`](Self::load).
+    pub(crate) priorities: PriorityColumn,
+    /// Set by [`use_queues`](Self::use_queues).
+    has_teams: bool,
+    /// Those of the settings, and after [`load`](Self::load) also those of a dump.
     pub(crate) queues: Arc<Queues>,
 }
 
 impl MachineOptions {
-    pub(crate) fn read(machine: &MachineArgs) -> Result<MachineOptions, Failure> {
-        MachineOptions::new(conf::read(&machine.slurm)?.map(Arc::new), machine)
+    pub(crate) fn read(input: &InputArgs, spec: &RunSpec) -> Result<MachineOptions, Failure> {
+        MachineOptions::new(conf::read(&input.slurm)?.map(Arc::new), spec.clone())
     }
 
     /// With a `slurm.conf` that has been read.
-    pub(crate) fn new(
-        conf: Option<Arc<SlurmConf>>,
-        machine: &MachineArgs,
-    ) -> Result<MachineOptions, Failure> {
-        let hardware = conditions::hardware(&machine.conditions)?;
-        let described = match &hardware {
-            Some(hardware) => fleet::made_of(hardware, machine)?,
-            None => fleet::described_by(machine)?,
+    pub(crate) fn new(conf: Option<Arc<SlurmConf>>, spec: RunSpec) -> Result<MachineOptions, Failure> {
+        let described = match spec.hardware() {
+            Some(hardware) => fleet::made_of(hardware, &spec)?,
+            None => fleet::described_by(&spec)?,
         };
-        let spec = match (described.or_else(|| conf.as_deref().and_then(SlurmConf::fleet)), &hardware) {
-            (Some(spec), Some(hardware)) => Some(hardware.apply(&spec)?),
-            (spec, _) => spec,
-        };
-        let (spares, has_failures) =
-            (machine.conditions.spares.unwrap_or(0), machine.conditions.has_failures());
+        let fleet_spec =
+            match (described.or_else(|| conf.as_deref().and_then(SlurmConf::fleet)), spec.hardware()) {
+                (Some(fleet), Some(hardware)) => Some(hardware.apply(&fleet)?),
+                (fleet, _) => fleet,
+            };
+        if spec.mix.is_some() && fleet_spec.is_none() {
+            return refuse!(
+                "--mix needs a cluster, such as --hardware dgx-h100 --nodes 64 or --slurm-conf FILE"
+            );
+        }
         Ok(MachineOptions {
-            conf,
             spec,
+            conf,
+            fleet_spec,
             pods: None,
-            hardware,
-            spares,
-            has_failures,
-            queue_args: None,
+            priorities: PriorityColumn::Absent,
+            has_teams: false,
             queues: Arc::default(),
         })
     }
 
-    /// Prepares for policies that have queues if `are_used`, and otherwise refuses the options for them.
-    pub(crate) fn read_queues(&mut self, machine: &MachineArgs, are_used: bool) -> Result<(), Failure> {
-        if are_used {
-            self.queue_args = Some(machine.queues.clone());
-        } else if machine.queues.is_given() {
-            let names = Policy::QUEUE_NAMES.join(", ");
-            return refuse!("queues, teams and reclaim only apply to these policies: {names}");
-        }
-        Ok(())
+    /// Says whether any policy has queues. As on the page, a mix names its accounts after the teams under any policy.
+    pub(crate) fn use_queues(&mut self, are_used: bool) {
+        self.has_teams = are_used || self.spec.mix.is_some() && self.spec.has_any(Group::Queues);
     }
 
     /// Whether any policy has queues, so that results are shown per team.
     pub(crate) const fn has_teams(&self) -> bool {
-        self.queue_args.is_some()
+        self.has_teams
     }
 
     /// Applies the options to `own`, the queues of the input.
     pub(crate) fn set_queues(&mut self, own: Queues) -> Result<(), Failure> {
-        if let Some(args) = &self.queue_args {
-            self.queues = Arc::new(queues::of(args, own)?);
+        if self.has_teams {
+            self.queues = Arc::new(queues::of(&self.spec, own)?);
         }
         Ok(())
     }
@@ -181,45 +188,60 @@ impl MachineOptions {
 
     /// How many processors the described machines have.
     fn processors(&self) -> Option<u32> {
-        self.spec.as_ref().map(fleet::processors)
+        self.fleet_spec.as_ref().map(fleet::processors)
     }
 
     /// The jobs of a generator, or some of them.
     pub(crate) fn generate(&self, input: &InputArgs, recipe: &Recipe) -> Result<Workload, Failure> {
         let mut workload = recipe.generate(self.processors())?;
-        input.change.cut(&mut workload)?;
+        input.selection.cut(&mut workload)?;
         Ok(workload)
     }
 
-    /// The jobs as they are in the file, or as the generator makes them, or some of them.
+    /// The jobs of `--mix`. A GPU load moves from `form` into the mix.
+    pub(crate) fn generate_mix(
+        &self,
+        fleet: &Fleet,
+        site: &Site,
+        form: &mut Form,
+        seed: u64,
+    ) -> Result<Workload, Failure> {
+        let Some(mix) = self.spec.mix() else { return refuse!("no workload mix is selected") };
+        let pool = Pool::of(fleet, site).with_queues(&self.queues);
+        mix.take_load(form).and_then(|mix| mix.generate(&pool, seed)).map_err(Failure::Question)
+    }
+
+    /// The selected jobs of the trace or the generator. A mix has none yet, because its jobs depend on the cluster.
     pub(crate) fn load(&mut self, input: &InputArgs, said: &mut Once) -> Result<Workload, Failure> {
         let mut files = input.trace.iter().map(|path| Opened::new(path)).collect::<Result<Vec<_>, _>>()?;
         let has_pods =
             files.len() > 1 || input.format.from.is_none() && files.iter().any(pod_input::has_pods);
-        input.check_options(has_pods)?;
+        input.check_options(&self.spec, has_pods)?;
         let mut own_queues = Queues::default();
         let mut workload = if has_pods {
-            let (args, format, fleet) = (&input.pods, &input.format, self.spec.clone());
+            let (args, format, fleet) = (&input.pods, &input.format, self.fleet_spec.clone());
             let queues = self.has_teams().then_some(&mut own_queues);
             let request = Request { args, format, generate: None, fleet, seed: 0, queues };
             let trace = self.pods.insert(pod_input::read(files, request)?);
             trace.notes.iter().cloned().chain(pod_input::light_load(trace)).for_each(|note| said.say(note));
             jobs_of(trace)
         } else if let Some(file) = files.pop() {
-            load::reported(&file.name, load::read(&file.name, file.reader, &input.format)?)
+            let (workload, report) = load::read(&file.name, file.reader, &input.format)?;
+            self.priorities = PriorityColumn::of(&workload, &report);
+            load::reported(&file.name, (workload, report))
         } else {
             input.generate.map_or(Ok(Workload::new("nothing", Vec::new())), |recipe| {
                 recipe.generate(self.processors())
             })?
         };
         self.set_queues(own_queues)?;
-        input.change.cut(&mut workload)?;
+        input.selection.cut(&mut workload)?;
         Ok(workload)
     }
 
     /// How many nodes the described machines have.
     pub(crate) fn nodes(&self) -> u64 {
-        let classes = self.spec.iter().flat_map(|spec| &spec.classes);
+        let classes = self.fleet_spec.iter().flat_map(|spec| &spec.classes);
         classes.map(|class| u64::from(class.count)).sum()
     }
 
@@ -232,7 +254,7 @@ impl MachineOptions {
         if let Some(pods) = &self.pods {
             return Ok((None, Fleet::clone(&pods.fleet)));
         }
-        if let Some(spec) = &self.spec {
+        if let Some(spec) = &self.fleet_spec {
             let fleet = spec.build().map_err(|source| match &self.conf {
                 Some(conf) if conf.fleet().is_some_and(|own| own == *spec) => {
                     Failure::Invalid { file: conf.name.to_string(), problem: source.to_string() }
@@ -245,7 +267,7 @@ impl MachineOptions {
             said.say(format!("{} has no NodeName lines, so the cluster is sized to fit the jobs and every partition includes all nodes.", conf.name));
         }
         let name = workload.name.to_string();
-        let spec = fleet::sized_for(workload, self.hardware.as_ref(), self.spares)?;
+        let spec = fleet::sized_for(workload, self.spec.hardware(), self.spec.spares.unwrap_or(0))?;
         let fleet = spec.build().map_err(|source| Failure::Derived { workload: name, source })?;
         said.say(format!(
             "No cluster was specified, so one was sized to fit the workload: {}.",

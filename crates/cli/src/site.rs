@@ -1,28 +1,30 @@
 //! The site: from a file of its own, or from a `slurm.conf`.
 
+use std::path::Path;
+
+use switchyard_experiment::settings::RunSpec;
 use switchyard_experiment::site_files::site_of;
 use switchyard_model::{Fleet, Site};
 use switchyard_workload::SlurmConf;
 
 use crate::failure::{Failure, refuse};
 use crate::open;
-use crate::options::input::MachineArgs;
 use crate::show::Once;
 
 pub(crate) fn of(
-    args: &MachineArgs,
+    spec: &RunSpec,
     conf: Option<&SlurmConf>,
     fleet: &Fleet,
     said: &mut Once,
 ) -> Result<Site, Failure> {
-    let own = match &args.site {
+    let own = match spec.site.as_deref().map(Path::new) {
         Some(path) => Some((open::name_of(path), open::json_of(path)?)),
         None => None,
     };
-    let derived = !args.describes_machines() && conf.is_none_or(|conf| conf.fleet().is_none());
+    let generates_nodes = spec.nodes.is_some() || spec.procs.is_some();
+    let derived = !generates_nodes && spec.fleet.is_none() && conf.is_none_or(|conf| conf.fleet().is_none());
     // --nodes and --procs make up node names, so the host lists in slurm.conf no longer describe the partitions.
-    let resized =
-        conf.filter(|conf| (args.nodes.is_some() || args.procs.is_some()) && conf.fleet().is_some());
+    let resized = conf.filter(|conf| generates_nodes && conf.fleet().is_some());
     let spans_all = resized.is_some_and(partitions_span_all_nodes);
     let (site, notes) = site_of(conf, own, fleet, derived || spans_all)?;
     if let Some(conf) = resized.filter(|_| !site.partitions.is_empty()) {

@@ -10,11 +10,14 @@ use crate::{fleet, output, show};
 
 /// Changes the jobs as asked for, and writes them.
 pub(crate) fn rewritten(mut workload: Workload, args: &RewriteArgs) -> Result<(), Failure> {
-    args.change.cut(&mut workload)?;
+    let spec = args.settings.spec()?;
+    spec.load_warning().iter().for_each(|warning| show::say(warning));
+    args.selection.cut(&mut workload)?;
     let procs = fleet::procs_of(&workload);
     let gpus = fleet::gpus_of(&workload);
-    args.change.apply(&mut workload, procs, gpus)?;
-    args.limits.apply(&mut workload);
+    spec.load.iter().try_for_each(|load| load.apply_on(&mut workload, procs, gpus))?;
+    spec.shake.iter().for_each(|shake| shake.apply(&mut workload));
+    spec.limits.iter().for_each(|limits| limits.apply(&mut workload));
     write_to(&args.output, &workload)
 }
 

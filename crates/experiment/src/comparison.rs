@@ -201,7 +201,9 @@ impl<'a> Comparison<'a> {
         }
         let n = self.design.replicates.len();
         let more = match self.design.replicates.first() {
-            Some(Replicate::Seed(_)) => "--seeds 0..9 for ten workloads of the same kind",
+            Some(Replicate::Seed(_) | Replicate::Mix(..)) => {
+                "--seeds 0..9 for ten workloads of the same kind"
+            }
             _ => "--slices 10 to compare on ten slices of the trace",
         };
         match (n, self.design.replicates.first()) {
@@ -209,7 +211,7 @@ impl<'a> Comparison<'a> {
                 "The repeats differ only in the schedulers' random choices, so a different workload could change the \
                  outcome. Instead of --repeats, try {more}."
             )),
-            (1, Some(Replicate::Seed(_))) => {
+            (1, Some(Replicate::Seed(_) | Replicate::Mix(..))) => {
                 Some(format!("This is only one seed, and another seed could change the outcome. Add {more}."))
             }
             (1, _) => Some(format!(
@@ -267,6 +269,10 @@ impl<'a> Comparison<'a> {
                 format!("{kind} with {} seeds from {} to {}", replicates.len(), a.seed, b.seed)
             }
             (Some(Replicate::Seed(recipe)), _) => recipe.to_string(),
+            (Some(Replicate::Mix(kind, a)), Some(Replicate::Mix(_, b))) if replicates.len() > 1 => {
+                format!("the {kind} mix with {} seeds from {a} to {b}", replicates.len())
+            }
+            (Some(Replicate::Mix(kind, seed)), _) => format!("the {kind} mix with seed {seed}"),
             (Some(Replicate::Slice { of, .. }), _) => format!("{}, {of} slices", self.trace_name()),
             (Some(Replicate::Repeat(_)), _) => {
                 format!("{}, {}", self.trace_name(), counted(replicates.len(), "repeat"))

@@ -1,27 +1,32 @@
-//! What is made of a workload's jobs before they are replayed.
+//! Changes a workload's jobs before they are replayed: their arrivals, sizes, time limits and speed.
 
-use switchyard_model::{Fleet, Job, Site};
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, Job, Oracle, SimDuration, Site, Truth};
 use switchyard_workload::{
     LimitModel, LoadScale, Report, Shake, TransformError, Workload, fit_terms, limit_by_partition, scale_to,
 };
 
 use crate::text::{described, grouped};
+use crate::what_if::Pool;
 
 /// No option limits memory, so that it is more than any job asks for; a fleet's sum still fits in 64 bits.
 pub const AMPLE_MEMORY_MIB: u64 = 1 << 40;
 
-/// What is made of the jobs, once the machines are known.
-#[derive(Clone, Debug, Default)]
+/// The changes to make to the jobs, once the cluster is known. The default makes none.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Form {
     pub load: Option<LoadScale>,
     pub shake: Option<Shake>,
     /// Whether requests are fitted to the fleet.
     pub scale: bool,
     pub limits: LimitModel,
+    /// How many times faster GPU jobs run.
+    pub speedup: Option<f64>,
 }
 
 impl Form {
-    /// The jobs in this form, and what there is to say about it.
+    /// Returns the changed jobs, and sentences about the changes.
     pub fn give(
         &self,
         mut workload: Workload,
@@ -54,8 +59,45 @@ impl Form {
         }
         notes.extend(memory_note(&workload, fleet));
         self.limits.apply(&mut workload);
+        if let Some(speedup) = self.speedup {
+            let max_time = Pool::of(fleet, site).max_time;
+            for job in workload.jobs.iter_mut().filter(|job| job.spec.shape.total().gpus > 0) {
+                stretch(job, 1.0 / speedup, max_time);
+            }
+        }
         Ok((workload, notes))
     }
+
+    /// Adds further changes. Factors multiply, and anything else replaces the earlier value.
+    pub(crate) fn extend(&mut self, more: &Form) {
+        self.load = match (self.load, more.load) {
+            (Some(LoadScale::Times(first)), Some(LoadScale::Times(second))) => {
+                Some(LoadScale::Times(first * second))
+            }
+            (first, second) => second.or(first),
+        };
+        self.shake = more.shake.or(self.shake);
+        if more.limits != LimitModel::AsGiven {
+            self.limits = more.limits;
+        }
+        if let Some(factor) = more.speedup {
+            self.speedup = Some(self.speedup.unwrap_or(1.0) * factor);
+        }
+    }
+}
+
+pub(crate) fn scaled(time: SimDuration, factor: f64) -> SimDuration {
+    SimDuration::from_secs_f64(time.as_secs_f64() * factor).unwrap_or(SimDuration::MAX)
+}
+
+/// Multiplies a job's runtime and time limit. The limit doesn't grow beyond `max_time`, or its partition would reject the job.
+pub(crate) fn stretch(job: &mut Job, factor: f64, max_time: Option<SimDuration>) {
+    let oracle = Oracle::new();
+    let runtime = scaled(oracle.runtime(&job.truth), factor);
+    let truth = if oracle.fails(&job.truth) { Truth::failing(runtime) } else { Truth::new(runtime) };
+    job.truth = truth.with_profile(oracle.profile(&job.truth));
+    let spec = Arc::make_mut(&mut job.spec);
+    spec.limit = scaled(spec.limit, factor).min(max_time.map_or(SimDuration::MAX, |max| max.max(spec.limit)));
 }
 
 /// A CPU load can overload the GPUs several times over, so the GPU load is stated too.
@@ -68,7 +110,7 @@ fn gpu_load_note(load: LoadScale, workload: &Workload, fleet: &Fleet) -> Option<
     ))
 }
 
-/// What to say where jobs ask for memory that the machines are not described with.
+/// A warning if jobs request memory, but the nodes have no memory size.
 fn memory_note(workload: &Workload, fleet: &Fleet) -> Option<String> {
     let asks = |job: &&Job| job.spec.shape.total().memory_mib > 0;
     let jobs = workload.jobs.iter().filter(asks).count();

@@ -17,6 +17,7 @@ pub mod quotas;
 pub mod replay;
 pub mod replicate;
 pub mod report;
+pub mod settings;
 pub mod site_files;
 pub mod teams;
 pub mod text;

@@ -3,24 +3,7 @@
 use serde_json::{Value, json};
 use switchyard_queues::{Kind, Queues, Team};
 
-use crate::what_if::words::whole;
-
 const GPU: &str = "nvidia.com/gpu";
-/// The largest quota or borrowing limit, in GPUs.
-const MAX_GPUS: u32 = 10_000_000;
-
-/// Reads a number of GPUs.
-pub fn gpus(text: &str) -> Result<u32, String> {
-    whole(text, 0, MAX_GPUS)
-}
-
-/// Reads a borrowing limit: a number of GPUs, or `any`.
-pub fn borrowing(text: &str) -> Result<Option<u32>, String> {
-    if ["any", "unlimited"].iter().any(|word| text.trim().eq_ignore_ascii_case(word)) {
-        return Ok(None);
-    }
-    gpus(text).map(Some).map_err(|problem| format!("{problem}, or any"))
-}
 
 fn is_queue(object: &Value) -> bool {
     object["kind"] == "ClusterQueue" || object["kind"] == "Queue"

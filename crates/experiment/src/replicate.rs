@@ -6,17 +6,23 @@ use sha2::{Digest, Sha256};
 use switchyard_scheduler::Policy;
 use switchyard_workload::{Recipe, Slice, TransformError, Workload};
 
+use crate::what_if::MixKind;
+
 /// One of the workloads of an experiment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Replicate {
     /// Generated.
     Seed(Recipe),
+    /// A workload mix, generated for the cluster with this seed.
+    Mix(MixKind, u64),
     /// Some of a trace's jobs: which part, counted from 1, of how many, and the places of its jobs.
     Slice { index: u32, of: u32, from: u64, to: u64 },
     /// The whole trace.
     Whole,
     /// The whole trace with other random choices of the scheduler; counted from 0.
     Repeat(u32),
+    /// The whole trace as a what-if runs it with this seed, which draws its failures and shifts its submit times.
+    Shaken(u64),
 }
 
 impl Replicate {
@@ -39,6 +45,7 @@ impl Replicate {
     pub const fn seed(&self) -> Option<u64> {
         match self {
             Replicate::Seed(recipe) => Some(recipe.seed),
+            Replicate::Mix(_, seed) | Replicate::Shaken(seed) => Some(*seed),
             Replicate::Repeat(repeat) => Some(*repeat as u64),
             _ => None,
         }
@@ -70,6 +77,7 @@ impl fmt::Display for Replicate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Replicate::Seed(recipe) => write!(f, "seed {}", recipe.seed),
+            Replicate::Mix(_, seed) | Replicate::Shaken(seed) => write!(f, "seed {seed}"),
             Replicate::Slice { index, of, .. } => write!(f, "slice {index}/{of}"),
             Replicate::Repeat(repeat) => write!(f, "repeat {repeat}"),
             Replicate::Whole => f.write_str("the whole trace"),

@@ -3,31 +3,6 @@
 use switchyard_model::{Fleet, SimTime};
 use switchyard_scheduler::metrics::CutOff;
 
-/// The names of each unit, the preferred one first, and its length in seconds.
-pub(crate) const TIME_UNITS: [(&[&str], u64); 4] = [
-    (&["d", "day", "days"], 86_400),
-    (&["h", "hr", "hrs", "hour", "hours"], 3_600),
-    (&["min", "m", "mins", "minute", "minutes"], 60),
-    (&["s", "sec", "secs", "second", "seconds"], 1),
-];
-
-/// The seconds in `90s`, `15 min`, `1.5H` or `1 h 30 min`. Every number needs a unit.
-pub fn seconds_with_units(text: &str) -> Option<f64> {
-    let text = text.replace(char::is_whitespace, "").to_ascii_lowercase();
-    let (mut rest, mut total) = (text.as_str(), None);
-    while !rest.is_empty() {
-        let (number, after) = rest.split_at(rest.find(char::is_alphabetic)?);
-        let (unit, after) = after.split_at(after.find(|c: char| !c.is_alphabetic()).unwrap_or(after.len()));
-        let number = number.parse().ok().filter(|number: &f64| *number >= 0.0)?;
-        let length = match unit {
-            "ms" => 0.001,
-            _ => TIME_UNITS.iter().find(|(names, _)| names.contains(&unit))?.1 as f64,
-        };
-        (rest, total) = (after, Some(total.unwrap_or(0.0) + number * length));
-    }
-    total
-}
-
 /// In seconds, without needless digits.
 pub fn seconds(at: SimTime) -> String {
     let (whole, rest) = (at.as_micros() / 1_000_000, at.as_micros() % 1_000_000);

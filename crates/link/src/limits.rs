@@ -34,7 +34,9 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
     require(link.path.len() <= 1_000, "more than 1,000 moves in a lab")?;
     let nodes = match &link.origin.base {
         Base::Yard(nodes) => u64::from(*nodes),
-        Base::Plan(planned) if planned.files.is_empty() => planned.plan.nodes.unwrap_or(DEFAULT_NODES).into(),
+        Base::Plan(planned) if planned.files.is_empty() => {
+            planned.plan.spec.nodes.unwrap_or(DEFAULT_NODES).into()
+        }
         // The only built-in lab with more than 256 nodes.
         Base::Lab(name) if &**name == "scale" => MOST_NODES,
         Base::Lab(_) | Base::Incident(_) => 256,

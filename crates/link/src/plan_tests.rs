@@ -86,3 +86,16 @@ fn a_link_to_queue_manifests_has_only_their_checksum() {
         assert_eq!(origin.source(Files::of(&import, None)).unwrap().scenario, source.scenario);
     }
 }
+
+#[test]
+fn a_link_takes_a_modified_policy_and_any_duration() {
+    let opened = open("v=1&nodes=4&policy=easy+order=shortest&t=1:00:00&lease=2min").unwrap();
+    let world = opened.time.world();
+    assert_eq!((&*world.policy().name, world.now()), ("easy+order=shortest", SimTime::from_secs(3_600)));
+    assert_eq!(world.timing().lease_micros, 120_000_000);
+    let again = open(&link_to(&opened.source, Files::default())).unwrap();
+    assert_eq!(again.source.scenario, opened.source.scenario);
+    let read = |text| Link::read(text).unwrap();
+    assert_eq!(read("v=1&checkpoint=1:30:00"), read("v=1&checkpoint=90min"));
+    assert_eq!(read("v=1&what_if=policy:easy+order=f1").what_if, "policy=easy+order=f1".parse().ok());
+}

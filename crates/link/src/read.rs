@@ -2,21 +2,22 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::cluster_plan::{ClusterPlan, Field};
+use switchyard_actions::cluster_plan::{ClusterPlan, stored_key};
 use switchyard_actions::pace;
+use switchyard_experiment::settings::{FrontEnd, Setting, table};
 use switchyard_lessons::lab::{Lab, LabList};
 use switchyard_run::compare::Plan;
-use switchyard_run::planner::{FileChecksums, Given, Planned};
+use switchyard_run::planner::{FileChecksums, Given, Planned, Question};
 use switchyard_run::run_source::RunSource;
 use switchyard_scheduler::Policy;
 use switchyard_sim::Scenario;
 
 use super::origin::NODES;
 use super::packing::{Pairs, inflate, pairs, repaired_pairs};
-use super::values::{act, camera, items, lab_move, moment, number, value_of, whole};
+use super::values::{act, camera, items, lab_move, moment, number, seconds, value_of, whole};
 use super::{Base, Compared, Display, Link, LinkError, Machines, Moment, Origin, limits};
 
-const SECONDS: &str = "seconds, such as 90.5";
+const SECONDS: &str = "seconds or a duration, such as 90.5 or 2h";
 const WHOLE: &str = "a whole number";
 const CHECKSUM: &str = "eight hexadecimal digits";
 
@@ -66,15 +67,24 @@ impl Keys {
         self.get(key, CHECKSUM, |text| u32::from_str_radix(text, 16).ok().filter(|_| text.len() == 8))
     }
 
-    /// The built-in cluster has `nodes`, `policy` and `seed` too, so only the form's other keys make a link a plan.
+    /// The value of a setting, by its stored key or by the name of its flag.
+    fn setting(&self, setting: &Setting) -> Option<String> {
+        let text = self.text(&stored_key(setting)).or_else(|| self.text(setting.key))?;
+        Some(with_plus_signs(setting, text))
+    }
+
+    /// The built-in cluster has `nodes`, `seed` and a named `policy` too, so only the form's other settings make a link a plan.
     fn planned(&self) -> Result<Option<Planned>, LinkError> {
-        let mut own = Field::KEYS
-            .iter()
-            .filter(|(field, _)| ![Field::Nodes, Field::Policy, Field::Seed].contains(field));
-        if own.all(|(_, key)| self.text(key).is_none()) {
+        let is_shared = |setting: &Setting| [&table::NODES, &table::POLICY, &table::SEED].contains(&setting);
+        let mut own =
+            Setting::all().filter(|setting| setting.supports(FrontEnd::Page) && !is_shared(setting));
+        // With a trace, the policy can be one that its files define under such a name.
+        let has_modifiers =
+            self.text("policy").is_some_and(|text| text.contains('=')) && self.text("trace").is_none();
+        if !has_modifiers && own.all(|setting| self.setting(setting).is_none()) {
             return Ok(None);
         }
-        let plan = ClusterPlan::read(|key| self.text(key))?;
+        let plan = ClusterPlan::read(|setting| self.setting(setting))?;
         let files = FileChecksums {
             site: self.checksum("trace_conf")?,
             snapshot: self.checksum("trace_snapshot")?,
@@ -82,8 +92,9 @@ impl Keys {
             queues: self.checksum("trace_queues")?,
         };
         if files.is_empty() {
-            RunSource::planned(&plan, &Given::default())
-                .map_err(|(field, problem)| format!("the value of {} is invalid; {problem}", field.key()))?;
+            RunSource::planned(&plan, &Given::default()).map_err(|(setting, problem)| {
+                format!("the value of {} is invalid; {problem}", stored_key(setting))
+            })?;
         }
         Ok(Some(Planned { plan, files }))
     }
@@ -137,7 +148,7 @@ impl Keys {
             base,
             seed: self.get("seed", WHOLE, whole)?.filter(|_| !is_plan),
             policy: policy.map(Arc::from),
-            lease_secs: self.get("lease", WHOLE, whole)?.map(|secs| secs.clamp(11, 86_400)),
+            lease_secs: self.get("lease", SECONDS, seconds)?.map(|secs| secs.clamp(11, 86_400)),
             from: self.get("from", SECONDS, moment)?,
             limits: self.get("from_limits", "a time limit model, such as exact", |text| text.parse().ok())?,
         })
@@ -159,6 +170,15 @@ impl Keys {
         }
     }
 
+    fn question(&self) -> Result<Option<Question>, LinkError> {
+        let Some(text) = self.text("what_if") else { return Ok(None) };
+        let setting = Setting::named(Question::split(text).0);
+        setting.map(|setting| setting.check_support(FrontEnd::WhatIf)).transpose()?;
+        let question =
+            setting.map_or_else(|| text.to_owned(), |setting| with_plus_signs(setting, text)).parse();
+        question.map(Some).map_err(|_| LinkError::value("what_if", text, "a question, such as nodes:40"))
+    }
+
     fn compared(&self) -> Result<Option<Compared>, LinkError> {
         let Some(policies) = self.text("compare") else { return Ok(None) };
         let limits = self.text("compare_limits").unwrap_or("as-given");
@@ -168,6 +188,12 @@ impl Keys {
             has_results: self.flag("results")?.unwrap_or(true),
         }))
     }
+}
+
+/// Restores the plus signs in a policy or its parameters, which a link that was written by hand decodes as spaces.
+fn with_plus_signs(setting: &Setting, text: &str) -> String {
+    let is_joined_by_plus = [&table::POLICY, &table::PARAM].contains(&setting);
+    if is_joined_by_plus && text.contains('=') { text.trim().replace(' ', "+") } else { text.to_owned() }
 }
 
 impl Link {
@@ -221,7 +247,7 @@ impl Link {
             paused: keys.flag("paused")?,
             display: keys.display(),
             compared: keys.compared()?,
-            what_if: keys.get("what_if", "a question, such as nodes:40", |text| text.parse().ok())?,
+            what_if: keys.question()?,
         };
         if !keys.is_known.get() && !keys.pairs.is_empty() {
             return Err(LinkError::NoKeys);

@@ -26,7 +26,7 @@ impl Origin {
                 "The link contains your entire lab file, including its jobs, and your answers and changes."
             }
             Base::Scenario(_) => "The link contains your entire scenario file and all your changes.",
-            Base::Plan(planned) if !planned.plan.teams.is_empty() => {
+            Base::Plan(planned) if !planned.plan.teams().is_empty() => {
                 "Your files stay private. The link contains only their checksums, the names and quotas of your teams, \
                  and your changes, including any drain reasons you typed. The recipient needs the same files."
             }
@@ -49,7 +49,7 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
         Some(Base::Yard(_)) => "built-in cluster".to_owned(),
         Some(Base::Plan(planned)) => format!(
             "new cluster ({})",
-            planned.plan.hardware.as_ref().map_or("no hardware model", |hardware| &hardware.title)
+            planned.plan.hardware().map_or("no hardware model", |hardware| &hardware.title)
         ),
         Some(Base::Lab(name)) => format!("lab {name}"),
         Some(Base::Incident(ticket)) => format!("incident {ticket}"),

@@ -4,6 +4,7 @@ use glam::Vec3;
 use serde::de::DeserializeOwned;
 use switchyard_actions::camera::{DISTANCE, View};
 use switchyard_actions::intent::LabIntent;
+use switchyard_experiment::settings::duration;
 use switchyard_lessons::lab::Move;
 use switchyard_model::SimTime;
 use switchyard_sim::Intervention;
@@ -25,7 +26,13 @@ pub(super) fn whole(text: &str) -> Option<u64> {
 }
 
 pub(super) fn moment(text: &str) -> Option<SimTime> {
-    Some(SimTime::from_micros((number(text)? * 1e6).round() as u64).min(LAST_MOMENT))
+    let in_seconds = number(text).map(|secs| SimTime::from_micros((secs * 1e6).round() as u64));
+    Some(in_seconds.or_else(|| duration::parse_time(text).ok())?.min(LAST_MOMENT))
+}
+
+/// Whole seconds, from a number or a duration.
+pub(super) fn seconds(text: &str) -> Option<u64> {
+    whole(text).or_else(|| Some(duration::parse(text).ok()?.as_micros() / 1_000_000))
 }
 
 pub(super) fn moment_text(at: SimTime) -> String {

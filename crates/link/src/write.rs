@@ -48,7 +48,7 @@ impl Parts {
         match base {
             Base::Yard(nodes) => self.number("nodes", (*nodes != NODES).then_some(u64::from(*nodes))),
             Base::Plan(planned) => {
-                planned.plan.entries().for_each(|(key, value)| self.put(key, Some(value)));
+                planned.plan.entries().for_each(|(key, value)| self.put(&key, Some(value)));
                 self.put("trace", planned.files.trace.as_ref().and_then(hex));
                 self.put("trace_conf", planned.files.site.as_ref().and_then(hex));
                 self.put("trace_snapshot", planned.files.snapshot.as_ref().and_then(hex));

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_experiment::form::Form;
 use switchyard_experiment::now::LiveCluster;
-use switchyard_experiment::site_files::{SiteFiles, fit};
+use switchyard_experiment::site_files::{SiteFiles, fit, give_rights};
 use switchyard_model::{FleetSpec, Job, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};
@@ -44,9 +44,12 @@ impl Prepared {
         let (origin, mut report, mut policy) = (trace.origin, Report::default(), None);
         let environment;
         if source.planned.is_some() {
-            let (given, own) = (scenario.environment(), source.policy(&scenario.policy)?);
-            let fitted = fit(trace, &Form::default(), None, &fleet, &given.site, own)
+            let (mut given, own) = (scenario.environment(), source.policy(&scenario.policy)?);
+            let fitted = fit(trace, &source.planned_form(), None, &fleet, &given.site, own)
                 .map_err(|error| error.to_string())?;
+            if source.grants_preemption() {
+                give_rights(Arc::make_mut(&mut given.site), &fitted.workload.jobs, &fitted.policy);
+            }
             // A policy that follows the calendar has been given that of these jobs.
             policy = Policy::named(&fitted.policy.name).is_err().then_some(fitted.policy);
             (trace, report.notes) = (fitted.workload, fitted.notes);

@@ -17,7 +17,8 @@ const SCENES: u32 = 1_000;
 
 fn main() {
     let minutes: u64 = std::env::args().nth(1).map_or(600, |minutes| minutes.parse().unwrap());
-    let plan = ClusterPlan { nodes: Some(2_048), ..ClusterPlan::first() };
+    let mut plan = ClusterPlan::first();
+    plan.spec.nodes = Some(2_048);
     let mut world = RunSource::planned(&plan, &Given::default()).unwrap().world().unwrap();
     world.run_until(FIRST_MOMENT, u64::MAX);
 

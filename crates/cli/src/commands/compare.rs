@@ -1,32 +1,34 @@
 //! `switchyard compare`: policies side by side on the same workloads.
 
 mod what_if;
+mod what_if_report;
 
 use std::path::PathBuf;
 
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
 use switchyard_experiment::replay::has_teams;
 use switchyard_experiment::report;
+use switchyard_experiment::settings::{PolicySpec, RunSpec, Variant};
 use switchyard_experiment::text::counted;
 use switchyard_experiment::trial::Trial;
 use switchyard_workload::kubernetes::PodTrace;
 
 use crate::exit::Exit;
-use crate::experiment::cell::Cell;
 use crate::experiment::trial::Wanted;
 use crate::experiment::{Experiment, pool};
 use crate::failure::{Failure, refuse};
-use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::input::InputArgs;
 use crate::options::metrics::SlowdownArgs;
-use crate::options::policy::PolicyChangeArgs;
 use crate::options::replicates::ReplicateArgs;
-use crate::paths;
+use crate::options::settings::SettingArgs;
 use crate::setting::MachineOptions;
 use crate::show::progress::Runs;
 use crate::show::{self, Once, compare_json, compare_table};
+use crate::{paths, policy, unused};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("policy", |arg| arg.help("The baseline for --what-if; same as --policies with one name").long_help(None)))]
 pub(crate) struct CompareArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
@@ -36,8 +38,9 @@ pub(crate) struct CompareArgs {
     /// Run `switchyard policies` for the names. Append +KEY=VALUE to modify a policy, as in easy+order=shortest,
     /// slurm+bf_window=2880, kube-scheduler+preempt=never or easy+limits=exact. The name slurm-conf refers to the settings in
     /// --slurm-conf.
-    #[arg(long, value_name = "NAME,...", value_delimiter = ',', required = true, help_heading = "Policy")]
-    pub(crate) policies: Vec<String>,
+    #[arg(long, value_name = "NAME,...", value_delimiter = ',', help_heading = "Policy")]
+    #[arg(required_unless_present = "policy", conflicts_with = "policy")]
+    pub(crate) policies: Vec<PolicySpec>,
 
     #[command(flatten)]
     pub(crate) replicates: ReplicateArgs,
@@ -60,33 +63,29 @@ pub(crate) struct CompareArgs {
     pub(crate) html: Option<PathBuf>,
 
     #[command(flatten)]
-    pub(crate) machine: MachineArgs,
-
-    #[command(flatten)]
-    pub(crate) changes: PolicyChangeArgs,
+    pub(crate) settings: SettingArgs,
 
     #[command(flatten)]
     pub(crate) slowdown: SlowdownArgs,
 }
 
 pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
-    paths::check(
-        &paths::read_by(&args.input, &args.machine, &args.changes),
-        &[("--html", args.html.as_deref())],
-    )?;
-    args.what_if.check()?;
+    paths::check(&paths::read_by(&args.input, &args.settings), &[("--html", args.html.as_deref())])?;
+    let spec = args.settings.spec()?;
     if let Some(question) = &args.what_if.what_if {
-        return what_if::run(args, question);
+        return what_if::run(args, &spec, question);
     }
     let mut said = Once::default();
-    let mut machine_options = MachineOptions::read(&args.machine)?;
-    let cells = cells(args, &machine_options, &mut said)?;
-    machine_options.read_queues(&args.machine, has_teams(cells.iter().map(|cell| &cell.policy)))?;
-    let CompareArgs { input, machine, replicates, slowdown, .. } = args;
-    let experiment = Experiment::prepare(machine_options, input, machine, replicates, slowdown, &mut said)?;
-    cells.iter().try_for_each(|cell| experiment.say_about_qos(cell, &mut said))?;
-    let trials = trials(args, &experiment, &cells)?;
-    say_never_started(&experiment, &cells, &trials);
+    let mut machine_options = MachineOptions::read(&args.input, &spec)?;
+    let variants = variants(args, &spec, &machine_options, &mut said)?;
+    machine_options.use_queues(has_teams(variants.iter().map(|variant| &variant.policy)));
+    let CompareArgs { input, replicates, slowdown, .. } = args;
+    let experiment = Experiment::prepare(machine_options, input, replicates, slowdown, &mut said)?;
+    variants.iter().try_for_each(|variant| experiment.say_about_qos(variant, &mut said))?;
+    let runs: Vec<_> = variants.iter().map(|variant| experiment.run_of(&variant.policy)).collect();
+    let unused = unused::report(input, experiment.machine_options.priorities, &runs);
+    let trials = trials(args, &experiment, &variants)?;
+    say_never_started(&experiment, &variants, &trials);
     if let Some(why) = trials.iter().flatten().find_map(|trial| show::goodput::given_up(trial.stopped)) {
         show::say(&why);
     }
@@ -98,11 +97,11 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     let notes = experiment.machine_options.pods.as_ref().map_or(&[][..], |pods| &pods.notes);
     let design = Design {
         not_modeled: PodTrace::cautions_among(notes).cloned().collect(),
-        policies: cells.into_iter().map(|cell| cell.policy).collect(),
+        policies: variants.into_iter().map(|variant| variant.policy).collect(),
         fleet: experiment.fleet,
         trace: experiment.trace,
         replicates: experiment.replicates,
-        limits: input.limits,
+        limits: spec.limits.unwrap_or_default(),
         overrun: input.overrun.name(),
         slowdown: experiment.slowdown,
     };
@@ -112,66 +111,72 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
         crate::output::replace(path, page)?;
     }
     show::result(&if args.json {
-        compare_json::page(&comparison)
+        show::json(&compare_json::object(&comparison, &unused))
     } else {
         compare_table::page(&comparison)
     })?;
     Ok(if nothing_ran { Exit::NoProgress } else { Exit::Ok })
 }
 
-fn cells(
+fn variants(
     args: &CompareArgs,
+    spec: &RunSpec,
     machine_options: &MachineOptions,
     said: &mut Once,
-) -> Result<Vec<Cell>, Failure> {
-    let mut cells: Vec<Cell> = Vec::new();
-    for text in &args.policies {
-        let mut cell = Cell::written(text.trim(), args.input.form(), machine_options.conf())?;
-        cell.change(&args.changes)?;
-        let name = &cell.policy.name;
-        if cells.iter().any(|other| other.policy.name == *name && other.form.limits == cell.form.limits) {
+) -> Result<Vec<Variant>, Failure> {
+    let mut variants: Vec<Variant> = Vec::new();
+    for name in args.policies.iter().chain(&spec.policy) {
+        let variant =
+            policy::build(Some(name), &[spec], args.input.form(spec), &args.input, machine_options.conf())?;
+        let name = &variant.policy.name;
+        if variants.iter().any(|other| other.policy.name == *name && other.form.limits == variant.form.limits)
+        {
             return refuse!("the policy {name} is listed twice");
         }
-        cells.push(cell);
+        variants.push(variant);
     }
-    let variants: Vec<_> = cells.iter().map(|cell| (cell.policy.clone(), cell.form.limits)).collect();
-    cells.iter_mut().zip(named_apart(&variants)).for_each(|(cell, policy)| cell.policy = policy);
-    if let [only] = &cells[..] {
+    let names: Vec<_> =
+        variants.iter().map(|variant| (variant.policy.clone(), variant.form.limits)).collect();
+    variants.iter_mut().zip(named_apart(&names)).for_each(|(variant, policy)| variant.policy = policy);
+    if let [only] = &variants[..] {
         return refuse!("a comparison needs at least two policies, but only {} was given", only.policy.name);
     }
-    crate::policy::check_config_is_used(&args.changes, cells.iter().map(|cell| &cell.policy))?;
-    cells.iter().flat_map(|cell| &cell.notes).for_each(|note| said.say(note.clone()));
-    Ok(cells)
+    policy::check_config_is_used(&args.input, variants.iter().map(|variant| &variant.policy))?;
+    variants.iter().flat_map(|variant| &variant.notes).for_each(|note| said.say(note.clone()));
+    Ok(variants)
 }
 
 /// All policies on all workloads.
 fn trials(
     args: &CompareArgs,
     experiment: &Experiment<'_>,
-    cells: &[Cell],
+    variants: &[Variant],
 ) -> Result<Vec<Vec<Trial>>, Failure> {
-    let per_cell = experiment.replicates.len();
-    let count = cells.len() * per_cell;
+    let per_variant = experiment.replicates.len();
+    let count = variants.len() * per_variant;
     let mut runs = Runs::new(count);
     let work = |task: usize| {
         // A report shows the course of the first workload.
-        let wanted =
-            Wanted { curves: args.html.is_some() && task.is_multiple_of(per_cell), metrics: args.metrics };
-        experiment.run(&cells[task / per_cell], &experiment.replicates[task % per_cell], wanted)
+        let wanted = Wanted {
+            curves: args.html.is_some() && task.is_multiple_of(per_variant),
+            metrics: args.metrics,
+            teams: experiment.machine_options.has_teams(),
+        };
+        experiment.run(&variants[task / per_variant], &experiment.replicates[task % per_variant], wanted)
     };
     let mut all = pool::map(args.replicates.threads(), count, work, || runs.tick())?.into_iter();
     runs.clear();
-    Ok(cells.iter().map(|_| all.by_ref().take(per_cell).collect()).collect())
+    Ok(variants.iter().map(|_| all.by_ref().take(per_variant).collect()).collect())
 }
 
 /// Figures over different jobs can't be compared, so this has to be known.
-fn say_never_started(experiment: &Experiment<'_>, cells: &[Cell], trials: &[Vec<Trial>]) {
-    for (cell, of_cell) in cells.iter().zip(trials) {
+fn say_never_started(experiment: &Experiment<'_>, variants: &[Variant], trials: &[Vec<Trial>]) {
+    for (variant, of_variant) in variants.iter().zip(trials) {
         let count = |trial: &Trial| trial.summary.never_started;
-        let all: usize = of_cell.iter().map(count).sum();
-        let first = experiment.replicates.iter().zip(of_cell).find(|(_, trial)| count(trial) > 0);
+        let all: usize = of_variant.iter().map(count).sum();
+        let first = experiment.replicates.iter().zip(of_variant).find(|(_, trial)| count(trial) > 0);
         if let Some((replicate, trial)) = first {
-            let name = &cell.policy.name;
+            let name = &variant.policy.name;
             let jobs = counted(all, "job");
             show::say(&format!(
                 "{name}: {jobs} never started. Jobs that never start are excluded from its metrics. The first one is in {replicate}: {}",

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use switchyard_experiment::settings::duration;
 use switchyard_model::{Job, JobId, SimTime};
 use switchyard_scheduler::{Snapshot, StepwiseReplay};
 use switchyard_workload::Workload;
@@ -9,22 +10,23 @@ use switchyard_workload::Workload;
 use crate::date;
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::options::input::{InputArgs, MachineArgs};
-use crate::options::policy::PolicyArgs;
+use crate::options::input::InputArgs;
+use crate::options::settings::SettingArgs;
 use crate::setting::{Setting, prepare};
 use crate::show::{self, explanation, explanation_json};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("policy", |arg| arg.required_unless_present("slurm_conf")))]
 pub(crate) struct ExplainArgs {
     /// Job ID, or an array task such as 100_2
     #[arg(value_parser = job_number)]
     pub(crate) job: JobNumber,
 
-    /// Point in time to explain, such as 2026-03-01T14:30 or +3600
+    /// Point in time to explain, such as 2026-03-01T14:30 or +1h
     ///
-    /// Accepts a date in UTC, seconds on the trace's own clock (as written by `replay --starts`), or +SECS after the
-    /// first submission.
+    /// Accepts a date in UTC, a time on the trace's own clock (as written by `replay --starts`), or +DURATION after the
+    /// first submission. A bare number means seconds.
     #[arg(long, value_name = "TIME", value_parser = point, allow_hyphen_values = true)]
     pub(crate) at: Point,
 
@@ -36,10 +38,7 @@ pub(crate) struct ExplainArgs {
     pub(crate) input: InputArgs,
 
     #[command(flatten)]
-    pub(crate) machine: MachineArgs,
-
-    #[command(flatten)]
-    pub(crate) policy: PolicyArgs,
+    pub(crate) settings: SettingArgs,
 }
 
 /// How a job is named.
@@ -74,13 +73,13 @@ fn job_number(text: &str) -> Result<JobNumber, String> {
 }
 
 fn point(text: &str) -> Result<Point, String> {
-    let secs = |text: &str| text.parse().ok().and_then(SimTime::from_secs_f64);
+    let secs = |text: &str| duration::parse_time(text).ok();
     let point = match text.strip_prefix('+') {
         Some(text) => secs(text).map(Point::AfterFirst),
         None => secs(text).map(Point::OfTrace).or_else(|| date::seconds_of(text).map(Point::Date)),
     };
     point.ok_or_else(|| {
-        "expected seconds on the trace's clock (3600), seconds after the first submission (+3600), or a date (2026-03-01T14:30)"
+        "expected seconds on the trace's clock (3600), a duration after the first submission (+1h), or a date (2026-03-01T14:30)"
             .to_owned()
     })
 }
@@ -93,7 +92,7 @@ pub(crate) struct Explanation<'a> {
 }
 
 pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
-    let setting = prepare(&args.input, &args.machine, &args.policy)?;
+    let setting = prepare(&args.input, &args.settings)?;
     if setting.pods.is_some() && setting.policy.discipline.is_kubernetes() {
         show::say(
             "explain treats each gang as a job with whole CPUs and no pod affinity, so its results may differ from those of replay.",

@@ -4,6 +4,7 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 
 use clap::{Subcommand, ValueEnum};
+use switchyard_experiment::settings::duration;
 use switchyard_incident::{Answer, Component, Incident, baselines};
 use switchyard_model::{RunDigest, SimTime};
 
@@ -81,8 +82,8 @@ pub(crate) struct ShowArgs {
 
     /// Inspect the cluster at this simulated time instead of when the incident was reported
     ///
-    /// The maximum is 86400 seconds.
-    #[arg(long, value_name = "SECS", value_parser = moment)]
+    /// A bare number means seconds. The maximum is 24h.
+    #[arg(long, value_name = "TIME", value_parser = moment)]
     pub(crate) until: Option<SimTime>,
 
     /// Reveal the root cause, causal chain, scoring and red herrings
@@ -113,8 +114,10 @@ pub(crate) struct RunArgs {
     #[arg(long, value_name = "CONFIDENCE", value_parser = chance, conflicts_with = "answerer")]
     pub(crate) abstain_below: Option<f64>,
 
-    /// Stop the program after this many seconds, and count its answer as missing
-    #[arg(long, value_name = "SECS", default_value_t = 600, value_parser = clap::value_parser!(u64).range(1..=86_400))]
+    /// Stop the program after this long, and count its answer as missing
+    ///
+    /// A bare number means seconds.
+    #[arg(long, value_name = "DURATION", default_value_t = 600, value_parser = timeout)]
     pub(crate) timeout: u64,
 
     /// Write the answers to this file, one per line
@@ -191,11 +194,15 @@ fn chance(text: &str) -> Result<f64, &'static str> {
 }
 
 pub(super) fn moment(text: &str) -> Result<SimTime, &'static str> {
-    text.parse()
-        .ok()
-        .filter(|secs| *secs <= 86_400.0)
-        .and_then(SimTime::from_secs_f64)
-        .ok_or("expected a number of seconds from 0 to 86400")
+    let time = duration::parse_time(text).ok().filter(|time| *time <= SimTime::from_secs(86_400));
+    time.ok_or("expected a number of seconds from 0 to 86400, or a duration such as 90min")
+}
+
+/// Parses a timeout, and returns its seconds.
+fn timeout(text: &str) -> Result<u64, &'static str> {
+    let secs = duration::parse(text).ok().map(|time| time.as_micros() / 1_000_000);
+    secs.filter(|secs| (1..=86_400).contains(secs))
+        .ok_or("expected a number of seconds from 1 to 86400, or a duration such as 10min")
 }
 
 pub(crate) fn run(args: &IncidentArgs) -> Result<Exit, Failure> {

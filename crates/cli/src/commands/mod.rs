@@ -30,7 +30,8 @@ pub(crate) struct Args {
 }
 
 /// In the order in which people say it: which job, of which workload, when.
-const EXPLAIN_USAGE: &str = "switchyard explain <JOB> <TRACE|--generate <SPEC>> --at <TIME> [OPTIONS]";
+const EXPLAIN_USAGE: &str =
+    "switchyard explain <JOB> <TRACE|--generate <SPEC>|--mix <NAME>> --at <TIME> [OPTIONS]";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {

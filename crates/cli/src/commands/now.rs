@@ -118,7 +118,9 @@ pub(crate) struct WhatIfArgs {
     #[arg(long, value_name = "IDS")]
     top: Vec<String>,
 
-    /// Change the time limit of these jobs, as in 4711=2:00:00
+    /// Change the time limit of these jobs, as in 4711=2h or 4711=2:00:00
+    ///
+    /// As in Slurm, a bare number means minutes.
     #[arg(long, value_name = "IDS=TIME")]
     time_limit: Vec<String>,
 

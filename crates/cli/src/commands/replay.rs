@@ -10,15 +10,16 @@ use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::input::InputArgs;
 use crate::options::metrics::FigureArgs;
-use crate::options::policy::PolicyArgs;
+use crate::options::settings::SettingArgs;
 use crate::setting::{Setting, prepare};
 use crate::show::{self, goodput, ledger, never, pictures, replay_json, replay_table};
 use crate::{output, paths};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("policy", |arg| arg.required_unless_present("slurm_conf")))]
 pub(crate) struct ReplayArgs {
     /// Print the results as JSON
     ///
@@ -44,10 +45,7 @@ pub(crate) struct ReplayArgs {
     pub(crate) input: InputArgs,
 
     #[command(flatten)]
-    pub(crate) machine: MachineArgs,
-
-    #[command(flatten)]
-    pub(crate) policy: PolicyArgs,
+    pub(crate) settings: SettingArgs,
 
     #[command(flatten)]
     pub(crate) figures: FigureArgs,
@@ -64,8 +62,8 @@ pub(crate) struct Figures {
 pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let outputs = [("--starts", &args.starts), ("--curves", &args.curves), ("--gantt", &args.gantt)];
     let outputs = outputs.map(|(option, path)| (option, path.as_deref()));
-    paths::check(&paths::read_by(&args.input, &args.machine, &args.policy.changes), &outputs)?;
-    let setting = prepare(&args.input, &args.machine, &args.policy)?;
+    paths::check(&paths::read_by(&args.input, &args.settings), &outputs)?;
+    let setting = prepare(&args.input, &args.settings)?;
     if let Some(note) = caveat(&setting.policy) {
         show::say(&note);
     }
@@ -80,7 +78,9 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
         show::say(why);
     } else if replayed.stopped.is_none() {
         say_never_started(run, pods.is_some());
-        if !run.never_started.is_empty() && args.machine.conditions.spares.is_some_and(|spares| spares > 0) {
+        let has_spares =
+            setting.conditions.as_ref().is_some_and(|conditions| conditions.reliability.spares > 0);
+        if !run.never_started.is_empty() && has_spares {
             show::say(
                 "Hot spares are taken from the cluster's nodes, and count as out of service until they are needed.",
             );

@@ -1,28 +1,32 @@
 //! `switchyard run`: the whole simulated cluster, from a scenario file.
 
-mod conditions;
+mod overrides;
 
 use std::path::{Path, PathBuf};
 
-use switchyard_model::{Oracle, Reliability, SimDuration, SimTime};
+use switchyard_experiment::settings::duration;
+use switchyard_model::{Oracle, SimDuration, SimTime};
 use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_run::prepared::with_legacy_environment;
+use switchyard_run::scenario_file::node_name_warning;
 use switchyard_sim::{Agent, Command, Op, Order, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::{ReadOptions, Workload};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::fleet::described;
-use crate::options::conditions::ConditionArgs;
+use crate::options::settings::{ForScenario, SettingArgs};
 use crate::show::events::EventPrinter;
 use crate::show::progress::Bar;
 use crate::show::{self, run_page};
-use crate::{builtin, load, open};
+use crate::{builtin, load, open, unused};
 
 #[derive(Debug, clap::Args)]
 #[command(
-    mut_arg("failure_seed", |arg| arg.help("Same as --seed, which also seeds the failures").conflicts_with("seed")),
-    mut_arg("stop_after", |arg| arg.help("Like --until, but takes a duration such as 2d").conflicts_with("until")),
+    mut_arg("seed", |arg| arg.help("Override the scenario's random seed").help_heading(None)),
+    mut_arg("nodes", |arg| arg.help("Number of nodes, using the scenario's hardware or --hardware [default: from the scenario]")),
+    mut_arg("failure-seed", |arg| arg.help("Same as --seed, which also seeds the failures").conflicts_with("seed")),
+    mut_arg("stop-after", |arg| arg.help("Same as --until").long_help(None).conflicts_with("until")),
     mut_arg("repair", |arg| arg.long_help(None))
 )]
 pub(crate) struct RunArgs {
@@ -34,23 +38,21 @@ pub(crate) struct RunArgs {
     #[arg(long, conflicts_with = "scenario")]
     pub(crate) example: bool,
 
-    /// Override the scenario's random seed
-    #[arg(long)]
-    pub(crate) seed: Option<u64>,
-
     /// Disable the safety rules that the scenario tests, and expect its invariant to fail
     #[arg(long)]
     pub(crate) without_rule: bool,
 
-    /// Stop at this simulated time, in seconds
+    /// Stop at this simulated time, such as 90s, 1h or 1:00:00
     ///
-    /// By default, the run stops when all jobs have ended. After the last submission, it runs for at most 30 days plus
+    /// A bare number means seconds. By default, the run stops when all jobs have ended. After the last submission, it runs for at most 30 days plus
     /// the longest time limit.
-    #[arg(long, value_name = "SECS", value_parser = moment)]
+    #[arg(long, value_name = "TIME", value_parser = duration::parse_time)]
     pub(crate) until: Option<SimTime>,
 
     /// Fast-forward to this simulated time using only the scheduler, then simulate the full cluster
-    #[arg(long, value_name = "SECS", value_parser = moment)]
+    ///
+    /// A bare number means seconds.
+    #[arg(long, value_name = "TIME", value_parser = duration::parse_time)]
     pub(crate) from: Option<SimTime>,
 
     /// Compare with the same run without its last intervention
@@ -65,17 +67,8 @@ pub(crate) struct RunArgs {
     #[arg(long)]
     pub(crate) json: bool,
 
-    /// Number of nodes, using the scenario's hardware or --hardware [default: from the scenario]
-    #[arg(long, value_name = "N", help_heading = "Cluster")]
-    pub(crate) nodes: Option<u32>,
-
     #[command(flatten)]
-    pub(crate) conditions: ConditionArgs,
-}
-
-fn moment(text: &str) -> Result<SimTime, String> {
-    let moment = text.parse().ok().and_then(SimTime::from_secs_f64);
-    moment.ok_or_else(|| "expected a simulated time in seconds, such as 86400".to_owned())
+    pub(crate) settings: SettingArgs<ForScenario>,
 }
 
 /// Without `--until`, a run ends this long (and the longest time limit) after the last submission at the latest: a job that
@@ -87,6 +80,7 @@ const STANDSTILL: SimDuration = SimDuration::from_secs(86_400);
 const STEPS_PER_REPORT: u64 = 10_000;
 
 pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
+    let spec = args.settings.spec()?;
     let path = args.scenario.as_deref().unwrap_or(Path::new(builtin::SCENARIO.name));
     let file = open::name_of(path);
     let text = if args.example {
@@ -96,6 +90,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     };
     let refused = |source: ScenarioError| Failure::invalid(path, &source);
     let mut scenario = Scenario::from_json(&text).map_err(refused)?;
+    node_name_warning(&text).iter().for_each(|warning| show::say(&format!("{file}: {warning}")));
     let planned = scenario.last_moment();
     if args.without_rule {
         let until = scenario.until;
@@ -107,21 +102,13 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         // Harm may come late: with the last job.
         scenario.until = until;
     }
-    scenario.seed = args.seed.or(args.conditions.failure_seed).unwrap_or(scenario.seed);
-    let (mut scenario, trace) = with_trace(scenario, path)?;
-    if args.conditions.is_given() || args.nodes.is_some() {
-        // The options depend on the cluster, which may be sized to fit the workload.
-        let fleet_of = |scenario: &Scenario| {
-            let without_failures = scenario.clone().with_reliability(Reliability::default());
-            let (world, _) = World::from_scenario(&without_failures, trace.clone()).map_err(refused)?;
-            Ok::<_, Failure>(world.fleet().clone())
-        };
-        let fleet = fleet_of(&scenario)?;
-        scenario = conditions::with_hardware(scenario, &args.conditions, args.nodes, &fleet)?;
-        let fleet = fleet_of(&scenario)?;
-        scenario = conditions::with_reliability(scenario, &args.conditions, &fleet)?;
-    }
+    scenario.seed = spec.seed.or(spec.failure_seed).unwrap_or(scenario.seed);
+    let (scenario, trace) = with_trace(scenario, path)?;
+    let build = |scenario: &Scenario| Ok(World::from_scenario(scenario, trace.clone()).map_err(refused)?.0);
+    let scenario = overrides::apply(scenario, &spec, &build)?;
     let (first, fitted) = World::from_scenario(&scenario, trace).map_err(refused)?;
+    let unused = overrides::unused(&scenario, &spec, &first);
+    unused::say(&unused);
     let begin = |scenario: &Scenario| {
         let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());
         match args.from {
@@ -129,8 +116,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
             None => World::new(scenario, fleet, jobs),
         }
     };
-    let until =
-        args.until.or(args.conditions.stop_after.map(|length| SimTime::ZERO + length)).or(scenario.until);
+    let until = args.until.or(spec.stop_after.map(|length| SimTime::ZERO + length)).or(scenario.until);
     if until.is_some_and(|until| args.from > Some(until)) {
         show::say("--from is after the end of the run; use a later --until.");
         return Ok(Exit::Usage);
@@ -169,7 +155,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     if args.events {
         show::say(&run_page::table(&scenario, &world));
     } else if args.json {
-        show::result(&run_page::json(&scenario, &world, baseline.as_ref()))?;
+        show::result(&run_page::json(&scenario, &world, baseline.as_ref(), &unused))?;
     } else {
         let beside = baseline.as_ref().map(run_page::baseline_table).unwrap_or_default();
         show::result(&(run_page::table(&scenario, &world) + &beside))?;

@@ -5,20 +5,19 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use switchyard_experiment::replay::caveat;
+use switchyard_experiment::settings::table;
 use switchyard_experiment::site_files::weighs_qos;
 use switchyard_experiment::text::counted;
-use switchyard_scheduler::Policy;
 
 use crate::exit::Exit;
 use crate::experiment::Experiment;
 use crate::experiment::axis::Axis;
 use crate::experiment::trial::Wanted;
 use crate::failure::Failure;
-use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::input::InputArgs;
 use crate::options::metrics::SlowdownArgs;
-use crate::options::policy::{self, PolicyChangeArgs};
 use crate::options::replicates::ReplicateArgs;
-use crate::paths;
+use crate::options::settings::{SettingArgs, file_named};
 use crate::setting::MachineOptions;
 use crate::show::{self, Once, goodput};
 use crate::sweep::fill::Table;
@@ -26,21 +25,26 @@ use crate::sweep::plan::Plan;
 use crate::sweep::points::Points;
 use crate::sweep::shard::Shard;
 use crate::sweep::submit;
+use crate::{paths, unused};
 
+const SAME_RUNTIMES: &str = "Varying the hardware has no effect on how fast jobs compute: they keep their runtimes, apart from \
+    placement slowdowns. `compare --what-if hardware=...` scales them by peak TFLOP/s instead, so its results differ. To use \
+    the same speeds in both, give your measured speedup, as in --speedup dgx-b200:1.8.";
 const LOOPS: &str = "In some runs, jobs evicted each other in a loop; see the eviction_loops column. Use replay to see which jobs.";
 
 /// Results go to standard output or to --output, everything else to standard error.
 #[derive(Debug, clap::Args)]
+// The workload can also come from `--vary mix=...`.
+#[command(mut_group("workload", |group| group.required(false)))]
 pub(crate) struct SweepArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
 
-    /// Parameter to vary; repeat to try every combination
+    /// Setting to vary; repeat to try every combination
     ///
-    /// VALUES is a list (1440,2880), an inclusive range (60..600:60), or a mix of both. KEY is policy, order,
-    /// discipline, placement, preempt (qos, partition or none), limits, load, shake, fleet, procs, nodes, cpus, gpus,
-    /// site, hardware, profiles, failure-rate, fault-trace, repair, lemons, spares, checkpoint, checkpoint-write, restart,
-    /// queues, reclaim, quota:TEAM, borrow:TEAM, or any parameter that --param accepts.
+    /// VALUES is a list (1440,2880), an inclusive range (60..600:60), or a mix of both. KEY is the name of any setting
+    /// without its dashes, such as nodes, policy, load or checkpoint. It can also be quota:TEAM, borrow:TEAM, or any
+    /// parameter that --param accepts.
     #[arg(long, value_name = "KEY=VALUES", value_parser = Axis::parse, help_heading = "Experiment")]
     pub(crate) vary: Vec<Axis>,
 
@@ -59,14 +63,7 @@ pub(crate) struct SweepArgs {
     pub(crate) spread: SpreadArgs,
 
     #[command(flatten)]
-    pub(crate) machine: MachineArgs,
-
-    /// Scheduling policy (see `switchyard policies`)
-    #[arg(long, value_name = "NAME", value_parser = policy::policy, help_heading = "Policy")]
-    pub(crate) policy: Option<Policy>,
-
-    #[command(flatten)]
-    pub(crate) changes: PolicyChangeArgs,
+    pub(crate) settings: SettingArgs,
 
     #[command(flatten)]
     pub(crate) slowdown: SlowdownArgs,
@@ -75,10 +72,9 @@ pub(crate) struct SweepArgs {
 impl SweepArgs {
     /// Files that `--vary` names.
     pub(crate) fn varied_files(&self) -> impl Iterator<Item = &Path> {
-        let keys = ["fleet", "site", "hardware", "profiles", "fault-trace", "queues"];
-        let named = self.vary.iter().filter(move |axis| keys.contains(&axis.key.as_str()));
-        // Some values are names instead of files.
-        named.flat_map(|axis| &axis.values).map(Path::new).filter(|path| path.exists())
+        self.vary
+            .iter()
+            .flat_map(|axis| axis.values.iter().filter_map(|value| file_named(axis.setting, value)))
     }
 }
 
@@ -119,30 +115,38 @@ pub(crate) enum Submit {
 }
 
 pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
-    let inputs =
-        [paths::read_by(&args.input, &args.machine, &args.changes), args.varied_files().collect()].concat();
+    let inputs = [paths::read_by(&args.input, &args.settings), args.varied_files().collect()].concat();
     paths::check(&inputs, &[("--output", args.output.as_deref())])?;
     if args.spread.submit.is_some() {
         submit::check(args)?;
     }
     let mut said = Once::default();
     let Points { points, machines } = Points::of(args, &mut said)?;
-    let policies = || points.iter().map(|point| &point.cell.policy);
-    crate::policy::check_config_is_used(&args.changes, policies())?;
+    let policies = || points.iter().map(|point| &point.variant.policy);
+    crate::policy::check_config_is_used(&args.input, policies())?;
     if let Some(note) = policies().find_map(caveat) {
         said.say(note);
     }
     let experiments = experiments(args, machines, &mut said)?;
+    let runs: Vec<_> =
+        points.iter().map(|point| experiments[point.machines].run_of(&point.variant.policy)).collect();
+    let priorities = experiments.first().map(|first| first.machine_options.priorities).unwrap_or_default();
+    unused::report(&args.input, priorities, &runs);
+    if args.vary.iter().any(|axis| *axis.setting == table::HARDWARE)
+        && runs.iter().all(|run| run.spec.speedup.is_none())
+    {
+        show::say(SAME_RUNTIMES);
+    }
     let plan = Plan::new(&experiments, &args.vary, &points, args.metrics);
     if let Some(submit) = args.spread.submit {
         show::result(&submit::page(args, submit, &plan))?;
         return Ok(Exit::Ok);
     }
     // One point with priorities has to say what all of them would.
-    let weighs = points.iter().find(|point| weighs_qos(&point.cell.policy));
-    for point in points.iter().filter(|point| point.cell.rights).chain(weighs) {
+    let weighs = points.iter().find(|point| weighs_qos(&point.variant.policy));
+    for point in points.iter().filter(|point| point.variant.grants_preemption).chain(weighs) {
         let experiment = experiments.get(point.machines);
-        experiment.map_or(Ok(()), |experiment| experiment.say_about_qos(&point.cell, &mut said))?;
+        experiment.map_or(Ok(()), |experiment| experiment.say_about_qos(&point.variant, &mut said))?;
     }
     fill(args, &plan)?;
     Ok(Exit::Ok)
@@ -151,17 +155,17 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
 /// One for each set of machines, all with the same workloads.
 fn experiments<'a>(
     args: &'a SweepArgs,
-    machines: Vec<(MachineOptions, MachineArgs)>,
+    machines: Vec<MachineOptions>,
     said: &mut Once,
 ) -> Result<Vec<Experiment<'a>>, Failure> {
     let mut all: Vec<Experiment<'a>> = Vec::with_capacity(machines.len());
-    for (machine_options, machine) in machines {
+    for machine_options in machines {
         let next = match all.first() {
             None => {
                 let SweepArgs { input, replicates, slowdown, .. } = args;
-                Experiment::prepare(machine_options, input, &machine, replicates, slowdown, said)?
+                Experiment::prepare(machine_options, input, replicates, slowdown, said)?
             }
-            Some(first) => first.on(machine_options, &machine, &args.replicates, said)?,
+            Some(first) => first.on(machine_options, &args.replicates, said)?,
         };
         all.push(next);
     }
@@ -173,20 +177,27 @@ fn experiments<'a>(
             recipe.generator
         ));
     }
+    if sizes.len() > 1 && all.iter().any(|experiment| experiment.machine_options.spec.mix.is_some()) {
+        said.say(
+            "A mix is generated for each cluster, so the jobs differ between runs. To keep the same jobs, use `switchyard compare --what-if`."
+                .to_owned(),
+        );
+    }
     Ok(all)
 }
 
 fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
-    let wanted = Wanted { metrics: args.metrics, curves: false };
     let work = |run: usize| {
         let Some((point, experiment, replicate)) = plan.run(run) else {
             return Ok((String::new(), (None, None, Vec::new())));
         };
-        let trial = experiment.run(&point.cell, replicate, wanted)?;
+        let wanted =
+            Wanted { metrics: args.metrics, curves: false, teams: experiment.machine_options.has_teams() };
+        let trial = experiment.run(&point.variant, replicate, wanted)?;
         let (row, given_up) = (plan.row(run, &trial), goodput::given_up(trial.stopped).map(|why| (run, why)));
         let notes = &trial.queue_notes;
         let looping = notes.loops().map(|_| LOOPS.to_owned());
-        let notes = [notes.not_modeled(), notes.translation(&point.cell.policy.name), looping];
+        let notes = [notes.not_modeled(), notes.translation(&point.variant.policy.name), looping];
         let notes: Vec<String> = notes.into_iter().flatten().collect();
         Ok((row, (trial.never.map(|first| (run, trial.summary.never_started, first)), given_up, notes)))
     };

@@ -1,11 +1,17 @@
 //! What is varied: a parameter or a part, and its values.
 
+use switchyard_experiment::settings::{FrontEnd, Setting};
+
 use super::list;
 
 /// A parameter and the values that are tried.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Axis {
+    /// As it was typed. It names the column.
     pub(crate) key: String,
+    pub(crate) setting: &'static Setting,
+    /// The team or the policy parameter, if the key names one.
+    pub(crate) item: Option<String>,
     pub(crate) values: Vec<String>,
 }
 
@@ -18,10 +24,14 @@ impl Axis {
         if key.is_empty() || key.contains(char::is_whitespace) || values.trim().is_empty() {
             return Err(wrong());
         }
-        if matches!(key.to_ascii_lowercase().as_str(), "seed" | "seeds") {
-            return Err(format!("seeds have their own option: --seeds {values}"));
-        }
-        Ok(Axis { key: key.to_owned(), values: list::values(values)? })
+        let (setting, item) = Setting::resolve(if key.eq_ignore_ascii_case("seeds") { "seed" } else { key })?;
+        setting.check_support(FrontEnd::Vary)?;
+        Ok(Axis {
+            key: key.to_owned(),
+            setting,
+            item: item.map(str::to_owned),
+            values: list::values(values)?,
+        })
     }
 }
 
@@ -48,7 +58,7 @@ mod tests {
 
     #[test]
     fn the_last_axis_changes_fastest() {
-        let axes = [Axis::parse("a=1,2").unwrap(), Axis::parse("b=x,y,z").unwrap()];
+        let axes = [Axis::parse("nodes=1,2").unwrap(), Axis::parse("order=x,y,z").unwrap()];
         let all: Vec<String> = combinations(&axes).map(|values| values.concat()).collect();
         assert_eq!(all, ["1x", "1y", "1z", "2x", "2y", "2z"]);
         assert_eq!(combinations(&[]).count(), 1);
@@ -59,6 +69,6 @@ mod tests {
         for text in ["bf_window", "=3", "a b=3", "bf_window="] {
             assert!(Axis::parse(text).unwrap_err().starts_with("expected KEY=VALUES"), "{text}");
         }
-        assert!(Axis::parse("seed=0..9").unwrap_err().ends_with("--seeds 0..9"));
+        assert!(Axis::parse("seed=0..9").unwrap_err().ends_with("--seeds"));
     }
 }

@@ -1,7 +1,6 @@
 //! Experiments: the same workloads under several policies.
 
 pub(crate) mod axis;
-pub(crate) mod cell;
 pub(crate) mod list;
 pub(crate) mod pool;
 pub(crate) mod replicate;
@@ -12,6 +11,7 @@ use std::sync::Arc;
 use switchyard_experiment::digest;
 use switchyard_experiment::form::Form;
 use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::settings::Variant;
 use switchyard_experiment::site_files::{give_rights, qos_note, weighs_qos};
 use switchyard_model::{Fleet, FleetSpec, Job, Repair, Site};
 use switchyard_queues::Queues;
@@ -20,13 +20,12 @@ use switchyard_scheduler::{Conditions, Overrun, Policy, SlowdownRule};
 use switchyard_workload::Workload;
 
 use crate::failure::Failure;
-use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::input::InputArgs;
 use crate::options::metrics::SlowdownArgs;
 use crate::options::replicates::ReplicateArgs;
 use crate::setting::MachineOptions;
 use crate::show::{Once, ledger};
-use crate::{conditions, site};
-use cell::Cell;
+use crate::{conditions, site, unused};
 
 /// What all runs of an experiment on the same machines share.
 pub(crate) struct Experiment<'a> {
@@ -53,17 +52,16 @@ impl<'a> Experiment<'a> {
     pub(crate) fn prepare(
         mut machine_options: MachineOptions,
         input: &'a InputArgs,
-        machine: &MachineArgs,
         args: &ReplicateArgs,
         slowdown: &SlowdownArgs,
         said: &mut Once,
     ) -> Result<Experiment<'a>, Failure> {
         let jobs = replicate::load(&mut machine_options, input, args, said)?;
         let slowdown = slowdown.rule(input.generate.as_ref());
-        let experiment = Experiment::furnish(machine_options, input, machine, jobs, slowdown, said)?;
+        let experiment = Experiment::furnish(machine_options, input, jobs, slowdown, said)?;
         let trace = experiment.trace.as_deref();
         let implied = trace.and_then(|trace| {
-            conditions::implied_repair(&machine.conditions, &experiment.fleet, trace, said)
+            conditions::implied_repair(&experiment.machine_options.spec, &experiment.fleet, trace, said)
         });
         Ok(experiment.with_implied_repair(implied))
     }
@@ -79,19 +77,17 @@ impl<'a> Experiment<'a> {
     pub(crate) fn on(
         &self,
         mut machine_options: MachineOptions,
-        machine: &MachineArgs,
         args: &ReplicateArgs,
         said: &mut Once,
     ) -> Result<Experiment<'a>, Failure> {
-        let jobs = match self.machine_options.pods {
-            // Which pods fit, and where, depends on the nodes.
-            Some(_) => replicate::load(&mut machine_options, self.input, args, said)?,
-            None => {
-                machine_options.set_queues(Queues::default())?;
-                (self.trace.clone(), self.replicates.clone())
-            }
+        // Which pods fit, and where, depends on the nodes. A sweep can also vary the mix.
+        let jobs = if self.machine_options.pods.is_some() || machine_options.spec.mix.is_some() {
+            replicate::load(&mut machine_options, self.input, args, said)?
+        } else {
+            machine_options.set_queues(Queues::default())?;
+            (self.trace.clone(), self.replicates.clone())
         };
-        let other = Experiment::furnish(machine_options, self.input, machine, jobs, self.slowdown, said)?;
+        let other = Experiment::furnish(machine_options, self.input, jobs, self.slowdown, said)?;
         // The columns of a table have to mean the same in all rows.
         Ok(Experiment { size: self.size, ..other }.with_implied_repair(self.implied_repair))
     }
@@ -107,26 +103,30 @@ impl<'a> Experiment<'a> {
     fn furnish(
         machine_options: MachineOptions,
         input: &'a InputArgs,
-        machine: &MachineArgs,
         (trace, replicates): (Option<Arc<Workload>>, Vec<Replicate>),
         slowdown: SlowdownRule,
         said: &mut Once,
     ) -> Result<Experiment<'a>, Failure> {
-        let first = match (replicates.first(), &trace) {
+        let mut first = match (replicates.first(), &trace) {
             (Some(Replicate::Seed(recipe)), _) => machine_options.generate(input, recipe)?,
             (_, Some(trace)) => Workload::clone(trace),
             (_, None) => Workload::new("nothing", Vec::new()),
         };
         let (fleet_spec, fleet) = machine_options.fleet(&first, said)?;
-        let site = site::of(machine, machine_options.conf(), &fleet, said)?;
-        let (first, mut notes) = input.form().give(first, &fleet, &site)?;
+        let spec = &machine_options.spec;
+        let site = site::of(spec, machine_options.conf(), &fleet, said)?;
+        let mut form = input.form(spec);
+        if let Some(Replicate::Mix(_, seed)) = replicates.first() {
+            first = machine_options.generate_mix(&fleet, &site, &mut form, *seed)?;
+        }
+        let (first, mut notes) = form.give(first, &fleet, &site)?;
+        notes.extend(spec.load_warning());
         if input.overrun.rule() != Overrun::Extend {
             let cut_off = CutOff::of(&first.jobs, &site, Resource::main(&fleet.capacity()));
             notes.extend(ledger::warning(&first.name, &cut_off, &fleet));
         }
         notes.into_iter().for_each(|note| said.say(note));
-        let conditions =
-            conditions::of(&machine.conditions, machine_options.hardware.as_ref(), &fleet, &first, said)?;
+        let conditions = conditions::of(spec, &fleet, &first, said)?;
         let (size, fleet) = (SizeOf::natural(&fleet), Arc::new(fleet));
         Ok(Experiment {
             input,
@@ -145,12 +145,27 @@ impl<'a> Experiment<'a> {
 
     /// The jobs of a replicate, in this form.
     fn workload(&self, replicate: &Replicate, form: &Form) -> Result<Workload, Failure> {
+        // The speedup depends on the hardware, which a sweep can vary.
+        let mut form = Form { speedup: self.machine_options.spec.form().speedup, ..form.clone() };
         let workload = match (replicate, &self.trace) {
+            (Replicate::Mix(_, seed), _) => {
+                self.machine_options.generate_mix(&self.fleet, &self.site, &mut form, *seed)?
+            }
             (Replicate::Seed(recipe), _) => self.machine_options.generate(self.input, recipe)?,
             (_, Some(trace)) => replicate.cut_from(trace)?,
             (_, None) => Workload::new("nothing", Vec::new()),
         };
         Ok(form.give(workload, &self.fleet, &self.site)?.0)
+    }
+
+    /// A run of this policy, for the report of unused settings.
+    pub(crate) fn run_of<'b>(&'b self, policy: &'b Policy) -> unused::Run<'b> {
+        unused::Run {
+            spec: &self.machine_options.spec,
+            policy,
+            conditions: self.conditions.as_ref(),
+            fleet: &self.fleet,
+        }
     }
 
     /// The site, where `--preempt` may give rights that it doesn't list.
@@ -162,14 +177,18 @@ impl<'a> Experiment<'a> {
         Arc::new(site)
     }
 
-    /// Says what would come of qualities of service in this cell, for preemption and for priorities, as `replay` does.
-    pub(crate) fn say_about_qos(&self, cell: &Cell, said: &mut Once) -> Result<(), Failure> {
-        let matters = cell.rights || weighs_qos(&cell.policy);
+    /// Prints the same notes about QOS, preemption and priorities as `replay` does.
+    pub(crate) fn say_about_qos(&self, variant: &Variant, said: &mut Once) -> Result<(), Failure> {
+        let matters = variant.grants_preemption || weighs_qos(&variant.policy);
         let Some(first) = self.replicates.first().filter(|_| matters) else { return Ok(()) };
-        let workload = self.workload(first, &cell.form)?;
+        let workload = self.workload(first, &variant.form)?;
         let mut site = self.site.clone();
-        let rights = if cell.rights { give_rights(&mut site, &workload.jobs, &cell.policy) } else { None };
-        let notes = rights.into_iter().chain(qos_note(&site, &workload.jobs, &cell.policy));
+        let rights = if variant.grants_preemption {
+            give_rights(&mut site, &workload.jobs, &variant.policy)
+        } else {
+            None
+        };
+        let notes = rights.into_iter().chain(qos_note(&site, &workload.jobs, &variant.policy));
         notes.for_each(|note| said.say(note));
         Ok(())
     }

@@ -19,26 +19,31 @@ pub(super) fn load(
     args: &ReplicateArgs,
     said: &mut Once,
 ) -> Result<(Option<Arc<Workload>>, Vec<Replicate>), Failure> {
-    if let Some(recipe) = input.generate.filter(|_| args.repeats.is_none()) {
-        input.check_options(false)?;
+    let spec = &machine_options.spec;
+    let seeds = args.seeds.as_ref().map_or(vec![input.seed(spec)], |seeds| seeds.0.clone()).into_iter();
+    let generated: Option<Vec<Replicate>> = match (spec.mix, input.generate) {
+        (Some(_), _) if args.repeats.is_some() || args.slices.is_some() => {
+            return refuse!("to run a mix several times, use --seeds, as in --seeds 0..9");
+        }
+        (Some(kind), _) => Some(seeds.map(|seed| Replicate::Mix(kind, seed)).collect()),
+        (None, Some(recipe)) if args.repeats.is_none() => {
+            Some(seeds.map(|seed| Replicate::Seed(Recipe { seed, ..recipe })).collect())
+        }
+        _ => None,
+    };
+    if let Some(replicates) = generated {
+        input.check_options(spec, false)?;
         machine_options.set_queues(Queues::default())?;
-        let seeds = args.seeds.as_ref().map_or(vec![recipe.seed], |seeds| seeds.0.clone());
-        return Ok((
-            None,
-            seeds.into_iter().map(|seed| Replicate::Seed(Recipe { seed, ..recipe })).collect(),
-        ));
-    } else if args.seeds.is_some() && (!machine_options.has_failures || args.slices.is_some()) {
+        return Ok((None, replicates));
+    } else if args.seeds.is_some() && (!spec.sets_failures() || args.slices.is_some()) {
         return refuse!(
-            "--seeds requires --generate; to split a trace into several workloads, use --slices, as in --slices 10"
+            "--seeds requires --generate or --mix; to split a trace into several workloads, use --slices, as in --slices 10"
         );
     }
     let trace = machine_options.load(input, said)?;
     let jobs = trace.jobs.len();
     let replicates = match (args.slices, args.repeats) {
-        (Some(slices), _) if slices as usize > jobs => {
-            return refuse!("can't split {jobs} jobs into {slices} slices; --slices must be at most {jobs}");
-        }
-        (Some(of), _) => (1..=of).map(|index| Replicate::nth_slice(index, of, jobs)).collect(),
+        (Some(count), _) => slices(count, jobs)?,
         (None, Some(repeats)) => (0..repeats).map(Replicate::Repeat).collect(),
         (None, None) => match &args.seeds {
             Some(seeds) => {
@@ -51,4 +56,11 @@ pub(super) fn load(
         },
     };
     Ok((Some(Arc::new(trace)), replicates))
+}
+
+pub(crate) fn slices(count: u32, jobs: usize) -> Result<Vec<Replicate>, Failure> {
+    if count as usize > jobs {
+        return refuse!("can't split {jobs} jobs into {count} slices; --slices must be at most {jobs}");
+    }
+    Ok((1..=count).map(|index| Replicate::nth_slice(index, count, jobs)).collect())
 }

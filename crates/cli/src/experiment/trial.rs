@@ -2,15 +2,16 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::replay::{replay_on_queues, replay_under};
+use switchyard_experiment::replay::{Replayed, replay_on_queues, replay_under};
 use switchyard_experiment::replicate::{Replicate, reseeded};
+use switchyard_experiment::settings::Variant;
 use switchyard_experiment::site_files::dated;
 use switchyard_experiment::trial::Trial;
+use switchyard_model::{Fleet, Job};
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions, Row};
 use switchyard_scheduler::{ReplayOptions, Run};
 
 use super::Experiment;
-use super::cell::Cell;
 use crate::failure::Failure;
 use crate::show::never;
 
@@ -21,25 +22,57 @@ pub(crate) struct Wanted {
     pub(crate) metrics: bool,
     /// What happened in time.
     pub(crate) curves: bool,
+    /// The results of each account.
+    pub(crate) teams: bool,
+}
+
+impl Wanted {
+    pub(crate) fn trial(
+        self,
+        replayed: &Replayed,
+        fleet: &Fleet,
+        jobs: &[Job],
+        options: MetricsOptions,
+    ) -> Trial {
+        Trial {
+            metrics: if self.metrics { replayed.metrics(fleet, jobs, options).rows() } else { Vec::new() },
+            curves: self.curves.then(|| replayed.curves(jobs)),
+            teams: if self.teams { replayed.teams(jobs) } else { Vec::new() },
+            ..replayed.trial(options.slowdown)
+        }
+    }
 }
 
 impl Experiment<'_> {
-    /// Runs `cell` on the jobs of `replicate`.
-    pub(crate) fn run(&self, cell: &Cell, replicate: &Replicate, wanted: Wanted) -> Result<Trial, Failure> {
-        let workload = self.workload(replicate, &cell.form)?;
+    /// Runs `variant` on the jobs of `replicate`.
+    pub(crate) fn run(
+        &self,
+        variant: &Variant,
+        replicate: &Replicate,
+        wanted: Wanted,
+    ) -> Result<Trial, Failure> {
+        let workload = self.workload(replicate, &variant.form)?;
         let options = ReplayOptions {
             overrun: self.input.overrun.rule(),
-            site: self.site_for(&workload.jobs, &cell.policy, cell.rights),
+            site: self.site_for(&workload.jobs, &variant.policy, variant.grants_preemption),
             unix_start: workload.unix_start,
             progress: None,
         };
-        let mut policy = dated(cell.policy.clone(), &workload);
+        let mut policy = dated(variant.policy.clone(), &workload);
         if let Replicate::Repeat(repeat) = *replicate {
             policy = reseeded(&policy, 0, repeat);
         }
         let pods = self.machine_options.pods.as_ref();
         // Every policy sees the same failures on a workload, and every workload has its own.
         let own = replicate.seed().or(replicate.slice().map(u64::from)).unwrap_or(0);
+        // A generated workload's seed is the whole seed. For a trace, --seed shifts those of its slices or repeats.
+        let own = own.wrapping_add(
+            self.trace
+                .as_ref()
+                .filter(|_| self.input.generate.is_none())
+                .and(self.machine_options.spec.seed)
+                .unwrap_or(0),
+        );
         let queues = &self.machine_options.queues;
         let replayed = match self.conditions.clone() {
             Some(mut conditions) => {
@@ -49,19 +82,12 @@ impl Experiment<'_> {
             }
             None => replay_on_queues(&self.fleet, &workload, pods, &policy, options, queues, own)?,
         };
-        let slowdown = self.slowdown;
-        let options = MetricsOptions { slowdown, size: Some(self.size), ..MetricsOptions::default() };
-        let metrics = || replayed.metrics(&self.fleet, &workload.jobs, options).rows();
+        let options =
+            MetricsOptions { slowdown: self.slowdown, size: Some(self.size), ..MetricsOptions::default() };
+        let first_never = replayed.run.never_started.first();
         Ok(Trial {
-            never: replayed
-                .run
-                .never_started
-                .first()
-                .map(|(job, reason)| never::sentence(*job, reason, pods.is_some())),
-            metrics: if wanted.metrics { metrics() } else { Vec::new() },
-            curves: wanted.curves.then(|| replayed.curves(&workload.jobs)),
-            teams: if self.machine_options.has_teams() { replayed.teams(&workload.jobs) } else { Vec::new() },
-            ..replayed.trial(slowdown)
+            never: first_never.map(|(job, reason)| never::sentence(*job, reason, pods.is_some())),
+            ..wanted.trial(&replayed, &self.fleet, &workload.jobs, options)
         })
     }
 

@@ -2,13 +2,13 @@
 
 use std::path::PathBuf;
 
-use switchyard_workload::{
-    Format, LimitModel, LoadScale, PartitionMove, ReadOptions, Shake, Slice, Workload, WriteFormat,
-};
+use switchyard_experiment::settings::values;
+use switchyard_workload::{Format, PartitionMove, ReadOptions, Slice, Workload, WriteFormat};
 
 use crate::failure::Failure;
+use crate::options::settings::{ForRewrite, SettingArgs};
 
-/// What a file doesn't say itself.
+/// How to read a file of jobs.
 #[derive(Debug, Default, clap::Args)]
 #[command(next_help_heading = "Input format")]
 pub(crate) struct FormatArgs {
@@ -51,31 +51,20 @@ impl FormatArgs {
     }
 }
 
-/// Other workloads made of the one that is read or generated; in this order.
+/// Which of the jobs to use, and in which partitions.
 #[derive(Debug, Default, clap::Args)]
 #[command(next_help_heading = "Workload")]
-pub(crate) struct ChangeArgs {
+pub(crate) struct SelectionArgs {
     /// Move jobs to other partitions, as in 'old=batch,*=long', where * matches all the rest
     #[arg(long, value_name = "OLD=NEW,...", value_delimiter = ',')]
     pub(crate) partitions: Vec<PartitionMove>,
 
     /// Select jobs by position (1000..2000) or by time since the first submission (7d..14d, 0h..36h, 90m..)
-    #[arg(long, value_name = "FROM..TO", allow_hyphen_values = true)]
+    #[arg(long, value_name = "FROM..TO", value_parser = values::slice, allow_hyphen_values = true)]
     pub(crate) slice: Option<Slice>,
-
-    /// Scale the arrival rate: 1.2, 90% (of CPUs) or 90%gpu
-    ///
-    /// A plain number multiplies the arrival rate. A percentage sets the offered load, as a share of the cluster's CPUs
-    /// or, with the suffix gpu, of its GPUs.
-    #[arg(long, value_name = "LOAD", allow_hyphen_values = true)]
-    pub(crate) load: Option<LoadScale>,
-
-    /// Shift each submit time randomly by up to SECS seconds, to test how robust a result is
-    #[arg(long, value_name = "SECS[:SEED]", allow_hyphen_values = true)]
-    pub(crate) shake: Option<Shake>,
 }
 
-impl ChangeArgs {
+impl SelectionArgs {
     /// Moves jobs to their partitions and takes the part, before a fleet is derived from it.
     pub(crate) fn cut(&self, workload: &mut Workload) -> Result<(), Failure> {
         PartitionMove::apply(&self.partitions, workload)?;
@@ -83,16 +72,9 @@ impl ChangeArgs {
     }
 
     /// Which jobs, and in which partitions, in the words of the options.
-    pub(crate) fn selection(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         let slice = self.slice.iter().map(ToString::to_string);
         slice.chain(self.partitions.iter().map(ToString::to_string)).collect::<Vec<_>>().join(" ")
-    }
-
-    /// Applies the remaining changes, for a cluster with this many CPUs and GPUs.
-    pub(crate) fn apply(&self, workload: &mut Workload, cpus: u32, gpus: u32) -> Result<(), Failure> {
-        self.load.iter().try_for_each(|load| load.apply_on(workload, cpus, gpus))?;
-        self.shake.iter().for_each(|shake| shake.apply(workload));
-        Ok(())
     }
 }
 
@@ -102,12 +84,11 @@ pub(crate) struct RewriteArgs {
     #[command(flatten)]
     pub(crate) output: OutputArgs,
 
-    /// How to set time limits: as-given, exact, padded:F (F times the runtime), synthetic:SEED or f:F:SEED
-    #[arg(long, value_name = "MODEL", default_value = "as-given")]
-    pub(crate) limits: LimitModel,
+    #[command(flatten)]
+    pub(crate) selection: SelectionArgs,
 
     #[command(flatten)]
-    pub(crate) change: ChangeArgs,
+    pub(crate) settings: SettingArgs<ForRewrite>,
 }
 
 /// Where jobs are written.

@@ -1,20 +1,19 @@
-//! Options that choose the workload and the cluster.
+//! Options that name the input files, and say how to read them.
 
 use std::path::PathBuf;
 
 use clap::{ArgGroup, ValueEnum};
 use switchyard_experiment::form::Form;
+use switchyard_experiment::settings::{JobOrigin, RunSpec};
 use switchyard_scheduler::Overrun;
-use switchyard_workload::{LimitModel, Recipe};
+use switchyard_workload::Recipe;
 
 use crate::failure::Failure;
-use crate::options::conditions::ConditionArgs;
-use crate::options::formats::{ChangeArgs, FormatArgs};
-use crate::options::queues::QueueArgs;
+use crate::options::formats::{FormatArgs, SelectionArgs};
 use crate::pod_input::PodArgs;
 
 #[derive(Debug, clap::Args)]
-#[command(group = ArgGroup::new("workload").required(true).args(["trace", "generate"]))]
+#[command(group = ArgGroup::new("workload").required(true).args(["trace", "generate", "mix"]))]
 pub(crate) struct InputArgs {
     /// Job trace (sacct, SWF, CSV or JSON) or kubectl dump, or `-` for standard input
     ///
@@ -34,13 +33,6 @@ pub(crate) struct InputArgs {
     #[arg(long, value_name = "SPEC", help_heading = "Workload")]
     pub(crate) generate: Option<Recipe>,
 
-    /// How to set time limits
-    ///
-    /// MODEL is as-given, exact, padded:F (F times the runtime), synthetic:SEED (random, about 3 times the runtime) or
-    /// f:F:SEED (random, up to F + 1 times the runtime).
-    #[arg(long, value_name = "MODEL", default_value = "as-given", help_heading = "Workload")]
-    pub(crate) limits: LimitModel,
-
     /// What to do with a job that exceeds its time limit
     #[arg(long, value_enum, default_value = "kill", help_heading = "Workload")]
     pub(crate) overrun: OverrunArg,
@@ -50,20 +42,35 @@ pub(crate) struct InputArgs {
     pub(crate) scale: bool,
 
     #[command(flatten)]
-    pub(crate) change: ChangeArgs,
+    pub(crate) selection: SelectionArgs,
 
     #[command(flatten)]
     pub(crate) pods: PodArgs,
 
     #[command(flatten)]
     pub(crate) format: FormatArgs,
+
+    #[command(flatten, next_help_heading = "Cluster")]
+    pub(crate) slurm: SlurmArgs,
+
+    /// Define the kube-scheduler-own policy with this KubeSchedulerConfiguration (YAML)
+    #[arg(long, value_name = "FILE", help_heading = "Policy")]
+    pub(crate) scheduler_config: Option<PathBuf>,
 }
 
 impl InputArgs {
     /// Refuses the options that don't apply to this kind of input.
-    pub(crate) fn check_options(&self, has_pods: bool) -> Result<(), Failure> {
-        let problem = if has_pods && self.scale {
+    pub(crate) fn check_options(&self, spec: &RunSpec, has_pods: bool) -> Result<(), Failure> {
+        let has_jobs = !self.trace.is_empty() || self.generate.is_some();
+        let selects = self.selection.slice.is_some() || !self.selection.partitions.is_empty();
+        let problem = if has_jobs == spec.mix.is_some() {
+            "choose exactly one workload: a trace, --generate or --mix"
+        } else if spec.mix.is_some() && (selects || self.scale) {
+            "a mix is generated to fit the cluster, so it can't be combined with --slice, --partitions or --scale"
+        } else if has_pods && self.scale {
             "--scale can't resize pods; use a cluster that they fit on"
+        } else if has_pods && spec.speedup.is_some() {
+            "--speedup needs a job trace, not pods"
         } else if !has_pods && (self.pods.demand.is_some() || self.pods.last_days.is_some()) {
             "--demand and --last-days only apply to pods; for jobs, use --load and --slice"
         } else {
@@ -72,50 +79,25 @@ impl InputArgs {
         Err(Failure::Question(problem.to_owned()))
     }
 
-    pub(crate) fn form(&self) -> Form {
-        Form { load: self.change.load, shake: self.change.shake, scale: self.scale, limits: self.limits }
+    /// The changes to make to the jobs.
+    pub(crate) fn form(&self, spec: &RunSpec) -> Form {
+        Form { scale: self.scale, ..spec.form() }
     }
-}
 
-/// The fleet. Without any of these it is that of --slurm-conf, else derived from the workload. Which of them go together is
-/// checked where the fleet is made: a sweep may give some of them in `--vary`.
-#[derive(Clone, Debug, clap::Args)]
-#[command(next_help_heading = "Cluster")]
-pub(crate) struct MachineArgs {
-    /// Simulate P nodes with one CPU each
-    #[arg(long, value_name = "P", value_parser = clap::value_parser!(u32).range(1..))]
-    pub(crate) procs: Option<u32>,
+    /// The seed of a single run, which is also the first seed of several.
+    pub(crate) fn seed(&self, spec: &RunSpec) -> u64 {
+        self.generate.map(|recipe| recipe.seed).or(spec.seed).unwrap_or(0)
+    }
 
-    /// Number of identical nodes (requires --cpus or --hardware)
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
-    pub(crate) nodes: Option<u32>,
-
-    /// CPUs per node
-    #[arg(long, value_name = "C", value_parser = clap::value_parser!(u32).range(1..))]
-    pub(crate) cpus: Option<u32>,
-
-    /// GPUs per node [default: 0]
-    #[arg(long, value_name = "G")]
-    pub(crate) gpus: Option<u32>,
-
-    /// Built-in cluster (yard, seed-lab, k8s-lab, k8s-lab-homogeneous) or a cluster description file
-    ///
-    /// The file is either JSON, like the `fleet` key of a scenario, or YAML in the format of k8s-gpu-scheduler-lab.
-    #[arg(long, value_name = "NAME|FILE")]
-    pub(crate) fleet: Option<PathBuf>,
-
-    #[command(flatten)]
-    pub(crate) slurm: SlurmArgs,
-
-    /// Read partitions, QOS, associations, licenses and reservations from this file, overriding --slurm-conf
-    #[arg(long, value_name = "FILE.json")]
-    pub(crate) site: Option<PathBuf>,
-
-    #[command(flatten)]
-    pub(crate) conditions: ConditionArgs,
-
-    #[command(flatten)]
-    pub(crate) queues: QueueArgs,
+    pub(crate) const fn origin(&self, spec: &RunSpec) -> JobOrigin {
+        if spec.mix.is_some() {
+            JobOrigin::Mix
+        } else if self.generate.is_some() {
+            JobOrigin::Recipe
+        } else {
+            JobOrigin::File
+        }
+    }
 }
 
 /// The configuration of a Slurm cluster.

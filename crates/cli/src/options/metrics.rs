@@ -2,6 +2,7 @@
 
 use clap::ValueEnum;
 use switchyard_experiment::figure::usual_slowdown;
+use switchyard_experiment::settings::duration;
 use switchyard_model::SimDuration;
 use switchyard_scheduler::SlowdownRule;
 use switchyard_scheduler::metrics::Horizon;
@@ -31,8 +32,10 @@ pub(crate) struct SlowdownArgs {
     #[arg(long, value_enum, value_name = "RULE")]
     slowdown: Option<SlowdownArg>,
 
-    /// Minimum runtime used in bounded slowdown [default: 10 for classical, 60 for seed-lab]
-    #[arg(long, value_name = "SECS", value_parser = threshold, allow_hyphen_values = true)]
+    /// Minimum runtime used in bounded slowdown [default: 10s for classical, 60s for seed-lab]
+    ///
+    /// A bare number means seconds.
+    #[arg(long, value_name = "DURATION", value_parser = duration::parse, allow_hyphen_values = true)]
     bsld_threshold: Option<SimDuration>,
 }
 
@@ -82,9 +85,4 @@ impl HorizonArg {
             HorizonArg::FromZero => Horizon::ZeroToLastEnd,
         }
     }
-}
-
-fn threshold(text: &str) -> Result<SimDuration, String> {
-    let threshold = text.parse().ok().and_then(SimDuration::from_secs_f64);
-    threshold.ok_or_else(|| "expected a number of seconds, such as 10".to_owned())
 }

@@ -2,13 +2,13 @@
 
 use crate::experiment::list::{self, Seeds};
 
-/// Workloads of one kind, and who runs them.
+/// How many workloads to run, and on how many threads.
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Experiment")]
 pub(crate) struct ReplicateArgs {
     /// Generate one workload per seed, such as 0..9 or 1,4,7
     ///
-    /// Ranges include both ends. These seeds replace the one in --generate. With a trace and --failure-rate, they
+    /// Ranges include both ends. These seeds replace the one in --generate or --seed. With a trace and --failure-rate, they
     /// vary the failures.
     #[arg(long, value_name = "SEEDS", value_parser = list::seeds)]
     pub(crate) seeds: Option<Seeds>,
@@ -16,7 +16,7 @@ pub(crate) struct ReplicateArgs {
     /// Split the trace into N workloads with the same number of jobs
     ///
     /// Each one starts on an empty cluster.
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with = "generate")]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with_all = ["generate", "mix"])]
     pub(crate) slices: Option<u32>,
 
     /// Run the same jobs N times, varying only the failures and the scheduler's random choices

@@ -6,6 +6,7 @@ mod command_line;
 use std::{env, fs};
 
 use switchyard_actions::keymap;
+use switchyard_experiment::settings::{FrontEnd, Setting};
 use switchyard_scheduler::metrics::{Better, Unit, definition};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
@@ -64,6 +65,24 @@ fn metrics() {
         (*name, table(["metric", "formula", "unit", "better", "source"], group.iter().map(row)))
     });
     assert_current("metrics.md", &parts.collect::<Vec<_>>());
+}
+
+#[test]
+fn settings() {
+    let front_ends = [
+        (FrontEnd::Run, "`run`"),
+        (FrontEnd::Vary, "`--vary`"),
+        (FrontEnd::WhatIf, "what-if"),
+        (FrontEnd::Page, "form, links"),
+    ];
+    let row = |setting: &Setting| {
+        let unsupported = front_ends.iter().filter(|(front_end, _)| !setting.supports(*front_end));
+        let unsupported: Vec<&str> = unsupported.map(|(_, name)| *name).collect();
+        let summary = setting.summary().split(" [default").next().unwrap_or_default();
+        [format!("`{setting}`"), summary.into(), format!("`{}`", setting.example), unsupported.join(", ")]
+    };
+    let all = table(["setting", "meaning", "example", "not supported in"], Setting::all().map(row));
+    assert_current("settings.md", &[("settings", all)]);
 }
 
 #[test]

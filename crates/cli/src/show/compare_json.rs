@@ -4,6 +4,7 @@ use serde::Serialize;
 use switchyard_experiment::comparison::{Compared, Comparison, Row};
 use switchyard_experiment::digest;
 use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::settings::Unused;
 use switchyard_experiment::trial::{MainMetrics, Trial};
 use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RULE};
 
@@ -30,6 +31,8 @@ struct Page<'a> {
     runs: Vec<Run<'a>>,
     caution: Option<String>,
     not_modeled: Vec<String>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    unused_settings: &'a [Unused],
 }
 
 #[derive(Serialize)]
@@ -82,13 +85,16 @@ struct Run<'a> {
     queues: Option<super::teams::Json<'a>>,
 }
 
-pub(crate) fn page(comparison: &Comparison<'_>) -> String {
+pub(crate) fn object<'a>(
+    comparison: &'a Comparison<'_>,
+    unused_settings: &'a [Unused],
+) -> impl Serialize + 'a {
     let Comparison { design, trials, figures, metrics } = comparison;
     let capacity = design.fleet.capacity();
     let runs = comparison.names().zip(*trials).flat_map(|(name, of_policy)| {
         design.replicates.iter().zip(of_policy).map(|(replicate, trial)| run(name, replicate, trial))
     });
-    super::json(&Page {
+    Page {
         version: switchyard_experiment::VERSION,
         workload: comparison.workloads(),
         input_digest: design.trace.as_deref().map(digest::of_jobs),
@@ -107,8 +113,9 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         caution: Some([comparison.unmodeled_settings(), comparison.cautions()].concat().join(" "))
             .filter(|words| !words.is_empty())
             .map(|words| released::wording(&words)),
+        unused_settings,
         not_modeled: [&comparison.unmodeled_settings()[..], &design.not_modeled].concat(),
-    })
+    }
 }
 
 fn policy(policy: &switchyard_scheduler::Policy) -> Policy<'_> {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use switchyard_experiment::settings::Unused;
 use switchyard_experiment::trial::MainMetrics;
 use switchyard_model::JobId;
 use switchyard_scheduler::{P95_RULE, Reason};
@@ -40,6 +41,8 @@ struct Figures<'a> {
     metrics_horizon: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     metrics: Option<BTreeMap<String, Figure>>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    unused_settings: &'a [Unused],
 }
 
 /// A job that never started, and why not.
@@ -72,7 +75,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         order: policy.order.name(),
         discipline: policy.discipline.name(),
         placement: policy.placement.name(),
-        limits: args.input.limits.to_string(),
+        limits: setting.limits.to_string(),
         overrun: args.input.overrun.name(),
         nodes: fleet.nodes().len(),
         cpus: all.cpus,
@@ -90,6 +93,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         ),
         metrics_horizon: metrics.map(|metrics| metrics.options.horizon.definition()),
         metrics: metrics.map(|metrics| metrics::figures(metrics, &workload.jobs)),
+        unused_settings: &setting.unused,
     };
     super::json(&figures)
 }

@@ -19,7 +19,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
         ("  order", policy.order.name().to_owned()),
         ("  discipline", policy.discipline.name().to_owned()),
         ("  placement", policy.placement.name().to_owned()),
-        ("time limits", args.input.limits.to_string()),
+        ("time limits", setting.limits.to_string()),
         ("overrun", args.input.overrun.name().to_owned()),
         ("jobs", summary.jobs.to_string()),
         ("never started", never_started(figures)),

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use serde_json::Value;
+use switchyard_experiment::settings::Unused;
 use switchyard_experiment::text::counted;
 use switchyard_model::SimDuration;
 use switchyard_run::baseline::BaselineView;
@@ -48,6 +49,8 @@ struct Figures<'a> {
     /// With the keys of the page's state, and so in microseconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     baseline: Option<Value>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unused_settings: Vec<Unused>,
 }
 
 fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
@@ -79,6 +82,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
         verdict: verdict(scenario, world),
         digest: world.digest().to_string(),
         baseline: None,
+        unused_settings: Vec::new(),
     }
 }
 
@@ -111,8 +115,17 @@ fn verdict(scenario: &Scenario, world: &World) -> String {
     }
 }
 
-pub(crate) fn json(scenario: &Scenario, world: &World, baseline: Option<&BaselineView>) -> String {
-    super::json(&Figures { baseline: baseline.map(BaselineView::json), ..figures(scenario, world) })
+pub(crate) fn json(
+    scenario: &Scenario,
+    world: &World,
+    baseline: Option<&BaselineView>,
+    unused: &[Unused],
+) -> String {
+    super::json(&Figures {
+        baseline: baseline.map(BaselineView::json),
+        unused_settings: unused.to_vec(),
+        ..figures(scenario, world)
+    })
 }
 
 /// What follows the table of the run.

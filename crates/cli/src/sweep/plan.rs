@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use switchyard_experiment::quotas::team_names;
 use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::settings::{Setting, table as settings};
 use switchyard_experiment::teams::TeamMetric;
 use switchyard_experiment::trial::Trial;
 use switchyard_experiment::{csv, digest};
 use switchyard_model::RunDigest;
 use switchyard_scheduler::Conditions;
 
-use super::points::{PARTS, Point};
+use super::points::Point;
 use super::table;
 use crate::experiment::Experiment;
 use crate::experiment::axis::Axis;
@@ -40,6 +41,22 @@ const IDENTITY: [&str; 21] = [
     "preempt",
     "policy_json",
 ];
+
+/// The settings that have a column in [`IDENTITY`], and so need none when they are varied.
+static IN_IDENTITY: [&Setting; 8] = [
+    &settings::POLICY,
+    &settings::ORDER,
+    &settings::DISCIPLINE,
+    &settings::PLACEMENT,
+    &settings::PREEMPT,
+    &settings::LIMITS,
+    &settings::LOAD,
+    &settings::SHAKE,
+];
+
+/// The settings that change the results, but that neither the columns nor the conditions and queues show.
+static ONLY_IN_DIGEST: [&Setting; 4] =
+    [&settings::SPEEDUP, &settings::RUN_NODES, &settings::RUN_DAYS, &settings::SEED];
 
 /// All runs: each point on each of the workloads, which change fastest.
 pub(crate) struct Plan<'a> {
@@ -90,6 +107,11 @@ impl<'a> Plan<'a> {
         for experiment in experiments.iter().filter(|_| plan.teams.is_some()) {
             digest.absorb(digest::of(&experiment.machine_options.queues).as_bytes());
         }
+        for spec in experiments.iter().map(|experiment| &experiment.machine_options.spec) {
+            for setting in ONLY_IN_DIGEST.iter().filter(|setting| spec.has(setting)) {
+                digest.absorb(format!("{setting}={}", spec.get(setting).unwrap_or_default()).as_bytes());
+            }
+        }
         plan.digest = digest.to_string();
         plan
     }
@@ -119,8 +141,12 @@ impl<'a> Plan<'a> {
     pub(crate) fn header(&self) -> String {
         let owned = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
         // What the machines come to is in the column fleet.
-        let column =
-            |axis: &Axis| if axis.key == "fleet" { "fleet_name".to_owned() } else { axis.key.clone() };
+        let column = |axis: &Axis| match axis.setting.key {
+            "fleet" => "fleet_name".to_owned(),
+            // Its alias, workload, is a column already.
+            "mix" => "mix".to_owned(),
+            _ => axis.key.clone(),
+        };
         let varied = self.parameters().map(|(_, axis)| column(axis)).collect();
         let metrics = self.metrics.iter().map(|key| format!("metric_{key}")).collect();
         table::line(
@@ -159,7 +185,7 @@ impl<'a> Plan<'a> {
 
     /// The axes that have a column of their own, with their places.
     fn parameters(&self) -> impl Iterator<Item = (usize, &'a Axis)> {
-        self.axes.iter().enumerate().filter(|(_, axis)| !PARTS.contains(&axis.key.as_str()))
+        self.axes.iter().enumerate().filter(|(_, axis)| !IN_IDENTITY.contains(&axis.setting))
     }
 
     /// What distinguishes the run from all others that there are.
@@ -167,7 +193,7 @@ impl<'a> Plan<'a> {
         let Some((point, experiment, replicate)) = self.run(run) else { return Vec::new() };
         let [fleet_digest, site_digest] =
             self.machine_digests.get(point.machines).cloned().unwrap_or_default();
-        let (cell, policy) = (&point.cell, &point.cell.policy);
+        let (form, policy) = (&point.variant.form, &point.variant.policy);
         let number = |number: Option<String>| number.unwrap_or_default();
         let preempt = policy.preempt.as_ref().map_or("none", |rules| match rules.by {
             switchyard_scheduler::PreemptBy::Qos => "qos",
@@ -179,10 +205,10 @@ impl<'a> Plan<'a> {
             self.input_digest.clone(),
             number(replicate.seed().map(|seed| seed.to_string())),
             number(replicate.part()),
-            experiment.input.change.selection(),
-            cell.form.load.map_or_else(|| "1".to_owned(), |load| load.to_string()),
-            cell.form.shake.map(|shake| shake.to_string()).unwrap_or_default(),
-            cell.form.limits.to_string(),
+            experiment.input.selection.describe(),
+            form.load.map_or_else(|| "1".to_owned(), |load| load.to_string()),
+            form.shake.map(|shake| shake.to_string()).unwrap_or_default(),
+            form.limits.to_string(),
             experiment.input.overrun.name().to_owned(),
             experiment.input.scale.to_string(),
             machines(&experiment.fleet),
@@ -232,6 +258,7 @@ fn teams<'a>(experiments: &'a [Experiment<'a>]) -> Vec<&'a str> {
 fn workload_name(experiment: &Experiment<'_>, replicate: &Replicate) -> String {
     match (replicate, &experiment.trace) {
         (Replicate::Seed(recipe), _) => recipe.to_string(),
+        (Replicate::Mix(kind, _), _) => kind.to_string(),
         (_, Some(trace)) => trace.name.to_string(),
         (_, None) => String::new(),
     }

@@ -1,122 +1,120 @@
-//! The combinations of a sweep: which policy each comes to, and on which machines.
+//! The combinations of a sweep: the policy of each one, and the cluster that it runs on.
 
 use std::sync::Arc;
 
+use switchyard_experiment::form::Form;
 use switchyard_experiment::replay::has_teams;
-use switchyard_workload::SlurmConf;
+use switchyard_experiment::settings::{FrontEnd, Group, RunSpec, Setting, Variant, table};
+use switchyard_workload::{LimitModel, SlurmConf};
 
 use crate::commands::sweep::SweepArgs;
 use crate::experiment::axis::{self, Axis};
-use crate::experiment::cell::Cell;
 use crate::failure::{Failure, refuse};
-use crate::options::input::MachineArgs;
-use crate::options::queues::QueueArgs;
+use crate::options::settings::assign;
 use crate::setting::MachineOptions;
 use crate::show::Once;
 use crate::{conf, policy};
 
-/// A longer sweep would not end.
-const RUNS_MAX: usize = 1_000_000;
-/// All machines are kept at once, and more of them would not fit into the memory of a laptop.
-const NODES_MAX: u64 = 1 << 22;
-/// Axes that have a column anyway.
-pub(super) const PARTS: [&str; 8] =
-    ["policy", "order", "discipline", "placement", "preempt", "limits", "load", "shake"];
+const MAX_RUNS: usize = 1_000_000;
+/// All clusters are in memory at once, and more nodes would not fit on a laptop.
+const MAX_NODES: u64 = 1 << 22;
 
-/// A combination of values, and what it comes to.
+/// One combination of values.
 pub(crate) struct Point {
     pub(crate) values: Vec<String>,
-    pub(crate) cell: Cell,
-    /// Which of the [`Points::machines`].
+    pub(crate) variant: Variant,
+    /// An index into [`Points::machines`].
     pub(crate) machines: usize,
 }
 
-/// All combinations, in order, and the machines that they run on, each once.
+/// All combinations in order, and the distinct clusters that they run on.
 pub(crate) struct Points {
     pub(crate) points: Vec<Point>,
-    pub(crate) machines: Vec<(MachineOptions, MachineArgs)>,
+    pub(crate) machines: Vec<MachineOptions>,
 }
 
 impl Points {
-    /// Checks them all, and says what there is to say about their parameters.
+    /// Checks every combination, and prints the notes about their parameters.
     pub(crate) fn of(args: &SweepArgs, said: &mut Once) -> Result<Points, Failure> {
-        let conf = conf::read(&args.machine.slurm)?.map(Arc::new);
-        check(args, conf.is_some())?;
+        let flags = args.settings.spec()?;
+        let conf = conf::read(&args.input.slurm)?.map(Arc::new);
+        check(args, &flags, conf.is_some())?;
         let mut known: Vec<Vec<&str>> = Vec::new();
         let mut all = Points { points: Vec::new(), machines: Vec::new() };
         for values in axis::combinations(&args.vary) {
-            let cell = cell(args, conf.as_deref(), &values)?;
-            cell.notes.iter().for_each(|note| said.say(note.clone()));
-            let mut axes = args.vary.iter().zip(&values).filter(|(axis, _)| is_of_machines(axis));
-            let own: Vec<&str> = axes.clone().map(|(_, value)| *value).collect();
-            let machines = match known.iter().position(|other| *other == own) {
-                Some(place) => place,
+            let axes = || args.vary.iter().zip(values.iter().copied());
+            let varied =
+                assigned(RunSpec::default(), axes().filter(|(axis, _)| is_of_variant(axis.setting)))?;
+            let variant = variant(args, &flags, &varied, conf.as_deref())?;
+            variant.notes.iter().cloned().chain(varied.load_warning()).for_each(|note| said.say(note));
+            let of_cluster: Vec<&str> =
+                axes().filter(|(axis, _)| !is_of_variant(axis.setting)).map(|(_, value)| value).collect();
+            let machines = match known.iter().position(|other| *other == of_cluster) {
+                Some(index) => index,
                 None => {
-                    let mut machine = args.machine.clone();
-                    axes.try_for_each(|(axis, value)| machine.set(&axis.key, value))?;
-                    all.machines.push((MachineOptions::new(conf.clone(), &machine)?, machine));
-                    known.push(own);
+                    all.machines.push(MachineOptions::new(conf.clone(), assigned(flags.clone(), axes())?)?);
+                    known.push(of_cluster);
                     known.len() - 1
                 }
             };
             let values = values.into_iter().map(str::to_owned).collect();
-            all.points.push(Point { values, cell, machines });
+            all.points.push(Point { values, variant, machines });
         }
-        for (options, machine) in &mut all.machines {
-            options.read_queues(machine, has_teams(all.points.iter().map(|point| &point.cell.policy)))?;
-        }
-        let nodes: u64 = all.machines.iter().map(|(machine_options, _)| machine_options.nodes()).sum();
-        if all.machines.len() > 1 && nodes > NODES_MAX {
+        let uses_queues = has_teams(all.points.iter().map(|point| &point.variant.policy));
+        all.machines.iter_mut().for_each(|options| options.use_queues(uses_queues));
+        let nodes: u64 = all.machines.iter().map(MachineOptions::nodes).sum();
+        if all.machines.len() > 1 && nodes > MAX_NODES {
             return refuse!(
-                "the clusters in this sweep have {nodes} nodes in total, and the limit is {NODES_MAX}; use fewer or smaller clusters"
+                "the clusters in this sweep have {nodes} nodes in total, and the limit is {MAX_NODES}; use fewer or smaller clusters"
             );
         }
         Ok(all)
     }
 }
 
-fn is_of_machines(axis: &Axis) -> bool {
-    MachineArgs::varied().any(|key| key == axis.key) || QueueArgs::can_vary(&axis.key)
+/// Whether runs that differ only in this setting can share their cluster.
+fn is_of_variant(setting: &Setting) -> bool {
+    setting.group == Group::Policy || [&table::LIMITS, &table::LOAD, &table::SHAKE].contains(&setting)
 }
 
-/// Refuses what is said twice.
-fn check(args: &SweepArgs, has_conf: bool) -> Result<(), Failure> {
+fn assigned<'a>(
+    mut spec: RunSpec,
+    mut values: impl Iterator<Item = (&'a Axis, &'a str)>,
+) -> Result<RunSpec, Failure> {
+    values.try_for_each(|(axis, value)| assign(&mut spec, FrontEnd::Vary, &axis.key, value))?;
+    Ok(spec)
+}
+
+/// Refuses a sweep that is too large, or that sets something twice.
+fn check(args: &SweepArgs, flags: &RunSpec, has_conf: bool) -> Result<(), Failure> {
     let combinations = args.vary.iter().fold(1usize, |all, axis| all.saturating_mul(axis.values.len()));
-    let seeds = args
-        .replicates
-        .seeds
-        .as_ref()
-        .map_or(args.replicates.repeats.unwrap_or(1) as usize, |seeds| seeds.0.len());
-    let runs = combinations.saturating_mul(seeds);
-    if runs > RUNS_MAX {
-        return refuse!("this sweep has {runs} runs, and the limit is {RUNS_MAX}; use fewer values or seeds");
+    let repeats = args.replicates.repeats.unwrap_or(1) as usize;
+    let runs =
+        combinations.saturating_mul(args.replicates.seeds.as_ref().map_or(repeats, |seeds| seeds.0.len()));
+    if runs > MAX_RUNS {
+        return refuse!("this sweep has {runs} runs, and the limit is {MAX_RUNS}; use fewer values or seeds");
     }
-    let varied = |key: &str| args.vary.iter().any(|axis| axis.key.eq_ignore_ascii_case(key));
     for (index, axis) in args.vary.iter().enumerate() {
-        let earlier = args.vary.get(..index).unwrap_or_default();
-        if earlier.iter().any(|other| other.key.eq_ignore_ascii_case(&axis.key)) {
-            return refuse!("{} is varied twice; list all its values in one --vary", axis.key);
+        let Axis { key, setting, item, .. } = axis;
+        let is_item = |other: &str| item.as_ref().is_some_and(|item| item.eq_ignore_ascii_case(other));
+        let is_same = |other: &Axis| other.setting == *setting && other.item.as_deref().is_none_or(is_item);
+        if args.vary[..index].iter().any(is_same) {
+            return refuse!("{key} is varied twice; list all its values in one --vary");
+        }
+        let has_flag = match item {
+            Some(_) => {
+                flags.params.iter().flatten().any(|(name, _)| **setting == table::PARAM && is_item(name))
+            }
+            None if **setting == table::LIMITS => {
+                flags.limits.is_some_and(|limits| limits != LimitModel::AsGiven)
+            }
+            None => flags.has(setting),
+        };
+        if has_flag {
+            return refuse!("{key} is set by both --vary and --{setting}; remove one of them");
         }
     }
-    let changes = &args.changes;
-    let set = [
-        ("policy", args.policy.is_some()),
-        ("order", changes.order.is_some()),
-        ("discipline", changes.discipline.is_some()),
-        ("placement", changes.placement.is_some()),
-        ("preempt", changes.preempt.is_some()),
-        ("load", args.input.change.load.is_some()),
-        ("shake", args.input.change.shake.is_some()),
-        ("limits", args.input.limits != switchyard_workload::LimitModel::AsGiven),
-    ];
-    let machines = MachineArgs::varied().map(|key| (key, args.machine.has(key)));
-    let parts =
-        set.into_iter().chain(machines).filter(|(_, set)| *set).map(|(key, _)| (key, format!("--{key}")));
-    let params = changes.params.iter().map(|(key, _)| (key.as_str(), "--param".to_owned()));
-    if let Some((key, option)) = parts.chain(params).find(|(key, _)| varied(key)) {
-        return refuse!("{key} is set by both --vary and {option}; remove one of them");
-    }
-    if args.policy.is_none() && !has_conf && !varied("policy") {
+    if flags.policy.is_none() && !has_conf && args.vary.iter().all(|axis| *axis.setting != table::POLICY) {
         return refuse!(
             "no policy specified; add --policy NAME, --vary policy=NAME,... or --slurm-conf FILE"
         );
@@ -124,27 +122,24 @@ fn check(args: &SweepArgs, has_conf: bool) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Parts come before parameters, whatever the order of the axes: a parameter needs the part that it belongs to.
-fn cell(args: &SweepArgs, conf: Option<&SlurmConf>, values: &[&str]) -> Result<Cell, Failure> {
-    let axes = || args.vary.iter().zip(values);
-    let of = |key: &str| axes().find(|(axis, _)| axis.key == key).map(|(_, value)| *value);
-    let form = || args.input.form();
-    let mut cell = match (of("policy"), &args.policy, conf) {
-        (Some(text), _, _) => Cell::written(text, form(), conf)?,
-        (None, Some(policy), _) => Cell::new(policy.clone(), form()),
-        (None, None, conf) => Cell::written(policy::OF_CONF, form(), conf)?,
+fn variant(
+    args: &SweepArgs,
+    flags: &RunSpec,
+    varied: &RunSpec,
+    conf: Option<&SlurmConf>,
+) -> Result<Variant, Failure> {
+    let name = varied.policy.as_ref().or(flags.policy.as_ref());
+    let mut modified =
+        name.iter().flat_map(|name| &name.modifiers).filter_map(|(key, _)| Setting::named(key));
+    if let Some(setting) = modified.find(|setting| varied.has(setting)) {
+        return refuse!("the parameter {setting} is set more than once");
+    }
+    let form = args.input.form(flags);
+    let form = Form {
+        load: varied.load.or(form.load),
+        shake: varied.shake.or(form.shake),
+        limits: varied.limits.unwrap_or(form.limits),
+        ..form
     };
-    cell.set_parts(&args.changes)?;
-    for key in ["order", "discipline", "placement", "limits", "load", "shake", "preempt"] {
-        if let Some(value) = of(key) {
-            cell.set(key, value, conf)?;
-        }
-    }
-    cell.set_parameters(&args.changes)?;
-    let is_parameter = |axis: &Axis| !PARTS.contains(&axis.key.as_str()) && !is_of_machines(axis);
-    for (axis, value) in axes().filter(|(axis, _)| is_parameter(axis)) {
-        cell.set(&axis.key, value, conf)?;
-    }
-    cell.policy.check()?;
-    Ok(cell)
+    policy::build(name, &[flags, varied], form, &args.input, conf)
 }

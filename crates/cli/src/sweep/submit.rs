@@ -7,6 +7,7 @@ use switchyard_experiment::text::quoted;
 use super::plan::Plan;
 use crate::commands::sweep::{Submit, SweepArgs};
 use crate::failure::{Failure, refuse};
+use crate::paths;
 
 /// More parts than this are asked for by name only.
 const SHARDS_USUAL: usize = 16;
@@ -58,18 +59,7 @@ pub(crate) fn check(args: &SweepArgs) -> Result<(), Failure> {
 
 /// The files that the runs read.
 fn files(args: &SweepArgs) -> impl Iterator<Item = &Path> {
-    let machine = &args.machine;
-    // A fleet may be a name.
-    let fleet = machine.fleet.as_ref().filter(|fleet| fleet.exists() || fleet.as_os_str() == "-");
-    args.input
-        .trace
-        .iter()
-        .chain([machine.site.as_ref(), fleet, args.changes.scheduler_config.as_ref()].into_iter().flatten())
-        .chain(&machine.queues.queues)
-        .chain(machine.slurm.files())
-        .map(PathBuf::as_path)
-        .chain(machine.conditions.files())
-        .chain(args.varied_files())
+    paths::read_by(&args.input, &args.settings).into_iter().chain(args.varied_files())
 }
 
 pub(crate) fn page(args: &SweepArgs, submit: Submit, plan: &Plan<'_>) -> String {

@@ -85,7 +85,7 @@ fn machines_that_make_no_sense_are_refused() {
     refused(&["--vary", "nodes=2,4"], "--nodes requires --cpus");
     refused(&["--vary", "cpus=2,4"], "are per node, so they require --nodes");
     refused(&["--vary", "procs=2,4", "--nodes", "3", "--cpus", "1"], "each describe the whole cluster");
-    refused(&["--vary", "procs=0,4"], "procs must be an integer from 1 to 4294967295, found \"0\"");
+    refused(&["--vary", "procs=0,4"], "\"0\" for --vary procs: enter a whole number of at least 1");
     refused(&["--vary", "procs=4,8", "--procs", "2"], "procs is set by both --vary and --procs");
     refused(&["--vary", "procs=100000..1000000:1000"], "use fewer or smaller clusters");
     refused(&["--vary", "fleet=yard,yrd"], "unknown cluster \"yrd\"");

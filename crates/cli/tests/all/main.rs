@@ -25,6 +25,7 @@ mod readme;
 mod refusals;
 mod replay;
 mod run;
+mod settings;
 mod sites;
 mod slurm;
 mod sweep;

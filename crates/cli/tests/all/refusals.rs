@@ -151,9 +151,8 @@ fn explain_wants_the_job_first() {
     );
 }
 
-/// A policy's changes are each given once; where they have options of their own, these are told.
 #[test]
-fn parts_of_a_policy_are_given_once_and_where_they_belong() {
+fn parts_of_a_policy_are_given_once() {
     let trace = file("refusals-parts.csv", QUEUE);
     let compare = |policies| [&["compare", &trace, "--policies", policies], &MACHINE[..]].concat();
     let err = refused(&compare("easy+order=shortest+order=largest"));
@@ -164,7 +163,7 @@ fn parts_of_a_policy_are_given_once_and_where_they_belong() {
     );
     let err =
         refused(&[&["replay", &trace, "--policy", "easy+order=shortest+bf_window=9"], &MACHINE[..]].concat());
-    assert!(err.contains("--policy easy --order shortest --param bf_window=9"), "{err}");
+    assert!(err.contains("bf_window is a parameter of Slurm's schedulers"), "{err}");
 }
 
 #[test]

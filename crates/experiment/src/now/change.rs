@@ -6,14 +6,15 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    DependencyKind, InitialState, Job, JobId, JobOption, JobSpec, NodeId, SimDuration, Truth,
-    UnavailableNode, slurm_time,
+    DependencyKind, InitialState, Job, JobId, JobOption, JobSpec, NodeId, SimDuration, Truth, UnavailableNode,
 };
 use switchyard_scheduler::Policy;
 use switchyard_workload::slurm_conf::expand_hosts;
 
 use super::kubernetes::QueuedCluster;
 use super::{LiveCluster, NowError};
+use crate::settings::duration::parse_time_limit;
+use crate::settings::modify_policy;
 use crate::site_files::OF_CONF;
 
 /// A longer list is cut short in sentences.
@@ -86,7 +87,7 @@ impl fmt::Display for Change {
             ChangeKind::Release => write!(f, "{text} released"),
             ChangeKind::Top => write!(f, "top priority for {text}"),
             ChangeKind::Limit => {
-                write!(f, "a time limit of {} for {job}", slurm_time(value).unwrap_or_default())
+                write!(f, "a time limit of {} for {job}", parse_time_limit(value).unwrap_or_default())
             }
             ChangeKind::Move => write!(f, "{job} in partition {value}"),
             ChangeKind::Policy if job.is_empty() || job.contains('+') => write!(f, "the policy {text}"),
@@ -186,7 +187,8 @@ impl Case {
             ChangeKind::Top => self.edit(&waiting(live, text)?, |spec| spec.terms.nice = -i32::MAX),
             ChangeKind::Limit => {
                 let allowed = SimDuration::from_secs(1)..=SimDuration::from_secs(365 * 86_400);
-                let read = text.split_once('=').and_then(|(ids, time)| Some((ids, slurm_time(time)?)));
+                let read =
+                    text.split_once('=').and_then(|(ids, time)| Some((ids, parse_time_limit(time).ok()?)));
                 let Some((ids, limit)) = read.filter(|(_, limit)| allowed.contains(limit)) else {
                     return Err(format!(
                         "expected a job and a time limit of at most one year, such as 4711=2:00:00; found \"{text}\""
@@ -234,21 +236,18 @@ impl Case {
                     }
                     Policy::named(part).map_err(NowError::of)?.without_foresight()
                 }
-                Some(("backfill", "on")) => policy.backfill_on(),
-                Some(("backfill", "off")) => policy.backfill_off(),
-                Some(("order", name)) => policy.with_order(name).map_err(NowError::of)?,
-                Some(("discipline", name)) => policy.with_discipline(name).map_err(NowError::of)?,
-                Some(("placement", name)) => policy.with_placement(name).map_err(NowError::of)?,
                 Some((key, _)) if key.eq_ignore_ascii_case("PriorityWeightFairshare") => {
                     return Err(NowError::of(
                         "a snapshot doesn't record how much of a priority comes from fair share; use a sacct \
                          dump to compare these weights",
                     ));
                 }
-                Some((key, value)) => match policy.set(key, value).map_err(NowError::of)?.first() {
-                    Some(note) => return Err(NowError(format!("{note}; remove this setting"))),
-                    None => policy,
-                },
+                Some((key, value)) => {
+                    match modify_policy(&mut policy, key, value).map_err(NowError::of)?.first() {
+                        Some(note) => return Err(NowError(format!("{note}; remove this setting"))),
+                        None => policy,
+                    }
+                }
             };
         }
         self.policy.check().map_err(NowError::of)

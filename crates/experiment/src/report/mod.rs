@@ -11,6 +11,7 @@ use crate::digest;
 use crate::html::{Forest, Tag, escaped, term};
 use crate::teams::TeamTable;
 use crate::text::{capital, described, listed};
+use crate::what_if::Answer;
 use glance::{class, key, panel};
 
 const CSS: &str = include_str!("report.css");
@@ -32,22 +33,46 @@ pub(crate) struct Report<'a> {
 /// The report; `command` is the command line that gives the same.
 pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
     let cluster = described(&comparison.design.fleet);
-    let report = Report {
-        names: comparison.names().collect(),
-        runs: comparison.design.replicates.len(),
-        subtitle: format!(
-            "Scheduling policies, simulated on {cluster}. Workload: {}.",
-            comparison.workloads()
-        ),
-        cautions: [comparison.unmodeled_settings(), comparison.cautions()].concat(),
-        figures: comparison.figures.iter().collect(),
-        details: [teams(comparison) + &all_figures(comparison), curves(comparison), setup(comparison)]
-            .join("\n"),
-    };
-    report.html(command)
+    let subtitle =
+        format!("Scheduling policies, simulated on {cluster}. Workload: {}.", comparison.workloads());
+    let cautions = [comparison.unmodeled_settings(), comparison.cautions()].concat();
+    Report::of(comparison, subtitle, cautions, &chart::overlaid(comparison)).html(command)
 }
 
-impl Report<'_> {
+/// The report on a what-if, whose two sides take the place of policies in `comparison`.
+pub fn what_if_page(comparison: &Comparison<'_>, answer: &Answer, command: &str) -> String {
+    let cluster = described(&comparison.design.fleet);
+    let Answer { headline, detail, method, notes, .. } = answer;
+    let subtitle =
+        format!("{headline} {detail} Baseline: {cluster}. Workload: {}. {method}", comparison.workloads());
+    // The other charts show shares of one cluster, but the two sides can differ in size.
+    let mut charts = chart::overlaid(comparison);
+    charts.retain(|chart| chart.whole.is_none());
+    Report::of(comparison, subtitle, notes.clone(), &charts).html(command)
+}
+
+impl<'a> Report<'a> {
+    fn of(
+        comparison: &'a Comparison<'_>,
+        subtitle: String,
+        cautions: Vec<String>,
+        charts: &[Chart<'_>],
+    ) -> Report<'a> {
+        Report {
+            names: comparison.names().collect(),
+            runs: comparison.design.replicates.len(),
+            subtitle,
+            cautions,
+            figures: comparison.figures.iter().collect(),
+            details: [
+                teams(comparison) + &all_figures(comparison),
+                curves(comparison, charts),
+                setup(comparison),
+            ]
+            .join("\n"),
+        }
+    }
+
     pub(crate) fn html(&self, command: &str) -> String {
         let title = match self.names.len() {
             1..=4 => listed(self.names.iter().map(|&name| name.to_owned()).collect(), "and"),
@@ -194,7 +219,7 @@ fn line(compared: &Compared, index: usize, name: &str, row: &Row, forest: &Fores
 }
 
 /// The course of the first workload under each policy.
-fn curves(comparison: &Comparison<'_>) -> String {
+fn curves(comparison: &Comparison<'_>, charts: &[Chart<'_>]) -> String {
     let Some(first) = comparison.design.replicates.first() else { return String::new() };
     let entry = |(index, name)| format!("<span>{}{}</span>", key(index), escaped(name));
     let legend: String = comparison.names().enumerate().map(entry).collect();
@@ -202,7 +227,7 @@ fn curves(comparison: &Comparison<'_>) -> String {
         let (caption, svg) = (escaped(&chart.caption()), variables(&chart.svg(WIDTH)));
         format!("<figure class=\"panel\"><figcaption>{caption}</figcaption>{svg}</figure>\n")
     };
-    let charts: Vec<String> = chart::overlaid(comparison).iter().map(figure).collect();
+    let charts: Vec<String> = charts.iter().map(figure).collect();
     format!(
         "<h2>Over time</h2>\n<p>One workload ({}) under each policy.</p>\n<div class=\"legend\">{legend}</div>\n{}",
         escaped(&first.to_string()),

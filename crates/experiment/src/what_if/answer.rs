@@ -7,11 +7,12 @@ use switchyard_scheduler::metrics::Paired;
 
 use super::cluster::Cluster;
 use super::measure::{Measures, Metric};
-use super::question::{Change, Question};
+use super::question::Change;
 use super::teams::{self, TeamChange};
 use super::words::{amount, count, rounded};
 use super::{Jobs, Study};
 use crate::comparison::ENOUGH;
+use crate::settings::Group;
 use crate::text::{aligned, capital, counted, grouped};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -174,6 +175,9 @@ fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
         Change::Checkpoint(_) | Change::FailureRate(_) | Change::Spares(_) if is_training => {
             vec![Metric::TrainingTime, Metric::TrainingEttr, Metric::Wasted]
         }
+        Change::Setting(spec) if spec.has_any(Group::Failures) && spec.stop_after.is_none() && has_waste => {
+            vec![cost_metric(study), Metric::MeanWait, Metric::Utilization]
+        }
         Change::Checkpoint(_) | Change::FailureRate(_) => {
             vec![Metric::Wasted, Metric::MeanWait, Metric::Utilization]
         }
@@ -200,6 +204,8 @@ fn label(cluster: &Cluster, change: &Change) -> String {
             .as_ref()
             .map(|hardware| hardware.title.to_string())
             .unwrap_or_default(),
+        Change::Policy(policy) if !policy.modifiers.is_empty() => cluster.policy.name.to_string(),
+        Change::Setting(_) => "Baseline".to_owned(),
         Change::Policy(_) => cluster.policy.name.split('+').next().unwrap_or_default().to_owned(),
         Change::Backfill(_) => {
             if cluster.policy.has_backfill() { "Backfill" } else { "No backfill" }.to_owned()
@@ -245,7 +251,8 @@ fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) -> String {
             )
         }
         Change::Hardware(hardware) => format!("On {}", hardware.title),
-        Change::Policy(policy) => format!("With {}", policy.name),
+        Change::Policy(policy) => format!("With {policy}"),
+        Change::Setting(_) => format!("With {change}"),
         Change::Backfill(on) => if *on { "With backfill" } else { "Without backfill" }.to_owned(),
         Change::Checkpoint(None) => "Without checkpoints".to_owned(),
         Change::Checkpoint(Some(interval)) => format!("With a checkpoint every {interval}"),
@@ -337,7 +344,12 @@ pub(super) fn of_change(
         }
     }
     let headline = with_unmodeled(headline, runs.iter().flatten());
-    let labels = [&study.cluster, changed].map(|cluster| label(cluster, change));
+    let mut labels = [&study.cluster, changed].map(|cluster| label(cluster, change));
+    match change {
+        Change::Setting(_) => labels[1] = change.to_string(),
+        Change::Policy(policy) => labels[1] = policy.to_string(),
+        _ => {}
+    }
     let mut notes = notes(study, &labels, runs);
     let sides = [&study.cluster, changed].into_iter().zip(runs);
     notes.extend(
@@ -345,12 +357,18 @@ pub(super) fn of_change(
             .filter_map(|(cluster, runs)| runs.first()?.queue_notes.translation(&cluster.policy.name))
             .next_back(),
     );
-    if let Change::Hardware(_) = change {
-        notes.push(
-            "This assumes that compute scales with peak TFLOP/s. Real jobs often gain less.".to_owned(),
-        );
+    match change {
+        Change::Hardware(_) if study.cluster.has_measured_speedup(changed) => {
+            notes.push("GPU jobs run at the speedup that you measured.".to_owned());
+        }
+        Change::Hardware(hardware) => notes.push(format!(
+            "This assumes that compute scales with peak TFLOP/s. Real jobs often gain less, so set your measured speedup if \
+             you have one, as in speedup={}:1.5.",
+            hardware.name
+        )),
+        _ => {}
     }
-    let change = Some(Question::Change(change.clone()).to_string());
+    let change = Some(change.to_string());
     Answer {
         headline,
         detail,

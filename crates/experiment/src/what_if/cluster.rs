@@ -2,15 +2,18 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Site};
-use switchyard_queues::{Kind, QueueStatus};
+use switchyard_model::{Fleet, FleetSpec, Reliability, Site};
+use switchyard_queues::QueueStatus;
 use switchyard_scheduler::{Conditions, Policy, check_queues};
+use switchyard_workload::LimitModel;
 
 use super::jobs::Pool;
-use super::question::Change;
+use super::question::{Change, Question};
 use super::resize::{MOST_NODES, resize};
 use super::words::count;
-use crate::quotas::{set_borrowing, set_quota, team_names};
+use crate::form::Form;
+use crate::quotas::team_names;
+use crate::settings::{Group, JobOrigin, RunSpec, Speedup, Unused, Usage, Variant, table};
 
 /// Everything about a run except for its jobs and its seed.
 #[derive(Clone, Debug)]
@@ -19,9 +22,30 @@ pub struct Cluster {
     pub site: Site,
     pub policy: Policy,
     pub conditions: Conditions,
+    /// The policy that the name `slurm-conf` stands for.
+    pub conf_policy: Option<Policy>,
+    /// The changes that are still to be made to the study's jobs.
+    pub form: Form,
+    /// See [`Variant::grants_preemption`].
+    pub grants_preemption: bool,
+    /// The user's measurements. The study's jobs and `form` already include the factor for this cluster's hardware.
+    pub speedup: Speedup,
 }
 
 impl Cluster {
+    pub fn new(fleet: FleetSpec, site: Site, policy: Policy, conditions: Conditions) -> Cluster {
+        Cluster {
+            fleet,
+            site,
+            policy,
+            conditions,
+            conf_policy: None,
+            form: Form::default(),
+            grants_preemption: false,
+            speedup: Speedup::default(),
+        }
+    }
+
     pub fn nodes(&self) -> u32 {
         self.fleet.classes.iter().map(|class| class.count).sum()
     }
@@ -32,8 +56,7 @@ impl Cluster {
 
     /// The nodes that generated jobs are made for.
     pub fn pool(&self) -> Result<Pool, String> {
-        let queues = team_names(&self.conditions.queues).into_iter().map(Into::into).collect();
-        Ok(Pool { queues, ..Pool::of(&self.build()?, &self.site) })
+        Ok(Pool::of(&self.build()?, &self.site).with_queues(&self.conditions.queues))
     }
 
     /// The teams' queues on the idle cluster. Empty if its scheduler has no queues, or one queue takes all jobs.
@@ -73,58 +96,128 @@ impl Cluster {
         Ok(resized)
     }
 
+    /// Whether the user has measured the speedup of this cluster's hardware or of `other`'s.
+    pub fn has_measured_speedup(&self, other: &Cluster) -> bool {
+        let mut both = [self, other].into_iter().filter_map(|cluster| cluster.conditions.hardware.as_ref());
+        both.any(|hardware| self.speedup.listed(hardware).is_some())
+    }
+
     pub fn changed(&self, change: &Change) -> Result<Cluster, String> {
-        let mut changed = self.clone();
-        match change {
-            Change::Nodes(nodes) => changed = self.resized(*nodes)?,
-            Change::MoreNodes(more) => changed = self.resized(self.nodes().saturating_add_signed(*more))?,
-            Change::Hardware(_) if self.conditions.hardware.is_none() => {
+        let spec = change.spec();
+        let mut changed = match change {
+            Change::Nodes(nodes) => self.resized(*nodes)?,
+            Change::MoreNodes(more) => self.resized(self.nodes().saturating_add_signed(*more))?,
+            _ => self.clone(),
+        };
+        changed.change_nodes(&spec)?;
+        changed.change_policy(&spec)?;
+        changed.change_queues(&spec)?;
+        spec.apply_to_conditions(&mut changed.conditions);
+        changed.conditions.reliability.validate(changed.nodes()).map_err(|error| error.to_string())?;
+
+        if spec.limits == Some(LimitModel::AsGiven) {
+            return Err("the original time limits can only be the baseline; swap the two sides".to_owned());
+        }
+        changed.speedup = spec.speedup.clone().unwrap_or(changed.speedup);
+        let [before, after] = [self, &changed].map(|side| side.speedup.on(side.conditions.hardware.as_ref()));
+        let speedup = (before != after).then(|| after.unwrap_or(1.0) / before.unwrap_or(1.0));
+        changed.form.extend(&Form { speedup, ..spec.form() });
+        Ok(changed)
+    }
+
+    /// Applies another kind of hardware, or other CPUs or GPUs per node.
+    fn change_nodes(&mut self, spec: &RunSpec) -> Result<(), String> {
+        if let Some(hardware) = spec.hardware() {
+            if self.conditions.hardware.is_none() {
                 return Err("choose the cluster's current hardware first, so that there is a baseline to compare against"
                     .to_owned());
             }
-            Change::Hardware(hardware) => {
-                let fleet = if self.is_generated() {
-                    hardware.fleet(self.build()?.capacity().gpus.div_ceil(hardware.node.gpus))
-                } else {
-                    hardware.apply(&self.fleet)
-                };
-                changed.fleet = fleet.map_err(|error| error.to_string())?;
-                changed.conditions.hardware = Some(hardware.clone());
-            }
-            Change::Policy(policy) => changed.policy = Policy::clone(policy),
-            Change::Backfill(_) if self.policy.discipline.binds_pods() => {
-                let scheduler = self.policy.discipline.queue_kind().map_or("kube-scheduler", Kind::project);
-                return Err(format!("{scheduler} has no backfill to turn on or off"));
-            }
-            Change::Backfill(true) => changed.policy = self.policy.backfill_on(),
-            Change::Backfill(false) => changed.policy = self.policy.backfill_off(),
-            Change::Checkpoint(interval) => changed.conditions.reliability.checkpoint = *interval,
-            Change::FailureRate(rate) => {
-                changed.conditions.reliability.failure_rate = *rate;
-                changed.conditions.reliability.fault_trace.clear();
-            }
-            Change::Spares(spares) => changed.conditions.reliability.spares = *spares,
-            Change::Reclaim(_) | Change::Quota(..) | Change::Borrow(..)
-                if self.policy.discipline.queue_kind().is_none() =>
-            {
-                return Err(
-                    "only Kueue, Volcano and KAI have quotas; choose one of them as the scheduler".to_owned()
-                );
-            }
-            Change::Reclaim(_) if team_names(&self.conditions.queues).len() < 2 => {
-                return Err(
-                    "reclaim needs at least two teams, so that one can borrow from the other".to_owned()
-                );
-            }
-            Change::Reclaim(on) => Arc::make_mut(&mut changed.conditions.queues).reclaim = Some(*on),
-            Change::Quota(team, gpus) => {
-                set_quota(Arc::make_mut(&mut changed.conditions.queues), team, *gpus)?;
-            }
-            Change::Borrow(team, gpus) => {
-                set_borrowing(Arc::make_mut(&mut changed.conditions.queues), team, *gpus)?;
-            }
+            let fleet = if self.is_generated() {
+                hardware.fleet(self.build()?.capacity().gpus.div_ceil(hardware.node.gpus))
+            } else {
+                hardware.apply(&self.fleet)
+            };
+            self.fleet = fleet.map_err(|error| error.to_string())?;
         }
-        changed.conditions.reliability.validate(changed.nodes()).map_err(|error| error.to_string())?;
-        Ok(changed)
+        if self.conditions.hardware.is_some() && (spec.cpus.is_some() || spec.gpus.is_some()) {
+            return Err(
+                "the hardware already describes each node; ask about other hardware instead".to_owned()
+            );
+        }
+        for class in &mut self.fleet.classes {
+            class.node.cpus = spec.cpus.unwrap_or(class.node.cpus);
+            class.node.gpus = spec.gpus.unwrap_or(class.node.gpus);
+        }
+        Ok(())
+    }
+
+    fn change_policy(&mut self, spec: &RunSpec) -> Result<(), String> {
+        if !spec.has_any(Group::Policy) {
+            return Ok(());
+        }
+        let mut variant = match &spec.policy {
+            Some(policy) if policy.needs_config() => {
+                return Err(format!("{policy} can only be the baseline"));
+            }
+            Some(policy) => policy.variant(self.conf_policy.as_ref(), Form::default())?,
+            None => Variant::new(self.policy.clone(), Form::default()),
+        };
+        variant.apply(&[spec])?;
+        self.policy = variant.policy;
+        self.grants_preemption |= variant.grants_preemption;
+        self.form.extend(&variant.form);
+        Ok(())
+    }
+
+    fn change_queues(&mut self, spec: &RunSpec) -> Result<(), String> {
+        if !spec.has_any(Group::Queues) {
+            return Ok(());
+        }
+        if self.policy.discipline.queue_kind().is_none() {
+            return Err(
+                "only Kueue, Volcano and KAI have quotas; choose one of them as the scheduler".to_owned()
+            );
+        }
+        if spec.reclaim.is_some() && team_names(&self.conditions.queues).len() < 2 {
+            return Err("reclaim needs at least two teams, so that one can borrow from the other".to_owned());
+        }
+        spec.apply_to_queues(Arc::make_mut(&mut self.conditions.queues)).map_err(|(_, problem)| problem)
+    }
+
+    /// Without failures, checkpoints only cost time, so the search for the best interval assumes a typical failure rate.
+    pub(super) fn baseline_for(&self, question: &Question) -> Cluster {
+        let mut baseline = self.clone();
+        if *question == Question::BestCheckpoint && !self.conditions.reliability.has_failures() {
+            baseline.conditions.reliability.failure_rate = Reliability::RSC1_RATE;
+        }
+        baseline
+    }
+
+    /// The settings of `spec`, which describes this cluster, and of the question that have no effect on the answer.
+    pub fn unused(&self, spec: &RunSpec, question: &Question, jobs: JobOrigin) -> Vec<Unused> {
+        let (changed, asked) = match question {
+            Question::Change(change) => {
+                (self.changed(change).unwrap_or_else(|_| self.clone()), change.spec())
+            }
+            Question::FewestNodes(_) => (self.clone(), RunSpec::default()),
+            Question::BestCheckpoint => {
+                let mut searched = self.baseline_for(question);
+                // The search turns checkpoints on, and the interval doesn't matter here.
+                searched.conditions.reliability.checkpoint.get_or_insert_default();
+                (searched, RunSpec::default())
+            }
+        };
+        let runs = [(spec, self), (spec, &changed), (&asked, &changed)].map(|(spec, cluster)| {
+            let has_gpus = cluster.fleet.classes.iter().any(|class| class.node.gpus > 0);
+            Usage::new(spec, &cluster.policy, &cluster.conditions, jobs, has_gpus)
+        });
+        // A what-if has its own rule for seeds: each run's seed draws its failures.
+        let mut unused = Unused::find(&runs);
+        unused.retain(|unused| unused.setting != table::FAILURE_SEED.key);
+        unused.retain(|unused| unused.setting != table::SEED.key || jobs == JobOrigin::Recipe);
+        if spec.failure_seed.is_some() {
+            unused.push(Unused::new(table::FAILURE_SEED.key, "a what-if draws its failures from --seeds"));
+        }
+        unused
     }
 }

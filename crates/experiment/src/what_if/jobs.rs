@@ -4,10 +4,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_fabric::Hardware;
-use switchyard_model::{Fleet, Node, Oracle, Partition, Profile, Resources, Shape, SimDuration, Site, Truth};
+use switchyard_model::{Fleet, Node, Partition, Profile, Resources, Shape, SimDuration, Site};
+use switchyard_queues::Queues;
 use switchyard_workload::Workload;
 
 use super::cluster::Cluster;
+use crate::form::{scaled, stretch};
+use crate::quotas::team_names;
 
 /// On a cluster without GPUs, a job gets an eighth of a node for each GPU that it would have.
 const UNITS_WITHOUT_GPUS: u32 = 8;
@@ -69,6 +72,11 @@ impl Pool {
         }
     }
 
+    /// The same nodes, for jobs that are dealt out to these queues.
+    pub fn with_queues(self, queues: &Queues) -> Pool {
+        Pool { queues: team_names(queues).into_iter().map(Into::into).collect(), ..self }
+    }
+
     pub const fn units_per_node(&self) -> u32 {
         if self.node.gpus > 0 { self.node.gpus } else { UNITS_WITHOUT_GPUS }
     }
@@ -100,30 +108,25 @@ impl Pool {
     }
 }
 
-pub(super) fn scaled(time: SimDuration, factor: f64) -> SimDuration {
-    SimDuration::from_secs_f64(time.as_secs_f64() * factor).unwrap_or(SimDuration::MAX)
-}
-
-/// Moves jobs to other hardware. Each keeps its GPUs and its work, so its runtime and limit follow its step time.
+/// Moves jobs to other hardware. Each keeps its GPUs and its work, so its runtime and limit follow its step time,
+/// unless the user has measured the speedup.
 pub(super) fn port(workload: &mut Workload, from: &Cluster, to: &Cluster) -> Result<(), String> {
     let hardware = from.conditions.hardware.as_ref().zip(to.conditions.hardware.as_ref());
     let Some((old, new)) = hardware.filter(|(old, new)| old != new) else { return Ok(()) };
     let (old_pool, new_pool) = (from.pool()?, to.pool()?);
+    let is_measured = from.has_measured_speedup(to);
     let mut factors = BTreeMap::new();
     for job in workload.jobs.iter_mut().filter(|job| job.spec.shape.total().gpus > 0) {
         let (gpus, profile) = (job.spec.shape.total().gpus, from.conditions.profiles.of(job));
-        let (profile, factor) = *factors
-            .entry((gpus, profile.map(|profile| profile.to_string())))
-            .or_insert_with(|| moved(old, new, profile, gpus));
-        let runtime = scaled(Oracle::new().runtime(&job.truth), factor);
-        let truth =
-            if Oracle::new().fails(&job.truth) { Truth::failing(runtime) } else { Truth::new(runtime) };
-        job.truth = truth.with_profile(profile);
-        let spec = Arc::make_mut(&mut job.spec);
-        spec.limit = scaled(spec.limit, factor)
-            .min(new_pool.max_time.map_or(SimDuration::MAX, |most| most.max(spec.limit)));
+        if !is_measured {
+            let (profile, factor) = *factors
+                .entry((gpus, profile.map(|profile| profile.to_string())))
+                .or_insert_with(|| moved(old, new, profile, gpus));
+            stretch(job, factor, new_pool.max_time);
+            job.truth = job.truth.with_profile(profile);
+        }
         if old_pool.node != new_pool.node {
-            spec.shape = new_pool.shape(gpus);
+            Arc::make_mut(&mut job.spec).shape = new_pool.shape(gpus);
         }
     }
     Ok(())

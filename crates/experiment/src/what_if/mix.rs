@@ -8,11 +8,13 @@ use std::str::FromStr;
 use std::sync::Arc;
 
 use switchyard_model::{Job, JobId, JobSpec, Oracle, Profile, SimDuration, SimTime, Truth};
-use switchyard_workload::Workload;
 use switchyard_workload::generate::yard;
+use switchyard_workload::{LoadScale, Workload};
 
-use super::jobs::{Pool, scaled};
+use super::jobs::Pool;
 use super::words::count;
+use crate::form::{Form, scaled};
+use crate::settings::{Setting, table};
 
 /// The ID of the large job in the training mix.
 pub const TRAINING_JOB: JobId = JobId(1);
@@ -87,8 +89,7 @@ pub struct Mix {
 /// A setting that a mix can't have on a cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MixProblem {
-    /// The name of the field in [`Mix`].
-    pub field: &'static str,
+    pub setting: &'static Setting,
     pub problem: String,
 }
 
@@ -102,6 +103,27 @@ impl Mix {
         // Over a month, a load above 100% would build an ever longer queue.
         let load = if matches!(kind, MixKind::Training) { 95 } else { Self::YARD_LOAD };
         Mix { kind, load, run_nodes: None, run_days: 30 }
+    }
+
+    /// Moves a GPU load from `form` to the mix, which generates its jobs for that load. A factor stays in `form`, and scales the
+    /// arrivals afterward.
+    ///
+    /// # Errors
+    /// When a mix can't have that load.
+    pub fn take_load(self, form: &mut Form) -> Result<Mix, String> {
+        let percentages = f64::from(Mix::LOADS.0)..=f64::from(Mix::LOADS.1);
+        match form.load {
+            None => Ok(self),
+            Some(LoadScale::Times(factor)) if factor < *percentages.start() => Ok(self),
+            Some(LoadScale::GpuPercent(percent)) if percentages.contains(&percent) && percent.fract() == 0.0 => {
+                form.load = None;
+                Ok(Mix { load: percent as u32, ..self })
+            }
+            Some(_) => {
+                Err("the load of a mix must be a whole-number percentage of the GPUs, from 10%gpu to 150%gpu, or a factor below 10"
+                    .to_owned())
+            }
+        }
     }
 
     pub fn training_time(&self) -> Option<SimDuration> {
@@ -123,24 +145,24 @@ impl Mix {
     }
 
     pub fn check(&self, pool: &Pool) -> Result<(), MixProblem> {
-        let refuse = |field, problem| Err(MixProblem { field, problem });
+        let refuse = |setting, problem| Err(MixProblem { setting, problem });
         let (Some(time), nodes) = (self.training_time(), self.training_nodes(pool)) else { return Ok(()) };
         let share = (100 * nodes * pool.units_per_node()).div_ceil(pool.units.max(1));
         if nodes > pool.nodes {
             return refuse(
-                "run_nodes",
+                &table::RUN_NODES,
                 format!("the training run can use at most {}", count(pool.nodes, "node")),
             );
         }
         if self.load < share {
             return refuse(
-                "load",
+                &table::LOAD,
                 format!("the training run alone puts the load at {share}%; raise the load or shrink the run"),
             );
         }
         match pool.max_time {
             Some(most) if most < time => refuse(
-                "run_days",
+                &table::RUN_DAYS,
                 format!("the training run must fit within the partition's time limit of {most}"),
             ),
             _ => Ok(()),

@@ -20,7 +20,9 @@ use std::sync::Arc;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_workload::{Shake, Workload};
 
+use crate::form::Form;
 use crate::replay::has_teams;
+use crate::site_files::{dated, give_rights};
 
 pub use answer::{Answer, Bar, Curve, Point};
 pub use cluster::Cluster;
@@ -97,16 +99,31 @@ impl Study {
         }
     }
 
-    /// The length of the training run without any overhead, if the workload has one.
-    fn training_time(&self) -> Option<SimDuration> {
-        if let Jobs::Mix(mix) = &self.jobs { mix.training_time() } else { None }
+    /// The two clusters that an answer compares, unless it is from a search that found nothing.
+    pub fn sides(&self, question: &Question, answer: &Answer) -> Option<[Cluster; 2]> {
+        let change = match (question, answer.change.as_ref()?.parse()) {
+            (Question::Change(change), _) => change.clone(),
+            (_, Ok(Question::Change(found))) => found,
+            _ => return None,
+        };
+        let baseline = self.cluster.baseline_for(question);
+        let changed = baseline.changed(&change).ok()?;
+        Some([baseline, changed])
     }
 
-    /// The jobs of one run, as they are on the baseline cluster.
-    fn workload(&self, run: usize) -> Result<Workload, String> {
+    /// The length of the training run without any overhead, if the workload has one that could end before the runs are stopped.
+    fn training_time(&self) -> Option<SimDuration> {
+        let Jobs::Mix(mix) = &self.jobs else { return None };
+        let stop = self.cluster.conditions.until.unwrap_or(SimTime::MAX);
+        mix.training_time().filter(|time| SimTime::ZERO + *time < stop)
+    }
+
+    /// The jobs of one run, with the changes that `side` asks for, as they are on the baseline's nodes.
+    fn workload(&self, side: &Cluster, run: usize) -> Result<Workload, String> {
         let seed = self.seeds[run];
-        Ok(match &self.jobs {
-            Jobs::Mix(mix) => mix.generate(&self.cluster.pool()?, seed)?,
+        let mut form = side.form.clone();
+        let workload = match &self.jobs {
+            Jobs::Mix(mix) => mix.take_load(&mut form)?.generate(&self.cluster.pool()?, seed)?,
             Jobs::PerSeed(all) => Workload::clone(all.get(run).ok_or("a seed has no workload")?),
             Jobs::Trace(trace) => {
                 let mut trace = Workload::clone(trace);
@@ -115,7 +132,32 @@ impl Study {
                 }
                 trace
             }
-        })
+        };
+        if form == Form::default() {
+            return Ok(workload);
+        }
+        let changed = form.give(workload, &self.cluster.build()?, &self.cluster.site);
+        changed.map(|(workload, _)| workload).map_err(|error| error.to_string())
+    }
+
+    /// The cluster and the jobs of one run on `side`, which is the baseline or a changed copy of it.
+    ///
+    /// # Errors
+    /// When the jobs can't be generated or changed.
+    pub fn inputs(&self, side: &Cluster, run: usize) -> Result<(Cluster, Workload), String> {
+        let mut workload = self.workload(side, run)?;
+        jobs::port(&mut workload, &self.cluster, side)?;
+        let mut cluster = side.clone();
+        if cluster.grants_preemption {
+            give_rights(&mut cluster.site, &workload.jobs, &cluster.policy);
+        }
+        if cluster.policy != self.cluster.policy {
+            cluster.policy = dated(cluster.policy, &workload);
+        }
+        cluster.conditions.seed = self.seeds[run];
+        let patience = self.training_time().map(|time| SimTime::ZERO + time.saturating_mul(PATIENCE));
+        cluster.conditions.until = patience.into_iter().chain(cluster.conditions.until).min();
+        Ok((cluster, workload))
     }
 
     /// Replays the baseline's jobs and failures on `cluster`, once for each seed.
@@ -130,11 +172,10 @@ impl Study {
         by_team: bool,
         executor: Executor<'_>,
     ) -> Result<Vec<Measures>, String> {
-        let until = self.training_time().map(|time| SimTime::ZERO + time.saturating_mul(PATIENCE));
         executor(self.seeds.len(), &|run| {
-            let mut workload = self.workload(run)?;
-            jobs::port(&mut workload, &self.cluster, cluster)?;
-            Measures::of(cluster, &workload, self.seeds[run], until, by_team)
+            let (cluster, workload) = self.inputs(cluster, run)?;
+            let until = self.training_time().and(cluster.conditions.until);
+            Measures::of(&cluster, &workload, self.seeds[run], until, by_team)
         })
     }
 }

@@ -5,21 +5,21 @@ use std::str::FromStr;
 
 use switchyard_fabric::Hardware;
 use switchyard_model::SimDuration;
-use switchyard_scheduler::Policy;
 
 use super::resize::MOST_NODES;
-use super::words::{self, compact};
-use crate::quotas;
+use crate::settings::{FrontEnd, PolicySpec, RunSpec, Setting, duration, table, values};
 
 /// The one thing that differs from the baseline.
+///
+/// The settings that have a variant of their own get an answer that is worded for them. Any other is a [`Change::Setting`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Change {
     Nodes(u32),
     /// Negative for fewer.
     MoreNodes(i32),
-    /// The same number of GPUs of this preset.
+    /// The same number of GPUs of this hardware.
     Hardware(Hardware),
-    Policy(Box<Policy>),
+    Policy(PolicySpec),
     Backfill(bool),
     /// `None` turns checkpoints off.
     Checkpoint(Option<SimDuration>),
@@ -31,6 +31,64 @@ pub enum Change {
     Quota(String, u32),
     /// A team and how many GPUs it may borrow. `None` is unlimited.
     Borrow(String, Option<u32>),
+    /// A spec that has exactly one setting.
+    Setting(Box<RunSpec>),
+}
+
+impl Change {
+    /// The change that a spec with one setting makes.
+    fn of(spec: RunSpec) -> Change {
+        match spec {
+            RunSpec { nodes: Some(nodes), .. } => Change::Nodes(nodes),
+            RunSpec { hardware: Some(Some(hardware)), .. } => Change::Hardware(hardware),
+            RunSpec { policy: Some(policy), .. } => Change::Policy(policy),
+            RunSpec { backfill: Some(on), .. } => Change::Backfill(on),
+            RunSpec { checkpoint: Some(interval), .. } => {
+                Change::Checkpoint(interval.map(duration::whole_seconds))
+            }
+            RunSpec { failure_rate: Some(rate), .. } => Change::FailureRate(rate),
+            RunSpec { spares: Some(spares), .. } => Change::Spares(spares),
+            RunSpec { reclaim: Some(on), .. } => Change::Reclaim(on),
+            spec => match (spec.quotas.as_deref(), spec.borrowing.as_deref()) {
+                (Some([(team, gpus)]), _) => Change::Quota(team.clone(), *gpus),
+                (_, Some([(team, limit)])) => Change::Borrow(team.clone(), *limit),
+                _ => Change::Setting(Box::new(spec)),
+            },
+        }
+    }
+
+    /// The setting that it changes, with its new value. Empty for [`Change::MoreNodes`], which depends on the cluster.
+    pub fn spec(&self) -> RunSpec {
+        let mut spec = RunSpec::default();
+        match self.clone() {
+            Change::Nodes(nodes) => spec.nodes = Some(nodes),
+            Change::MoreNodes(_) => {}
+            Change::Hardware(hardware) => spec.hardware = Some(Some(hardware)),
+            Change::Policy(policy) => spec.policy = Some(policy),
+            Change::Backfill(on) => spec.backfill = Some(on),
+            Change::Checkpoint(interval) => spec.checkpoint = Some(interval),
+            Change::FailureRate(rate) => spec.failure_rate = Some(rate),
+            Change::Spares(spares) => spec.spares = Some(spares),
+            Change::Reclaim(on) => spec.reclaim = Some(on),
+            Change::Quota(team, gpus) => spec.quotas = Some(vec![(team, gpus)]),
+            Change::Borrow(team, limit) => spec.borrowing = Some(vec![(team, limit)]),
+            Change::Setting(own) => spec = *own,
+        }
+        spec
+    }
+}
+
+impl fmt::Display for Change {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Change::MoreNodes(more) = self {
+            return write!(f, "nodes={more:+}");
+        }
+        let separator = if matches!(self, Change::Quota(..) | Change::Borrow(..)) { ':' } else { '=' };
+        let spec = self.spec();
+        spec.given().try_for_each(|setting| {
+            write!(f, "{setting}{separator}{}", spec.get(setting).unwrap_or_default())
+        })
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -41,81 +99,58 @@ pub enum Question {
     BestCheckpoint,
 }
 
+impl Question {
+    /// Splits a question into its key and its value. Links use a colon instead of the equals sign.
+    pub fn split(text: &str) -> (&str, &str) {
+        let (key, value) = text.split_once(['=', ':']).unwrap_or((text, ""));
+        (key.trim(), value.trim())
+    }
+
+    /// Its spelling in a link, where equals and plus signs would need escaping.
+    pub fn for_link(&self) -> String {
+        match self {
+            Question::Change(Change::MoreNodes(more @ 1..)) => format!("more-nodes:{more}"),
+            Question::Change(Change::Quota(..) | Change::Borrow(..)) => self.to_string().replace('=', ":"),
+            _ => self.to_string().replacen('=', ":", 1),
+        }
+    }
+}
+
 impl FromStr for Question {
     type Err = String;
 
-    /// Reads `KEY=VALUE`. Links use a colon instead, and `more-nodes:8` since they can't hold a plus sign.
+    /// Parses a search, a relative number of nodes, or `KEY=VALUE` for any setting.
     fn from_str(text: &str) -> Result<Self, String> {
-        let (key, value) = text.split_once(['=', ':']).unwrap_or((text, ""));
-        let (key, value) = (key.trim().to_ascii_lowercase().replace('_', "-"), value.trim());
-        let nodes = |text| words::whole(text, 1, MOST_NODES);
-        Ok(Question::Change(match (key.as_str(), value.split_at_checked(1)) {
-            ("nodes", Some(("+", count))) => Change::MoreNodes(nodes(count)? as i32),
-            ("nodes", Some(("-", count))) => Change::MoreNodes(-(nodes(count)? as i32)),
-            ("more-nodes", _) => Change::MoreNodes(nodes(value)? as i32),
-            ("nodes", _) => Change::Nodes(nodes(value)?),
-            ("hardware", _) => Change::Hardware(
-                Hardware::preset(&value.to_ascii_lowercase())
-                    .ok_or_else(|| format!("choose one of {}", Hardware::PRESETS.join(", ")))?,
-            ),
-            ("policy", _) => {
-                Change::Policy(Box::new(Policy::named(value).map_err(|error| error.to_string())?))
+        let (key, value) = Question::split(text);
+        let more_nodes = |count: &str, sign: i32| {
+            let count = values::whole(count, 1, MOST_NODES)?;
+            Ok(Question::Change(Change::MoreNodes(sign * count as i32)))
+        };
+        match (key.to_ascii_lowercase().replace('_', "-").as_str(), value.split_at_checked(1)) {
+            ("", _) => Err("expected KEY=VALUE, such as nodes=+8 or checkpoint=1h".to_owned()),
+            ("nodes", Some(("+", count))) => more_nodes(count, 1),
+            ("nodes", Some(("-", count))) => more_nodes(count, -1),
+            ("more-nodes", _) => more_nodes(value, 1),
+            ("checkpoint", _) if value.eq_ignore_ascii_case("best") => Ok(Question::BestCheckpoint),
+            ("p95-wait", _) => Ok(Question::FewestNodes(duration::whole_seconds(duration::parse(value)?))),
+            _ if value.is_empty() && Setting::named(key) == Some(&table::TEAM) => {
+                Err("expected team=NAME=QUOTA, such as team=research=32".to_owned())
             }
-            ("backfill", _) => Change::Backfill(words::switch(value)?),
-            ("reclaim", _) => Change::Reclaim(words::switch(value)?),
-            ("quota" | "borrow", _) => {
-                let expected = || format!("expected {key}:TEAM=GPUS, such as {key}:research=32");
-                let (team, gpus) = value.rsplit_once(['=', ':']).ok_or_else(expected)?;
-                match key.as_str() {
-                    "quota" => Change::Quota(team.trim().to_owned(), quotas::gpus(gpus)?),
-                    _ => Change::Borrow(team.trim().to_owned(), quotas::borrowing(gpus)?),
-                }
-            }
-            ("checkpoint", _) if value.eq_ignore_ascii_case("best") => return Ok(Question::BestCheckpoint),
-            ("checkpoint", _) => Change::Checkpoint(words::interval(value)?),
-            ("failure-rate", _) => Change::FailureRate(words::failure_rate(value)?),
-            ("spares", _) => Change::Spares(words::whole(value, 0, MOST_NODES)?),
-            ("p95-wait", _) => return Ok(Question::FewestNodes(words::duration(value)?)),
             _ => {
-                return Err(
-                    "expected KEY=VALUE, where KEY is nodes, hardware, policy, backfill, checkpoint, \
-                            failure-rate, spares, p95-wait, reclaim, quota:TEAM or borrow:TEAM"
-                        .to_owned(),
-                );
+                let mut spec = RunSpec::default();
+                spec.assign(FrontEnd::WhatIf, key, value)?;
+                Ok(Question::Change(Change::of(spec)))
             }
-        }))
+        }
     }
 }
 
 impl fmt::Display for Question {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Question::FewestNodes(wait) => write!(f, "p95-wait={}", compact(*wait)),
+            Question::Change(change) => change.fmt(f),
+            Question::FewestNodes(wait) => write!(f, "p95-wait={}", duration::print(*wait)),
             Question::BestCheckpoint => f.write_str("checkpoint=best"),
-            Question::Change(Change::Nodes(nodes)) => write!(f, "nodes={nodes}"),
-            Question::Change(Change::MoreNodes(more)) => write!(f, "nodes={more:+}"),
-            Question::Change(Change::Hardware(hardware)) => write!(f, "hardware={}", hardware.name),
-            Question::Change(Change::Policy(policy)) => write!(f, "policy={}", policy.name),
-            Question::Change(Change::Backfill(on)) => {
-                write!(f, "backfill={}", if *on { "on" } else { "off" })
-            }
-            Question::Change(Change::Checkpoint(None)) => f.write_str("checkpoint=off"),
-            Question::Change(Change::Checkpoint(Some(interval))) => {
-                write!(f, "checkpoint={}", compact(*interval))
-            }
-            Question::Change(Change::FailureRate(rate)) => write!(f, "failure-rate={rate}"),
-            Question::Change(Change::Spares(spares)) => write!(f, "spares={spares}"),
-            Question::Change(Change::Reclaim(on)) => write!(f, "reclaim={}", if *on { "on" } else { "off" }),
-            Question::Change(Change::Quota(team, gpus)) => write!(f, "quota:{team}={gpus}"),
-            Question::Change(Change::Borrow(team, Some(gpus))) => write!(f, "borrow:{team}={gpus}"),
-            Question::Change(Change::Borrow(team, None)) => write!(f, "borrow:{team}=any"),
         }
-    }
-}
-
-impl Question {
-    /// Its spelling in a link.
-    pub fn for_link(&self) -> String {
-        self.to_string().replace("nodes=+", "more-nodes=").replace('=', ":")
     }
 }

@@ -6,7 +6,7 @@ use switchyard_model::{Reliability, SimDuration};
 
 use super::answer::{self, Answer, Bar, Curve, Point, cost_metric, mean};
 use super::measure::{Measures, Metric};
-use super::question::Change;
+use super::question::{Change, Question};
 use super::resize::MOST_NODES;
 use super::words::{count, rounded};
 use super::{Executor, Study};
@@ -129,10 +129,9 @@ pub(super) fn fewest_nodes(
     })
 }
 
-/// Without failures, checkpoints only cost time, so the question is answered for a typical failure rate.
 fn best_checkpoint_with_usual_failures(study: &Study, executor: Executor<'_>) -> Result<Answer, String> {
     let rate = Reliability::RSC1_RATE;
-    let study = Study { cluster: study.cluster.changed(&Change::FailureRate(rate))?, ..study.clone() };
+    let study = Study { cluster: study.cluster.baseline_for(&Question::BestCheckpoint), ..study.clone() };
     let mut answer = best_checkpoint(&study, executor)?;
     let note =
         format!("No failure rate is set, so this assumes {rate} per 1,000 node-days, as in Meta's RSC-1.");

@@ -14,12 +14,8 @@ const fn minutes(minutes: u64) -> SimDuration {
 }
 
 fn plain(nodes: u32) -> Cluster {
-    Cluster {
-        fleet: FleetSpec::uniform("test", nodes, Resources { cpus: 64, gpus: 8, memory_mib: 1 << 20 }),
-        site: Site::default(),
-        policy: Policy::named("easy-machine").unwrap(),
-        conditions: Conditions::default(),
-    }
+    let fleet = FleetSpec::uniform("test", nodes, Resources { cpus: 64, gpus: 8, memory_mib: 1 << 20 });
+    Cluster::new(fleet, Site::default(), Policy::named("easy-machine").unwrap(), Conditions::default())
 }
 
 fn on(preset: &str, nodes: u32) -> Cluster {
@@ -141,8 +137,7 @@ fn other_hardware_keeps_each_jobs_gpus_and_changes_its_speed() {
     let wait = |preset: &str| ask(&study, &format!("hardware={preset}")).bars[0].values;
     assert!(wait("dgx-a100")[1] > 1.5 * wait("dgx-a100")[0]);
     let nvl72 = study.cluster.changed(&Change::Hardware(Hardware::preset("gb200-nvl72").unwrap())).unwrap();
-    let mut workload = study.workload(0).unwrap();
-    jobs::port(&mut workload, &study.cluster, &nvl72).unwrap();
+    let (_, workload) = study.inputs(&nvl72, 0).unwrap();
     let job = &workload.jobs[0];
     assert_eq!((nvl72.nodes(), job.spec.shape.parts().0, job.spec.shape.total().gpus), (8, 4, 16));
     assert!(Oracle::new().runtime(&job.truth) < minutes(40));
@@ -202,12 +197,51 @@ fn every_mix_offers_its_load_and_fits_its_cluster() {
 #[test]
 fn questions_read_back_from_links_and_command_lines() {
     let questions = "nodes=+8 nodes=-4 nodes=72 hardware=pcie policy=fcfs backfill=off checkpoint=90min checkpoint=off \
-                     checkpoint=best failure-rate=3.79 spares=2 p95-wait=1h";
+                     checkpoint=best failure-rate=3.79 spares=2 p95-wait=1h quota:a=8 borrow:a=any load=1.3 \
+                     policy=easy+order=shortest param=bf_window=60 repair=median:4h";
     for text in questions.split_whitespace() {
         let question: Question = text.parse().unwrap();
         assert_eq!((question.to_string(), question.for_link().parse()), (text.to_owned(), Ok(question)));
     }
-    for text in ["", "nodes", "nodes=+0", "nodes=é", "checkpoint=5", "hardware=tpu", "failure-rate=inf"] {
+    for text in [
+        "",
+        "nodes",
+        "nodes=+0",
+        "nodes=é",
+        "checkpoint=soon",
+        "mix=small",
+        "hardware=tpu",
+        "failure-rate=inf",
+    ] {
         assert!(text.parse::<Question>().is_err(), "{text}");
     }
+}
+
+/// Six one-hour jobs on two nodes wait an hour on average. If they run twice as fast, they wait half as long.
+#[test]
+fn a_measured_speedup_replaces_the_estimate_from_peak_tflops() {
+    let mut study = batch(on("dgx-h100", 2), 6, 1);
+    study.cluster.conditions.profiles = Profiles::off();
+    assert_eq!(ask(&study, "speedup=2").bars[0].values, [3_600.0, 1_800.0]);
+    assert!(ask(&study, "hardware=dgx-b200").bars[0].values[1] < 1_700.0);
+    study.cluster.speedup = "dgx-b200:1.25".parse().unwrap();
+    assert_eq!(ask(&study, "hardware=dgx-b200").bars[0].values, [3_600.0, 2_880.0]);
+}
+
+/// One-hour jobs that arrive every hour never wait. At twice the rate, they wait 0, 30 and 60 minutes.
+#[test]
+fn more_load_makes_the_same_jobs_arrive_sooner() {
+    let text = "submit,runtime,limit,nodes,cpus,gpus\n0,3600,3600,1,1,8\n3600,3600,3600,1,1,8\n7200,3600,3600,1,1,8\n";
+    let workload = Arc::new(read("jobs.csv", text.as_bytes(), &ReadOptions::default()).unwrap().0);
+    let study = Study { cluster: plain(1), jobs: Jobs::PerSeed(vec![workload]), seeds: vec![0] };
+    assert_eq!(ask(&study, "load=2").bars[0].values, [0.0, 1_800.0]);
+}
+
+#[test]
+fn a_training_run_is_stopped_when_the_user_says_so() {
+    let mut study = training();
+    let stop = SimTime::from_secs(2 * 86_400);
+    study.cluster.conditions.until = Some(stop);
+    assert_eq!(study.inputs(&study.cluster, 0).unwrap().0.conditions.until, Some(stop));
+    assert!(ask(&study, "nodes=+8").bars.iter().all(|bar| bar.metric != Metric::TrainingTime));
 }

@@ -54,7 +54,7 @@ pub(super) fn form_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
         button.scroll_to_me(Some(Align::Min));
     }
     take_left(&mut rect, GAP);
-    let summary = "Checkpoint costs, repair time, spares and priority weights";
+    let summary = "Checkpoint costs, repair time, spares and other settings";
     let (font, color) = (FontId::proportional(13.0), UiColours::of(ui).muted);
     let summary = wrapped(ui, summary, font, color, rect.size() + vec2(0.0, 6.0), Align::Min);
     ui.painter().galley(pos2(rect.left(), rect.center().y - summary.size().y / 2.0).round(), summary, color);
@@ -93,13 +93,14 @@ fn row_ui(ui: &mut Ui, row: &Row, out: &mut Outbox) {
             note_ui(ui, rect, after);
             entered
         }
+        Input::WideText => text_ui(ui, rect),
         Input::Teams(table) => teams_ui(ui, id, rect, table),
         Input::Fixed => {
             note_ui(ui, rect, &row.text).reads(|| format!("{}: {}", row.label, row.text));
             None
         }
     };
-    out.extend(entered.map(|text| Intent::Planner(PlannerIntent::Set(row.key.to_owned(), text))));
+    out.extend(entered.map(|text| Intent::Planner(PlannerIntent::Set(row.key.clone(), text))));
     if let Some(problem) = &row.problem {
         let margin = Margin { left: indent as i8, top: 4, ..Margin::ZERO };
         Frame::new().inner_margin(margin).show(ui, |ui| ui.label(RichText::new(problem).color(colors.bad)));
@@ -143,7 +144,7 @@ pub(super) fn text_ui(
         .id(id)
         .font(medium_font(15.0))
         .frame(Frame::NONE)
-        .char_limit(24)
+        .char_limit(if rect.width() > 120.0 { 400 } else { 24 })
         .horizontal_align(Align::Center)
         .vertical_align(Align::Center);
     let response = ui.new_child(UiBuilder::new().max_rect(rect)).put(rect.shrink2(vec2(4.0, 0.0)), field);

@@ -87,7 +87,7 @@ fn chip_ui(ui: &mut Ui, flow: &mut Flow, id: Id, chip: Control<'_>, is_chosen: b
 }
 
 fn questions_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
-    let QuestionsView { current, usual, others, argument } = &view.questions;
+    let QuestionsView { current, usual, others, argument, is_argument_long } = &view.questions;
     let (mut flow, id, mut asked) = (Flow { row: Rect::ZERO }, Id::new("what if"), None);
     let title = flow.next(ui, text_width(ui, "What if", strong_font(15.0)) + 6.0);
     line(ui, title, "What if", strong_font(15.0), UiColours::of(ui).text, Align::Min).heading();
@@ -114,7 +114,7 @@ fn questions_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
     let chip = chip_ui(ui, &mut flow, id.with("other"), chip.size(14.0).with_menu(), other.is_some());
     asked = choices_ui(&chip, 300.0, others, current).or(asked);
     if let Some((label, (key, value))) = argument.zip(current.split_once('=')) {
-        let rect = flow.next(ui, 56.0);
+        let rect = flow.next(ui, if *is_argument_long { 200.0 } else { 56.0 });
         let typed = text_ui(ui, id.with("argument"), rect, (label, label), value, false);
         asked = typed.map(|typed| format!("{key}={typed}")).or(asked);
     }

@@ -2,6 +2,7 @@
 
 mod command;
 mod given;
+mod other;
 mod planned;
 mod preview;
 mod questions;
@@ -14,12 +15,16 @@ mod view;
 
 use std::collections::BTreeMap;
 
-use switchyard_actions::cluster_plan::{ClusterPlan, Field};
+use switchyard_actions::cluster_plan::{ClusterPlan, MOST_NODES};
+use switchyard_experiment::settings::{FrontEnd, JobOrigin, PolicySpec, Setting, table};
 use switchyard_experiment::what_if::{Change, Cluster, Mix};
 use switchyard_fabric::Hardware;
+use switchyard_scheduler::Policy;
+use switchyard_workload::LoadScale;
 
 use crate::import::Import;
 use crate::run_source::RunSource;
+use other::OTHER_KEY;
 
 pub use given::{FileChecksums, Given};
 pub use planned::{Planned, Refusal};
@@ -39,8 +44,8 @@ const FIRST_QUESTION: &str = "nodes=+8";
 #[derive(Clone, Debug)]
 pub struct Planner {
     plan: ClusterPlan,
-    /// Text that isn't a valid value, with what is wrong. The plan keeps the last valid one.
-    invalid: BTreeMap<Field, (String, String)>,
+    /// Text that isn't a valid value, with what is wrong, by the key of its setting. The plan keeps the last valid value.
+    invalid: BTreeMap<&'static str, (String, String)>,
     /// All files that the form could use.
     files: Given,
     own_hardware: Option<Hardware>,
@@ -59,13 +64,15 @@ impl Planner {
     pub fn new(source: &RunSource, nodes: u32, import: &Import) -> Planner {
         let planned = source.plan();
         let fallback = || {
-            let nodes = Some(nodes.min(switchyard_actions::cluster_plan::MOST_NODES));
-            ClusterPlan { nodes, seed: source.scenario.seed, ..ClusterPlan::first() }
+            let mut plan = ClusterPlan::first();
+            plan.spec.nodes = Some(nodes.min(MOST_NODES));
+            plan.spec.seed = Some(source.scenario.seed);
+            plan
         };
         let files = planned.as_ref().map(|planned| planned.files).unwrap_or_default();
         let plan = planned.map_or_else(fallback, |planned| planned.plan);
         let mut planner = Planner {
-            own_hardware: plan.hardware.clone().filter(|hardware| !hardware.is_preset()),
+            own_hardware: plan.hardware().cloned().filter(|hardware| !hardware.is_preset()),
             plan,
             invalid: BTreeMap::new(),
             files: import.given().matching(files).unwrap_or_default(),
@@ -91,7 +98,8 @@ impl Planner {
         if now.trace != before.trace {
             self.uses_trace = now.trace.is_some();
             if self.uses_trace && !self.uses_cluster_files {
-                (self.plan.hardware, self.plan.nodes) = (None, None);
+                self.plan.spec.hardware = Some(None);
+                self.plan.spec.nodes = None;
             }
         }
         if now.queues != before.queues {
@@ -100,28 +108,40 @@ impl Planner {
         if let Some(hardware) =
             import.hardware().filter(|hardware| self.own_hardware.as_ref() != Some(hardware))
         {
-            (self.own_hardware, self.plan.hardware) = (Some(hardware.clone()), Some(hardware));
+            self.own_hardware = Some(hardware.clone());
+            self.plan.spec.hardware = Some(Some(hardware));
         }
         self.restart();
     }
 
     fn use_cluster_files(&mut self, uses: bool) {
         self.uses_cluster_files = uses;
-        let plan = &mut self.plan;
-        plan.hardware = ClusterPlan::first().hardware.filter(|_| !uses);
-        (plan.nodes, plan.policy, plan.weights, plan.mix.run_nodes) = (None, None, [None; 3], None);
+        self.plan.spec.hardware = Some(ClusterPlan::first().hardware().filter(|_| !uses).cloned());
+        self.plan.replace_policy(None);
+        for setting in [
+            &table::NODES,
+            &table::WEIGHT_AGE,
+            &table::WEIGHT_FAIRSHARE,
+            &table::WEIGHT_SIZE,
+            &table::RUN_NODES,
+        ] {
+            self.plan.spec.clear(setting);
+        }
         self.invalid.clear();
     }
 
     fn use_queue_files(&mut self, uses: bool) {
-        (self.uses_queue_files, self.plan.reclaim) = (uses, None);
+        self.uses_queue_files = uses;
+        self.plan.spec.reclaim = None;
         if let Some(files) = self.files.queues.as_ref().filter(|_| uses) {
-            (self.plan.policy, self.plan.teams) = (files.policy().map(Into::into), Vec::new());
+            self.plan.replace_policy(files.policy().map(PolicySpec::named));
+            self.plan.spec.teams = None;
         }
     }
 
     fn restart(&mut self) {
-        (self.stage, self.revision) = (Stage::Working(0.0), self.revision + 1);
+        self.stage = Stage::Working(0.0);
+        self.revision += 1;
     }
 
     /// The files that the form is set to use.
@@ -136,37 +156,52 @@ impl Planner {
     /// Enters text in the field with this key.
     ///
     /// # Errors
-    /// When there is no such field. An invalid value is shown next to its field instead.
+    /// When there is no such field, or the form doesn't support the setting. An invalid value is shown next to its field instead.
     pub fn set(&mut self, key: &str, text: &str) -> Result<(), String> {
         let state = |planner: &Self| {
             let files = [planner.uses_cluster_files, planner.uses_trace, planner.uses_queue_files];
             (planner.plan.clone(), planner.invalid.is_empty(), files)
         };
         let before = state(self);
-        match (key, Field::named(key)) {
+        match (key, Setting::named(key)) {
             (CLUSTER_KEY, _) if (text == FILES) == self.uses_cluster_files => {}
             (CLUSTER_KEY, _) => self.use_cluster_files(text == FILES && self.files.cluster_file().is_some()),
             (QUEUES_KEY, _) if (text == FILES) == self.uses_queue_files => {}
             (QUEUES_KEY, _) => self.use_queue_files(text == FILES && self.files.queues.is_some()),
-            (_, Some(Field::Workload)) if text == FILES && self.files.trace.is_some() => {
+            (_, Some(setting)) if *setting == table::MIX && text == FILES && self.files.trace.is_some() => {
                 self.uses_trace = true;
             }
-            (_, Some(field)) => match self.plan.set(field, text) {
-                Ok(()) => {
-                    self.invalid.remove(&field);
-                    self.uses_trace &= field != Field::Workload;
+            (OTHER_KEY, _) => {
+                let parsed = other::parse(&self.plan, text).map(|plan| self.plan = plan);
+                self.record_validity(OTHER_KEY, text, parsed);
+            }
+            (_, Some(setting)) => {
+                setting.check_support(FrontEnd::Page)?;
+                let parsed = self.plan.set(setting, text);
+                self.uses_trace &= *setting != table::MIX || parsed.is_err();
+                if other::has_own_row(setting) {
+                    self.record_validity(setting.key, text, parsed);
+                } else {
+                    let row = format!("{} {setting}={text}", other::print(&self.plan));
+                    self.record_validity(OTHER_KEY, row.trim(), parsed);
                 }
-                Err(problem) => drop(self.invalid.insert(field, (text.to_owned(), problem))),
-            },
+            }
             (_, None) => return Err(format!("The New cluster form has no field \"{key}\".")),
         }
         // A field that is no longer shown can't be corrected.
-        let shown = rows::fields(self);
-        self.invalid.retain(|field, _| shown.contains(field));
+        let shown = rows::editable(self);
+        self.invalid.retain(|key, _| *key == OTHER_KEY || shown.iter().any(|setting| setting.key == *key));
         if state(self) != before {
             self.restart();
         }
         Ok(())
+    }
+
+    fn record_validity(&mut self, key: &'static str, text: &str, parsed: Result<(), String>) {
+        match parsed {
+            Ok(()) => self.invalid.remove(key),
+            Err(problem) => self.invalid.insert(key, (text.to_owned(), problem)),
+        };
     }
 
     pub fn ask(&mut self, question: &str) {
@@ -184,8 +219,9 @@ impl Planner {
 
     /// Copies the change that the answer is about into the form.
     pub fn adopt(&mut self) {
-        let (Some(change), Ok(cluster)) = (self.answered_change(), self.cluster()) else { return };
-        let Ok(changed) = cluster.changed(&change) else { return };
+        let Some(change) = self.answered_change() else { return };
+        let Some(plan) = self.plan_with(&change) else { return };
+        self.plan = plan;
         // Asking the same again would compare the cluster with itself.
         if matches!(self.question(), Ok(Question::Change(_))) {
             self.question = match change {
@@ -195,47 +231,64 @@ impl Planner {
                 _ => FIRST_QUESTION.to_owned(),
             };
         }
-        let plan = &mut self.plan;
+        self.restart();
+    }
+
+    /// The plan with a change made to it, if the form can hold that change.
+    fn plan_with(&self, change: &Change) -> Option<ClusterPlan> {
+        let cluster = self.cluster().ok()?;
+        let changed = cluster.changed(change).ok().filter(|changed| changed.nodes() <= MOST_NODES)?;
+        let mut plan = self.plan.clone();
+        let mix = plan.mix();
+        let spec = change.spec();
         match change {
             Change::Nodes(_) | Change::MoreNodes(_) => {
                 // The same jobs are a smaller share of a larger cluster.
-                if let (Ok(before), Ok(after)) = (cluster.pool(), changed.pool()) {
-                    let load = (plan.mix.load * before.units + after.units / 2) / after.units.max(1);
-                    plan.mix.run_nodes = Some(plan.mix.training_nodes(&before)).filter(|nodes| *nodes > 0);
-                    plan.mix.load = load.clamp(Mix::LOADS.0, Mix::LOADS.1);
-                }
-                plan.nodes = Some(changed.nodes());
+                let before = cluster.pool().ok()?;
+                let after = changed.pool().ok()?;
+                let load = (mix.load * before.units + after.units / 2) / after.units.max(1);
+                plan.set_load(load.clamp(Mix::LOADS.0, Mix::LOADS.1));
+                plan.spec.run_nodes = Some(mix.training_nodes(&before)).filter(|nodes| *nodes > 0);
+                plan.spec.nodes = Some(changed.nodes());
             }
             Change::Hardware(hardware) => {
-                plan.mix.run_nodes =
-                    plan.mix.run_nodes.map(|nodes| (nodes * changed.nodes() / cluster.nodes()).max(1));
-                (plan.hardware, plan.nodes) = (Some(hardware), Some(changed.nodes()));
+                plan.spec.run_nodes =
+                    mix.run_nodes.map(|nodes| (nodes * changed.nodes() / cluster.nodes()).max(1));
+                plan.spec.hardware = Some(Some(hardware.clone()));
+                plan.spec.nodes = Some(changed.nodes());
             }
-            Change::Policy(_) | Change::Backfill(_) => plan.policy = Some(changed.policy.name),
-            Change::Checkpoint(_) | Change::FailureRate(_) | Change::Spares(_) => {
-                plan.reliability = changed.conditions.reliability;
+            Change::Policy(policy) => plan.replace_policy(Some(policy.clone())),
+            Change::Backfill(_) if Policy::all_names().any(|name| *name == *changed.policy.name) => {
+                plan.replace_policy(Some(PolicySpec::named(&changed.policy.name)));
             }
-            Change::Reclaim(_) | Change::Quota(..) | Change::Borrow(..) => {
-                let queues = &changed.conditions.queues;
-                (plan.teams, plan.reclaim) = (queues.teams.clone(), queues.reclaim);
+            Change::Quota(..) | Change::Borrow(..) if self.uses_queue_files => return None,
+            _ if spec.teams.is_some() && self.uses_queue_files => return None,
+            _ if spec.teams.is_some() || spec.quotas.is_some() || spec.borrowing.is_some() => {
+                plan.spec.teams = Some(changed.conditions.queues.teams.clone());
+                plan.spec.quotas = None;
+                plan.spec.borrowing = None;
             }
+            _ if spec.load.is_some() && self.uses_trace => return None,
+            _ => match (spec.load, &spec.params) {
+                (Some(LoadScale::Times(factor)), _) => {
+                    plan.set(&table::LOAD, &(f64::from(mix.load) * factor).round().to_string()).ok()?;
+                }
+                (_, Some(params)) => {
+                    let own = plan.spec.params.get_or_insert_default();
+                    own.retain(|(key, _)| params.iter().all(|(other, _)| !other.eq_ignore_ascii_case(key)));
+                    own.extend_from_slice(params);
+                }
+                _ => spec.given().try_for_each(|setting| plan.set(setting, &spec.get(setting)?).ok())?,
+            },
         }
-        self.restart();
+        Some(plan)
     }
 
     /// The change that the answer is about, if it is one and the form can hold it.
     fn answered_change(&self) -> Option<Change> {
         let Stage::Done(answer) = &self.stage else { return None };
         let Ok(Question::Change(change)) = answer.change.as_ref()?.parse() else { return None };
-        let (cluster, is_policy) =
-            (self.cluster().ok()?, matches!(change, Change::Policy(_) | Change::Backfill(_)));
-        let changed = cluster.changed(&change).ok()?;
-        let fits = changed.nodes() <= switchyard_actions::cluster_plan::MOST_NODES
-            && (!is_policy
-                || switchyard_scheduler::Policy::all_names().any(|name| *name == *changed.policy.name));
-        let edits_manifests =
-            matches!(change, Change::Quota(..) | Change::Borrow(..)) && self.uses_queue_files;
-        (fits && !edits_manifests && answer.labels[0] != answer.labels[1]).then_some(change)
+        (answer.labels[0] != answer.labels[1] && self.plan_with(&change).is_some()).then_some(change)
     }
 
     fn cluster(&self) -> Result<Cluster, Refusal> {
@@ -248,13 +301,15 @@ impl Planner {
     /// When a field is invalid or impossible.
     pub fn source(&self) -> Result<RunSource, Refusal> {
         match self.invalid.first_key_value() {
-            Some((field, (_, problem))) => Err((*field, problem.clone())),
+            // The row for other settings has no setting of its own, so it blames one that it can hold.
+            Some((key, (_, problem))) => Err((Setting::named(key).unwrap_or(&table::PARAM), problem.clone())),
             None => RunSource::planned(&self.plan, &self.given()),
         }
     }
 
     pub fn question(&self) -> Result<Question, String> {
-        self.question.parse()
+        let (key, value) = Question::split(&self.question);
+        if key == OTHER_KEY { value.parse() } else { self.question.parse() }
     }
 
     pub const fn revision(&self) -> u64 {
@@ -280,8 +335,32 @@ impl Planner {
     }
 
     pub fn receive(&mut self, answer: Result<Answer, String>) {
-        self.stage = answer
-            .map_or_else(|why| Stage::Refused(view::sentence(&why)), |answer| Stage::Done(Box::new(answer)));
+        self.stage = match answer {
+            Ok(mut answer) => {
+                answer.notes.extend(self.unused_settings());
+                Stage::Done(Box::new(answer))
+            }
+            Err(problem) => Stage::Refused(view::sentence(&problem)),
+        };
+    }
+
+    /// A sentence for each setting that the visitor changed or asked about, but that has no effect on the answer.
+    fn unused_settings(&self) -> Vec<String> {
+        let (Ok(cluster), Ok(question)) = (self.cluster(), self.question()) else { return Vec::new() };
+        let mut changed = self.plan.spec.clone();
+        let settings: Vec<&Setting> = self.plan.changed_settings().collect();
+        // The mix stays, because it decides whether the size of a training run matters.
+        let is_default = |setting: &&Setting| !settings.contains(setting) && **setting != table::MIX;
+        Setting::all().filter(is_default).for_each(|setting| changed.clear(setting));
+        let jobs = if self.uses_trace { JobOrigin::File } else { JobOrigin::Mix };
+        let mut unused = cluster.unused(&changed, &question, jobs);
+        // A value that the form keeps for later is hidden, so a note about it would only confuse.
+        let shown = rows::editable(self);
+        unused.retain(|unused| {
+            Setting::named(&unused.setting)
+                .is_none_or(|setting| shown.contains(&setting) || !other::has_own_row(setting))
+        });
+        unused.iter().map(ToString::to_string).collect()
     }
 
     /// The command that gives the same answer.

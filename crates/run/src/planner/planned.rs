@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_actions::cluster_plan::{ClusterPlan, DEFAULT_NODES, DEFAULT_POLICY, Field, WEIGHT_NAMES};
+use switchyard_actions::cluster_plan::{ClusterPlan, DEFAULT_NODES, DEFAULT_POLICY};
 use switchyard_actions::sizes::page_scenario;
+use switchyard_experiment::form::Form;
+use switchyard_experiment::settings::{Group, PolicySpec, Setting, Variant, table};
 use switchyard_experiment::site_files::OF_CONF;
 use switchyard_experiment::what_if::{Cluster, Jobs, Study};
-use switchyard_fabric::Profiles;
 use switchyard_model::{FleetSpec, Reliability, Site};
 use switchyard_queues::{Kind, Queues};
 use switchyard_scheduler::{Conditions, Policy, check_queues};
@@ -24,54 +25,68 @@ pub struct Planned {
     pub files: FileChecksums,
 }
 
-/// Why a plan is impossible, and the field that would fix it.
-pub type Refusal = (Field, String);
+/// Why a plan is impossible, and the setting that would fix it.
+pub type Refusal = (&'static Setting, String);
 
-fn at<E: ToString>(field: Field) -> impl Fn(E) -> Refusal {
-    move |error| (field, error.to_string())
+fn at<E: ToString>(setting: &'static Setting) -> impl Fn(E) -> Refusal {
+    move |error| (setting, error.to_string())
 }
 
-/// The policy before the plan's weights are applied.
-pub(super) fn base_policy(plan: &ClusterPlan, given: &Given) -> Result<Policy, Refusal> {
-    let of_conf = given.site.as_ref().and_then(|site| site.read.policy.clone());
+fn conf_policy(given: &Given) -> Option<&Policy> {
+    given.site.as_ref()?.read.policy.as_ref()
+}
+
+/// The policy that the plan names, or else the one that its files imply.
+pub(super) fn chosen_policy(plan: &ClusterPlan, given: &Given) -> PolicySpec {
     let live = given.snapshot.as_ref().and_then(RunSource::live);
-    let name = match (&plan.policy, of_conf) {
-        (Some(name), _) => name,
-        (None, Some(policy)) => return Ok(policy),
-        (None, None) => match live.filter(|live| live.policy.discipline.binds_pods()) {
-            Some(_) => "kubernetes",
-            None => DEFAULT_POLICY,
-        },
+    let implied = if conf_policy(given).is_some() {
+        OF_CONF
+    } else if live.is_some_and(|live| live.policy.discipline.binds_pods()) {
+        "kubernetes"
+    } else {
+        DEFAULT_POLICY
     };
-    Policy::named(name).map_err(at(Field::Policy))
+    plan.spec.policy.clone().unwrap_or_else(|| PolicySpec::named(implied))
 }
 
-fn policy(plan: &ClusterPlan, given: &Given) -> Result<Policy, Refusal> {
-    let mut policy = base_policy(plan, given)?;
-    if policy.order.multifactor().is_some() {
-        for (index, weight) in plan.weights.iter().enumerate() {
-            if let Some(weight) = weight {
-                policy.set(WEIGHT_NAMES[index], &weight.to_string()).map_err(at(Field::WEIGHTS[index]))?;
-            }
-        }
-    }
-    Ok(policy)
+/// The policy with all the plan's changes to it.
+pub(super) fn variant(plan: &ClusterPlan, given: &Given) -> Result<Variant, Refusal> {
+    let mut variant =
+        chosen_policy(plan, given).variant(conf_policy(given), plan.form()).map_err(at(&table::POLICY))?;
+    let is_change = |setting: &&Setting| setting.group == Group::Policy && **setting != table::POLICY;
+    variant.apply(&[&plan.spec]).map_err(at(plan.spec.given().find(is_change).unwrap_or(&table::POLICY)))?;
+    Ok(variant)
 }
 
 /// The nodes before the plan's node count is applied, and whether they were generated at that count already.
 fn fleet(plan: &ClusterPlan, given: &Given) -> Result<(FleetSpec, bool), Refusal> {
     let derived = given.trace.as_ref().map(|(_, fleet)| fleet);
-    Ok(match (given.fleet(), &plan.hardware, derived) {
-        (Some(fleet), Some(hardware), _) => (hardware.apply(fleet).map_err(at(Field::Hardware))?, false),
+    let is_generic = given.fleet().is_none() && plan.hardware().is_none() && derived.is_none();
+    if let Some(setting) = [&table::CPUS, &table::GPUS].into_iter().find(|setting| plan.spec.has(setting))
+        && !is_generic
+    {
+        return Err((
+            setting,
+            format!(
+                "{setting} only applies to Generic hardware; otherwise, the hardware or your files describe each node"
+            ),
+        ));
+    }
+    Ok(match (given.fleet(), plan.hardware(), derived) {
+        (Some(fleet), Some(hardware), _) => (hardware.apply(fleet).map_err(at(&table::HARDWARE))?, false),
         (Some(fleet), None, _) | (None, None, Some(fleet)) => (fleet.clone(), false),
         (None, Some(hardware), _) => {
             let gpus = derived.and_then(|fleet| fleet.build().ok()).map_or(0, |fleet| fleet.capacity().gpus);
             let usual = if gpus > 0 { gpus.div_ceil(hardware.node.gpus) } else { DEFAULT_NODES };
-            (hardware.fleet(plan.nodes.unwrap_or(usual)).map_err(at(Field::Nodes))?, true)
+            (hardware.fleet(plan.spec.nodes.unwrap_or(usual)).map_err(at(&table::NODES))?, true)
         }
         (None, None, None) => {
             let mut fleet = FleetSpec::yard();
-            fleet.classes.iter_mut().for_each(|class| class.count = plan.nodes.unwrap_or(DEFAULT_NODES));
+            for class in &mut fleet.classes {
+                class.count = plan.spec.nodes.unwrap_or(DEFAULT_NODES);
+                class.node.cpus = plan.spec.cpus.unwrap_or(class.node.cpus);
+                class.node.gpus = plan.spec.gpus.unwrap_or(class.node.gpus);
+            }
             (fleet, true)
         }
     })
@@ -82,31 +97,34 @@ pub(super) fn sized_fleet(plan: &ClusterPlan, given: &Given) -> Option<FleetSpec
     Some(without_queues(plan, given).ok()?.fleet)
 }
 
-fn queues(plan: &ClusterPlan, given: &Given) -> Queues {
+fn queues(plan: &ClusterPlan, given: &Given) -> Result<Queues, Refusal> {
     let mut queues = given.queues.as_ref().map(|files| Queues::clone(&files.queues)).unwrap_or_default();
-    if given.queues.is_none() {
-        queues.teams.clone_from(&plan.teams);
-    }
+    let mut spec = plan.spec.clone();
+    // The form keeps its teams while the visitor tries their own manifests.
+    spec.teams.take_if(|_| given.queues.is_some());
+    spec.apply_to_queues(&mut queues)?;
+    queues.reclaim = None;
     if queues != Queues::default() {
-        queues.reclaim = plan.reclaim;
+        queues.reclaim = spec.reclaim;
     }
-    queues
+    Ok(queues)
 }
 
 pub(super) fn cluster(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal> {
-    let (mut cluster, queues) = (without_queues(plan, given)?, queues(plan, given));
+    let mut cluster = without_queues(plan, given)?;
+    let queues = queues(plan, given)?;
     if queues == Queues::default() {
         return Ok(cluster);
     }
     let kind = cluster.policy.discipline.queue_kind().or_else(|| queues.scheduler()).unwrap_or(Kind::Kueue);
-    let fleet = cluster.build().map_err(at(Field::Nodes))?;
-    let scheduler = check_queues(kind, &queues, &fleet).map_err(at(Field::Teams))?;
+    let fleet = cluster.build().map_err(at(&table::NODES))?;
+    let scheduler = check_queues(kind, &queues, &fleet).map_err(at(&table::TEAM))?;
     match given.accounts.iter().find(|account| !scheduler.has_queue(account)).map(|account| &**account) {
         Some("") => {
-            Err((Field::Teams, "some jobs in the trace have no account, so they have no queue".to_owned()))
+            Err((&table::TEAM, "some jobs in the trace have no account, so they have no queue".to_owned()))
         }
         Some(account) => {
-            Err((Field::Teams, format!("the trace's account \"{account}\" needs a queue with the same name")))
+            Err((&table::TEAM, format!("the trace's account \"{account}\" needs a queue with the same name")))
         }
         None => {
             cluster.conditions.queues = Arc::new(queues);
@@ -119,34 +137,40 @@ fn without_queues(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal>
     let (fleet, is_sized) = fleet(plan, given)?;
     let site = match &given.site {
         Some(files) => {
-            let built = fleet.build().map_err(at(Field::Nodes))?;
-            files.read.site(&built, files.fleet.is_none()).map_err(at(Field::Nodes))?.0
+            let built = fleet.build().map_err(at(&table::NODES))?;
+            files.read.site(&built, files.fleet.is_none()).map_err(at(&table::NODES))?.0
         }
         None => Site::default(),
     };
     let mut conditions = Conditions::default();
-    conditions.reliability = plan.reliability.clone();
-    if let Some(hardware) = &plan.hardware {
-        (conditions.hardware, conditions.profiles) = (Some(hardware.clone()), Profiles::mixed());
+    plan.spec.apply_to_conditions(&mut conditions);
+    if plan.hardware().is_some() {
+        conditions.profiles = plan.profiles();
     }
-    let mut cluster = Cluster { fleet, site, policy: policy(plan, given)?, conditions };
-    if let Some(nodes) = plan.nodes.filter(|_| !is_sized) {
-        cluster = cluster.resized(nodes).map_err(at(Field::Nodes))?;
+    let Variant { policy, form, grants_preemption, .. } = variant(plan, given)?;
+    let mut cluster = Cluster {
+        conf_policy: conf_policy(given).cloned(),
+        form,
+        grants_preemption,
+        ..Cluster::new(fleet, site, policy, conditions)
+    };
+    if let Some(nodes) = plan.spec.nodes.filter(|_| !is_sized) {
+        cluster = cluster.resized(nodes).map_err(at(&table::NODES))?;
     }
-    plan.reliability.validate(cluster.nodes()).map_err(|error| {
-        let field = Field::named(error.field.trim_end_matches("_secs"));
-        (field.unwrap_or(Field::FailureRate), format!("this {}", error.problem))
+    plan.reliability().validate(cluster.nodes()).map_err(|error| {
+        let name = error.field.trim_end_matches("_secs");
+        let setting = if name.starts_with("lemon") { Some(&table::LEMONS) } else { Setting::named(name) };
+        (setting.unwrap_or(&table::FAILURE_RATE), format!("this {}", error.problem))
     })?;
     if given.trace.is_none() {
-        let mut pool = cluster.pool().map_err(at(Field::Nodes))?;
-        plan.mix
-            .check(&pool)
-            .map_err(|refusal| (Field::named(refusal.field).unwrap_or(Field::Load), refusal.problem))?;
-        let run = plan.mix.training_nodes(&pool);
-        pool.nodes = pool.nodes.saturating_sub(plan.reliability.spares);
+        let mut pool = cluster.pool().map_err(at(&table::NODES))?;
+        let mix = plan.mix().take_load(&mut cluster.form.clone()).map_err(at(&table::POLICY))?;
+        mix.check(&pool).map_err(|refusal| (refusal.setting, refusal.problem))?;
+        let run = mix.training_nodes(&pool);
+        pool.nodes = pool.nodes.saturating_sub(plan.reliability().spares);
         if run > pool.nodes {
             return Err((
-                Field::Spares,
+                &table::SPARES,
                 format!("the training run needs {run} nodes, but the spares leave only {}", pool.nodes),
             ));
         }
@@ -165,7 +189,7 @@ impl RunSource {
     pub fn first() -> Self {
         Self::planned(&ClusterPlan::first(), &Given::default()).unwrap_or_else(|refusal| {
             debug_assert!(false, "the first screen's plan is impossible: {refusal:?}");
-            Self::yard(None, ClusterPlan::first().seed)
+            Self::yard(None, ClusterPlan::first().seed())
         })
     }
 
@@ -173,33 +197,36 @@ impl RunSource {
     /// When the plan is impossible.
     pub fn planned(plan: &ClusterPlan, given: &Given) -> Result<Self, Refusal> {
         let cluster = cluster(plan, given)?;
-        let mut scenario = page_scenario(plan.seed);
+        let mut scenario = page_scenario(plan.seed());
+        let is_yard = cluster.form == Form::default()
+            && plan.mix().is_yard(&cluster.pool().map_err(at(&table::NODES))?);
         let named = |file: &str| WorkloadSource::Trace { file: file.into(), as_is: true };
         let jobs = match &given.trace {
             Some((file, _)) => {
-                (scenario.name, scenario.workload) = (Arc::clone(&file.name), named(&file.name));
+                scenario.name = Arc::clone(&file.name);
+                scenario.workload = named(&file.name);
                 JobSource::File(file.clone())
             }
-            None if plan.mix.is_yard(&cluster.pool().map_err(at(Field::Nodes))?) => JobSource::Scenario,
+            None if is_yard => JobSource::Scenario,
             None => {
-                (scenario.name, scenario.workload) = ("New cluster".into(), named(plan.mix.kind.name()));
+                scenario.name = "New cluster".into();
+                scenario.workload = named(plan.mix().kind.name());
                 JobSource::Mix
             }
         };
         scenario = scenario
             .with_environment(Environment { site: Arc::new(cluster.site.clone()), ..Environment::default() });
-        if let Some(hardware) = &plan.hardware {
-            scenario = scenario.on_hardware(Some(hardware.clone())).with_profiles(Profiles::mixed());
+        if let Some(hardware) = plan.hardware() {
+            scenario = scenario.on_hardware(Some(hardware.clone())).with_profiles(plan.profiles());
         }
-        if let Some(reliability) = in_effect(&plan.reliability) {
+        if let Some(reliability) = in_effect(&plan.reliability()) {
             scenario = scenario.with_reliability(reliability.clone());
         }
         scenario = scenario.with_queues(Queues::clone(&cluster.conditions.queues));
         scenario.fleet = Some(cluster.fleet);
         let mut source = RunSource::new(scenario, jobs);
         // The cluster menu offers the scheduler of a slurm.conf even if the run begins with another.
-        let of_conf = given.site.as_ref().and_then(|site| site.read.policy.as_ref());
-        of_conf
+        conf_policy(given)
             .filter(|policy| policy.name != cluster.policy.name)
             .into_iter()
             .for_each(|policy| source.adopt(policy));
@@ -211,13 +238,47 @@ impl RunSource {
     /// The plan that gives this run, with the seed and the policy that it has been given since.
     pub fn plan(&self) -> Option<Planned> {
         let mut planned = Planned::clone(self.planned.as_ref()?);
+        planned.plan.spec.seed = Some(self.scenario.seed);
+        let has_changes = planned.plan.spec.policy.iter().any(|policy| !policy.modifiers.is_empty())
+            || planned
+                .plan
+                .changed_settings()
+                .any(|setting| setting.group == Group::Policy && *setting != table::POLICY);
+        if has_changes && self.planned_variant().is_some() {
+            return Some(planned);
+        }
         let policy = self.scenario.policy.split('+').next().unwrap_or_default();
-        let is_implied =
-            planned.plan.policy.is_none() && planned.files.snapshot.is_none() && planned.files.site.is_none();
-        planned.plan.seed = self.scenario.seed;
-        planned.plan.policy =
-            (policy != OF_CONF && !(is_implied && policy == DEFAULT_POLICY)).then(|| policy.into());
+        let is_implied = planned.plan.spec.policy.is_none()
+            && planned.files.snapshot.is_none()
+            && planned.files.site.is_none();
+        let is_named = policy != OF_CONF && !(is_implied && policy == DEFAULT_POLICY);
+        planned.plan.replace_policy(is_named.then(|| PolicySpec::named(policy)));
         Some(planned)
+    }
+
+    /// The policy of the run's plan with all its changes, unless the run has been given another policy since.
+    fn planned_variant(&self) -> Option<Variant> {
+        let plan = &self.planned.as_ref()?.plan;
+        let conf_policy = self.policy(OF_CONF).ok();
+        // A plan that names no policy has one of those that `chosen_policy` implies.
+        let implied = [OF_CONF, DEFAULT_POLICY, "kubernetes"].map(PolicySpec::named);
+        let candidates = plan.spec.policy.as_ref().map_or(&implied[..], std::slice::from_ref);
+        candidates.iter().find_map(|policy| {
+            let mut variant = policy.variant(conf_policy.as_ref(), plan.form()).ok()?;
+            variant.apply(&[&plan.spec]).ok()?;
+            (variant.policy.name == self.scenario.policy).then_some(variant)
+        })
+    }
+
+    /// The changes that the run's plan makes to its jobs.
+    pub(crate) fn planned_form(&self) -> Form {
+        let of_plan = || Some(self.planned.as_ref()?.plan.form());
+        self.planned_variant().map(|variant| variant.form).or_else(of_plan).unwrap_or_default()
+    }
+
+    /// See [`Variant::grants_preemption`].
+    pub(crate) fn grants_preemption(&self) -> bool {
+        self.planned_variant().is_some_and(|variant| variant.grants_preemption)
     }
 
     /// The scenario's own policy of this name, or else the published one.
@@ -227,18 +288,20 @@ impl RunSource {
     }
 
     fn cluster(&self) -> Result<Cluster, String> {
-        Ok(Cluster {
-            fleet: self.scenario.fleet.clone().ok_or("this run doesn't define a cluster")?,
-            site: Site::clone(&self.scenario.environment().site),
-            policy: self.policy(&self.scenario.policy)?,
-            conditions: conditions_of(&self.scenario),
-        })
+        Ok(Cluster::new(
+            self.scenario.fleet.clone().ok_or("this run doesn't define a cluster")?,
+            Site::clone(&self.scenario.environment().site),
+            self.policy(&self.scenario.policy)?,
+            conditions_of(&self.scenario),
+        ))
     }
 
     /// The jobs of [`JobSource::Mix`].
     pub(crate) fn mix_jobs(&self) -> Result<Workload, String> {
         let planned = self.planned.as_ref().ok_or("this run has no workload mix")?;
-        planned.plan.mix.generate(&self.cluster()?.pool()?, self.scenario.seed)
+        let cluster = Cluster { form: self.planned_form(), ..self.cluster()? };
+        let study = Study { cluster, jobs: Jobs::Mix(planned.plan.mix()), seeds: vec![self.scenario.seed] };
+        study.inputs(&study.cluster, 0).map(|(_, workload)| workload)
     }
 
     /// The baseline for what-if questions. It reads the trace, if there is one.
@@ -246,16 +309,23 @@ impl RunSource {
     /// # Errors
     /// When the run wasn't planned, or its trace can't be read.
     pub fn study(&self) -> Result<Study, String> {
-        let (plan, mut cluster) =
-            (&self.planned.as_ref().ok_or("this run has no plan")?.plan, self.cluster()?);
+        let plan = &self.planned.as_ref().ok_or("this run has no plan")?.plan;
+        let mut cluster = self.cluster()?;
         // A question may turn failures or checkpoints on, and then needs their times.
-        cluster.conditions.reliability = plan.reliability.clone();
+        plan.spec.apply_to_conditions(&mut cluster.conditions);
+        cluster.conf_policy = self.policy(OF_CONF).ok();
+        cluster.grants_preemption = self.grants_preemption();
+        cluster.speedup = plan.spec.speedup.clone().unwrap_or_default();
         let read = self.contents()?;
         if let Some(dated) = read.as_ref().and_then(|read| read.policy.clone()) {
             cluster.policy = dated;
         }
         let trace = read.map(|read| Arc::new(read.workload(&self.scenario.name)));
-        let seeds = Study::usual_seeds(plan.seed, cluster.nodes(), trace.is_some());
-        Ok(Study { cluster, jobs: trace.map_or(Jobs::Mix(plan.mix), Jobs::Trace), seeds })
+        // The jobs of a trace have been changed already, when the file was read.
+        if trace.is_none() {
+            cluster.form = self.planned_form();
+        }
+        let seeds = Study::usual_seeds(plan.seed(), cluster.nodes(), trace.is_some());
+        Ok(Study { cluster, jobs: trace.map_or(Jobs::Mix(plan.mix()), Jobs::Trace), seeds })
     }
 }

@@ -6,15 +6,18 @@ use switchyard_fabric::Hardware;
 use switchyard_model::Reliability;
 use switchyard_scheduler::Policy;
 
+use super::other::OTHER_KEY;
 use super::{Choice, Planner, QuestionsView, Stage};
 
 /// The questions that have a text field: their key, their title in the menu, the first value, and the field's label.
-const EDITABLE: [(&str, &str, &str, &str); 5] = [
+const EDITABLE: [(&str, &str, &str, &str); 7] = [
     ("nodes", "More or fewer nodes", "-8", "Nodes, such as +8, -4 or 72"),
     ("p95-wait", "Fewest nodes", "1 h", "Target 95th percentile wait"),
     ("checkpoint", "Checkpoint interval", "30 min", "Checkpoint interval, or off"),
     ("failure-rate", "Failure rate", "13", "Failures per 1,000 node-days"),
     ("spares", "Hot spares", "2", "Hot spares"),
+    ("load", "More demand", "1.3", "How many times as fast jobs arrive"),
+    (OTHER_KEY, "Any other setting", "order=shortest", "The setting, as KEY=VALUE"),
 ];
 const POLICIES: [&str; 6] =
     ["easy-machine", "conservative-machine", "slurm", "seed-lab", "kubernetes", "kubernetes-pack"];
@@ -26,7 +29,7 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
     let teams = cluster.map(Cluster::teams).unwrap_or_default();
     let mut usual = vec![
         Choice::new("nodes=+8", "+8 nodes", "How much would eight more nodes help?"),
-        match plan.reliability.has_failures() {
+        match plan.reliability().has_failures() {
             true => Choice::new("failure-rate=0", "No failures", "What do failures cost?"),
             false => Choice::new(
                 format!("failure-rate={}", Reliability::RSC1_RATE),
@@ -83,7 +86,7 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
         );
     }
     let presets = Hardware::PRESETS.into_iter().filter_map(Hardware::preset);
-    let presets = presets.filter(|preset| plan.hardware.as_ref().is_some_and(|own| own != preset));
+    let presets = presets.filter(|preset| plan.hardware().is_some_and(|own| own != preset));
     others
         .extend(presets.map(|preset| {
             Choice::new(format!("hardware={}", preset.name), &*preset.title, "same GPU count")
@@ -93,7 +96,8 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
         Some(("borrow", _)) => Some("GPUs the team may borrow (any = no limit)"),
         _ => EDITABLE.iter().find(|row| row.0 == key && !is_fixed).map(|row| row.3),
     };
-    QuestionsView { current, usual, others, argument }
+    let is_argument_long = key == OTHER_KEY;
+    QuestionsView { current, usual, others, argument, is_argument_long }
 }
 
 pub(super) fn adopt_label(change: &Change, stage: &Stage) -> Option<String> {

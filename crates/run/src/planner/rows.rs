@@ -1,12 +1,13 @@
 //! The fields of the New cluster form: their labels, choices and problems.
 
-use switchyard_actions::cluster_plan::{DEFAULT_NODES, Field, MOST_NODES};
+use switchyard_actions::cluster_plan::{DEFAULT_NODES, MOST_NODES, stored_key};
+use switchyard_experiment::settings::{Setting, table, values};
 use switchyard_experiment::what_if::words::{amount, count, rounded};
 use switchyard_experiment::what_if::{Cluster, Mix, MixKind, Pool};
 use switchyard_fabric::Hardware;
 use switchyard_model::{Reliability, Repair, SimDuration};
 
-use super::planned::base_policy;
+use super::planned::variant;
 use super::view::sentence;
 use super::{CLUSTER_KEY, Choice, FILES, Given, Input, Planner, Refusal, Row};
 
@@ -33,7 +34,8 @@ pub(super) fn all(
 ) -> (Vec<Vec<Row>>, Vec<Row>) {
     let listed =
         || given.fleet().map_or(DEFAULT_NODES, |fleet| fleet.classes.iter().map(|class| class.count).sum());
-    let nodes = cluster.as_ref().map_or_else(|_| planner.plan.nodes.unwrap_or_else(listed), Cluster::nodes);
+    let nodes =
+        cluster.as_ref().map_or_else(|_| planner.plan.spec.nodes.unwrap_or_else(listed), Cluster::nodes);
     let pool = cluster.as_ref().ok().and_then(|cluster| cluster.pool().ok());
     let fleet = super::planned::sized_fleet(&planner.plan, given);
     let gpus = fleet.iter().flat_map(|fleet| &fleet.classes).map(|class| class.count * class.node.gpus).sum();
@@ -46,15 +48,16 @@ pub(super) fn all(
         nodes,
         pool,
     };
-    let more = [form.training_rows(), form.reliability_rows(), form.weight_rows()].concat();
+    let more =
+        [form.training_rows(), form.reliability_rows(), form.weight_rows(), vec![form.other_row()]].concat();
     (vec![form.hardware_rows(), form.scheduler_rows(), form.workload_rows(), form.failure_rows()], more)
 }
 
-/// The fields that can be edited now.
-pub(super) fn fields(planner: &Planner) -> Vec<Field> {
+/// The settings whose own rows can be edited now.
+pub(super) fn editable(planner: &Planner) -> Vec<&'static Setting> {
     let (groups, more) = all(planner, &planner.given(), &planner.cluster());
     let rows = groups.iter().flatten().chain(&more).filter(|row| row.input != Input::Fixed);
-    rows.filter_map(|row| Field::named(row.key)).collect()
+    rows.filter_map(|row| Setting::named(&row.key)).collect()
 }
 
 pub(super) fn hardware_note(hardware: &Hardware) -> String {
@@ -65,35 +68,41 @@ pub(super) fn hardware_note(hardware: &Hardware) -> String {
 impl Form<'_> {
     pub(super) fn row(
         &self,
-        field: Field,
+        setting: &'static Setting,
         label: &'static str,
         about: &'static str,
         input: Input,
         text: String,
     ) -> Row {
-        let invalid = self.planner.invalid.get(&field);
+        let invalid = self.planner.invalid.get(setting.key);
         let is_typed = matches!(input, Input::Slider { .. } | Input::Text(_));
         // The failure rate and the interval have a menu as well as a text field, and only the text can be wrong.
-        let has_twin = matches!(field, Field::FailureRate | Field::Checkpoint) && !is_typed;
-        let refused = self.refusal.filter(|refusal| refusal.0 == field).map(|refusal| &refusal.1);
+        let has_twin = [&table::FAILURE_RATE, &table::CHECKPOINT].contains(&setting) && !is_typed;
+        let refused = self.refusal.filter(|refusal| refusal.0 == setting).map(|refusal| &refusal.1);
         let problem = invalid
             .map(|invalid| &invalid.1)
             .or(refused)
             .filter(|_| !has_twin)
             .map(|problem| sentence(problem));
         let text = invalid.filter(|_| is_typed).map_or(text, |invalid| invalid.0.clone());
-        Row { key: field.key(), label, about, input, text, problem }
+        Row { key: stored_key(setting), label, about, input, text, problem }
     }
 
-    fn choice_row(&self, field: Field, label: &'static str, about: &'static str, input: Input) -> Row {
-        self.row(field, label, about, input, self.planner.plan.get(field))
+    fn choice_row(
+        &self,
+        setting: &'static Setting,
+        label: &'static str,
+        about: &'static str,
+        input: Input,
+    ) -> Row {
+        self.row(setting, label, about, input, self.planner.plan.get(setting))
     }
 
     fn hardware_rows(&self) -> Vec<Row> {
         let mut rows = Vec::new();
         if let Some(file) = self.planner.files.cluster_file() {
             rows.push(Row {
-                key: CLUSTER_KEY,
+                key: CLUSTER_KEY.to_owned(),
                 label: "Cluster",
                 about: "Use the nodes and scheduler from your files, or generate them",
                 input: Input::Segments(vec![
@@ -109,11 +118,7 @@ impl Form<'_> {
             .filter_map(Hardware::preset)
             .chain(self.planner.own_hardware.clone());
         let choice = |hardware: Hardware| {
-            let plan = switchyard_actions::cluster_plan::ClusterPlan {
-                hardware: Some(hardware.clone()),
-                ..Default::default()
-            };
-            Choice::new(plan.get(Field::Hardware), &*hardware.title, hardware_note(&hardware))
+            Choice::new(values::print_hardware(Some(&hardware)), &*hardware.title, hardware_note(&hardware))
         };
         let has_own_nodes = self.given.fleet().is_some() || self.given.trace.is_some();
         let plain = Choice::new(
@@ -123,14 +128,14 @@ impl Form<'_> {
         );
         let about = "The GPUs and the network. They determine how a job's placement affects its speed.";
         rows.push(self.choice_row(
-            Field::Hardware,
+            &table::HARDWARE,
             "Hardware",
             about,
             Input::Menu(known.map(choice).chain([plain]).collect()),
         ));
         let slider = Input::Slider { stops: NODE_STOPS.to_vec(), value: self.nodes };
         rows.push(self.row(
-            Field::Nodes,
+            &table::NODES,
             "Nodes",
             "Any number from 1 to 2,048",
             slider,
@@ -140,7 +145,7 @@ impl Form<'_> {
     }
 
     fn workload_rows(&self) -> Vec<Row> {
-        let mix = self.planner.plan.mix;
+        let mix = self.planner.plan.mix();
         let choice = |kind: MixKind| {
             let mix = if kind == mix.kind { mix } else { Mix { kind, ..mix } };
             let jobs = self.pool.as_ref().map_or("jobs".to_owned(), |pool| count(mix.job_count(pool), "job"));
@@ -167,21 +172,27 @@ impl Form<'_> {
         let (workload, load) = if self.given.trace.is_some() {
             (
                 FILES,
-                self.row(Field::Load, "GPU load", about, Input::Fixed, "As recorded in the trace".to_owned()),
+                self.row(
+                    &table::LOAD,
+                    "GPU load",
+                    about,
+                    Input::Fixed,
+                    "As recorded in the trace".to_owned(),
+                ),
             )
         } else {
             let slider =
                 Input::Slider { stops: (Mix::LOADS.0..=Mix::LOADS.1).step_by(5).collect(), value: mix.load };
-            (mix.kind.name(), self.row(Field::Load, "GPU load", about, slider, format!("{}%", mix.load)))
+            (mix.kind.name(), self.row(&table::LOAD, "GPU load", about, slider, format!("{}%", mix.load)))
         };
         vec![
-            self.row(Field::Workload, "Workload", "The jobs that are submitted", menu, workload.to_owned()),
+            self.row(&table::MIX, "Workload", "The jobs that are submitted", menu, workload.to_owned()),
             load,
         ]
     }
 
     fn failure_rows(&self) -> Vec<Row> {
-        let reliability = &self.planner.plan.reliability;
+        let reliability = self.planner.plan.reliability();
         let choice = |(rate, title): (f64, &str)| {
             let per_day = rate * f64::from(self.nodes) / 1_000.0;
             let note = match per_day {
@@ -210,20 +221,18 @@ impl Form<'_> {
             intervals[place] = reliability.checkpoint;
         }
         let interval = |interval: Option<SimDuration>| match interval {
-            Some(time) => {
-                Choice::new(switchyard_experiment::what_if::words::compact(time), time.to_string(), "")
-            }
+            Some(time) => Choice::new(values::print_interval(interval), time.to_string(), ""),
             None => Choice::new("off", "Off", ""),
         };
         vec![
             self.choice_row(
-                Field::FailureRate,
+                &table::FAILURE_RATE,
                 "Failure rate",
                 "How often nodes fail. A failure interrupts every job on the node.",
                 Input::Menu(rates),
             ),
             self.choice_row(
-                Field::Checkpoint,
+                &table::CHECKPOINT,
                 "Checkpoints",
                 "How long jobs run between checkpoints. An interrupted job resumes from its last one.",
                 Input::Segments(intervals.map(interval).to_vec()),
@@ -232,7 +241,7 @@ impl Form<'_> {
     }
 
     fn training_rows(&self) -> Vec<Row> {
-        let mix = &self.planner.plan.mix;
+        let mix = self.planner.plan.mix();
         if mix.training_time().is_none() || self.given.trace.is_some() {
             return Vec::new();
         }
@@ -240,14 +249,14 @@ impl Form<'_> {
         let nodes = nodes.map(|nodes| nodes.to_string()).unwrap_or_default();
         vec![
             self.row(
-                Field::RunNodes,
+                &table::RUN_NODES,
                 "Run size",
                 "By default, three quarters of the nodes",
                 Input::Text("nodes for the training run"),
                 nodes,
             ),
             self.choice_row(
-                Field::RunDays,
+                &table::RUN_DAYS,
                 "Run length",
                 "Excludes time lost to failures and checkpoints",
                 Input::Text("days of compute"),
@@ -256,58 +265,58 @@ impl Form<'_> {
     }
 
     fn reliability_rows(&self) -> Vec<Row> {
-        let reliability = &self.planner.plan.reliability;
-        let time = |field, label, about, after, time: Option<SimDuration>| {
+        let reliability = self.planner.plan.reliability();
+        let time = |setting, label, about, after, time: Option<SimDuration>| {
             let text = time.map_or_else(
-                || self.planner.plan.get(field),
+                || self.planner.plan.get(setting),
                 |time| if time.is_zero() { "0 s".to_owned() } else { time.to_string() },
             );
-            self.row(field, label, about, Input::Text(after), text)
+            self.row(setting, label, about, Input::Text(after), text)
         };
         let repair = if let Repair::Fixed(time) = reliability.repair { Some(time) } else { None };
         vec![
             self.choice_row(
-                Field::FailureRate,
+                &table::FAILURE_RATE,
                 "Exact rate",
                 "The rate was 3.79 for Llama 3 training and 6.5 for Meta's RSC-1",
                 Input::Text("failures per 1,000 node-days"),
             ),
             time(
-                Field::Checkpoint,
+                &table::CHECKPOINT,
                 "Exact interval",
                 "A time such as 90 min, or off",
                 "between checkpoints",
                 reliability.checkpoint,
             ),
             time(
-                Field::CheckpointWrite,
+                &table::CHECKPOINT_WRITE,
                 "Write time",
                 "A job pauses while it writes a checkpoint",
                 "per checkpoint",
                 Some(reliability.checkpoint_write),
             ),
             time(
-                Field::Restart,
+                &table::RESTART,
                 "Restart time",
                 "How long an interrupted job holds its new nodes before it resumes work",
                 "after each interruption",
                 Some(reliability.restart),
             ),
             time(
-                Field::Repair,
+                &table::REPAIR,
                 "Repair time",
                 "Enter a fixed time, or \"typical\" for a median of 20 h with a long tail, as seen in production",
                 "until a failed node is back",
                 repair,
             ),
             self.choice_row(
-                Field::Spares,
+                &table::SPARES,
                 "Hot spares",
                 "Nodes that stay idle until one takes the place of a failed node",
                 Input::Text("of the nodes"),
             ),
             self.choice_row(
-                Field::Seed,
+                &table::SEED,
                 "Random seed",
                 "A different seed generates different jobs and failures",
                 Input::Text(""),
@@ -316,13 +325,13 @@ impl Form<'_> {
     }
 
     fn weight_rows(&self) -> Vec<Row> {
-        let policy = base_policy(&self.planner.plan, self.given).ok();
+        let policy = variant(&self.planner.plan, self.given).ok().map(|variant| variant.policy);
         let Some(usual) =
             policy.as_ref().and_then(|policy| policy.order.multifactor()).map(|rules| rules.weights)
         else {
             let text = "Choose a Multifactor policy to set them".to_owned();
             return vec![self.row(
-                Field::AgeWeight,
+                &table::WEIGHT_AGE,
                 "Priority weights",
                 "What counts toward a job's priority",
                 Input::Fixed,
@@ -330,19 +339,18 @@ impl Form<'_> {
             )];
         };
         let rows = [
-            ("Age weight", "PriorityWeightAge", "favors jobs that have waited", usual.age),
+            (&table::WEIGHT_AGE, "Age weight", "favors jobs that have waited", usual.age),
             (
+                &table::WEIGHT_FAIRSHARE,
                 "Fair-share weight",
-                "PriorityWeightFairshare",
                 "favors teams below their share",
                 usual.fairshare,
             ),
-            ("Size weight", "PriorityWeightJobSize", "favors large jobs", usual.job_size),
+            (&table::WEIGHT_SIZE, "Size weight", "favors large jobs", usual.job_size),
         ];
-        let row = |(index, (label, about, after, usual)): (usize, (_, _, _, u32))| {
-            let text = self.planner.plan.weights[index].unwrap_or(usual).to_string();
-            self.row(Field::WEIGHTS[index], label, about, Input::Text(after), text)
+        let row = |(setting, label, after, weight): (&'static Setting, _, _, u32)| {
+            self.row(setting, label, setting.summary(), Input::Text(after), weight.to_string())
         };
-        rows.into_iter().enumerate().map(row).collect()
+        rows.map(row).into()
     }
 }

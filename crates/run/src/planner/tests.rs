@@ -56,7 +56,10 @@ fn the_first_screen_is_busy_on_dgx_h100_and_answers_the_backfill_switch() {
 fn each_impossible_setting_is_explained_next_to_its_field() {
     let training = ("workload", "training");
     for (fields, expected) in [
-        (&[("nodes", "lots")][..], "Nodes: Enter a whole number from 1 to 2,048."),
+        (&[("nodes", "lots")][..], "Nodes: Enter a whole number of at least 1."),
+        (&[("nodes", "6400")], "Nodes: Enter a whole number from 1 to 2,048."),
+        (&[("other", "order")], "Other settings: Enter KEY=VALUE, such as order=shortest."),
+        (&[("policy", "kai"), ("backfill", "off")], "Other settings: KAI has no backfill to turn on or off."),
         (&[("spares", "32")], "Hot spares: This must be less than the number of nodes, which is 32."),
         (
             &[training, ("spares", "9")],
@@ -130,7 +133,7 @@ fn adopting_a_failure_rate_asks_what_the_failures_cost() {
     let labels = ["No failures", "Failure rate 6.5"].map(str::to_owned);
     planner.receive(Ok(Answer { labels, change: Some("failure-rate=6.5".to_owned()), ..Answer::default() }));
     planner.adopt();
-    assert!(planner.plan.reliability.has_failures());
+    assert!(planner.plan.reliability().has_failures());
     assert_eq!(planner.question, "failure-rate=0");
 }
 
@@ -141,7 +144,10 @@ fn adopting_more_nodes_keeps_the_demand() {
     planner.receive(Ok(Answer { labels, change: Some("nodes=+8".to_owned()), ..Answer::default() }));
     assert_eq!(planner.view().adopt.as_deref(), Some("Use 40 nodes"));
     planner.adopt();
-    assert_eq!((planner.plan.nodes, planner.plan.mix.load, planner.is_working()), (Some(40), 80, true));
+    assert_eq!(
+        (planner.plan.spec.nodes, planner.plan.mix().load, planner.is_working()),
+        (Some(40), 80, true)
+    );
 }
 
 fn team_table(planner: &Planner) -> TeamTable {
@@ -155,7 +161,7 @@ fn teams_are_added_edited_and_given_the_jobs_of_the_mix() {
     for _ in 0..2 {
         planner.set("teams", &team_table(&planner).add.unwrap().1).unwrap();
     }
-    assert_eq!(planner.plan.get(Field::Teams), "climate=85,genomics=85,language=85");
+    assert_eq!(planner.plan.get(&table::TEAM), "climate=85,genomics=85,language=85");
 
     planner.set("teams", &team_table(&planner).edited(1, 1, "")).unwrap();
     assert!(problems(&planner)[0].starts_with("Teams: Team 2 needs a name, and its quota"));
@@ -208,4 +214,38 @@ fn dropped_manifests_choose_the_scheduler_and_the_queues() {
 
     let orphan = form(&[("queues.yaml", &queue("red", "parentQueue: all"))], &[]);
     assert!(problems(&orphan)[0].starts_with("Queues: Queue \"red\", spec.parentQueue: "));
+}
+
+#[test]
+fn other_settings_reach_the_scene_and_survive_reopening_the_form() {
+    let planner =
+        form(&[], &[("nodes", "4"), ("other", "order=shortest backfill=off limits=exact stop-after=2 d")]);
+    let source = planner.source().unwrap();
+    let world = source.world().unwrap();
+    assert_eq!((world.policy().order.name(), world.policy().has_backfill()), ("shortest", false));
+    let oracle = switchyard_model::Oracle::new();
+    assert!(world.jobs().iter().all(|job| job.spec.limit == oracle.runtime(&job.truth)));
+    assert_eq!(source.plan().unwrap().plan, planner.plan);
+}
+
+#[test]
+fn adopting_more_demand_raises_the_load() {
+    let mut planner = form(&[], &[("load", "80")]);
+    let labels = ["Baseline", "load=1.25"].map(str::to_owned);
+    planner.receive(Ok(Answer { labels, change: Some("load=1.25".to_owned()), ..Answer::default() }));
+    planner.adopt();
+    assert_eq!(planner.plan.mix().load, 100);
+}
+
+#[test]
+fn an_answer_notes_the_settings_that_had_no_effect() {
+    let notes = |fields| {
+        let mut planner = form(&[], fields);
+        planner.receive(Ok(Answer::default()));
+        let Stage::Done(answer) = planner.stage else { unreachable!() };
+        answer.notes.len()
+    };
+    assert_eq!(notes(&[]), 0);
+    assert_eq!(notes(&[("checkpoint_write", "5min")]), 1);
+    assert_eq!(notes(&[("checkpoint_write", "5min"), ("checkpoint", "1:00:00")]), 0);
 }

@@ -26,7 +26,7 @@ pub struct PlannerView {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     /// What `PlannerIntent::Set` calls it.
-    pub key: &'static str,
+    pub key: String,
     pub label: &'static str,
     /// Its tooltip.
     pub about: &'static str,
@@ -47,6 +47,8 @@ pub enum Input {
     },
     /// A text field, and the words after it.
     Text(&'static str),
+    /// A text field that fills the row.
+    WideText,
     Teams(TeamTable),
     /// Nothing to enter; the row's text says why.
     Fixed,
@@ -75,6 +77,8 @@ pub struct QuestionsView {
     pub others: Vec<Choice>,
     /// The label of the current question's text field, if it has one. The field edits what follows the equals sign.
     pub argument: Option<&'static str>,
+    /// Whether that field holds more than a number.
+    pub is_argument_long: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -103,13 +107,13 @@ impl Planner {
             (None, Err(problem)) => Stage::Refused(sentence(&problem)),
             (None, Ok(_)) => self.stage.clone(),
         };
-        let mix = given.trace.is_none().then_some(&self.plan.mix);
+        let mix = given.trace.is_none().then(|| self.plan.mix());
         PlannerView {
             preview: cluster
                 .as_ref()
                 .ok()
                 .zip(fleet.as_ref())
-                .map(|(cluster, fleet)| Preview::of(cluster, fleet, mix, self.plan.seed)),
+                .map(|(cluster, fleet)| Preview::of(cluster, fleet, mix.as_ref(), self.plan.seed())),
             totals: fleet.as_ref().map(about).unwrap_or_default(),
             questions: questions::view(self, cluster.as_ref().ok()),
             adopt: self

@@ -4,8 +4,8 @@ mod job;
 mod reservation;
 
 use switchyard_actions::intent::Intent;
-use switchyard_experiment::text::seconds_with_units;
-use switchyard_model::{SimDuration, slurm_time};
+use switchyard_experiment::settings::duration::parse_time_limit;
+use switchyard_model::SimDuration;
 use switchyard_sim::World;
 
 pub use job::{JobDraft, JobForm, JobProblems, ProfileChoice, SizeUnit};
@@ -49,10 +49,7 @@ const YEAR: SimDuration = SimDuration::from_secs(365 * 86_400);
 
 /// `45 min`, `1.5 h`, `2 d`, or one of Slurm's formats, in which a bare number means minutes.
 fn parse_duration(text: &str) -> Result<SimDuration, String> {
-    let text = text.trim().to_ascii_lowercase();
-    let with_unit =
-        || seconds_with_units(&text).map(|secs| SimDuration::from_secs(secs.min(1e9).round() as u64));
-    match slurm_time(&text).or_else(with_unit) {
+    match parse_time_limit(text).ok() {
         Some(duration) if duration > YEAR => Err("The maximum is 365 days.".to_owned()),
         Some(duration) => Ok(duration),
         None => Err("Enter a time such as 30 min, 2 h or 1:30:00.".to_owned()),

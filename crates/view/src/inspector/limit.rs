@@ -2,7 +2,8 @@
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
-use switchyard_model::{JobId, SimDuration, slurm_time};
+use switchyard_experiment::settings::duration::parse_time_limit;
+use switchyard_model::{JobId, SimDuration};
 use switchyard_sim::{JobState, Op, Order, World};
 
 /// The minutes that the buttons beside the field go through.
@@ -76,7 +77,7 @@ impl LimitView {
 }
 
 fn parse(text: &str) -> Option<SimDuration> {
-    let limit = slurm_time(text.trim().trim_end_matches("min").trim_end());
+    let limit = parse_time_limit(text).ok();
     limit.filter(|limit| ![SimDuration::ZERO, SimDuration::MAX].contains(limit))
 }
 

@@ -277,7 +277,11 @@ impl<'l> Columns<'l> {
     pub(super) fn unused(&self) -> impl Iterator<Item = (usize, &str)> {
         let moments = Meaning::all().filter(|meaning| meaning.role().is_moment());
         let pairs = moments.filter_map(|meaning| self.layout.day_and_time(self.place(meaning)?));
-        let used: Vec<usize> = pairs.flatten().chain(self.places.into_iter().flatten()).collect();
+        let mut used: Vec<usize> = pairs.flatten().chain(self.places.into_iter().flatten()).collect();
+        // Only gangs of pods have a priority.
+        if !self.has(Meaning::Gang) {
+            used.retain(|place| Some(*place) != self.place(Meaning::Priority));
+        }
         self.layout
             .names
             .iter()

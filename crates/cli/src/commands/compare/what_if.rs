@@ -2,100 +2,120 @@
 
 use std::sync::Arc;
 
+use serde::Serialize;
+use switchyard_experiment::comparison::Comparison;
 use switchyard_experiment::replay::has_teams;
-use switchyard_experiment::site_files::{fit, give_rights};
-use switchyard_experiment::what_if::{Change, Cluster, Jobs, MOST_NODES, Mix, MixKind, Question, Study};
-use switchyard_workload::{LoadScale, Recipe, Workload};
+use switchyard_experiment::report;
+use switchyard_experiment::settings::{Group, RunSpec, Setting, Unused};
+use switchyard_experiment::site_files::{fit, give_rights, policy_of};
+use switchyard_experiment::what_if::{Answer, Change, Cluster, Jobs, Question, Study};
+use switchyard_scheduler::Policy;
+use switchyard_workload::{Recipe, Workload};
 
-use super::CompareArgs;
+use super::{CompareArgs, what_if_report};
 use crate::exit::Exit;
-use crate::experiment::cell::Cell;
-use crate::experiment::pool;
+use crate::experiment::{pool, replicate};
 use crate::failure::{Failure, refuse};
-use crate::options::conditions::Interval;
 use crate::options::input::OverrunArg;
+use crate::options::settings::parse_value;
 use crate::setting::MachineOptions;
 use crate::show::progress::Runs;
-use crate::show::{self, Once};
-use crate::{conditions, site};
+use crate::show::{self, Once, compare_json, compare_table};
+use crate::{conditions, output, policy, site, unused};
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "What if")]
 pub(crate) struct WhatIfArgs {
-    /// Change one thing, or search for a setting, instead of comparing policies
+    /// Change one setting, or search for a value, instead of comparing policies
     ///
-    /// QUESTION is nodes=+8, nodes=-4, nodes=72, hardware=PRESET, policy=NAME, backfill=on|off, checkpoint=TIME|off,
-    /// failure-rate=RATE, spares=N, reclaim=on|off, quota:TEAM=GPUS or borrow:TEAM=GPUS|any.
-    /// checkpoint=best searches for the best interval, and p95-wait=TIME for the fewest nodes
-    /// that keep the 95th percentile wait under TIME. --policies sets the baseline policy. Without --seeds, there are 10
-    /// runs, or 5 for a trace or more than 256 nodes.
-    #[arg(long, value_name = "QUESTION", conflicts_with_all = ["html", "metrics", "slices", "repeats"])]
-    pub(crate) what_if: Option<Question>,
-
-    /// Generate jobs to fit the cluster: research, training, distributed or small
-    ///
-    /// These are the workloads in the web page's New cluster form. Set their load with --load, as in --load 90%gpu.
-    #[arg(long, value_name = "NAME", group = "workload", requires = "what_if")]
-    #[arg(conflicts_with_all = ["limits", "scale", "slice", "shake", "partitions"])]
-    mix: Option<MixKind>,
-
-    /// Number of nodes for the large job in --mix training [default: three quarters of the cluster]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=i64::from(MOST_NODES)))]
-    run_nodes: Option<u32>,
-
-    /// Days of compute time for the large job in --mix training [default: 30]
-    #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u32).range(1..=i64::from(Mix::MOST_DAYS)))]
-    run_days: Option<u32>,
+    /// QUESTION is KEY=VALUE for any setting, such as hardware=dgx-b200, policy=easy+order=shortest, load=1.3,
+    /// checkpoint=1h or quota:TEAM=16. nodes=+8 and nodes=-4 add or remove nodes. checkpoint=best searches for the best
+    /// interval, and p95-wait=TIME for the fewest nodes that keep the 95th percentile wait under TIME. --policies sets the
+    /// baseline policy. Without --seeds, there are 10 runs, or 5 for a trace or more than 256 nodes.
+    #[arg(long, value_name = "QUESTION", conflicts_with = "repeats")]
+    pub(crate) what_if: Option<String>,
 
     /// Resize the cluster from the input files to N nodes before applying the change
     #[arg(long, value_name = "N", requires = "what_if")]
     resize: Option<u32>,
 }
 
-impl WhatIfArgs {
-    pub(super) fn check(&self) -> Result<(), Failure> {
-        if self.mix != Some(MixKind::Training) && (self.run_nodes.is_some() || self.run_days.is_some()) {
-            return refuse!("--run-nodes and --run-days require --mix training");
-        }
-        Ok(())
-    }
-
-    fn mix(&self, load: Option<LoadScale>) -> Result<Option<Mix>, Failure> {
-        let Some(usual) = self.mix.map(Mix::new) else { return Ok(None) };
-        let loads = f64::from(Mix::LOADS.0)..=f64::from(Mix::LOADS.1);
-        let load = match load {
-            None => usual.load,
-            Some(LoadScale::GpuPercent(percent)) if loads.contains(&percent) && percent.fract() == 0.0 => {
-                percent as u32
-            }
-            Some(_) => {
-                return refuse!(
-                    "with --mix, --load must be a whole-number percentage of the GPUs, from 10%gpu to 150%gpu"
-                );
-            }
-        };
-        Ok(Some(Mix {
-            load,
-            run_nodes: self.run_nodes,
-            run_days: self.run_days.unwrap_or(usual.run_days),
-            ..usual
-        }))
-    }
+#[derive(Serialize)]
+struct Json<'a, C> {
+    #[serde(flatten)]
+    answer: &'a Answer,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    unused_settings: &'a [Unused],
+    /// With `--metrics`: what a comparison of policies prints.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    comparison: Option<C>,
 }
 
-pub(super) fn run(args: &CompareArgs, question: &Question) -> Result<Exit, Failure> {
-    let study = study(args, question)?;
-    let (threads, mut runs) = (args.replicates.threads(), Runs::new(study.expected_replays(question)));
-    let answer = study.answer(question, &mut |count, task| pool::map(threads, count, task, || runs.tick()));
+pub(super) fn run(args: &CompareArgs, spec: &RunSpec, text: &str) -> Result<Exit, Failure> {
+    let question = parse_question(text)?;
+    let mut options = MachineOptions::read(&args.input, spec)?;
+    let (study, trace) = study(args, &mut options, &question)?;
+    let mut unused_settings = study.cluster.unused(spec, &question, args.input.origin(spec));
+    let changed =
+        if let Question::Change(change) = &question { study.cluster.changed(change).ok() } else { None };
+    unused_settings
+        .extend(options.priorities.unused(changed.iter().chain([&study.cluster]).map(|side| &side.policy)));
+    unused::say(&unused_settings);
+
+    let threads = args.replicates.threads();
+    let mut runs = Runs::new(study.expected_replays(&question));
+    let answer = study.answer(&question, &mut |count, task| pool::map(threads, count, task, || runs.tick()));
     runs.clear();
-    let answer = answer.map_err(|problem| Failure::Question(format!("--what-if {question}: {problem}")))?;
-    show::result(&if args.json { show::json(&answer) } else { answer.to_string() })?;
+    let answer = answer.map_err(|problem| Failure::Question(format!("--what-if {text}: {problem}")))?;
+
+    let wants_report = args.metrics || args.html.is_some();
+    let compared = match study.sides(&question, &answer).filter(|_| wants_report) {
+        Some(sides) => {
+            let labeled = [0, 1].map(|side| (&sides[side], &answer.labels[side]));
+            let design =
+                what_if_report::design(args, &study, labeled, trace, spec.limits.unwrap_or_default())?;
+            Some((what_if_report::trials(args, &study, &sides, &design)?, design))
+        }
+        None if wants_report => {
+            show::say("The search found no value, so there is no comparison for --html or --metrics.");
+            None
+        }
+        None => None,
+    };
+    let comparison = compared.as_ref().map(|(trials, design)| Comparison::new(design, trials));
+    if let Some((path, comparison)) = args.html.as_ref().zip(comparison.as_ref()) {
+        output::replace(path, report::what_if_page(comparison, &answer, &crate::command_line()))?;
+    }
+    let comparison = comparison.as_ref().filter(|_| args.metrics);
+    show::result(&if args.json {
+        let comparison = comparison.map(|comparison| compare_json::object(comparison, &[]));
+        show::json(&Json { answer: &answer, unused_settings: &unused_settings, comparison })
+    } else {
+        let table = comparison.map(|comparison| format!("\n{}", compare_table::page(comparison)));
+        format!("{answer}{}", table.unwrap_or_default())
+    })?;
     Ok(Exit::Ok)
 }
 
-fn study(args: &CompareArgs, question: &Question) -> Result<Study, Failure> {
-    let CompareArgs { input, machine, what_if, .. } = args;
-    let [policy] = &args.policies[..] else {
+fn parse_question(text: &str) -> Result<Question, Failure> {
+    let (key, value) = Question::split(text);
+    let parse = |value: &str| format!("{key}={value}").parse();
+    let question = parse_value(Setting::named(key), value, parse, &format!("--what-if {key}"))?;
+    if let Question::Change(change) = &question {
+        change.spec().load_warning().iter().for_each(|warning| show::say(warning));
+    }
+    Ok(question)
+}
+
+/// The study, and the whole trace if its jobs come from one.
+fn study(
+    args: &CompareArgs,
+    options: &mut MachineOptions,
+    question: &Question,
+) -> Result<(Study, Option<Arc<Workload>>), Failure> {
+    let input = &args.input;
+    let spec = options.spec.clone();
+    let [name] = args.policies.iter().chain(&spec.policy).collect::<Vec<_>>()[..] else {
         return refuse!("with --what-if, --policies must name exactly one policy, the baseline");
     };
     if input.overrun != OverrunArg::Kill {
@@ -103,68 +123,92 @@ fn study(args: &CompareArgs, question: &Question) -> Result<Study, Failure> {
             "--what-if always kills jobs at their time limit, so it can't be combined with --overrun"
         );
     }
-    let (mut said, mut options) = (Once::default(), MachineOptions::read(machine)?);
-    let mix = what_if.mix(input.change.load)?;
-    if mix.is_some() && options.nodes() == 0 {
-        return refuse!("--mix needs a cluster, such as --hardware dgx-h100 --nodes 64 or --slurm-conf FILE");
-    }
-    let mut cell = Cell::written(policy.trim(), input.form(), options.conf())?;
-    cell.change(&args.changes)?;
-    cell.notes.iter().for_each(|note| said.say(note.clone()));
-    let asked = if let Question::Change(Change::Policy(policy)) = question { Some(&**policy) } else { None };
-    // As on the page, teams also name the accounts of generated jobs, so they apply under any policy.
-    let uses_queues = machine.queues.is_given() || has_teams(asked.into_iter().chain([&cell.policy]));
-    options.read_queues(machine, uses_queues)?;
-    let loaded = options.load(input, &mut said)?;
-    let (Some(spec), fleet) = options.fleet(&loaded, &mut said)? else {
-        return refuse!(
-            "--what-if needs a job trace, not pods; for generated jobs on these nodes, use --fleet with --mix"
-        );
+    let mut said = Once::default();
+    let mut variant = policy::build(Some(name), &[&spec], input.form(&spec), input, options.conf())?;
+    variant.notes.iter().cloned().chain(spec.load_warning()).for_each(|note| said.say(note));
+    let asked = match question {
+        Question::Change(Change::Policy(policy)) => Policy::named(&policy.base).ok(),
+        _ => None,
     };
+    options.use_queues(spec.has_any(Group::Queues) || has_teams(asked.iter().chain([&variant.policy])));
+    let loaded = options.load(input, &mut said)?;
+    let mut cluster = baseline(args, options, &loaded, variant.policy.clone(), &mut said)?;
 
-    // The question may turn failures or checkpoints on, so their times are allowed without them.
-    let mut given = machine.conditions.clone();
-    given.checkpoint.get_or_insert(Interval(None));
-    given.failure_rate = given.failure_rate.or(given.fault_trace.is_none().then_some(0.0));
-    let spares = given.spares.take();
-    let mut conditions =
-        conditions::of(&given, options.hardware.as_ref(), &fleet, &loaded, &mut said)?.unwrap_or_default();
-    conditions.queues = Arc::clone(&options.queues);
-    let site = site::of(machine, options.conf(), &fleet, &mut said)?;
-    let mut cluster = Cluster { fleet: spec, site, policy: cell.policy.clone(), conditions };
-    if let Some(nodes) = what_if.resize {
-        cluster = cluster
-            .resized(nodes)
-            .map_err(|problem| Failure::Question(format!("--resize {nodes}: {problem}")))?;
+    let default_seeds = match args.replicates.slices {
+        // As in a comparison of policies, a slice's number seeds its failures.
+        Some(_) if args.replicates.seeds.is_some() => {
+            return refuse!("--slices and --seeds can't be used together");
+        }
+        Some(slices) => (1..=slices).map(|slice| input.seed(&spec).wrapping_add(slice.into())).collect(),
+        None => Study::usual_seeds(input.seed(&spec), cluster.nodes(), !input.trace.is_empty()),
+    };
+    let seeds = args.replicates.seeds.as_ref().map_or(default_seeds, |seeds| seeds.0.clone());
+    if let Some(mix) = spec.mix() {
+        let mix = mix.take_load(&mut variant.form).map_err(Failure::Question)?;
+        cluster.form = variant.form;
+        cluster.grants_preemption = variant.grants_preemption;
+        return Ok((Study { cluster, jobs: Jobs::Mix(mix), seeds }, None));
     }
-    // The spares are among the nodes after resizing.
-    cluster.conditions.reliability.spares = spares.unwrap_or(0);
-    cluster
-        .conditions
-        .reliability
-        .validate(cluster.nodes())
-        .map_err(|error| Failure::Question(format!("--{error}")))?;
 
-    let first = input.generate.map_or(0, |recipe| recipe.seed);
-    let usual = Study::usual_seeds(first, cluster.nodes(), !input.trace.is_empty());
-    let seeds = args.replicates.seeds.as_ref().map_or(usual, |seeds| seeds.0.clone());
     let fleet = cluster.fleet.build()?;
     let mut fitted = |workload: Workload| -> Result<_, Failure> {
-        let fitted = fit(workload, &cell.form, options.conf(), &fleet, &cluster.site, cell.policy.clone())?;
+        let fitted =
+            fit(workload, &variant.form, options.conf(), &fleet, &cluster.site, variant.policy.clone())?;
         fitted.notes.into_iter().for_each(|note| said.say(note));
-        if cell.rights {
+        if variant.grants_preemption {
             give_rights(&mut cluster.site, &fitted.workload.jobs, &fitted.policy);
         }
         cluster.policy = fitted.policy;
         Ok(Arc::new(fitted.workload))
     };
-    let jobs = match (mix, input.generate) {
-        (Some(mix), _) => Jobs::Mix(mix),
-        (None, None) => Jobs::Trace(fitted(loaded)?),
-        (None, Some(recipe)) => {
+    let jobs = match (input.generate, args.replicates.slices) {
+        (Some(recipe), _) => {
             let of_seed = |&seed| fitted(options.generate(input, &Recipe { seed, ..recipe })?);
             Jobs::PerSeed(seeds.iter().map(of_seed).collect::<Result<_, _>>()?)
         }
+        (None, Some(count)) => {
+            let slices = replicate::slices(count, loaded.jobs.len())?;
+            Jobs::PerSeed(
+                slices.iter().map(|slice| fitted(slice.cut_from(&loaded)?)).collect::<Result<_, _>>()?,
+            )
+        }
+        (None, None) => Jobs::Trace(fitted(loaded.clone())?),
     };
-    Ok(Study { cluster, jobs, seeds })
+    Ok((Study { cluster, jobs, seeds }, input.generate.is_none().then(|| Arc::new(loaded))))
+}
+
+/// The cluster before the change.
+fn baseline(
+    args: &CompareArgs,
+    options: &MachineOptions,
+    workload: &Workload,
+    policy: Policy,
+    said: &mut Once,
+) -> Result<Cluster, Failure> {
+    let (Some(fleet_spec), fleet) = options.fleet(workload, said)? else {
+        return refuse!(
+            "--what-if needs a job trace, not pods; for generated jobs on these nodes, use --fleet with --mix"
+        );
+    };
+    // The spares are among the nodes after resizing, so they are checked last.
+    let mut spec = options.spec.clone();
+    let spares = spec.spares.take();
+    let mut conditions = conditions::of(&spec, &fleet, workload, said)?.unwrap_or_default();
+    conditions.queues = Arc::clone(&options.queues);
+    let site = site::of(&spec, options.conf(), &fleet, said)?;
+    let mut cluster = Cluster {
+        // A slurm.conf whose scheduler isn't supported can still describe the nodes.
+        conf_policy: options.conf().and_then(|conf| policy_of(conf).ok()).map(|(policy, _)| policy),
+        speedup: spec.speedup.unwrap_or_default(),
+        ..Cluster::new(fleet_spec, site, policy, conditions)
+    };
+    if let Some(nodes) = args.what_if.resize {
+        cluster = cluster
+            .resized(nodes)
+            .map_err(|problem| Failure::Question(format!("--resize {nodes}: {problem}")))?;
+    }
+    cluster.conditions.reliability.spares = spares.unwrap_or(0);
+    let checked = cluster.conditions.reliability.validate(cluster.nodes());
+    checked.map_err(|error| Failure::Question(conditions::as_option(&error)))?;
+    Ok(cluster)
 }

@@ -121,10 +121,8 @@ fn replay_compare_and_sweep_report_the_same_run() {
 fn impossible_options_are_refused_by_name() {
     let trace = one_job("refused", 16, 1);
     let cases = [
-        ("--policy easy-machine --failure-rate -1", "--failure-rate must be"),
+        ("--policy easy-machine --failure-rate -1", "for --failure-rate: expected failures per"),
         ("--policy easy-machine --checkpoint soon", "expected a duration"),
-        ("--policy easy-machine --checkpoint-write 5m", "requires --checkpoint"),
-        ("--policy easy-machine --profiles mixed", "requires --hardware"),
         ("--policy easy-machine --hardware h200", "unknown hardware preset"),
         ("--policy easy-machine --hardware dgx-h100 --nodes 2 --spares 2", "--spares must be"),
         ("--policy easy-machine --failure-rate 1 --lemons 200%", "--lemons must be"),

@@ -135,9 +135,8 @@ fn mistakes_in_the_queues_are_named() {
             &["--policy", "kai", "--queues", &orphan],
             "Queue \"a\", spec.parentQueue: there is no queue named \"nobody\"",
         ),
-        (&["--policy", "kai", "--team", "a=4,a=2"], "\"a\" is given twice"),
+        (&["--policy", "kai", "--team", "a=4,a=2"], "two teams are named \"a\""),
         (&["--policy", "kai", "--team", "a=many"], "expected NAME=QUOTA or NAME=QUOTA+BORROW"),
-        (&["--policy", "easy", "--team", "a=4,b=4"], "only apply to these policies: kueue, volcano"),
     ] {
         let said = switchyard(&[&["replay", &jobs], &TWO_NODES[..], options].concat());
         assert!(said.code == 2 && said.err.contains(expected), "{options:?}: {}", said.err);
