@@ -1,5 +1,6 @@
 //! `cargo xtask tidy`: the house rules that a machine can watch.
 
+mod encodings;
 mod files;
 mod imports;
 mod sources;
@@ -31,6 +32,7 @@ pub(crate) fn tidy() -> Outcome {
     for file in &files {
         sources::check(file, &mut findings);
         imports::check(file, &mut findings);
+        encodings::check(file, &mut findings);
         traces::check(file, &mut findings);
         version::check(file, &mut findings);
     }

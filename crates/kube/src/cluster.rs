@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_model::{NamedResources, SimTime};
 
-use crate::{Amounts, Node, PodSpec};
+use crate::{Amounts, DecodedNode, DecodedPod, Node, PodSpec};
 
 /// A pod of one scheduler. Another pod may get the number when this one is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,7 +20,7 @@ impl PodId {
 #[derive(Clone, Debug)]
 pub(crate) struct Resident {
     pub(crate) id: PodId,
-    pub(crate) spec: Arc<PodSpec>,
+    pub(crate) spec: DecodedPod,
     pub(crate) since: SimTime,
     /// It was preempted and is in its grace period.
     pub(crate) terminating: bool,
@@ -28,16 +28,14 @@ pub(crate) struct Resident {
 
 #[derive(Clone, Debug)]
 pub(crate) struct NodeInfo {
-    pub(crate) node: Arc<Node>,
+    pub(crate) node: DecodedNode,
     pub(crate) requested: Amounts,
     pub(crate) scored: Amounts,
-    /// The node's extended resources, which are slow to read from its labels.
-    pub(crate) offered: NamedResources,
     /// The extended resources that its pods request.
     pub(crate) extended: NamedResources,
     pub(crate) pods: Vec<Resident>,
     /// Preemptors that wait for room here.
-    pub(crate) nominated: Vec<(PodId, Arc<PodSpec>)>,
+    pub(crate) nominated: Vec<(PodId, DecodedPod)>,
 }
 
 impl NodeInfo {
@@ -45,7 +43,8 @@ impl NodeInfo {
     pub(crate) fn room_for(&self, id: Option<PodId>, priority: i32) -> (Amounts, bool) {
         let (mut taken, mut pods) = (self.requested, self.pods.len());
         for spec in self.nominated_before(id, priority) {
-            (taken, pods) = (taken.plus(spec.requests), pods + 1);
+            taken = taken.plus(spec.requests);
+            pods += 1;
         }
         (self.node.allocatable.minus(taken), pods < self.node.max_pods as usize)
     }
@@ -55,11 +54,11 @@ impl NodeInfo {
         &self,
         id: Option<PodId>,
         priority: i32,
-    ) -> impl Iterator<Item = &PodSpec> {
+    ) -> impl Iterator<Item = &DecodedPod> {
         let nominated = self.nominated.iter();
         nominated
             .filter(move |(other, spec)| Some(*other) != id && spec.priority >= priority)
-            .map(|(_, spec)| &**spec)
+            .map(|(_, spec)| spec)
     }
 }
 
@@ -75,10 +74,8 @@ pub(crate) struct Cluster {
 impl Cluster {
     pub(crate) fn add_node(&mut self, node: Node) {
         let nothing = Amounts::default();
-        let node = Arc::new(node);
         self.nodes.push(NodeInfo {
-            offered: node.extended(),
-            node,
+            node: Arc::new(node).into(),
             requested: nothing,
             scored: nothing,
             extended: NamedResources::new(),
@@ -109,7 +106,7 @@ impl Cluster {
         let Some(info) = self.nodes.get_mut(place as usize) else { return };
         info.requested = info.requested.plus(pod.spec.requests);
         info.scored = info.scored.plus(pod.spec.scored_requests);
-        info.extended.add_all(&pod.spec.extended());
+        info.extended.add_all(pod.spec.extended_resources());
         self.with_affinity += usize::from(!pod.spec.affinity.is_empty());
         self.with_anti_affinity += usize::from(pod.spec.repels());
         info.pods.push(pod);
@@ -120,7 +117,7 @@ impl Cluster {
         let pod = info.pods.swap_remove(info.pods.iter().position(|pod| pod.id == id)?);
         info.requested = info.requested.minus(pod.spec.requests);
         info.scored = info.scored.minus(pod.spec.scored_requests);
-        info.extended.remove_all(&pod.spec.extended());
+        info.extended.remove_all(pod.spec.extended_resources());
         self.with_affinity -= usize::from(!pod.spec.affinity.is_empty());
         self.with_anti_affinity -= usize::from(pod.spec.repels());
         Some(pod)

@@ -5,7 +5,7 @@ use switchyard_model::NamedResources;
 use crate::affinity::AffinityFilter;
 use crate::cluster::{Cluster, NodeInfo};
 use crate::spread::SpreadFilter;
-use crate::{PodId, PodSpec};
+use crate::{DecodedPod, PodId, PodSpec};
 
 /// A set of reasons for which nodes were rejected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -73,15 +73,15 @@ impl Rejections {
 pub(crate) struct Filter<'a> {
     id: Option<PodId>,
     pod: &'a PodSpec,
-    extended: NamedResources,
+    extended: &'a NamedResources,
     others: Option<(SpreadFilter<'a>, AffinityFilter<'a>)>,
 }
 
 impl<'a> Filter<'a> {
-    pub(crate) fn new(cluster: &'a Cluster, id: Option<PodId>, pod: &'a PodSpec) -> Self {
+    pub(crate) fn new(cluster: &'a Cluster, id: Option<PodId>, pod: &'a DecodedPod) -> Self {
         let others = looks_at_other_pods(cluster, pod)
             .then(|| (SpreadFilter::new(cluster, pod), AffinityFilter::new(cluster, pod)));
-        Filter { id, pod, extended: pod.extended(), others }
+        Filter { id, pod, extended: pod.extended_resources(), others }
     }
 
     pub(crate) fn reject(&self, place: u32, info: &NodeInfo) -> Rejections {
@@ -112,11 +112,11 @@ impl<'a> Filter<'a> {
     fn reject_extended(&self, info: &NodeInfo) -> Rejections {
         let mut promised = NamedResources::new();
         for spec in info.nominated_before(self.id, self.pod.priority) {
-            promised.add_all(&spec.extended());
+            promised.add_all(spec.extended_resources());
         }
         let mut rejections = Rejections::NONE;
         for (index, (name, count)) in self.extended.iter().enumerate() {
-            let capacity = info.offered.get(name);
+            let capacity = info.node.extended_resources().get(name);
             if count > capacity.saturating_sub(info.extended.get(name)).saturating_sub(promised.get(name)) {
                 let too_small = Rejections::TOO_SMALL.when(count > capacity);
                 rejections = rejections.with(Rejections::extended(index)).with(too_small);

@@ -4,12 +4,13 @@
 //! ever, so a job whose first pod has waited for its deadline starts over: its pods are deleted and created again. Under load that alone
 //! never ends, so after a few restarts the job is suspended, and gets pods again when they all fit, one such job at a time.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_model::{JobId, Resources, Shape, SimDuration, SimTime};
 
-use crate::{Decision, KubeScheduler, Node, PodId, PodSpec};
+use crate::{Decision, DecodedPod, KubeScheduler, Node, PodId, PodSpec};
 
 /// From so many restarts on a job is suspended; after the most it stays so, so that a run ends.
 const RESTARTS_UNTIL_SUSPENDED: u32 = 3;
@@ -58,7 +59,7 @@ pub enum GangEvent {
 
 #[derive(Clone, Debug)]
 struct Gang {
-    pods: Vec<(Arc<PodSpec>, PodId)>,
+    pods: Vec<(DecodedPod, PodId)>,
     unbound: usize,
     patience: SimDuration,
     deadline: Option<SimTime>,
@@ -124,12 +125,12 @@ impl Gangs {
         let mut gang = Gang { pods: Vec::new(), unbound, patience, deadline, restarts: 0 };
         for (spec, bound) in pods {
             let id = match bound {
-                Some((node, since)) => self.scheduler.add_bound_pod(Arc::clone(&spec), node, since, now),
-                None => self.scheduler.add_pod(Arc::clone(&spec), now),
+                Some((node, since)) => self.scheduler.add_bound_pod(spec, node, since, now),
+                None => self.scheduler.add_pod(spec, now),
             };
             self.owners.resize(self.owners.len().max(id.index() + 1), (job, 0));
             self.owners[id.index()] = (job, gang.pods.len());
-            gang.pods.push((spec, id));
+            gang.pods.push((self.scheduler.pod(id).clone(), id));
         }
         self.deadlines.extend(deadline.map(|at| (at, job)));
         self.gangs.insert(job, gang);
@@ -154,7 +155,12 @@ impl Gangs {
     }
 
     fn create_again(&mut self, job: JobId, gang: Gang, now: SimTime) {
-        self.add(job, gang.pods.into_iter().map(|(spec, _)| (spec, None)).collect(), gang.patience, now);
+        self.add(
+            job,
+            gang.pods.into_iter().map(|(spec, _)| (spec.into(), None)).collect(),
+            gang.patience,
+            now,
+        );
         self.gangs.get_mut(&job).into_iter().for_each(|new| new.restarts = gang.restarts);
     }
 
@@ -165,7 +171,9 @@ impl Gangs {
         }
         let fits = |gang: &Gang| {
             gang.restarts < RESTARTS_MAX
-                && self.scheduler.has_room_for(gang.pods.iter().map(|(spec, _)| &**spec))
+                && self.scheduler.has_room_for_decoded(
+                    gang.pods.iter().map(|(pod, _)| (&**pod, Cow::Borrowed(pod.extended_resources()))),
+                )
         };
         let first = self.suspended.iter().find(|(_, gang)| fits(gang)).map(|(job, _)| *job);
         if let Some((job, gang)) = first.and_then(|job| self.suspended.remove_entry(&job)) {

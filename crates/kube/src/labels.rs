@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::NamedResources;
 
 /// Keys with their values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -13,21 +12,6 @@ impl Labels {
     /// The value of a key.
     pub fn get(&self, key: &str) -> Option<&str> {
         self.0.iter().find(|(own, _)| **own == *key).map(|(_, value)| &**value)
-    }
-
-    /// Pods and nodes can't get new fields without breaking struct literals, so their extended resources are stored as labels.
-    pub(crate) fn extended(&self) -> NamedResources {
-        let stored = self.0.iter().filter_map(|(key, value)| {
-            Some((key.strip_prefix(NamedResources::STORED_PREFIX)?, value.parse().ok()?))
-        });
-        stored.collect()
-    }
-
-    pub(crate) fn add_extended(&mut self, resources: &NamedResources) {
-        for (name, count) in resources.iter() {
-            self.0
-                .push((format!("{}{name}", NamedResources::STORED_PREFIX).into(), count.to_string().into()));
-        }
     }
 }
 

@@ -21,6 +21,8 @@
 mod affinity;
 mod amounts;
 mod cluster;
+mod compat;
+mod decoded;
 mod filter;
 mod gangs;
 mod labels;
@@ -36,6 +38,7 @@ mod spread;
 
 pub use amounts::{Amounts, Resource, quantity};
 pub use cluster::PodId;
+pub use decoded::{DecodedNode, DecodedPod};
 pub use gangs::{GangEvent, Gangs, pod_sizes};
 pub use labels::{Labels, Operator, Requirement, Selector};
 pub use node::{Effect, GPU_PRODUCT, HOSTNAME, Node, Taint, ZONE};

@@ -30,8 +30,8 @@ pub(crate) fn why_not(cluster: &Cluster, preemptor: Preemptor<'_>, preemption: b
     let filter = Filter::new(cluster, preemptor.id, preemptor.pod);
     let rejected =
         |(place, info)| Some(filter.reject(place, info)).filter(|by| !by.is_empty()).map(NoRoom::Still);
-    let extended = preemptor.pod.extended();
-    let mut text = summary(&cluster.all().map(rejected).collect::<Option<Vec<_>>>()?, &extended);
+    let extended = preemptor.pod.extended_resources();
+    let mut text = summary(&cluster.all().map(rejected).collect::<Option<Vec<_>>>()?, extended);
     if !preemption {
         return Some(text);
     }
@@ -43,10 +43,8 @@ pub(crate) fn why_not(cluster: &Cluster, preemptor: Preemptor<'_>, preemption: b
     let failures: Option<Vec<NoRoom>> =
         cluster.all().map(|(place, _)| preemptor.victims_on(&mut copy, place).err()).collect();
     Some(
-        text + &failures.map_or_else(
-            || "found a potential placement for pod.".to_owned(),
-            |all| summary(&all, &extended),
-        ),
+        text + &failures
+            .map_or_else(|| "found a potential placement for pod.".to_owned(), |all| summary(&all, extended)),
     )
 }
 

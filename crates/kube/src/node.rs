@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::NamedResources;
 
 use crate::{Amounts, Labels, NODE_NAME, Selector};
 
@@ -58,16 +57,6 @@ impl Node {
         let name: Arc<str> = name.into();
         let labels = Labels(vec![(HOSTNAME.into(), Arc::clone(&name))]);
         Node { name, allocatable, max_pods: MAX_PODS, labels, taints: Vec::new(), unschedulable: false }
-    }
-
-    /// Its allocatable extended resources besides `nvidia.com/gpu`.
-    pub fn extended(&self) -> NamedResources {
-        self.labels.extended()
-    }
-
-    /// Makes more extended resources allocatable. They are stored among its labels, so assign those first.
-    pub fn add_extended(&mut self, resources: &NamedResources) {
-        self.labels.add_extended(resources);
     }
 
     /// Whether a term of node affinity matches it.

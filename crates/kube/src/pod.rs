@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{NamedResources, PodRecord};
+use switchyard_model::PodRecord;
 
 use crate::{
     Amounts, Effect, GPU_PRODUCT, HOSTNAME, Labels, Node, Operator, Requirement, Selector, Taint, ZONE,
@@ -115,16 +115,6 @@ impl PodSpec {
             memory_bytes: or(requests.memory_bytes, ASSUMED.memory_bytes),
             gpus: requests.gpus,
         }
-    }
-
-    /// The extended resources that it requests besides `nvidia.com/gpu`, such as `rdma/ib`.
-    pub fn extended(&self) -> NamedResources {
-        self.labels.extended()
-    }
-
-    /// Requests more extended resources. They are stored among its labels, so assign those first.
-    pub fn add_extended(&mut self, resources: &NamedResources) {
-        self.labels.add_extended(resources);
     }
 
     /// A Service with this selector selects the pod. Without constraints of its own it is then spread over hosts and zones.

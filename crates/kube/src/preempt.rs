@@ -8,7 +8,7 @@ use switchyard_model::{SimTime, Stream};
 
 use crate::cluster::{Cluster, Resident};
 use crate::filter::{Filter, Rejections};
-use crate::{PodId, PodSpec, Selector};
+use crate::{DecodedPod, PodId, Selector};
 
 /// The search ends with a tenth of the nodes as candidates, but not with fewer than this.
 const CANDIDATES_MIN: usize = 100;
@@ -59,7 +59,7 @@ impl Candidate {
 #[derive(Clone, Copy)]
 pub(crate) struct Preemptor<'a> {
     pub(crate) id: Option<PodId>,
-    pub(crate) pod: &'a PodSpec,
+    pub(crate) pod: &'a DecodedPod,
     pub(crate) budgets: &'a [DisruptionBudget],
 }
 

@@ -1,5 +1,6 @@
 //! The scheduling cycle: one pod at a time is filtered, scored and bound, or else preempts or goes back to wait.
 
+use std::borrow::Cow;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -11,7 +12,10 @@ use crate::cluster::{Cluster, NodeInfo, Resident};
 use crate::filter::{Filter, Rejections, looks_at_other_pods};
 use crate::preempt::Preemptor;
 use crate::queue::Queue;
-use crate::{Amounts, DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, message};
+use crate::{
+    Amounts, DecodedNode, DecodedPod, DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, compat,
+    message,
+};
 
 /// Picks one of a pod's best nodes, by its index among them.
 type Choose<'a> = &'a mut dyn FnMut(PodId, &[u32]) -> usize;
@@ -47,7 +51,7 @@ enum Stage {
 
 #[derive(Clone, Debug)]
 struct Pod {
-    spec: Arc<PodSpec>,
+    spec: DecodedPod,
     stage: Stage,
     /// How many [gains](KubeScheduler::gains) there had been at its last failure, and the reasons of that.
     failed: Option<(u64, Rejections)>,
@@ -93,6 +97,11 @@ impl KubeScheduler {
         Some(&self.cluster.node(place)?.node)
     }
 
+    /// The decoded form of a pod that has been added and not removed.
+    pub(crate) fn pod(&self, id: PodId) -> &DecodedPod {
+        &self.pods[id.index()].spec
+    }
+
     /// A node joins. All unschedulable pods are tried again.
     pub fn add_node(&mut self, node: Node, now: SimTime) {
         self.cluster.add_node(node);
@@ -103,20 +112,19 @@ impl KubeScheduler {
     /// A node changes. That wakes the pods that a plugin rejected which now says something else of it.
     pub fn update_node(&mut self, place: u32, node: Node, now: SimTime) {
         let Some(info) = self.cluster.node_mut(place) else { return };
-        let new = Arc::new(node);
-        info.offered = new.extended();
-        let old = std::mem::replace(&mut info.node, Arc::clone(&new));
+        let old = std::mem::replace(&mut info.node, DecodedNode::from(Arc::new(node)));
         self.forget_failures();
+        let new = &self.cluster.nodes[place as usize].node;
+        let has_grown = !old.allocatable.covers(&new.allocatable)
+            || new.max_pods > old.max_pods
+            || !old.extended_resources().covers(new.extended_resources());
         let pods = &self.pods;
         self.queue.wake(now, &|id, by| {
             let Some(Pod { spec, .. }) = pods.get(id.index()) else { return false };
-            let has_grown = !old.allocatable.covers(&new.allocatable)
-                || new.max_pods > old.max_pods
-                || !old.extended().covers(&new.extended());
             let mended = Rejections::CORDONED
                 .when(old.unschedulable && !new.unschedulable)
-                .with(Rejections::TAINT.when(!spec.tolerates_all(&old) && spec.tolerates_all(&new)))
-                .with(Rejections::NODE_AFFINITY.when(!spec.selects(place, &old) && spec.selects(place, &new)))
+                .with(Rejections::TAINT.when(!spec.tolerates_all(&old) && spec.tolerates_all(new)))
+                .with(Rejections::NODE_AFFINITY.when(!spec.selects(place, &old) && spec.selects(place, new)))
                 .with(Rejections::FIT.when(has_grown && new.allocatable.covers(&spec.requests)))
                 .with(Rejections::OTHER_PODS.when(old.labels != new.labels));
             by.meets(mended)
@@ -137,7 +145,7 @@ impl KubeScheduler {
 
     /// A pod with a scheduling gate is created. It isn't tried until it is [ungated](Self::ungate).
     pub fn add_gated_pod(&mut self, spec: Arc<PodSpec>) -> PodId {
-        PodId(self.pods.insert(Pod { spec, stage: Stage::Gated, failed: None }) as u32)
+        PodId(self.pods.insert(Pod { spec: spec.into(), stage: Stage::Gated, failed: None }) as u32)
     }
 
     /// A pod's last gate goes: it enters the queue now, behind its equals.
@@ -174,7 +182,8 @@ impl KubeScheduler {
     /// A waiting pod gets other tolerations, and is woken if taints kept it waiting.
     pub fn set_tolerations(&mut self, id: PodId, tolerations: Vec<crate::Toleration>, now: SimTime) {
         let Some(pod) = self.pods.get_mut(id.index()) else { return };
-        (Arc::make_mut(&mut pod.spec).tolerations, pod.failed) = (tolerations, None);
+        pod.spec.update(|spec| spec.tolerations = tolerations);
+        pod.failed = None;
         self.queue.wake(now, &|other, by| other == id && by.meets(Rejections::TAINT));
     }
 
@@ -247,6 +256,7 @@ impl KubeScheduler {
 
     /// What the plugins would give the feasible nodes if such a pod were next.
     pub fn scores(&self, pod: &PodSpec) -> Scores {
+        let pod = &DecodedPod::copy_of(pod);
         let feasible = self.feasible(&Filter::new(&self.cluster, None, pod)).map(|(nodes, _)| nodes);
         Scores::of(&self.profile, &self.cluster, pod, feasible.unwrap_or_default())
     }
@@ -255,21 +265,28 @@ impl KubeScheduler {
     pub fn why_not(&self, pod: &PodSpec) -> Option<String> {
         message::why_not(
             &self.cluster,
-            Preemptor { id: None, pod, budgets: &self.budgets },
+            Preemptor { id: None, pod: &DecodedPod::copy_of(pod), budgets: &self.budgets },
             self.profile.preemption,
         )
     }
 
     /// Whether first fit finds room for all these pods at once, by their requests, selectors and tolerations.
-    pub fn has_room_for<'a>(&self, mut pods: impl Iterator<Item = &'a PodSpec>) -> bool {
+    pub fn has_room_for<'a>(&self, pods: impl Iterator<Item = &'a PodSpec>) -> bool {
+        self.has_room_for_decoded(pods.map(compat::with_extended))
+    }
+
+    /// The same for pods that come with their extended resources.
+    pub(crate) fn has_room_for_decoded<'a>(
+        &self,
+        mut pods: impl Iterator<Item = (&'a PodSpec, Cow<'a, NamedResources>)>,
+    ) -> bool {
         let mut taken: Vec<Amounts> = Vec::new();
-        let mut placed: Vec<(u32, NamedResources)> = Vec::new();
-        pods.all(|pod| {
-            let extended = pod.extended();
+        let mut placed: Vec<(u32, Cow<'_, NamedResources>)> = Vec::new();
+        pods.all(|(pod, extended)| {
             let has_extended = |place: u32, info: &NodeInfo| {
                 let mut all = info.extended.clone();
                 placed.iter().filter(|(other, _)| *other == place).for_each(|(_, more)| all.add_all(more));
-                let allocatable = &info.offered;
+                let allocatable = info.node.extended_resources();
                 extended
                     .iter()
                     .all(|(name, count)| count <= allocatable.get(name).saturating_sub(all.get(name)))
@@ -354,7 +371,7 @@ impl KubeScheduler {
         self.withdraw_nomination(id, now);
         let Some(pod) = self.pods.get_mut(id.index()) else { return };
         pod.stage = Stage::Bound { node };
-        let spec = Arc::clone(&pod.spec);
+        let spec = pod.spec.clone();
         // Only a pod with labels can be the one that another waits for.
         if !spec.labels.0.is_empty() {
             self.queue.wake(now, &|_, by| by.meets(Rejections::AFFINITY.with(Rejections::SPREAD)));
@@ -369,8 +386,8 @@ impl KubeScheduler {
             pod.spec.preempts && self.profile.preemption && !self.waits_for_victims(id, &pod.spec);
         let search = may_preempt.then(|| {
             match self.gains_since_failure(pod).filter(|_| self.nominated_node(id).is_none()) {
-                Some((gains, _)) => (Arc::clone(&pod.spec), gains.copied().collect::<Vec<u32>>()),
-                None => (Arc::clone(&pod.spec), (0..self.cluster.nodes.len() as u32).collect()),
+                Some((gains, _)) => (pod.spec.clone(), gains.copied().collect::<Vec<u32>>()),
+                None => (pod.spec.clone(), (0..self.cluster.nodes.len() as u32).collect()),
             }
         });
         let seen = self.gains_in_all;
@@ -411,9 +428,10 @@ impl KubeScheduler {
             info.nominated.retain(|(other, _)| *other != id);
         }
         let Some(pod) = self.pods.get_mut(id.index()) else { return };
-        (pod.stage, pod.failed) = (Stage::Queued { nominated: node }, None);
+        pod.stage = Stage::Queued { nominated: node };
+        pod.failed = None;
         if let Some(info) = node.and_then(|node| self.cluster.node_mut(node)) {
-            info.nominated.push((id, Arc::clone(&pod.spec)));
+            info.nominated.push((id, pod.spec.clone()));
         }
     }
 

@@ -1,14 +1,11 @@
 //! The plugin `PodTopologySpread`.
 
+use std::sync::Arc;
+
 use crate::affinity::Tally;
 use crate::cluster::Cluster;
 use crate::filter::Rejections;
-use crate::{HOSTNAME, Node, Operator, PodSpec, Requirement, SpreadConstraint};
-
-/// Keys that no label can have, since they contain a space.
-const HONORS_TAINTS: &str = "spread nodeTaintsPolicy";
-const IGNORES_AFFINITY: &str = "spread nodeAffinityPolicy";
-const MIN_DOMAINS: &str = "spread minDomains";
+use crate::{DecodedPod, HOSTNAME, Node, Selector};
 
 /// Which nodes a spread constraint counts. The default is that of Kubernetes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,55 +19,33 @@ pub struct SpreadPolicies {
     pub min_domains: u32,
 }
 
-impl SpreadConstraint {
-    /// Its policies.
-    pub fn policies(&self) -> SpreadPolicies {
-        let stored = |key: &str| {
-            let requirement = self.selector.0.iter().find(|requirement| *requirement.key == *key)?;
-            requirement.values.first()?.parse::<u32>().ok()
-        };
-        SpreadPolicies {
-            honors_taints: stored(HONORS_TAINTS).is_some(),
-            ignores_affinity: stored(IGNORES_AFFINITY).is_some(),
-            min_domains: stored(MIN_DOMAINS).unwrap_or(0),
-        }
-    }
-
-    /// Sets its policies. A new field would break struct literals, so they are stored in the selector, as requirements
-    /// that every pod meets. Assign the selector first.
-    pub fn set_policies(&mut self, policies: SpreadPolicies) {
-        let SpreadPolicies { honors_taints, ignores_affinity, min_domains } = policies;
-        for (key, value) in [
-            (HONORS_TAINTS, honors_taints.into()),
-            (IGNORES_AFFINITY, ignores_affinity.into()),
-            (MIN_DOMAINS, min_domains),
-        ] {
-            self.selector.0.retain(|requirement| *requirement.key != *key);
-            if value > 0 {
-                let values = vec![value.to_string().into()];
-                self.selector.0.push(Requirement { key: key.into(), operator: Operator::NotIn, values });
-            }
-        }
-    }
+/// A [`SpreadConstraint`](crate::SpreadConstraint) with its policies decoded.
+#[derive(Debug)]
+pub(crate) struct SpreadRule {
+    pub(crate) selector: Selector,
+    pub(crate) topology_key: Arc<str>,
+    pub(crate) max_skew: u32,
+    pub(crate) required: bool,
+    pub(crate) policies: SpreadPolicies,
 }
 
 /// The pod's required constraints, or those that only score.
-fn constraints(pod: &PodSpec, required: bool) -> impl Iterator<Item = &SpreadConstraint> {
-    pod.spread.iter().filter(move |rule| rule.required == required)
+fn constraints(pod: &DecodedPod, required: bool) -> impl Iterator<Item = &SpreadRule> {
+    pod.spread_rules().iter().filter(move |rule| rule.required == required)
 }
 
 /// Whether a node takes part.
-fn has_labels(pod: &PodSpec, required: bool, node: &Node) -> bool {
+fn has_labels(pod: &DecodedPod, required: bool, node: &Node) -> bool {
     pod.spread_is_default
         || constraints(pod, required).all(|rule| node.labels.get(&rule.topology_key).is_some())
 }
 
 /// How many of the selected pods each place has.
-fn counted<'a>(cluster: &'a Cluster, pod: &PodSpec, rule: &'a SpreadConstraint) -> Tally<'a> {
-    let (mut tally, policies) = (Tally::default(), rule.policies());
+fn counted<'a>(cluster: &'a Cluster, pod: &DecodedPod, rule: &'a SpreadRule) -> Tally<'a> {
+    let mut tally = Tally::default();
     for (place, info) in cluster.all() {
-        if (policies.ignores_affinity || pod.selects(place, &info.node))
-            && (!policies.honors_taints || pod.tolerates_all(&info.node))
+        if (rule.policies.ignores_affinity || pod.selects(place, &info.node))
+            && (!rule.policies.honors_taints || pod.tolerates_all(&info.node))
             && has_labels(pod, rule.required, &info.node)
         {
             let pods = info
@@ -87,11 +62,11 @@ fn counted<'a>(cluster: &'a Cluster, pod: &PodSpec, rule: &'a SpreadConstraint) 
 pub(crate) struct SpreadFilter<'a>(Vec<(&'a str, Tally<'a>, i64)>);
 
 impl<'a> SpreadFilter<'a> {
-    pub(crate) fn new(cluster: &'a Cluster, pod: &'a PodSpec) -> Self {
-        let of = |rule: &'a SpreadConstraint| {
+    pub(crate) fn new(cluster: &'a Cluster, pod: &'a DecodedPod) -> Self {
+        let of = |rule: &'a SpreadRule| {
             let tally = counted(cluster, pod, rule);
             let itself = i64::from(rule.selector.matches(&pod.labels));
-            let has_enough_domains = tally.numbers().count() >= rule.policies().min_domains as usize;
+            let has_enough_domains = tally.numbers().count() >= rule.policies.min_domains as usize;
             let fewest = tally.numbers().min().filter(|_| has_enough_domains).unwrap_or(0);
             let most = fewest + i64::from(rule.max_skew) - itself;
             (&*rule.topology_key, tally, most)
@@ -109,7 +84,7 @@ impl<'a> SpreadFilter<'a> {
 }
 
 /// 0 to 100 for each node, higher where fewer pods are; `None` without constraints that score.
-pub(crate) fn scores(cluster: &Cluster, pod: &PodSpec, nodes: &[&Node]) -> Option<Vec<u64>> {
+pub(crate) fn scores(cluster: &Cluster, pod: &DecodedPod, nodes: &[&Node]) -> Option<Vec<u64>> {
     constraints(pod, false).next()?;
     let takes_part = |node: &Node| has_labels(pod, false, node);
     let mut raw = vec![0.0; nodes.len()];

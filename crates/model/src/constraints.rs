@@ -1,7 +1,5 @@
 //! A job's constraints beyond its size: partition, features, dependencies, licences, priority.
 
-mod file;
-
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};

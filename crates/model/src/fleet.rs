@@ -5,8 +5,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+use crate::compat::FleetSpecInFile;
 use crate::racks::{RackSpec, places, racks};
-use crate::slurm_topology::{FleetSpecInFile, is_stored};
 use crate::{GpuId, NamedResourceError, NamedResources, NodeId, RackId, Resources, Topology};
 
 /// The most nodes a fleet may have; a typing error shall not eat the memory of a browser.
@@ -294,9 +294,7 @@ impl FleetSpec {
         let mut places = places(&fleet.racks).into_iter();
         let mut next_gpu = 0;
         for (place, class) in (0..).zip(&self.classes) {
-            let is_plain =
-                |feature: &&Arc<str>| NamedResources::parse_feature(feature).is_none() && !is_stored(feature);
-            let features: Arc<[Arc<str>]> = class.features.iter().filter(is_plain).cloned().collect();
+            let features: Arc<[Arc<str>]> = class.plain_features().cloned().collect();
             for index in 0..class.count {
                 let Some((rack, tray)) = places.next() else { continue };
                 fleet.nodes.push(Node {

@@ -5,6 +5,7 @@
 
 pub mod calendar;
 mod checkpoints;
+mod compat;
 mod constraints;
 mod deprecated;
 mod failures;
@@ -14,7 +15,7 @@ mod gpu_health;
 mod ids;
 mod initial_state;
 mod job;
-mod job_options;
+mod job_extras;
 mod named;
 mod placement;
 mod pods;
@@ -25,7 +26,6 @@ mod reliability;
 mod resources;
 mod run_digest;
 mod site;
-mod slurm_options;
 mod slurm_time;
 mod slurm_topology;
 mod spares;
@@ -35,6 +35,7 @@ mod topology;
 mod truth;
 
 pub use checkpoints::{AttemptTime, Stretch, StretchKind};
+pub use compat::JobOption;
 pub use constraints::{ArrayTask, Dependency, DependencyKind, JobConstraints, LicenceAsk};
 pub use deprecated::*;
 pub use failures::{FailureCause, FailureSource, NodeEvent};
@@ -43,7 +44,7 @@ pub use gpu_health::{GpuFault, GpuFaults};
 pub use ids::{GpuId, JobId, NodeId, RackId, ReplicaId};
 pub use initial_state::{InitialState, StartedJob, UnavailableNode};
 pub use job::{Job, JobSpec, Outcome, PerMille, Shape};
-pub use job_options::JobOption;
+pub use job_extras::{JobExtras, JobOptions};
 pub use named::{NamedResourceError, NamedResources};
 pub use placement::{CompactPlacement, GpuSet, NodeShare, Placement};
 pub use pods::{PodNode, PodPlacement, PodRecord, WHOLE_GPU};
@@ -54,8 +55,8 @@ pub use reliability::{RecordedFault, Reliability, ReliabilityError, Repair};
 pub use resources::Resources;
 pub use run_digest::RunDigest;
 pub use site::{
-    AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, Quota, QuotaHolder,
-    QuotaScope, Quotas, ResourceCap, Site,
+    AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, QosTable, Quota,
+    QuotaHolder, QuotaScope, Quotas, ResourceCap, Site,
 };
 pub use slurm_time::slurm_time;
 pub use slurm_topology::{Topology, TopologyRow, TopologyUnit};

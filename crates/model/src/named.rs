@@ -1,8 +1,4 @@
 //! Named resources: GPUs by model, MIG instances, shards, millicores, and anything else that a node has a number of.
-//!
-//! [`NodeClass`] and [`JobConstraints`] can't get new fields without breaking struct literals. They store their named resources
-//! among their `features`, in the form `gres/NAME=COUNT` that Slurm uses for trackable resources.
-//! Code that reads `features` must skip those that [`NamedResources::parse_feature`] accepts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use crate::{Fleet, GpuSet, JobConstraints, JobSpec, NodeClass, NodeId, Resources, Shape};
+use crate::{Fleet, GpuSet, JobSpec, NodeClass, NodeId, Resources, Shape};
 
 /// A count for each name, sorted by name. Counts of zero are left out, and an empty value allocates nothing.
 ///
@@ -31,8 +27,6 @@ impl NamedResources {
     pub const MILLICPU: &str = "millicpu";
     /// The prefix of a GPU model or MIG profile, as in `gpu:a100`.
     pub const GPU_PREFIX: &str = "gpu:";
-    /// The prefix of a feature or label that stores a named resource.
-    pub const STORED_PREFIX: &str = "gres/";
 
     /// No resources.
     pub const fn new() -> Self {
@@ -87,20 +81,6 @@ impl NamedResources {
     pub fn gpu_models(&self) -> impl Iterator<Item = (&str, u64)> {
         self.iter().filter_map(|(name, count)| Some((name.strip_prefix(Self::GPU_PREFIX)?, count)))
     }
-
-    /// The name and count that a feature stores, or `None` for an ordinary feature.
-    pub fn parse_feature(feature: &str) -> Option<(&str, u64)> {
-        let (name, count) = feature.strip_prefix(Self::STORED_PREFIX)?.rsplit_once('=')?;
-        Some((name, count.parse().ok()?))
-    }
-
-    fn load(features: &[Arc<str>]) -> Self {
-        features.iter().filter_map(|feature| Self::parse_feature(feature)).collect()
-    }
-
-    fn store<'a>(entries: impl Iterator<Item = (&'a Arc<str>, u64)>, features: &mut Vec<Arc<str>>) {
-        features.extend(entries.map(|(name, count)| format!("{}{name}={count}", Self::STORED_PREFIX).into()));
-    }
 }
 
 impl<N: AsRef<str>> FromIterator<(N, u64)> for NamedResources {
@@ -146,16 +126,6 @@ pub enum NamedResourceError {
 }
 
 impl NodeClass {
-    /// The named resources of each of its nodes.
-    pub fn resources(&self) -> NamedResources {
-        NamedResources::load(&self.features)
-    }
-
-    /// Gives each of its nodes more named resources. `gpu:MODEL` entries describe GPUs that `node.gpus` already counts.
-    pub fn add_resources(&mut self, resources: &NamedResources) {
-        NamedResources::store(resources.iter(), &mut self.features);
-    }
-
     pub(crate) fn check_resources(&self) -> Result<(), NamedResourceError> {
         let (resources, gpus) = (self.resources(), u64::from(self.node.gpus));
         if resources.gpu_models().fold(0, |sum, (_, count)| count.saturating_add(sum)) > gpus {
@@ -167,23 +137,6 @@ impl NodeClass {
         } else {
             Ok(())
         }
-    }
-}
-
-impl JobConstraints {
-    /// The named resources that the job holds on each of its nodes (Slurm: `--gres`). Its GPU model is in `gpu_models`.
-    pub fn resources(&self) -> NamedResources {
-        NamedResources::load(&self.features)
-    }
-
-    /// Its `features`, without those that store named resources or options.
-    pub fn plain_features(&self) -> impl Iterator<Item = &Arc<str>> {
-        self.features.iter().filter(|feature| Self::is_plain_feature(feature))
-    }
-
-    /// Whether an entry of `features` is a feature of nodes, and not a stored named resource or option.
-    pub fn is_plain_feature(feature: &str) -> bool {
-        NamedResources::parse_feature(feature).is_none() && !Self::is_option(feature)
     }
 }
 
@@ -210,7 +163,7 @@ impl JobSpec {
             self.terms.gpu_models = vec![model.into()];
         }
         let others = resources.iter().filter(|(name, _)| !name.starts_with(NamedResources::GPU_PREFIX));
-        NamedResources::store(others, &mut self.terms.features);
+        self.terms.store_resources(others);
         Ok(())
     }
 }

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{JobConstraints, JobSpec, NodeId, Resources, SimDuration, SimTime};
 
-pub use quotas::{Quota, QuotaHolder, QuotaScope, Quotas};
+pub use quotas::{QosTable, Quota, QuotaHolder, QuotaScope, Quotas};
 
 /// The configuration of a cluster, apart from its machines and from how its queue is scheduled.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,7 +1,6 @@
 //! The blocks or switches that Slurm's topology plugins schedule by, and the weights of the nodes.
 
 mod rows;
-mod stored;
 
 use std::sync::Arc;
 
@@ -10,7 +9,6 @@ use serde::{Deserialize, Serialize};
 use crate::{Domains, Fleet, NodeId};
 
 pub use rows::TopologyRow;
-pub(crate) use stored::{FleetSpecInFile, is_stored};
 
 /// What a `topology.conf` says: blocks if there are `block_sizes`, and a tree of switches otherwise.
 ///

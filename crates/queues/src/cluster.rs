@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_kube::{Effect, Node, PodSpec, Toleration};
+use switchyard_kube::{DecodedNode, DecodedPod, Effect, Node, PodSpec, Toleration};
 use switchyard_model::{JobId, NamedResources};
 
 use crate::tree::{QueueId, QueueTree};
@@ -12,10 +12,8 @@ use crate::{Binding, Job, Pod, PodKey, Usage};
 /// A node and what is on it.
 #[derive(Clone, Debug)]
 pub(crate) struct NodeState {
-    pub(crate) node: Arc<Node>,
+    pub(crate) node: DecodedNode,
     pub(crate) capacity: Usage,
-    /// Its extended resources, which are slow to read from its labels.
-    extended: NamedResources,
     /// Running and terminating pods.
     pub(crate) occupied: Load,
     /// Running and pipelined pods: what will be there once the terminating pods are gone.
@@ -23,7 +21,7 @@ pub(crate) struct NodeState {
     /// The pods that are bound to it, in ascending order.
     pub(crate) pods: Vec<PodKey>,
     /// Pods that no queue manages. They count in `occupied` and `held`, and are never evicted.
-    pub(crate) other_pods: Vec<Arc<PodSpec>>,
+    pub(crate) other_pods: Vec<DecodedPod>,
 }
 
 impl NodeState {
@@ -46,13 +44,12 @@ impl NodeState {
 /// Everything besides CPU, memory, GPUs and the pod count that can keep a pod off a node.
 pub(crate) struct NodeFilter<'a> {
     spec: &'a PodSpec,
-    extended: NamedResources,
+    extended: &'a NamedResources,
 }
 
 impl<'a> NodeFilter<'a> {
-    pub(crate) fn new(spec: &'a PodSpec) -> Self {
-        let extended = if spec.labels.0.is_empty() { NamedResources::default() } else { spec.extended() };
-        NodeFilter { spec, extended }
+    pub(crate) fn new(spec: &'a DecodedPod) -> Self {
+        NodeFilter { spec, extended: spec.extended_resources() }
     }
 
     /// Checks cordons, labels, taints and extended resources. `beside` is the load that the pod has to fit next to:
@@ -61,10 +58,9 @@ impl<'a> NodeFilter<'a> {
         let used = |name: &str| beside.map_or(0, |load| load.extended.get(name));
         (!node.node.unschedulable || self.spec.tolerations.iter().any(tolerates_cordon))
             && self.spec.accepts(index, &node.node)
-            && self
-                .extended
-                .iter()
-                .all(|(name, count)| count <= node.extended.get(name).saturating_sub(used(name)))
+            && self.extended.iter().all(|(name, count)| {
+                count <= node.node.extended_resources().get(name).saturating_sub(used(name))
+            })
     }
 }
 
@@ -100,17 +96,17 @@ impl Load {
         Usage { gpu_milli: self.requests.gpu_milli + 1000 * self.shared_gpus.len() as i64, ..self.requests }
     }
 
-    fn add_requests(&mut self, spec: &PodSpec, sign: i64) {
+    fn add_requests(&mut self, spec: &DecodedPod, sign: i64) {
         self.requests.count(Usage::of_pod(spec.requests), sign);
         self.scored_requests.count(spec.scored_requests.into(), sign);
-        // Extended resources are stored among the labels, and most pods have neither.
-        if spec.labels.0.is_empty() {
+        let extended = spec.extended_resources();
+        if extended.is_empty() {
             return;
         }
         if sign > 0 {
-            self.extended.add_all(&spec.extended());
+            self.extended.add_all(extended);
         } else {
-            self.extended.remove_all(&spec.extended());
+            self.extended.remove_all(extended);
         }
     }
 
@@ -160,16 +156,16 @@ impl Cluster {
     /// Replaces a node, or adds it if the index is the next free one.
     pub(crate) fn set_node(&mut self, index: u32, node: Arc<Node>) {
         let capacity = Usage { pods: node.max_pods.into(), ..node.allocatable.into() };
-        let extended = node.extended();
+        let node = DecodedNode::from(node);
         if let Some(state) = self.nodes.get_mut(index as usize) {
-            (state.node, state.capacity, state.extended) = (node, capacity, extended);
+            state.node = node;
+            state.capacity = capacity;
         } else {
             debug_assert_eq!(index as usize, self.nodes.len());
             let (occupied, held) = Default::default();
             self.nodes.push(NodeState {
                 node,
                 capacity,
-                extended,
                 occupied,
                 held,
                 pods: Vec::new(),
@@ -180,7 +176,8 @@ impl Cluster {
 
     pub(crate) fn set_other_pods(&mut self, index: u32, pods: Vec<Arc<PodSpec>>) {
         let state = &mut self.nodes[index as usize];
-        let before = std::mem::replace(&mut state.other_pods, pods);
+        let before =
+            std::mem::replace(&mut state.other_pods, pods.into_iter().map(DecodedPod::from).collect());
         for load in [&mut state.occupied, &mut state.held] {
             before.iter().for_each(|pod| load.add_requests(pod, -1));
             state.other_pods.iter().for_each(|pod| load.add_requests(pod, 1));
@@ -243,7 +240,7 @@ impl Totals<'_> {
     fn replace(&mut self, entry: &mut JobEntry, key: PodKey, pod: Pod) -> Pod {
         let index = key.index as usize;
         let before = &entry.job.pods[index];
-        debug_assert!(Arc::ptr_eq(&before.spec, &pod.spec), "a pod keeps its spec");
+        debug_assert!(before.spec.shares_spec_with(&pod.spec), "a pod keeps its spec");
         if !is_same_place(before.bound.as_ref(), pod.bound.as_ref()) {
             self.count_bound(key, before, -1);
             self.count_bound(key, &pod, 1);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_kube::PodSpec;
+use switchyard_kube::DecodedPod;
 use switchyard_model::{JobId, SimTime};
 
 use crate::{Usage, kai, kueue, volcano};
@@ -117,7 +117,7 @@ pub struct PodKey {
 #[non_exhaustive]
 pub struct Pod {
     /// Its requests and constraints.
-    pub spec: Arc<PodSpec>,
+    pub spec: DecodedPod,
     /// Where it runs or is terminating.
     pub bound: Option<Binding>,
     /// It still occupies its node, but no longer counts toward its queue.
@@ -131,8 +131,8 @@ pub struct Pod {
 
 impl Pod {
     /// A pending pod.
-    pub const fn new(spec: Arc<PodSpec>) -> Pod {
-        Pod { spec, bound: None, is_terminating: false, has_ended: false, pipelined: None }
+    pub fn new(spec: impl Into<DecodedPod>) -> Pod {
+        Pod { spec: spec.into(), bound: None, is_terminating: false, has_ended: false, pipelined: None }
     }
 
     /// Whether it is waiting for a node.

@@ -63,7 +63,7 @@ impl QueueScheduler {
         let mut changed = QueueScheduler::new(self.kind, queues, nodes, now)?;
         changed.explains = self.explains;
         for (index, state) in (0..).zip(&self.cluster.nodes) {
-            changed.set_other_pods(index, state.other_pods.clone(), now);
+            changed.set_other_pods(index, state.other_pods.iter().cloned().map(Arc::from).collect(), now);
         }
         for job in self.jobs() {
             changed.add_job(job.clone(), now)?;
@@ -154,12 +154,12 @@ impl QueueScheduler {
 
     /// A pod is gone, and its controller has created a pending one in its place.
     pub fn replace_pod(&mut self, pod: PodKey, now: SimTime) {
-        self.change_pod(pod, now, |pod| *pod = Pod::new(Arc::clone(&pod.spec)));
+        self.change_pod(pod, now, |pod| *pod = Pod::new(pod.spec.clone()));
     }
 
     /// A pod has succeeded or was deleted, and isn't replaced.
     pub fn end_pod(&mut self, pod: PodKey, now: SimTime) {
-        self.change_pod(pod, now, |pod| *pod = Pod { has_ended: true, ..Pod::new(Arc::clone(&pod.spec)) });
+        self.change_pod(pod, now, |pod| *pod = Pod { has_ended: true, ..Pod::new(pod.spec.clone()) });
     }
 
     fn change_pod(&mut self, pod: PodKey, now: SimTime, change: impl FnOnce(&mut Pod)) {

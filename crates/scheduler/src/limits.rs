@@ -8,7 +8,7 @@ use switchyard_model::{GpuSet, NodeId, Placement, Resources, SimDuration};
 
 pub(crate) use table::CapTable;
 
-/// Who has a limit: a place in the site's list of these.
+/// The owner of a limit, as an index into the levels of the QOS table or into the site's associations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Holder {
     Qos(usize),

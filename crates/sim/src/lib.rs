@@ -12,6 +12,7 @@ mod checkpoints;
 mod client;
 mod cluster_state;
 mod command;
+mod compat;
 mod context;
 mod control;
 mod deprecated;
@@ -55,6 +56,7 @@ pub use cluster_state::{
     Request, Roster, Stop, peer_id, replica_of,
 };
 pub use command::{Command, CommandError, Intervention};
+pub use compat::HardwareSettings;
 pub use context::Loss;
 pub use control::{LeaderController, Replica};
 pub use deprecated::*;
@@ -71,8 +73,7 @@ pub use policies::{Policies, PolicyProblem, Setting};
 pub use record::{Counts, OvertakenJob, Sample, Usage};
 pub use sabotage::{Layer, Sabotage};
 pub use scenario::{
-    DetailedJob, HandJob, HardwareSettings, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError,
-    WorkloadSource,
+    DetailedJob, HandJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource,
 };
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use state_machine::StateMachine;

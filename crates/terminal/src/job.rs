@@ -52,12 +52,9 @@ pub(super) fn tres(of: &Resources, nodes: usize) -> String {
 }
 
 /// Without those that a snapshot makes up for `--nodelist`, `--exclude` and node selectors.
-pub(super) fn features(all: &[Arc<str>], separator: &str) -> Cell {
-    let is_real = |name: &&str| {
-        !matches!(name.split_once(':'), Some(("only" | "not" | "selector", _)))
-            && switchyard_model::JobConstraints::is_plain_feature(name)
-    };
-    Cell::or_null(&all.iter().map(|name| &**name).filter(is_real).collect::<Vec<_>>().join(separator))
+pub(super) fn features<'a>(all: impl Iterator<Item = &'a Arc<str>>, separator: &str) -> Cell {
+    let is_real = |name: &&str| !matches!(name.split_once(':'), Some(("only" | "not" | "selector", _)));
+    Cell::or_null(&all.map(|name| &**name).filter(is_real).collect::<Vec<_>>().join(separator))
 }
 
 /// A job as it is now, or one of its attempts.
@@ -239,11 +236,11 @@ impl<'a> JobRow<'a> {
             }
             "QOS" => Cell::text(terms.qos.as_deref().unwrap_or("normal")),
             "Reservation" => Cell::or_null(terms.reservation.as_deref().unwrap_or_default()),
-            "Feature" | "Constraints" => features(&terms.features, "&"),
+            "Feature" | "Constraints" => features(terms.plain_features(), "&"),
             "ReqNodeList" | "ExcNodeList" => {
                 let prefix = if field == "ReqNodeList" { "only:" } else { "not:" };
                 Cell::text(
-                    terms.features.iter().find_map(|name| name.strip_prefix(prefix)).unwrap_or_default(),
+                    terms.plain_features().find_map(|name| name.strip_prefix(prefix)).unwrap_or_default(),
                 )
             }
             "Licenses" => {

@@ -186,7 +186,7 @@ impl<'a> NodeRow<'a> {
             "CPUAlloc" => Cell::number(self.used.cpus.into()),
             "Memory" => Cell::number(all.memory_mib as i64),
             "AllocMem" => Cell::number(self.used.memory_mib as i64),
-            "Features" | "features_act" => features(&self.node.features, ","),
+            "Features" | "features_act" => features(self.node.features.iter(), ","),
             "Gres" => gres(self.node, all.gpus, None),
             "GresUsed" => gres(self.node, self.used.gpus, Some(self.gpus)),
             "GresDrain" => {

@@ -17,7 +17,7 @@ pub fn fit_terms(workload: &mut Workload, fleet: &Fleet, site: &Site, report: &m
     let known = Known::of(fleet, site);
     for job in &mut workload.jobs {
         let terms = &job.spec.terms;
-        let asks = !terms.gpu_models.is_empty() || !terms.features.is_empty() || terms.reservation.is_some();
+        let asks = !terms.gpu_models.is_empty() || terms.has_extras() || terms.reservation.is_some();
         if asks && let Some(terms) = known.fitted(job, report) {
             job.spec = Arc::new(JobSpec { terms, ..(*job.spec).clone() });
         }
@@ -55,22 +55,36 @@ impl<'a> Known<'a> {
         if let (true, Some(unknown)) = (gpu_models.is_empty(), old.gpu_models.first()) {
             count(ChangeKind::NoSuchGpuModel, unknown);
         }
-        let features: Vec<Arc<str>> = old.features.iter().filter_map(|choice| self.feature(choice)).collect();
-        let unknown = || old.features.iter().filter(|choice| self.feature(choice).is_none());
-        if features.len() < old.features.len() {
-            if let Some(feature) = unknown().find(|choice| NamedResources::parse_feature(choice).is_none()) {
-                count(ChangeKind::NoSuchFeature, feature);
+        let mut fitted = JobConstraints { gpu_models, ..old.clone() };
+        let mut unknown_feature = None;
+        fitted.retain_features(|choice| {
+            let Some(known) = self.feature(choice) else {
+                unknown_feature.get_or_insert_with(|| Arc::clone(choice));
+                return false;
+            };
+            *choice = known;
+            true
+        });
+        if let Some(feature) = unknown_feature {
+            count(ChangeKind::NoSuchFeature, &feature);
+        }
+        let mut unknown_resource = None;
+        fitted.retain_resources(|name| {
+            let is_known = self.resources.contains(name);
+            if !is_known {
+                unknown_resource.get_or_insert_with(|| name.to_owned());
             }
-            if let Some((name, _)) = unknown().find_map(|choice| NamedResources::parse_feature(choice)) {
-                count(ChangeKind::NoSuchResource, name);
-            }
+            is_known
+        });
+        if let Some(name) = unknown_resource {
+            count(ChangeKind::NoSuchResource, &name);
         }
         let is_known = |name: &&Arc<str>| self.reservations.contains(&***name);
         let reservation = old.reservation.as_ref().filter(is_known).cloned();
         if let (None, Some(unknown)) = (&reservation, &old.reservation) {
             count(ChangeKind::NoSuchReservation, unknown);
         }
-        let fitted = JobConstraints { gpu_models, features, reservation, ..old.clone() };
+        fitted.reservation = reservation;
         (fitted != *old).then_some(fitted)
     }
 
@@ -83,12 +97,6 @@ impl<'a> Known<'a> {
 
     /// What is known of names that are joined by `|`.
     fn feature(&self, choice: &Arc<str>) -> Option<Arc<str>> {
-        if JobConstraints::is_option(choice) {
-            return Some(Arc::clone(choice));
-        }
-        if let Some((name, _)) = NamedResources::parse_feature(choice) {
-            return self.resources.contains(name).then(|| Arc::clone(choice));
-        }
         let known: Vec<&str> = choice.split('|').filter(|name| self.features.contains(name)).collect();
         match known.len() {
             0 => None,

@@ -78,14 +78,14 @@ fn check_includes(file: &File, findings: &mut Vec<Finding>) {
 }
 
 /// Tests may read files and build sets as they like.
-fn is_test_file(path: &str) -> bool {
+pub(super) fn is_test_file(path: &str) -> bool {
     let is_test =
         |part| matches!(part, "tests" | "benches" | "examples" | "tests.rs" | "testing.rs" | "build.rs");
     path.ends_with("_tests.rs") || path.split('/').skip(2).any(is_test)
 }
 
 /// Lines outside comments and outside `#[cfg(test)] mod ... { }`, with their numbers from one.
-fn code_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+pub(super) fn code_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let mut after_attribute = false;
     let mut in_tests = false;
     text.lines().enumerate().filter_map(move |(index, line)| {

@@ -57,7 +57,7 @@ pub fn dated(policy: Policy, workload: &Workload) -> Policy {
 /// Qualities of service for a site that lists none: each may preempt those of lower priority. Tells what came of it.
 pub fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<String> {
     let by_qos = policy.preempt.as_ref().is_some_and(|rules| rules.by == PreemptBy::Qos);
-    if !by_qos || !site.qos.is_empty() {
+    if !by_qos || site.qos_count() > 0 {
         return None;
     }
     let named = |job: &Job| Some((job.spec.terms.qos.clone()?, u32::from(job.spec.qos.0)));
@@ -72,8 +72,8 @@ pub fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<Str
         preempt: below(priority),
         ..Qos::default()
     };
-    site.qos = ladder.iter().map(rung).collect();
-    Some(match site.qos.len() {
+    site.qos.extend(ladder.iter().map(rung));
+    Some(match ladder.len() {
         0 | 1 => "No job can preempt another, because they all have the same QOS.".to_owned(),
         count => {
             format!("The jobs use {count} QOS levels, and each can preempt those with lower priority.")
@@ -87,7 +87,7 @@ pub fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
         return None;
     }
     let named: BTreeSet<&Arc<str>> = jobs.iter().filter_map(|job| job.spec.terms.qos.as_ref()).collect();
-    let is_unknown = |name: &&&Arc<str>| !site.qos.iter().any(|qos| qos.name == ***name);
+    let is_unknown = |name: &&&Arc<str>| site.find_qos(name).is_none();
     let unknown: Vec<&str> = named.iter().filter(is_unknown).map(|name| &***name).collect();
     (named.len() > 1 && !unknown.is_empty()).then(|| {
         format!(
@@ -101,4 +101,32 @@ pub fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
 /// Whether its priorities look at qualities of service.
 pub fn weighs_qos(policy: &Policy) -> bool {
     policy.order.multifactor().is_some_and(|rules| rules.weights.qos > 0)
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use switchyard_model::{JobId, JobSpec, PerMille, Quotas, Resources, Shape, SimDuration, SimTime, Truth};
+    use switchyard_scheduler::Preempt;
+
+    use super::*;
+
+    #[test]
+    fn a_site_with_quotas_but_no_qos_gets_qos_levels() {
+        let job = |qos: &str, priority| {
+            let shape = Shape::Tasks { tasks: 1, per_task: Resources::cpus(1) };
+            let mut spec = JobSpec::new(JobId(1), SimTime::ZERO, SimDuration::ZERO, shape);
+            spec.qos = PerMille(priority);
+            spec.terms.qos = Some(qos.into());
+            Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::ZERO) }
+        };
+        let mut policy = Policy::named("slurm").unwrap();
+        policy.preempt = Some(Preempt::default());
+        let mut site = Site::default();
+        site.set_quotas(&Quotas::default());
+
+        give_rights(&mut site, &[job("low", 0), job("high", 900)], &policy);
+        assert_eq!(site.find_qos("high").map(|qos| qos.preempt.clone()), Some(vec!["low".into()]));
+        assert_eq!(site.quotas(), Some(Quotas::default()));
+    }
 }

@@ -1,8 +1,6 @@
 //! What a pod asks for, and what that counts as before and after it has a node.
 
-use std::sync::Arc;
-
-use switchyard_kube::PodSpec;
+use switchyard_kube::DecodedPod;
 
 use super::amount::{Amount, ONE_GPU};
 use super::nodes::{NodeFacts, NodeTable};
@@ -13,7 +11,7 @@ use crate::{Job, Pod, PodKey, Usage};
 #[derive(Clone, Debug)]
 pub(super) struct Request {
     pub(super) key: PodKey,
-    pub(super) spec: Arc<PodSpec>,
+    pub(super) spec: DecodedPod,
     /// Everything but shared GPUs.
     pub(super) whole: Usage,
     pub(super) shared: Option<SharedGpus>,
@@ -25,7 +23,7 @@ impl Request {
         let has_whole_gpus = pod.spec.requests.gpus > 0;
         Request {
             key,
-            spec: Arc::clone(&pod.spec),
+            spec: pod.spec.clone(),
             whole: Usage::of_pod(pod.spec.requests),
             shared: job.kai.shared_gpus.filter(|shared| !has_whole_gpus && shared.devices > 0),
             uses_claims: job.kai.uses_claims && has_whole_gpus,

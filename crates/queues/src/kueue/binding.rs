@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_kube::{Decision, KubeScheduler, PodId, PodSpec, Profile};
+use switchyard_kube::{Decision, DecodedPod, KubeScheduler, PodId, PodSpec, Profile};
 use switchyard_model::SimTime;
 
 use super::admitted::{Holder, Seat};
@@ -65,7 +65,8 @@ impl Kueue {
         let (Placer { kube, other_pods, .. }, state) = (&mut self.placer, &cluster.nodes[index as usize]);
         other_pods.resize(cluster.nodes.len(), Vec::new());
         let others = &mut other_pods[index as usize];
-        let has_same_pods = others.iter().map(|(_, spec)| spec).eq(&state.other_pods);
+        let has_same_pods =
+            others.iter().map(|(_, spec)| spec).eq(state.other_pods.iter().map(DecodedPod::as_arc));
         match kube.node(index) {
             Some(known) if *known == *state.node && has_same_pods => return,
             Some(_) => kube.update_node(index, (*state.node).clone(), now),
@@ -77,7 +78,7 @@ impl Kueue {
             kube.remove_pod(id, now);
             *unassigned -= Usage::of_pod(spec.requests);
         }
-        for spec in &state.other_pods {
+        for spec in state.other_pods.iter().map(DecodedPod::as_arc) {
             others.push((kube.add_bound_pod(Arc::clone(spec), index, now, now), Arc::clone(spec)));
         }
         *unassigned += state.other_usage();
@@ -86,7 +87,7 @@ impl Kueue {
 
     /// An admitted pod as kube-scheduler sees it.
     pub(super) fn confined(&self, job: &Job, holder: &Holder, seat: &Seat) -> Arc<PodSpec> {
-        let spec = &job.pods[seat.index as usize].spec;
+        let spec = job.pods[seat.index as usize].spec.as_arc();
         self.rules
             .flavors
             .get(holder.flavor)
@@ -99,8 +100,12 @@ impl Kueue {
         let Some(seat) = holder.seat(index) else { return };
         match &pod.bound {
             Some(binding) if !self.placer.pods.contains_key(&key) => {
-                let id =
-                    self.placer.kube.add_bound_pod(Arc::clone(&pod.spec), binding.node, binding.since, now);
+                let id = self.placer.kube.add_bound_pod(
+                    Arc::clone(pod.spec.as_arc()),
+                    binding.node,
+                    binding.since,
+                    now,
+                );
                 self.placer.insert(key, id);
                 self.mark_bound(key, seat, binding.node);
             }

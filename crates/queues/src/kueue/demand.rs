@@ -21,7 +21,7 @@ pub(super) struct Demand<'a> {
 impl<'a> Demand<'a> {
     /// `None` if all pods have ended.
     pub(super) fn of(job: &'a Job, max_pods: u32) -> Option<Demand<'a>> {
-        let pod = &live_pods(job).next()?.1.spec;
+        let pod = live_pods(job).next()?.1.spec.as_arc();
         let (mut total, mut largest) = (Usage::default(), Amounts::default());
         for (_, pod) in live_pods(job).take(max_pods as usize) {
             total += Usage::of_pod(pod.spec.requests);

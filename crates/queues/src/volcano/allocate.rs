@@ -1,7 +1,6 @@
 //! The allocate action, which places gangs, and the backfill action, which places pods that request nothing.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::Arc;
 
 use switchyard_model::JobId;
 
@@ -69,7 +68,7 @@ impl Session<'_> {
         } else if vacancies.may_fit(&self.cluster, spec, needed.into()) {
             return false;
         } else if self.log.explains_pending {
-            let spec = Arc::clone(spec);
+            let spec = spec.clone();
             let room = vacancies.count_room(&self.cluster, &spec, needed.into());
             self.block_by_nodes(id, &spec, room as u32, needed);
         }
@@ -117,7 +116,7 @@ impl Session<'_> {
         let mut near = within.and_then(|_| self.hypernode_of(job));
         let (mut choices, mut without_room) = (Vec::new(), None);
         while let Some(pod) = pods.pop_front() {
-            let (spec, request) = (Arc::clone(&self.pod(pod).spec), self.request(pod));
+            let (spec, request) = (self.pod(pod).spec.clone(), self.request(pod));
             if let Some(refusal) = self.refusal(queue, request) {
                 self.block_by_queue(job, refusal, request);
                 continue;
@@ -164,7 +163,7 @@ impl Session<'_> {
             let checkpoint = self.cluster.checkpoint();
             let mut choices = Vec::new();
             for pod in self.pending_pods(job, true) {
-                let spec = Arc::clone(&self.pod(pod).spec);
+                let spec = self.pod(pod).spec.clone();
                 match self.choose_node(pod, vacancies.nodes_for(&spec), None) {
                     Some(choice) if choice.operation == Operation::Place => {
                         self.assign(pod, choice.node, choice.operation);

@@ -1,8 +1,6 @@
 //! The preempt action, which evicts within a queue, and the reclaim action, which evicts from other queues.
 
-use std::sync::Arc;
-
-use switchyard_kube::PodSpec;
+use switchyard_kube::DecodedPod;
 use switchyard_model::JobId;
 
 use super::config::{Plugin, Tiers};
@@ -46,7 +44,7 @@ struct Prospects {
     computed_for: Option<(Scope, QueueId, i32)>,
     freeable: Vec<Usage>,
     /// The nodes that could have enough for each kind of pod that has been looked at.
-    promising: Vec<(Arc<PodSpec>, Vec<u32>)>,
+    promising: Vec<(DecodedPod, Vec<u32>)>,
 }
 
 impl Session<'_> {
@@ -170,7 +168,7 @@ impl Session<'_> {
         prospects: &mut Prospects,
         is_untouched: bool,
     ) -> Result<(), Failure> {
-        let spec = Arc::clone(&self.pod(pod).spec);
+        let spec = self.pod(pod).spec.clone();
         if !spec.preempts {
             return Err(Failure::NeverPreempts);
         }
@@ -291,7 +289,7 @@ impl Session<'_> {
         }
     }
 
-    fn promising_nodes(&self, spec: &PodSpec, prospects: &Prospects) -> Vec<u32> {
+    fn promising_nodes(&self, spec: &DecodedPod, prospects: &Prospects) -> Vec<u32> {
         let (request, filter) = (Usage::of_pod(spec.requests), NodeFilter::new(spec));
         let nodes = (0..).zip(self.cluster.nodes.iter().zip(&prospects.freeable));
         let promising = nodes.filter(|&(index, (node, freeable))| {

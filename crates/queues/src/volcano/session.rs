@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_kube::{Amounts, PodSpec};
+use switchyard_kube::{Amounts, DecodedPod};
 use switchyard_model::{JobId, SimTime};
 
 use super::config::{Config, Plugin, Tiers};
@@ -122,8 +122,8 @@ impl Tally {
     }
 }
 
-pub(super) fn is_best_effort(spec: &PodSpec) -> bool {
-    spec.requests == Amounts::default() && spec.extended().is_empty()
+pub(super) fn is_best_effort(spec: &DecodedPod) -> bool {
+    spec.requests == Amounts::default() && spec.extended_resources().is_empty()
 }
 
 /// Why a queue doesn't allow a request.

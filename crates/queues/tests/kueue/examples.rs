@@ -103,7 +103,7 @@ fn quota_without_room_is_explained_and_times_out() {
     for (id, gpus) in [(1, 2), (2, 3), (3, 8), (4, 6)] {
         // kube-scheduler spreads pods by their CPUs, so the first two take a node each.
         let mut job = job(id, "any", 1, gpus);
-        job.pods[0].spec = Arc::new(PodSpec::new(Amounts { gpus, cpu_milli: 8000, memory_bytes: 0 }));
+        job.pods[0].spec = Arc::new(PodSpec::new(Amounts { gpus, cpu_milli: 8000, memory_bytes: 0 })).into();
         submit(&mut scheduler, job);
     }
     assert_eq!(
@@ -194,7 +194,7 @@ fn bound_pods_without_an_admission_take_quota_in_the_flavor_of_their_node() {
 #[test]
 fn a_topology_counts_pods_that_no_queue_manages() {
     let mut scheduler = scheduler(&with_topology(), &[8, 8, 8]).unwrap();
-    scheduler.set_other_pods(0, vec![pod(1).spec], SimTime::ZERO);
+    scheduler.set_other_pods(0, vec![pod(1).spec.into()], SimTime::ZERO);
     let mut gang = job(1, "any", 2, 8);
     gang.kueue.topology = Some(TopologyRequest::Required("rack".into()));
     assert_eq!(submit(&mut scheduler, gang), []);
@@ -215,7 +215,7 @@ fn each_resource_group_has_its_own_quota() {
     let mut scheduler = scheduler(&queues(&objects), &[8]).unwrap();
     for (id, gpus, cpus) in [(1, 1, 6), (2, 1, 6), (3, 0, 4)] {
         let mut job = job(id, "a", 1, gpus);
-        Arc::make_mut(&mut job.pods[0].spec).requests.cpu_milli = cpus * 1000;
+        job.pods[0].spec.update(|spec| spec.requests.cpu_milli = cpus * 1000);
         submit(&mut scheduler, job);
     }
     let flavors = [1, 2, 3].map(|id| admission(&scheduler, id).map(|admission| &*admission.flavor));

@@ -1,7 +1,6 @@
 //! Plays the recordings of Kueue, and compares admissions, evictions, shares and kube-scheduler's bindings at every step.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::sync::Arc;
 
 use serde_json::{Value, json};
 use switchyard_model::{JobId, SimDuration, SimTime};
@@ -191,7 +190,7 @@ impl<'a> Player<'a> {
         let workload = json!({"spec": {"podSets": [{"topologyRequest": submit["topology"]}]}});
         job.kueue = kueue::JobOptions::read(&workload, &Value::Null).map_err(|error| error.to_string())?;
         if self.case["pod_priority"] == true {
-            job.pods.iter_mut().for_each(|pod| Arc::make_mut(&mut pod.spec).priority = job.priority);
+            job.pods.iter_mut().for_each(|pod| pod.spec.update(|spec| spec.priority = job.priority));
         }
         self.scheduler.add_job(job, self.now).map_err(|error| error.to_string())
     }

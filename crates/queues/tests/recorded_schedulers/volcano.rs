@@ -4,7 +4,6 @@
 //! gives exactly the recorded starts (in order, with their tie sets), evictions, nominations and enqueued jobs.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use serde_json::{Value, json};
 use switchyard_kube::{Amounts, Node};
@@ -206,8 +205,10 @@ impl Driver {
         if let Some(class) = self.queues.objects.iter().find(is_class) {
             job.priority = class["value"].as_i64().unwrap() as i32;
             for pod in &mut job.pods {
-                let spec = Arc::make_mut(&mut pod.spec);
-                (spec.priority, spec.preempts) = (job.priority, class["preemptionPolicy"] != "Never");
+                pod.spec.update(|spec| {
+                    spec.priority = job.priority;
+                    spec.preempts = class["preemptionPolicy"] != "Never";
+                });
             }
         }
         let mut group =

@@ -1,7 +1,5 @@
 //! Small cases for what the recordings don't show: teams, steps, waking, and jobs from dumps.
 
-use std::sync::Arc;
-
 use serde_json::json;
 use switchyard_model::{JobId, NamedResources, SimDuration, SimTime, stream};
 use switchyard_queues::volcano::{NetworkTopology, Phase};
@@ -123,7 +121,7 @@ fn extended_resources_limit_a_node() {
     scheduler.set_node(1, node, NOW);
     let jobs = [1, 2].map(|id| {
         let mut job = job(id, "default", &[1]);
-        Arc::make_mut(&mut job.pods[0].spec).add_extended(&adapter);
+        job.pods[0].spec.update(|spec| spec.add_extended(&adapter));
         job
     });
     add(&mut scheduler, jobs);

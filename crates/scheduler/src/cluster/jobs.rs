@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobSpec, Placement, Resources, SimTime};
+use switchyard_model::{JobExtras, JobSpec, Placement, Resources, SimTime};
 
 use super::{Machines, NamedNeeds, Options, Rules};
 use crate::Request;
@@ -37,6 +37,8 @@ pub struct Pending {
     pub(crate) handle: Handle,
     /// What the site's rules mean for it; `None` where nothing but room can hold it back.
     pub(crate) rules: Option<Arc<Rules>>,
+    /// `None` for a job without node features, named resources or options.
+    pub(super) extras: Option<Arc<JobExtras>>,
     /// `None` for a job without options.
     pub(super) options: Option<Arc<Options>>,
 }
@@ -55,6 +57,11 @@ impl Pending {
     /// Whether its GPUs must be of a single NVSwitch domain.
     pub fn wants_one_domain(&self) -> bool {
         self.rules.as_ref().is_some_and(|rules| rules.one_domain)
+    }
+
+    /// Its node features, named resources and options.
+    pub(crate) fn extras(&self) -> &JobExtras {
+        self.extras.as_deref().unwrap_or(JobExtras::NONE)
     }
 
     /// How far its partition's tier is above the lowest one (1): jobs of higher tiers go first.
@@ -106,9 +113,15 @@ pub struct Running {
     /// Where it was started, if GPUs have broken under it since.
     pub(super) was_given: Option<Placement>,
     pub(crate) rules: Option<Arc<Rules>>,
+    pub(super) extras: Option<Arc<JobExtras>>,
 }
 
 impl Running {
+    /// Its node features, named resources and options.
+    pub(crate) fn extras(&self) -> &JobExtras {
+        self.extras.as_deref().unwrap_or(JobExtras::NONE)
+    }
+
     /// The licences that it holds.
     pub(crate) fn licences(&self) -> &[LicenceNeed] {
         self.rules.as_ref().map_or(&[], |rules| &rules.licences)

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, GpuSet, JobConstraints, Node, NodeId, Resources, Shape, Site};
+use switchyard_model::{Fleet, GpuSet, JobExtras, Node, NodeId, Resources, Shape, Site};
 
 use super::NamedNeeds;
 use crate::Request;
@@ -227,12 +227,13 @@ impl MachineSetCache {
         self.some.values().all(|machines| machines.only.is_none())
     }
 
-    /// The machines for a job with these terms, in this partition and advance reservation.
+    /// The nodes for a job with these GPU models, features and named resources, in this partition and advance reservation.
     pub(super) fn get(
         &mut self,
         fleet: &Fleet,
         site: &Site,
-        terms: &JobConstraints,
+        gpu_models: &[Arc<str>],
+        extras: &JobExtras,
         partition: Option<usize>,
         reservation: Option<usize>,
     ) -> Arc<Machines> {
@@ -241,8 +242,9 @@ impl MachineSetCache {
             names.dedup();
             names
         };
-        let features = sorted(terms.plain_features().cloned().collect());
-        let needs = NamedNeeds { resources: terms.resources(), gpu_models: sorted(terms.gpu_models.clone()) };
+        let features = sorted(extras.features.clone());
+        let needs =
+            NamedNeeds { resources: extras.resources.clone(), gpu_models: sorted(gpu_models.to_vec()) };
         let requirements = NodeRequirements { partition, reservation, features, needs };
         if let Some(known) = self.some.get(&requirements) {
             return Arc::clone(known);

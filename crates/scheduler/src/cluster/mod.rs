@@ -24,8 +24,8 @@ use std::sync::Arc;
 
 use slab::Slab;
 use switchyard_model::{
-    Destination, Fleet, GpuSet, JobConstraints, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement,
-    Resources, SimTime, Site,
+    Destination, Fleet, GpuSet, JobConstraints, JobExtras, JobId, JobSpec, NodeId, NodeShare, Outcome,
+    Placement, QosTable, Resources, SimTime, Site,
 };
 use switchyard_queues::Queues;
 
@@ -73,6 +73,8 @@ enum Place {
 pub struct Cluster {
     fleet: Arc<Fleet>,
     site: Arc<Site>,
+    /// The QOS and quotas of the site, decoded once.
+    qos_table: Arc<QosTable>,
     queues: Arc<Queues>,
     /// For the random choices of Kueue, Volcano and KAI.
     seed: u64,
@@ -122,6 +124,7 @@ impl Cluster {
             free_gpus: GpuSet::first(capacity.gpus),
             available: true,
         };
+        let qos_table = Arc::new(site.qos_table());
         Cluster {
             nodes: fleet.nodes().iter().map(|node| idle(node.capacity)).collect(),
             free: fleet.capacity(),
@@ -130,9 +133,10 @@ impl Cluster {
             kept: ReservedWindow::all(&fleet, &site),
             plain_site: site.is_plain(),
             options_seen: OptionsSeen::default(),
-            caps: CapTable::of(&site),
+            caps: CapTable::of(&site, Arc::clone(&qos_table)),
             fleet,
             site,
+            qos_table,
             queues: Arc::default(),
             seed: 0,
             unix_start: None,
@@ -199,6 +203,7 @@ impl Cluster {
             placement,
             was_given: None,
             rules: pending.rules,
+            extras: pending.extras,
         };
         self.running.insert((expected_end, job), running);
         self.journal.note(Change::Job(job));
@@ -289,14 +294,25 @@ impl Cluster {
 
     fn enqueue(&mut self, spec: Arc<JobSpec>, submitted: SimTime, not_before: SimTime, attempt: u32) {
         let id = spec.id;
-        let (request, machines, rules) = self.measure(&spec);
+        let extras = spec.terms.has_extras().then(|| Arc::new(spec.terms.extras()));
+        let (request, machines, rules) = self.measure(&spec, extras.as_deref().unwrap_or(JobExtras::NONE));
         if not_before > submitted && not_before < HELD {
             self.later.insert((not_before, id));
         }
         self.past.waits_for(&spec.terms.after);
         let handle = Handle(self.pending.vacant_key());
-        let mut job =
-            Pending { spec, submitted, not_before, attempt, request, machines, handle, rules, options: None };
+        let mut job = Pending {
+            spec,
+            submitted,
+            not_before,
+            attempt,
+            request,
+            machines,
+            handle,
+            rules,
+            extras,
+            options: None,
+        };
         job.options = self.options_of(&job);
         self.pending.insert(job);
         self.queue.insert((submitted, id), handle);
@@ -305,7 +321,11 @@ impl Cluster {
     }
 
     /// What a job asks for, where, and under which rules.
-    fn measure(&mut self, spec: &JobSpec) -> (Request, Arc<Machines>, Option<Arc<Rules>>) {
+    fn measure(
+        &mut self,
+        spec: &JobSpec,
+        extras: &JobExtras,
+    ) -> (Request, Arc<Machines>, Option<Arc<Rules>>) {
         if self.plain_site && spec.terms == JobConstraints::default() {
             let machines = Arc::clone(self.machines.all());
             return (Request::new(spec.shape, &machines), machines, None);
@@ -317,7 +337,14 @@ impl Cluster {
         let reserved = spec.terms.reservation.as_ref();
         let reservation =
             reserved.and_then(|name| self.site.reservations.iter().position(|other| other.name == *name));
-        let machines = self.machines.get(&self.fleet, &self.site, &spec.terms, partition, reservation);
+        let machines = self.machines.get(
+            &self.fleet,
+            &self.site,
+            &spec.terms.gpu_models,
+            extras,
+            partition,
+            reservation,
+        );
         let mut request = Request::new(spec.shape, &machines);
         let at = partition.and_then(|place| self.site.partitions.get(place));
         if rules::is_exclusive(spec, at) {
@@ -326,7 +353,7 @@ impl Cluster {
         if rules::wants_one_domain(spec) {
             request.possible = machines.most_in_one_domain(&spec.shape).min(request.parts());
         }
-        let caps = self.caps.caps((&self.site, &self.fleet), spec, partition);
+        let caps = self.caps.caps((&self.site, &self.fleet), spec, extras, partition);
         let rules = Rules::of(&self.site, spec, &request, &machines, caps);
         (request, machines, rules)
     }

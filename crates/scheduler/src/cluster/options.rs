@@ -1,9 +1,9 @@
-//! What a pending job's [`JobOption`]s mean, looked up once when it arrives.
+//! How a pending job's [`JobOptions`] affect scheduling, worked out once when it enters the queue.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use switchyard_model::{JobConstraints, JobOption, JobSpec, SimDuration};
+use switchyard_model::{JobOptions, JobSpec, SimDuration};
 
 use super::{Cluster, ClusterError, Pending};
 
@@ -16,22 +16,20 @@ pub(crate) struct Segments {
     pub(crate) consolidate: bool,
 }
 
-/// Which other jobs a job keeps away.
+/// Which other jobs a job refuses to share with.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Exclusivity {
-    /// Those of other users, from its nodes.
+    /// Other users' jobs can't use its nodes.
     pub(crate) user: bool,
-    /// All of them, from its base blocks or leaf switches.
+    /// No other job can use its base blocks or leaf switches.
     pub(crate) topology: bool,
 }
 
 impl Exclusivity {
     const NONE: Exclusivity = Exclusivity { user: false, topology: false };
 
-    pub(crate) fn of(terms: &JobConstraints) -> Exclusivity {
-        let (user, topology) =
-            (terms.flag(JobOption::EXCLUSIVE_USER), terms.flag(JobOption::EXCLUSIVE_TOPOLOGY));
-        Exclusivity { user, topology }
+    pub(crate) fn of(options: &JobOptions) -> Exclusivity {
+        Exclusivity { user: options.exclusive_user, topology: options.exclusive_topology }
     }
 }
 
@@ -105,26 +103,26 @@ impl Cluster {
         self.options_seen
     }
 
-    /// The options of a job that has none of them looked up yet.
+    /// Works out the options of a job that is entering the queue. Returns `None` if it has none.
     pub(super) fn options_of(&mut self, job: &Pending) -> Option<Arc<Options>> {
-        let terms = &job.spec.terms;
-        if !terms.has_options() {
+        let requested = &job.extras.as_ref()?.options;
+        if *requested == JobOptions::NONE {
             return None;
         }
-        let switches = terms.option(JobOption::SWITCHES).filter(|most| *most > 0);
+        let switches = requested.switches.filter(|most| *most > 0);
         let common = Options {
             segments: Segments {
-                size: terms.option(JobOption::SEGMENT).unwrap_or(0),
-                spread: terms.flag(JobOption::SPREAD_SEGMENTS),
-                consolidate: terms.flag(JobOption::CONSOLIDATE_SEGMENTS),
+                size: requested.segment.unwrap_or(0),
+                spread: requested.spread_segments,
+                consolidate: requested.consolidate_segments,
             },
-            switches: switches.map(|most| (most, terms.option(JobOption::SWITCH_WAIT))),
-            exclusivity: Exclusivity::of(terms),
-            heterogeneous: terms.option(JobOption::HETEROGENEOUS_JOB).map(Arc::from),
+            switches: switches.map(|most| (most, requested.switch_wait)),
+            exclusivity: Exclusivity::of(requested),
+            heterogeneous: requested.heterogeneous_job.clone(),
             ..NO_OPTIONS.clone()
         };
         let mut options = self.with_shortest(job, &job.spec, &common);
-        for spec in self.alternative_specs(&job.spec) {
+        for spec in self.alternative_specs(&job.spec, requested) {
             let own = self.with_shortest(job, &spec, &common);
             options.alternatives.push(self.variant(job, spec, own));
         }
@@ -137,32 +135,37 @@ impl Cluster {
     }
 
     fn with_shortest(&mut self, job: &Pending, spec: &JobSpec, common: &Options) -> Options {
-        let time_min =
-            spec.terms.option(JobOption::TIME_MIN).filter(|min| !min.is_zero() && *min < spec.limit);
+        let time_min = job.extras().options.time_min.filter(|min| !min.is_zero() && *min < spec.limit);
         let shortest =
             time_min.map(|limit| self.variant(job, JobSpec { limit, ..spec.clone() }, common.clone()));
         Options { shortest, ..common.clone() }
     }
 
     fn variant(&mut self, job: &Pending, spec: JobSpec, options: Options) -> Pending {
-        let (request, machines, rules) = self.measure(&spec);
-        Pending { spec: Arc::new(spec), request, machines, rules, options: Some(Arc::new(options)), ..*job }
+        let (request, machines, rules) = self.measure(&spec, job.extras());
+        Pending {
+            spec: Arc::new(spec),
+            request,
+            machines,
+            rules,
+            extras: job.extras.clone(),
+            options: Some(Arc::new(options)),
+            ..*job
+        }
     }
 
     /// In its magnetic reservation first, and in partitions of higher tiers first. Empty if there is no choice.
-    fn alternative_specs(&self, spec: &JobSpec) -> Vec<JobSpec> {
-        let more = spec.terms.option(JobOption::MORE_PARTITIONS).unwrap_or_default();
+    fn alternative_specs(&self, spec: &JobSpec, requested: &JobOptions) -> Vec<JobSpec> {
         let find = |name: &str| self.site.partitions.iter().find(|partition| *partition.name == *name);
         let mut partitions = vec![spec.terms.partition.clone()];
-        for partition in more.split(',').filter_map(|name| find(name.trim())) {
+        for partition in requested.more_partitions.iter().filter_map(|name| find(name)) {
             let name = Some(Arc::clone(&partition.name));
             if !partitions.contains(&name) {
                 partitions.push(name);
             }
         }
         partitions.sort_by_key(|name| Reverse(name.as_deref().and_then(find).map_or(1, |known| known.tier)));
-        let magnetic = spec.terms.option(JobOption::MAGNETIC_RESERVATION).map(Arc::from);
-        let magnetic = magnetic.filter(|_| spec.terms.reservation.is_none());
+        let magnetic = requested.magnetic_reservation.clone().filter(|_| spec.terms.reservation.is_none());
         if partitions.len() == 1 && magnetic.is_none() {
             return Vec::new();
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{
-    Fleet, GpuSet, JobOption, JobSpec, Limits, NamedResources, Quota, QuotaHolder, QuotaScope, Quotas, Site,
+    Fleet, GpuSet, JobExtras, JobSpec, Limits, NamedResources, QosTable, Quota, QuotaHolder, QuotaScope, Site,
 };
 
 use super::{Cap, Holder, LimitScope, Limited, Measure, whole_secs};
@@ -34,8 +34,8 @@ type Owner = (Option<usize>, Option<Name>, Name, Name);
 /// The site's limits, indexed once.
 #[derive(Debug, Default)]
 struct Index {
-    /// Without its `limits`, which are in `by_holder`.
-    quotas: Option<Quotas>,
+    qos_table: Arc<QosTable>,
+    /// The limits of the quotas in `qos_table`.
     by_holder: BTreeMap<QuotaHolder, Vec<(Key, u64)>>,
     /// By account and user.
     associations: BTreeMap<(Name, Option<Name>), usize>,
@@ -54,19 +54,19 @@ pub(crate) struct CapTable {
 }
 
 impl CapTable {
-    pub(crate) fn of(site: &Site) -> CapTable {
-        let mut index = Index { quotas: site.quotas(), ..Index::default() };
-        for quota in index.quotas.iter_mut().flat_map(|quotas| std::mem::take(&mut quotas.limits)) {
-            let Quota { holder, scope, resource, in_minutes, most, .. } = quota;
+    pub(crate) fn of(site: &Site, qos_table: Arc<QosTable>) -> CapTable {
+        let mut index = Index { qos_table, ..Index::default() };
+        for quota in index.qos_table.quotas.iter().flat_map(|quotas| &quotas.limits) {
+            let Quota { holder, scope, resource, in_minutes, most, .. } = quota.clone();
             index.has_run_minutes |= in_minutes && scope > QuotaScope::Job;
             index.by_holder.entry(holder).or_default().push((Key { scope, resource, in_minutes }, most));
         }
         for (place, one) in site.associations.iter().enumerate() {
             index.associations.entry((Arc::clone(&one.account), one.user.clone())).or_insert(place);
         }
-        let mut all =
-            site.qos.iter().map(|qos| &qos.limits).chain(site.associations.iter().map(|one| &one.limits));
-        index.has_any = all.any(|limits| *limits != Limits::default());
+        let of_qos = index.qos_table.levels.iter().map(|qos| &qos.limits);
+        let mut all = of_qos.chain(site.associations.iter().map(|one| &one.limits));
+        index.has_any = index.qos_table.quotas.is_some() || all.any(|limits| *limits != Limits::default());
         CapTable { index: Arc::new(index), ..CapTable::default() }
     }
 
@@ -80,6 +80,7 @@ impl CapTable {
         &mut self,
         (site, fleet): (&Site, &Fleet),
         spec: &JobSpec,
+        extras: &JobExtras,
         partition: Option<usize>,
     ) -> Vec<Cap> {
         if !self.index.has_any {
@@ -91,7 +92,7 @@ impl CapTable {
             self.known.insert(owner, Arc::clone(&entries));
             entries
         });
-        entries.iter().filter_map(|entry| self.cap(entry, fleet, spec)).collect()
+        entries.iter().filter_map(|entry| self.cap(entry, fleet, spec, extras)).collect()
     }
 
     fn entries(&mut self, site: &Site, spec: &JobSpec, partition: Option<usize>) -> Arc<[Entry]> {
@@ -101,7 +102,7 @@ impl CapTable {
             let further = index.by_holder.get(&name).into_iter().flatten().cloned();
             for (key, most) in limits.into_iter().flat_map(keyed).chain(further) {
                 let most = Some(most).filter(|_| !set_by_qos.contains(&key));
-                if index.quotas.is_some() && matches!(holder, Holder::Qos(_)) {
+                if index.qos_table.quotas.is_some() && matches!(holder, Holder::Qos(_)) {
                     set_by_qos.push(key.clone());
                 }
                 let group = match key.scope {
@@ -120,10 +121,10 @@ impl CapTable {
     }
 
     /// `None` if the job has none of the resource.
-    fn cap(&mut self, entry: &Entry, fleet: &Fleet, spec: &JobSpec) -> Option<Cap> {
+    fn cap(&mut self, entry: &Entry, fleet: &Fleet, spec: &JobSpec, extras: &JobExtras) -> Option<Cap> {
         let Key { scope, ref resource, in_minutes } = entry.key;
         let mut most = entry.most;
-        let counts_once = self.index.quotas.is_some() && entry.sum.is_some() && !in_minutes;
+        let counts_once = self.index.qos_table.quotas.is_some() && entry.sum.is_some() && !in_minutes;
         let (measure, plain, timed) = match &**resource {
             Quota::JOBS => (Measure::PerJob(1), Limited::Jobs, Limited::Jobs),
             Quota::WALL => (Measure::PerJob(whole_secs(spec.limit)), Limited::Wall, Limited::Wall),
@@ -133,8 +134,7 @@ impl CapTable {
             "node" => (Measure::Nodes, Limited::Nodes, Limited::NodeMinutes),
             "gres/gpu" => (Measure::Gpus, Limited::Gpus, Limited::GpuMinutes),
             "billing" => {
-                let billing =
-                    spec.terms.option(JobOption::BILLING).map(|units| Measure::PerJob(units.into()));
+                let billing = extras.options.billing.map(|units| Measure::PerJob(units.into()));
                 (billing.unwrap_or(Measure::Cpus), Limited::Billing, Limited::BillingMinutes)
             }
             name if let Some(license) = name.strip_prefix("license/") => {
@@ -143,7 +143,7 @@ impl CapTable {
                 (Measure::PerJob(count), Limited::Licenses, Limited::LicenseMinutes)
             }
             name => {
-                let name = name.strip_prefix(NamedResources::STORED_PREFIX)?;
+                let name = name.strip_prefix("gres/")?;
                 if let Some(model) = name.strip_prefix(NamedResources::GPU_PREFIX) {
                     let is_requested = matches!(&spec.terms.gpu_models[..], [own] if **own == *model);
                     most = most.filter(|_| is_requested);
@@ -154,7 +154,7 @@ impl CapTable {
                         Limited::GpuMinutes,
                     )
                 } else {
-                    let count = Some(spec.terms.resources().get(name)).filter(|count| *count > 0)?;
+                    let count = Some(extras.resources.get(name)).filter(|count| *count > 0)?;
                     (Measure::PerNode(count), Limited::GenericResource, Limited::GpuMinutes)
                 }
             }
@@ -180,22 +180,22 @@ impl CapTable {
 impl Index {
     /// Everyone whose limits count for a job, in order of precedence.
     fn holders<'a>(
-        &self,
+        &'a self,
         site: &'a Site,
         spec: &JobSpec,
         partition: Option<usize>,
     ) -> Vec<(Holder, QuotaHolder, Option<&'a Limits>)> {
         let partition = partition.and_then(|place| site.partitions.get(place)).map(|one| &one.name);
-        let of_partition =
-            self.quotas.as_ref().zip(partition).and_then(|(all, name)| all.partition_qos.get(name));
+        let quotas = self.qos_table.quotas.as_ref();
+        let of_partition = quotas.zip(partition).and_then(|(all, name)| all.partition_qos.get(name));
         let own = spec.terms.qos.as_ref();
         let mut names = [of_partition.filter(|name| Some(*name) != own), own];
-        if self.quotas.as_ref().zip(own).is_some_and(|(all, name)| all.over_partition.contains(name)) {
+        if quotas.zip(own).is_some_and(|(all, name)| all.over_partition.contains(name)) {
             names.reverse();
         }
         let mut found = Vec::new();
         for name in names.into_iter().flatten() {
-            let qos = site.qos.iter().enumerate().find(|(_, qos)| qos.name == *name);
+            let qos = self.qos_table.levels.iter().enumerate().find(|(_, qos)| qos.name == *name);
             found.extend(qos.map(|(place, qos)| {
                 (Holder::Qos(place), QuotaHolder::Qos(Arc::clone(name)), Some(&qos.limits))
             }));

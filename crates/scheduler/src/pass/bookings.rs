@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    GpuSet, JobId, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, SimTime,
+    GpuSet, JobExtras, JobId, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, SimTime,
 };
 
 use super::free_capacity::FreeCapacity;
@@ -63,7 +63,7 @@ impl Bookings {
         let mut bookings = Bookings { by_node, licensed: Vec::new(), licenses, has_owners, exclusive_layout };
         for job in cluster.running() {
             let until = planned_end(job.expected_end, now);
-            bookings.add(&job.spec, &job.rules, &job.placement, (now, until), false);
+            bookings.add(&job.spec, job.extras(), &job.rules, &job.placement, (now, until), false);
         }
         bookings
     }
@@ -71,12 +71,13 @@ impl Bookings {
     fn add(
         &mut self,
         spec: &JobSpec,
+        extras: &JobExtras,
         rules: &Option<Arc<Rules>>,
         placement: &Placement,
         (from, until): (SimTime, SimTime),
         is_reservation: bool,
     ) {
-        let owner = self.has_owners.then(|| (Arc::clone(&spec.user), Exclusivity::of(&spec.terms)));
+        let owner = self.has_owners.then(|| (Arc::clone(&spec.user), Exclusivity::of(&extras.options)));
         let booking = |&share| {
             let (rules, owner) = (rules.clone(), owner.clone());
             Booking { job: spec.id, from, until, share, rules, owner, is_reservation }
@@ -198,16 +199,23 @@ impl FreeCapacity {
     pub(crate) fn book(&mut self, job: &Pending, placement: &Placement, from: SimTime, is_reservation: bool) {
         if let Some(bookings) = &mut self.bookings {
             let until = from + planned_length(job.spec.limit);
-            bookings.add(&job.spec, &job.rules, placement, (from, until), is_reservation);
+            bookings.add(&job.spec, job.extras(), &job.rules, placement, (from, until), is_reservation);
         }
     }
 
     /// Reserves whole nodes, as Slurm's backfill does.
-    pub(crate) fn reserve_nodes(&mut self, job: &JobSpec, nodes: &[NodeId], span: (SimTime, SimTime)) {
+    pub(crate) fn reserve_nodes(&mut self, job: &Pending, nodes: &[NodeId], span: (SimTime, SimTime)) {
         if let Some(bookings) = &mut self.bookings {
             let rules = Some(Arc::new(Rules { exclusive: true, ..Rules::default() }));
             let share = |&node| NodeShare { node, cpus: 0, memory_mib: 0, gpus: GpuSet::default() };
-            bookings.add(job, &rules, &Placement(nodes.iter().map(share).collect()), span, true);
+            bookings.add(
+                &job.spec,
+                job.extras(),
+                &rules,
+                &Placement(nodes.iter().map(share).collect()),
+                span,
+                true,
+            );
         }
     }
 

@@ -192,7 +192,7 @@ impl<'a> Explainer<'a> {
         if let Some(reservation) = job.reservation().and_then(|place| site.reservations.get(place)) {
             words.push(format!("in reservation \"{}\"", reservation.name));
         }
-        match terms.plain_features().cloned().collect::<Vec<_>>().as_slice() {
+        match job.extras().features.as_slice() {
             [] => {}
             [only] => words.push(format!("with feature \"{only}\"")),
             several => words.push(format!("with features {}", quoted(several, "and"))),
@@ -201,7 +201,7 @@ impl<'a> Explainer<'a> {
             words.push(format!("with GPU model {}", quoted(&terms.gpu_models, "or")));
         }
         words.extend(
-            terms.resources().iter().map(|(name, count)| format!("with {count} \"{name}\" per node")),
+            job.extras().resources.iter().map(|(name, count)| format!("with {count} \"{name}\" per node")),
         );
         words.join(", ")
     }
@@ -401,9 +401,14 @@ impl<'a> Explainer<'a> {
     fn limit_of(&self, holder: Holder) -> LimitOf {
         let site = self.cluster.site();
         match holder {
-            Holder::Qos(place) => {
-                LimitOf::Qos(site.qos.get(place).map(|qos| Arc::clone(&qos.name)).unwrap_or_default())
-            }
+            Holder::Qos(place) => LimitOf::Qos(
+                self.cluster
+                    .qos_table()
+                    .levels
+                    .get(place)
+                    .map(|qos| Arc::clone(&qos.name))
+                    .unwrap_or_default(),
+            ),
             Holder::Association(place) => match site.associations.get(place) {
                 None => LimitOf::Account(Arc::default()),
                 Some(association) => match &association.user {

@@ -73,7 +73,7 @@ impl Pass<'_> {
 
     fn could_act(&self, job: &Pending) -> bool {
         let may_preempt = |rules| {
-            let rights = Rights { rules, site: self.cluster.site() };
+            let rights = Rights::new(rules, self.cluster);
             let by = Claim { spec: &job.spec, value: 0 };
             self.cluster
                 .running()

@@ -2,16 +2,18 @@
 
 use std::cmp::Reverse;
 
-use switchyard_model::{JobSpec, Placement, PreemptMode, Qos, SimDuration, SimTime, Site};
+use switchyard_model::{JobSpec, Placement, PreemptMode, Qos, QosTable, SimDuration, SimTime, Site};
 
 use super::{Preempt, PreemptBy};
+use crate::Cluster;
 use crate::queue::Partitions;
 
 /// The rules on a site.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rights<'a> {
     pub(crate) rules: &'a Preempt,
-    pub(crate) site: &'a Site,
+    site: &'a Site,
+    qos_table: &'a QosTable,
 }
 
 /// A job and its priority: the lower the value, the higher the priority.
@@ -22,9 +24,12 @@ pub(crate) struct Claim<'a> {
 }
 
 impl<'a> Rights<'a> {
+    pub(crate) fn new(rules: &'a Preempt, cluster: &'a Cluster) -> Self {
+        Rights { rules, site: cluster.site(), qos_table: cluster.qos_table() }
+    }
+
     fn qos(&self, job: &JobSpec) -> Option<&'a Qos> {
-        let name = job.terms.qos.as_ref()?;
-        self.site.qos.iter().find(|qos| qos.name == *name)
+        self.qos_table.get(job.terms.qos.as_ref()?)
     }
 
     fn tier(&self, job: &JobSpec) -> u16 {

@@ -32,8 +32,8 @@ pub(super) struct Ledger {
     jobs: OrdMap<JobId, (Stage, u32)>,
     /// What running jobs hold of each node.
     held: BTreeMap<NodeId, Vec<(JobId, NodeShare)>>,
-    /// Whether any job with named resources has started.
-    has_named: bool,
+    /// The named resources that running jobs hold on each of their nodes. Jobs without any are left out.
+    named: BTreeMap<JobId, NamedResources>,
     /// GPUs that nobody may be given.
     broken: BTreeMap<NodeId, GpuSet>,
     /// For each session, the last request that took effect.
@@ -112,8 +112,13 @@ impl Ledger {
                         )
                     });
                 }
-                self.has_named |=
-                    cluster_state.job(*job).is_some_and(|job| !job.spec.terms.resources().is_empty());
+                if let Some(record) = cluster_state.job(*job).filter(|record| record.spec.terms.has_extras())
+                {
+                    let resources = record.spec.terms.extras().resources;
+                    if !resources.is_empty() {
+                        self.named.insert(*job, resources);
+                    }
+                }
                 for share in &placement.0 {
                     if self.broken.get(&share.node).is_some_and(|broken| broken.overlaps(share.gpus)) {
                         findings.broken(Invariant::Conserved, || {
@@ -137,6 +142,7 @@ impl Ledger {
                         format!("job {job} is recorded as ended but is still running on node {}", node.0)
                     });
                 }
+                self.named.remove(job);
                 let Some(record) = cluster_state.job(*job) else { return };
                 for node in record.placement.nodes() {
                     if let Some(held) = self.held.get_mut(&node) {
@@ -178,10 +184,10 @@ impl Ledger {
             });
         }
         let (mut free, mut held) = (node.capacity, NamedResources::new());
-        for (holder, share) in holders.iter().filter(|_| self.has_named) {
-            held.add_all(
-                &cluster_state.job(*holder).map(|job| job.spec.terms.resources()).unwrap_or_default(),
-            );
+        for (holder, share) in holders.iter().filter(|_| !self.named.is_empty()) {
+            if let Some(resources) = self.named.get(holder) {
+                held.add_all(resources);
+            }
             if !has_it_all {
                 free = free.minus(&share.resources());
             }

@@ -6,16 +6,7 @@ use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::Reliability;
 use switchyard_queues::Queues;
 
-use super::{Scenario, ScenarioError, WorkloadSource};
-
-/// The `hardware`, `profiles`, `reliability` and `queues` of a [`Scenario`], which has a getter and a setter for each.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct HardwareSettings {
-    pub(super) hardware: Option<Hardware>,
-    pub(super) profiles: Option<Profiles>,
-    pub(super) reliability: Option<Reliability>,
-    pub(super) queues: Option<Arc<Queues>>,
-}
+use super::{Scenario, ScenarioError};
 
 impl Scenario {
     /// The hardware of all nodes and of the network between them. Without it, jobs run at the same speed anywhere.
@@ -86,24 +77,5 @@ impl Scenario {
         let fleet = self.fleet.as_ref()?;
         let nodes = fleet.classes.iter().try_fold(0_u32, |sum, class| sum.checked_add(class.count))?;
         (self.hardware()?.fleet(nodes).ok()? == *fleet).then_some(nodes)
-    }
-
-    fn hardware_settings(&self) -> Option<&HardwareSettings> {
-        match self.without_environment() {
-            WorkloadSource::OnHardware { settings, .. } => Some(settings),
-            _ => None,
-        }
-    }
-
-    fn with_hardware_settings(mut self, change: impl FnOnce(&mut HardwareSettings)) -> Scenario {
-        let mut settings = self.hardware_settings().cloned().unwrap_or_default();
-        change(&mut settings);
-        let jobs = std::mem::take(self.jobs_mut());
-        *self.without_environment_mut() = if settings == HardwareSettings::default() {
-            jobs
-        } else {
-            WorkloadSource::OnHardware { jobs: Box::new(jobs), settings: Box::new(settings) }
-        };
-        self
     }
 }

@@ -16,13 +16,11 @@ use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use switchyard_workload::{Report, Workload, check_site, fit_terms, scale_to};
 use thiserror::Error;
 
-pub use self::hardware::HardwareSettings;
 pub use self::job::DetailedJob;
 pub(crate) use self::job::without_time;
 pub use self::workload::{HandJob, WorkloadSource};
 use crate::check::Invariant;
 use crate::command::{CommandError, Intervention};
-use crate::environment::Environment;
 use crate::expect::{Expectation, Expected};
 use crate::policies::{Policies, PolicyProblem};
 use crate::sabotage::Sabotage;
@@ -44,7 +42,8 @@ pub struct Scenario {
     pub seed: u64,
     /// The machines; without, they are derived from the workload.
     pub fleet: Option<FleetSpec>,
-    /// The jobs and their environment. Read them with [`jobs`](Self::jobs) and [`environment`](Self::environment).
+    /// Where the jobs come from. This field also stores the environment, hardware, profiles, reliability settings and queues,
+    /// so assigning to it removes them. Use [`jobs`](Self::jobs) and [`jobs_mut`](Self::jobs_mut) instead.
     pub workload: WorkloadSource,
     /// The name of the scheduling policy that the run begins with: one of [`Policy::NAMES`], or of the scenario's own.
     pub policy: Arc<str>,
@@ -190,59 +189,6 @@ impl Scenario {
         Ok(scenario)
     }
 
-    /// Where the jobs come from. This is never [`WorkloadSource::InEnvironment`] or [`WorkloadSource::OnHardware`].
-    pub fn jobs(&self) -> &WorkloadSource {
-        match self.without_environment() {
-            WorkloadSource::OnHardware { jobs, .. } => jobs,
-            jobs => jobs,
-        }
-    }
-
-    /// Changes where the jobs come from, and keeps the environment and the hardware.
-    pub fn jobs_mut(&mut self) -> &mut WorkloadSource {
-        match self.without_environment_mut() {
-            WorkloadSource::OnHardware { jobs, .. } => jobs,
-            jobs => jobs,
-        }
-    }
-
-    fn without_environment(&self) -> &WorkloadSource {
-        match &self.workload {
-            WorkloadSource::InEnvironment { jobs, .. } => jobs,
-            jobs => jobs,
-        }
-    }
-
-    fn without_environment_mut(&mut self) -> &mut WorkloadSource {
-        match &mut self.workload {
-            WorkloadSource::InEnvironment { jobs, .. } => jobs,
-            jobs => jobs,
-        }
-    }
-
-    /// The site, the date and the initial state.
-    pub fn environment(&self) -> Environment {
-        match &self.workload {
-            WorkloadSource::InEnvironment { environment, .. } => environment.clone(),
-            _ => Environment::default(),
-        }
-    }
-
-    /// Whether its environment differs from the default.
-    pub const fn has_environment(&self) -> bool {
-        matches!(self.workload, WorkloadSource::InEnvironment { .. })
-    }
-
-    /// The same scenario in another environment.
-    #[must_use]
-    pub fn with_environment(mut self, environment: Environment) -> Scenario {
-        self.workload = std::mem::take(self.without_environment_mut());
-        if environment != Environment::default() {
-            self.workload = WorkloadSource::InEnvironment { jobs: Box::new(self.workload), environment };
-        }
-        self
-    }
-
     /// The same with the rules broken that it is a test of: now the harm must come. `None` if it names no rules.
     pub fn without_its_rules(&self) -> Option<Scenario> {
         let RequiredRules { rules, breaks } = self.without.clone()?;
@@ -313,7 +259,8 @@ impl Scenario {
     fn check_site(&self, fleet: &Fleet) -> Result<(), ScenarioError> {
         let site = self.environment().site;
         check_site(&site, fleet).map_err(|problem| ScenarioError::field("site", &problem))?;
-        Preempt::check(&site.qos).map_err(|problem| ScenarioError::field("site.qos", &problem))?;
+        let qos_table = site.qos_table();
+        Preempt::check(&qos_table.levels).map_err(|problem| ScenarioError::field("site.qos", &problem))?;
         let never_preempts =
             |policy: &Policy| policy.preempt.is_some() && policy.discipline.slurm_params().is_none();
         if let Some(index) = self.policies.iter().position(never_preempts).filter(|_| self.has_environment())
@@ -322,10 +269,10 @@ impl Scenario {
             return Err(ScenarioError::field(&format!("policies[{index}].preempt"), &problem));
         }
         let partitions: Vec<&str> = site.partitions.iter().map(|partition| &*partition.name).collect();
-        let qos: Vec<&str> = site.qos.iter().map(|qos| &*qos.name).collect();
+        let qos: Vec<&str> = qos_table.levels.iter().map(|qos| &*qos.name).collect();
         let reservations: Vec<&str> =
             site.reservations.iter().map(|reservation| &*reservation.name).collect();
-        for (index, job) in self.workload.listed().iter().enumerate() {
+        for (index, job) in self.jobs().listed().iter().enumerate() {
             let names = [
                 ("partition", &job.partition, &partitions),
                 ("qos", &job.qos, &qos),

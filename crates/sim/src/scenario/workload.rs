@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{Resources, SimDuration, SimTime};
 
 use super::file::is_default;
-use super::hardware::HardwareSettings;
 use super::job::DetailedJob;
+use crate::compat::HardwareSettings;
 use crate::environment::Environment;
 use crate::scenario_syntax;
 
@@ -92,13 +92,10 @@ impl Default for WorkloadSource {
 impl WorkloadSource {
     /// The jobs that are listed in the scenario itself. Generators and traces have none.
     pub fn listed(&self) -> Vec<DetailedJob> {
-        match self {
-            WorkloadSource::Generate { .. } | WorkloadSource::Trace { .. } => Vec::new(),
+        match self.unwrapped() {
             WorkloadSource::Jobs(jobs) => jobs.iter().map(|job| (*job).into()).collect(),
             WorkloadSource::DetailedJobs(jobs) => jobs.clone(),
-            WorkloadSource::InEnvironment { jobs, .. } | WorkloadSource::OnHardware { jobs, .. } => {
-                jobs.listed()
-            }
+            _ => Vec::new(),
         }
     }
 }

@@ -25,7 +25,7 @@ impl World {
     pub fn check_submit(&self, job: &DetailedJob) -> Result<(), CommandError> {
         let Job { spec, .. } = self.queued_job_for(job)?;
         if let Some(qos) = &spec.terms.qos
-            && self.site().qos.iter().all(|known| known.name != *qos)
+            && self.site().find_qos(qos).is_none()
         {
             return refuse(format!("QOS \"{qos}\" does not exist"));
         }

@@ -67,6 +67,22 @@ fn a_scenario_without_the_new_keys_has_its_released_form() {
 }
 
 #[test]
+fn replacing_the_jobs_keeps_the_site_and_the_hardware() {
+    let mut on_hardware = file();
+    on_hardware["hardware"] = json!("dgx-h100");
+    let before = read(&on_hardware);
+    let mut after = before.clone();
+    *after.jobs_mut() = WorkloadSource::default();
+    assert_eq!(after.jobs(), &WorkloadSource::default());
+    assert_eq!(after.environment(), before.environment());
+    assert!(after.hardware().is_some());
+
+    // Another scenario's `workload` comes with wrappers of its own.
+    *after.jobs_mut() = before.workload.clone();
+    assert_eq!(after.jobs(), before.jobs());
+}
+
+#[test]
 #[allow(deprecated)]
 fn the_deprecated_constructor_gives_the_same_run() {
     let scenario = read(&file());

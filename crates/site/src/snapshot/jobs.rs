@@ -89,8 +89,8 @@ impl Planner<'_> {
             }
             known
         });
-        if let Some(own) = site.qos.iter().find(|qos| Some(&qos.name) == terms.qos.as_ref()) {
-            let highest = site.qos.iter().map(|qos| qos.priority).max().unwrap_or(0).max(1);
+        if let Some(own) = terms.qos.as_ref().and_then(|name| site.find_qos(name)) {
+            let highest = site.named_qos().map(|qos| qos.priority).max().unwrap_or(0).max(1);
             spec.qos = PerMille((u64::from(own.priority) * 1000 / u64::from(highest)) as u16);
         }
         Ok(spec)

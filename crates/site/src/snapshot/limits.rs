@@ -194,11 +194,11 @@ impl<'a> LimitReader<'a> {
                 }
             }
         }
-        let mut all =
-            site.qos.iter().map(|qos| &qos.limits).chain(site.associations.iter().map(|one| &one.limits));
-        let counts_nodes = all
-            .any(|one| [one.running, one.running_per_user].iter().flatten().any(|cap| cap.nodes.is_some()));
-        let may_override = limits_associations && site.qos.iter().any(|qos| has_any(&qos.limits));
+        let all =
+            site.named_qos().map(|qos| &qos.limits).chain(site.associations.iter().map(|one| &one.limits));
+        let counts_nodes =
+            all.flat_map(|one| [one.running, one.running_per_user]).flatten().any(|cap| cap.nodes.is_some());
+        let may_override = limits_associations && site.named_qos().any(|qos| has_any(&qos.limits));
         if counts_nodes
             || may_override
             || !self.quotas.limits.is_empty()
@@ -260,7 +260,7 @@ impl<'a> LimitReader<'a> {
                 let is_typed = name.contains(':') && !name.starts_with("gres/gpu:");
                 let is_modeled = ["cpu", "mem", "node", "billing"].contains(&name)
                     || name.starts_with("license/")
-                    || name.starts_with(NamedResources::STORED_PREFIX) && !is_typed;
+                    || name.starts_with("gres/") && !is_typed;
                 if is_modeled {
                     let mut own = quota(scope, name, most.ok_or_else(wrong)?);
                     own.in_minutes = in_minutes;

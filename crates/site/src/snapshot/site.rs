@@ -151,8 +151,11 @@ pub(super) fn laid_over(seen: &Site, partitions: &[SeenPartition], configured: &
         // Its values were checked when it was read.
         partition.apply(&mut site.partitions[place]).ok();
     }
-    site.qos.retain(|known| seen.qos.iter().all(|one| one.name != known.name));
-    site.qos.extend_from_slice(&seen.qos);
+    site.qos.retain(|known| seen.find_qos(&known.name).is_none());
+    site.qos.extend(seen.named_qos().cloned());
+    if let Some(quotas) = seen.quotas() {
+        site.set_quotas(&quotas);
+    }
     site.reservations.retain(|known| seen.reservations.iter().all(|one| one.name != known.name));
     site.reservations.extend_from_slice(&seen.reservations);
     if !seen.associations.is_empty() {
@@ -293,4 +296,25 @@ pub(super) fn reservations(
         }
     }
     Ok(all)
+}
+
+#[cfg(test)]
+mod tests {
+    use switchyard_model::Quotas;
+
+    use super::*;
+
+    #[test]
+    fn the_quotas_of_a_snapshot_replace_configured_ones() {
+        let with_quotas = |qos: &str| {
+            let mut quotas = Quotas::default();
+            quotas.over_partition.insert(qos.into());
+            let mut site = Site::default();
+            site.set_quotas(&quotas);
+            site
+        };
+        let (seen, configured) = (with_quotas("new"), with_quotas("old"));
+        assert_eq!(laid_over(&seen, &[], &configured), seen);
+        assert_eq!(laid_over(&Site::default(), &[], &configured), configured);
+    }
 }

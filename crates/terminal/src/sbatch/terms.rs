@@ -26,7 +26,7 @@ pub(super) fn read(
     }
     job.account = options.value("-A").unwrap_or_default().into();
     // Jobs without a QOS are shown as "normal", so that name is valid even if the site doesn't list it.
-    let is_listed = |name: &str| context.world.site().qos.iter().any(|qos| *qos.name == *name);
+    let is_listed = |name: &str| context.world.site().find_qos(name).is_some();
     job.qos = options.value("-q").filter(|name| *name != "normal" || is_listed(name)).map(Into::into);
     job.reservation = options.value("--reservation").map(Into::into);
     job.features =
@@ -94,7 +94,7 @@ pub(super) fn check(context: &Context<'_>, job: &DetailedJob) -> Result<(), Comp
         _ if !job.account.is_empty() && !is_known_account => {
             "Invalid account or account/partition combination specified"
         }
-        _ if job.qos.as_ref().is_some_and(|name| site.qos.iter().all(|qos| qos.name != *name)) => {
+        _ if job.qos.as_ref().is_some_and(|name| site.find_qos(name).is_none()) => {
             "Invalid qos specification"
         }
         _ if !job.features.iter().all(|feature| has_feature(feature)) => "Invalid feature specification",

@@ -77,14 +77,8 @@ impl PodTrace {
         let (mut by_models, has_mixed_nodes) =
             (BTreeMap::<Vec<Arc<str>>, Arc<[u32]>>::new(), has_mixed_nodes(&fleet));
         for job in &workload.jobs {
-            let mut terms = JobConstraints { qos: job.spec.terms.qos.clone(), ..JobConstraints::default() };
-            let named = job
-                .spec
-                .terms
-                .features
-                .iter()
-                .filter(|feature| NamedResources::parse_feature(feature).is_some());
-            terms.features.extend(named.cloned());
+            let mut terms = job.spec.terms.only_resources();
+            terms.qos.clone_from(&job.spec.terms.qos);
             let named = terms.resources();
             // As in a replay of whole jobs, a model that no node has is ignored.
             let of_models = by_models.entry(job.spec.terms.gpu_models.clone()).or_insert_with(|| {

@@ -127,9 +127,10 @@ fn json_job<'a>(workload: &Workload, index: usize, job: &'a Job) -> JsonJob<'a> 
     let terms = if begin == spec.terms.begin && resources.is_empty() {
         Cow::Borrowed(&spec.terms)
     } else {
-        let mut features = spec.terms.features.clone();
-        features.retain(|feature| NamedResources::parse_feature(feature).is_none());
-        Cow::Owned(JobConstraints { begin, features, ..spec.terms.clone() })
+        // Named resources have their own key.
+        let mut terms = JobConstraints { begin, ..spec.terms.clone() };
+        terms.retain_resources(|_| false);
+        Cow::Owned(terms)
     };
     JsonJob {
         id: spec.id.0,

@@ -37,7 +37,7 @@ pub(crate) fn sizes(job: &Pending) -> Vec<Resources> {
 
 /// The job's quality of service is its priority class.
 pub(crate) fn priority(job: &JobSpec, cluster: &Cluster) -> i32 {
-    let own = cluster.site().qos.iter().find(|qos| Some(&qos.name) == job.terms.qos.as_ref());
+    let own = job.terms.qos.as_ref().and_then(|name| cluster.qos_table().get(name));
     own.map_or(job.qos.0.into(), |qos| qos.priority.try_into().unwrap_or(i32::MAX))
 }
 

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_kube::{Amounts, PodSpec, Requirement};
-use switchyard_model::{JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, Shape, SimTime};
+use switchyard_model::{
+    JobExtras, JobSpec, NamedResources, NodeId, NodeShare, Placement, Resources, Shape, SimTime,
+};
 use switchyard_queues::kai::{Portion, SharedGpus};
 use switchyard_queues::kueue::TopologyRequest;
 use switchyard_queues::{Admission, Binding, Job, Kind, Pod, QueueScheduler, Queues};
@@ -39,12 +41,8 @@ impl Translator {
     /// The value of the priority class that has the name of the job's QOS. A QOS such as `p100` stands for its number.
     pub(super) fn priority(&self, job: &JobSpec, cluster: &Cluster) -> i32 {
         let name = job.terms.qos.as_deref().unwrap_or_default();
-        let numbered = || {
-            name.strip_prefix('p')?
-                .parse()
-                .ok()
-                .filter(|_| cluster.site().qos.iter().all(|qos| *qos.name != *name))
-        };
+        let numbered =
+            || name.strip_prefix('p')?.parse().ok().filter(|_| cluster.qos_table().get(name).is_none());
         self.priority_classes
             .get(name)
             .copied()
@@ -56,7 +54,7 @@ impl Translator {
         let only_nodes = usable_nodes(job, pass);
         let mut pods = Vec::new();
         for equal in pods::sizes(job).chunk_by(|one, next| one == next) {
-            let spec = self.pod_spec(&job.spec, equal[0], job.named(), pass.cluster);
+            let spec = self.pod_spec(&job.spec, job.extras(), equal[0], job.named(), pass.cluster);
             let spec = Arc::new(PodSpec { only_nodes: only_nodes.clone(), ..spec });
             pods.extend(equal.iter().map(|_| Pod::new(Arc::clone(&spec))));
         }
@@ -75,7 +73,7 @@ impl Translator {
                 }
                 _ => (held, 1),
             };
-            let mut pod = Pod::new(Arc::new(self.pod_spec(&job.spec, size, needs, cluster)));
+            let mut pod = Pod::new(Arc::new(self.pod_spec(&job.spec, job.extras(), size, needs, cluster)));
             pod.bound = Some(Binding::new(share.node.0, job.start));
             pods.extend(std::iter::repeat_n(pod, count as usize));
         }
@@ -117,7 +115,14 @@ impl Translator {
         (shards < per_gpu).then(|| shards as f64 / per_gpu as f64)
     }
 
-    fn pod_spec(&self, job: &JobSpec, size: Resources, needs: &NamedNeeds, cluster: &Cluster) -> PodSpec {
+    fn pod_spec(
+        &self,
+        job: &JobSpec,
+        extras: &JobExtras,
+        size: Resources,
+        needs: &NamedNeeds,
+        cluster: &Cluster,
+    ) -> PodSpec {
         let mut requests = Amounts::from(size);
         requests.cpu_milli = requests.cpu_milli.saturating_add(needs.resources.get(NamedResources::MILLICPU));
         // `nvidia.com/gpu` can't be divided, so without fractions, part of a GPU takes a whole one.
@@ -127,14 +132,14 @@ impl Translator {
         let preempts = self.kind != Kind::Kueue;
         let mut spec = PodSpec { priority: self.priority(job, cluster), preempts, ..PodSpec::new(requests) };
         // Kueue chooses a flavor by the node selector.
-        let labels = job.terms.features.iter().filter_map(|feature| feature.split_once('='));
+        let labels = extras.features.iter().filter_map(|feature| feature.split_once('='));
         let is_label = |(key, value): &(&str, &str)| {
             let mut features = cluster.fleet().nodes().iter().flat_map(|node| node.features.iter());
             features.any(|feature| feature.split_once('=') == Some((key, value)))
         };
-        let labels =
-            labels.filter(|(key, _)| !key.starts_with(NamedResources::STORED_PREFIX)).filter(is_label);
-        spec.node_selector.0.extend(labels.map(|(key, value)| Requirement::equal(key, value)));
+        spec.node_selector
+            .0
+            .extend(labels.filter(is_label).map(|(key, value)| Requirement::equal(key, value)));
         spec
     }
 

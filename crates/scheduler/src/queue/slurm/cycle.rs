@@ -256,7 +256,7 @@ fn reserve(
     let (from, to) = params.plan_on.stretch(job, slot.at, params.resolution());
     memo.limit(from);
     timeline.reserve(&slot.nodes, from, to);
-    pass.room.reserve_nodes(&job.spec, &slot.nodes, (from, to));
+    pass.room.reserve_nodes(job, &slot.nodes, (from, to));
     outcome.promises.push(ReservedNodes { nodes: slot.nodes, from, to });
     if params.bf_licenses {
         outcome.licences.keep(job.licences(), from, to);

@@ -17,7 +17,7 @@ type Group = Option<usize>;
 /// "May preempt" is a relation of pairs and not an order: where c may preempt b, and b may preempt a, c and a are compared by
 /// tier and priority. So this takes, again and again, the first job by tier and priority that nobody left may preempt.
 pub(super) fn line_up(pass: &Pass<'_>) -> Option<Vec<Entry>> {
-    let qos = &pass.cluster.site().qos;
+    let qos = &pass.cluster.qos_table().levels;
     // By partition, tiers say it already; and where priority decides, too.
     let by_lists = |rules: &Preempt| rules.by == PreemptBy::Qos && !rules.priority;
     if !pass.policy.preempt.as_ref().is_some_and(by_lists) || qos.iter().all(|qos| qos.preempt.is_empty()) {

@@ -48,7 +48,7 @@ impl Preemptor {
     /// Whether the mere passing of time may lead to a preemption: one is under way, or a running job is still exempt.
     pub(super) fn waits_for_time(&self, pass: &Pass<'_>) -> bool {
         let Some(rules) = &pass.policy.preempt else { return false };
-        let rights = Rights { rules, site: pass.cluster.site() };
+        let rights = Rights::new(rules, pass.cluster);
         let is_exempt = |job: &crate::Running| {
             !rights.is_exposed(&job.spec, job.start, pass.now)
                 && rights.is_exposed(&job.spec, job.start, SimTime::MAX)
@@ -76,7 +76,7 @@ impl Preemptor {
         if self.asked.get(&job.spec.id).is_some_and(|asked| pass.now.since(*asked) < rules.repeat_after) {
             return;
         }
-        let rights = Rights { rules, site: pass.cluster.site() };
+        let rights = Rights::new(rules, pass.cluster);
         let candidates = self.candidates(pass, rights, job, key);
         let places: Vec<Candidate<'_>> = candidates
             .iter()

@@ -308,7 +308,7 @@ impl<'a> Run<'a> {
         let (pods, mut used) = (self.pods, vec![Amounts::default(); self.pods.state.nodes.len()]);
         let spec = |index: usize| pods.spec(&pods.state.pods[index]);
         let of_jobs = self.scheduler.jobs().flat_map(|job| &job.pods);
-        let of_jobs = of_jobs.filter_map(|pod| Some((&pod.spec, pod.bound.as_ref()?.node)));
+        let of_jobs = of_jobs.filter_map(|pod| Some((pod.spec.as_arc(), pod.bound.as_ref()?.node)));
         for (spec, node) in of_jobs.chain(self.other_pods.iter().map(|(&index, &node)| (spec(index), node))) {
             used[node as usize] = used[node as usize].plus(spec.requests);
         }
@@ -408,7 +408,9 @@ fn translate(job: &mut switchyard_queues::Job) {
     job.kueue.topology = None;
     let Some(shared) = job.kai.shared_gpus.take() else { return };
     for pod in job.pods.iter_mut().filter(|pod| pod.bound.is_none()) {
-        let spec = Arc::make_mut(&mut pod.spec);
-        (spec.requests.gpus, spec.scored_requests.gpus) = (shared.devices.into(), shared.devices.into());
+        pod.spec.update(|spec| {
+            spec.requests.gpus = shared.devices.into();
+            spec.scored_requests.gpus = shared.devices.into();
+        });
     }
 }

@@ -8,9 +8,8 @@ use serde::de::{DeserializeSeed, Error, MapAccess, SeqAccess, Unexpected, Visito
 use serde::ser::SerializeMap;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::{ArrayTask, Dependency, JobConstraints, LicenceAsk};
-use crate::job_options::{OptionValue, ValueKind, keys};
-use crate::{SimDuration, SimTime};
+use super::job_options::{KEYS, OptionValue, ValueKind};
+use crate::{ArrayTask, Dependency, JobConstraints, LicenceAsk, SimDuration, SimTime};
 
 /// The struct's own fields. Their order is part of every digest.
 #[derive(Serialize, Deserialize)]
@@ -56,7 +55,7 @@ struct Options<'a>(&'a JobConstraints);
 impl Serialize for Options<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(None)?;
-        for key in keys() {
+        for key in KEYS {
             let Some(text) = self.0.stored_option(key.name) else { continue };
             match key.kind {
                 ValueKind::Flag => map.serialize_entry(key.name, &bool::load(text))?,
@@ -131,10 +130,10 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for SplitOptions<A> {
 
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, A::Error> {
         while let Some(name) = self.map.next_key::<String>()? {
-            let Some(key) = keys().find(|key| key.name == name) else {
+            let Some(key) = KEYS.iter().find(|key| key.name == name) else {
                 let field = seed.deserialize(StrDeserializer::<serde::de::value::Error>::new(&name));
                 return field.map(Some).map_err(|unknown| {
-                    let options: Vec<_> = keys().map(|key| format!("`{}`", key.name)).collect();
+                    let options: Vec<_> = KEYS.iter().map(|key| format!("`{}`", key.name)).collect();
                     Error::custom(format_args!("{unknown}, {}", options.join(", ")))
                 });
             };

@@ -1,15 +1,11 @@
-//! How a [`FleetSpec`] carries its [`Topology`].
-//!
-//! It can't get a new field without breaking struct literals, so the topology is stored among the `features` of its first class.
-//! Files give it the key `topology`.
+//! The [`Topology`] of a [`FleetSpec`], stored in the `features` of its first class. Files give it the key `topology`.
 
 use std::fmt::Display;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Topology, TopologyUnit};
-use crate::{FleetSpec, NodeClass, NodeId, RackSpec};
+use crate::{FleetSpec, NodeClass, NodeId, RackSpec, Topology, TopologyUnit};
 
 const BLOCK_SIZES: &str = "topology/block_sizes=";
 const WEIGHTS: &str = "topology/weights=";
@@ -17,7 +13,7 @@ const WEIGHTS: &str = "topology/weights=";
 const UNIT: &str = "topology/unit=";
 
 /// Whether a feature stores a part of the topology.
-pub(crate) fn is_stored(feature: &str) -> bool {
+pub(super) fn is_stored(feature: &str) -> bool {
     [BLOCK_SIZES, WEIGHTS, UNIT].iter().any(|prefix| feature.starts_with(prefix))
 }
 

@@ -1,18 +1,17 @@
-//! A job's further options, such as Slurm's `--segment`.
+//! Job options, such as Slurm's `--segment`, stored in a job's `features` as `option/NAME=VALUE`.
 //!
-//! [`JobConstraints`] can't get new fields without breaking struct literals, so it stores these among its `features`, as
-//! `option/NAME=VALUE`. Text formats such as JSON spell them as ordinary keys (`"segment": 8`).
-//! To add one, declare a [`JobOption`] constant and list its key in [`keys`].
+//! Text formats such as JSON spell them as ordinary keys (`"segment": 8`). To add one, declare a [`JobOption`] constant, list
+//! it in [`KEYS`], and give it a field in [`JobOptions`].
 
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-use crate::{JobConstraints, SimDuration};
+use crate::{JobConstraints, JobOptions, SimDuration};
 
 /// The name of an option whose values are of type `T`. [`JobConstraints::option`] reads it.
 #[derive(Debug)]
 pub struct JobOption<T> {
-    pub(crate) key: OptionKey,
+    key: OptionKey,
     value: PhantomData<T>,
 }
 
@@ -30,6 +29,8 @@ impl JobOption<u32> {
     pub const SEGMENT: Self = Self::new("segment");
     /// The job prefers to wait rather than span more leaf switches than this (Slurm: `--switches=COUNT`).
     pub const SWITCHES: Self = Self::new("switches");
+    /// How much the job counts toward a limit on Slurm's `billing` resource. The default is its number of CPUs.
+    pub const BILLING: Self = Self::new("billing");
 }
 
 impl JobOption<SimDuration> {
@@ -59,7 +60,8 @@ impl JobOption<String> {
     pub const MORE_PARTITIONS: Self = Self::new("more_partitions");
 }
 
-const KEYS: &[OptionKey] = &[
+/// Every option, in the order in which files list them.
+pub(super) const KEYS: &[OptionKey] = &[
     JobOption::SEGMENT.key,
     JobOption::SPREAD_SEGMENTS.key,
     JobOption::CONSOLIDATE_SEGMENTS.key,
@@ -71,15 +73,11 @@ const KEYS: &[OptionKey] = &[
     JobOption::HETEROGENEOUS_JOB.key,
     JobOption::MAGNETIC_RESERVATION.key,
     JobOption::MORE_PARTITIONS.key,
+    JobOption::BILLING.key,
 ];
 
-/// Every option that a file may name.
-pub(crate) fn keys() -> impl Iterator<Item = OptionKey> {
-    KEYS.iter().chain(crate::slurm_options::KEYS).copied()
-}
-
 impl<T: OptionValue> JobOption<T> {
-    pub(crate) const fn new(name: &'static str) -> Self {
+    const fn new(name: &'static str) -> Self {
         JobOption { key: OptionKey { name, kind: T::KIND }, value: PhantomData }
     }
 
@@ -91,9 +89,9 @@ impl<T: OptionValue> JobOption<T> {
 
 /// An option's name, and how files spell its value.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct OptionKey {
-    pub(crate) name: &'static str,
-    pub(crate) kind: ValueKind,
+pub(super) struct OptionKey {
+    pub(super) name: &'static str,
+    pub(super) kind: ValueKind,
 }
 
 /// How files spell a value.
@@ -162,7 +160,7 @@ impl OptionValue for String {
 const STORED_PREFIX: &str = "option/";
 
 /// The name and value that a feature stores, or `None` for any other feature.
-pub(crate) fn parse_feature(feature: &str) -> Option<(&str, &str)> {
+fn parse_feature(feature: &str) -> Option<(&str, &str)> {
     feature.strip_prefix(STORED_PREFIX)?.split_once('=')
 }
 
@@ -182,6 +180,27 @@ impl JobConstraints {
         self.store_option(option.key.name, value.into().and_then(T::store));
     }
 
+    pub(super) fn options(&self) -> JobOptions {
+        if !self.has_options() {
+            return JobOptions::NONE;
+        }
+        let names = |list: String| list.split(',').map(|name| name.trim().into()).collect();
+        JobOptions {
+            segment: self.option(JobOption::SEGMENT),
+            spread_segments: self.flag(JobOption::SPREAD_SEGMENTS),
+            consolidate_segments: self.flag(JobOption::CONSOLIDATE_SEGMENTS),
+            switches: self.option(JobOption::SWITCHES),
+            switch_wait: self.option(JobOption::SWITCH_WAIT),
+            exclusive_topology: self.flag(JobOption::EXCLUSIVE_TOPOLOGY),
+            exclusive_user: self.flag(JobOption::EXCLUSIVE_USER),
+            time_min: self.option(JobOption::TIME_MIN),
+            heterogeneous_job: self.option(JobOption::HETEROGENEOUS_JOB).map(Arc::from),
+            magnetic_reservation: self.option(JobOption::MAGNETIC_RESERVATION).map(Arc::from),
+            more_partitions: self.option(JobOption::MORE_PARTITIONS).map(names).unwrap_or_default(),
+            billing: self.option(JobOption::BILLING),
+        }
+    }
+
     /// Whether the job has any [`JobOption`].
     pub fn has_options(&self) -> bool {
         self.features.iter().any(|feature| Self::is_option(feature))
@@ -192,13 +211,13 @@ impl JobConstraints {
         parse_feature(feature).is_some()
     }
 
-    pub(crate) fn stored_option(&self, name: &str) -> Option<&str> {
+    pub(super) fn stored_option(&self, name: &str) -> Option<&str> {
         let mut stored = self.features.iter().filter_map(|feature| parse_feature(feature));
         stored.find_map(|(own, value)| (own == name).then_some(value))
     }
 
     /// Options come first and are sorted, so that equal jobs compare equal in whatever order they were built.
-    pub(crate) fn store_option(&mut self, name: &str, value: Option<String>) {
+    pub(super) fn store_option(&mut self, name: &str, value: Option<String>) {
         self.features.retain(|feature| parse_feature(feature).is_none_or(|(own, _)| own != name));
         if let Some(value) = value {
             let stored: Arc<str> = format!("{STORED_PREFIX}{name}={value}").into();
