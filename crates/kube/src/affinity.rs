@@ -4,24 +4,24 @@ use crate::cluster::Cluster;
 use crate::filter::Rejections;
 use crate::{AffinityTerm, Node, PodSpec};
 
-/// Numbers for places: a topology key with one of its values.
+/// A count for each topology domain. A domain is a topology key with one of its values.
 #[derive(Default)]
 pub(crate) struct Tally<'a>(std::collections::BTreeMap<(&'a str, &'a str), i64>);
 
 impl<'a> Tally<'a> {
-    /// Adds to the node's place, if it has the label.
+    /// Adds to the count of the node's domain, if the node has the label.
     pub(crate) fn add(&mut self, key: &'a str, node: &'a Node, amount: i64) {
         if let Some(value) = node.labels.get(key) {
             *self.0.entry((key, value)).or_default() += amount;
         }
     }
 
-    /// The number of the node's place; `None` if it lacks the label.
+    /// The count of the node's domain, or `None` if the node lacks the label.
     pub(crate) fn at(&self, key: &str, node: &Node) -> Option<i64> {
         Some(self.0.get(&(key, node.labels.get(key)?)).copied().unwrap_or(0))
     }
 
-    /// Of each place that was added to.
+    /// The count of each domain that has been added to.
     pub(crate) fn numbers(&self) -> impl Iterator<Item = i64> {
         self.0.values().copied()
     }
@@ -35,7 +35,7 @@ fn required(pod: &PodSpec, anti: bool) -> impl Iterator<Item = &AffinityTerm> + 
     pod.affinity.iter().filter(move |term| term.weight.is_none() && term.anti == anti)
 }
 
-/// Where the pods are that decide about one pod.
+/// The domains of the existing pods that attract or repel one pod.
 pub(crate) struct AffinityFilter<'a> {
     pod: &'a PodSpec,
     wanted: Tally<'a>,

@@ -1,4 +1,4 @@
-//! What a pod requests and a node has, in the units of the Kubernetes API.
+//! Pod requests and node capacities, in the units of the Kubernetes API.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::Resources;
@@ -6,15 +6,15 @@ use switchyard_model::Resources;
 /// CPU, memory and whole GPUs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Amounts {
-    /// Thousandths of a core.
+    /// CPU in thousandths of a core.
     pub cpu_milli: u64,
-    /// Bytes.
+    /// Memory in bytes.
     pub memory_bytes: u64,
-    /// `nvidia.com/gpu`.
+    /// Whole GPUs (`nvidia.com/gpu`).
     pub gpus: u64,
 }
 
-/// One of the [`Amounts`].
+/// One of the resources in [`Amounts`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Resource {
@@ -24,12 +24,12 @@ pub enum Resource {
 }
 
 impl Resource {
-    /// All three.
+    /// All three resources.
     pub const ALL: [Resource; 3] = [Resource::Cpu, Resource::Memory, Resource::Gpu];
 }
 
 impl Amounts {
-    /// Of one resource.
+    /// The amount of one resource.
     pub const fn of(&self, resource: Resource) -> u64 {
         match resource {
             Resource::Cpu => self.cpu_milli,
@@ -38,25 +38,25 @@ impl Amounts {
         }
     }
 
-    /// The sum, saturating.
+    /// Adds each resource, saturating on overflow.
     #[must_use]
     pub fn plus(self, other: Amounts) -> Amounts {
         self.combined(other, u64::saturating_add)
     }
 
-    /// What is left without `other`; nothing where that has more.
+    /// Subtracts each resource, stopping at zero.
     #[must_use]
     pub fn minus(self, other: Amounts) -> Amounts {
         self.combined(other, u64::saturating_sub)
     }
 
-    /// The larger amount of each.
+    /// The maximum of each resource.
     #[must_use]
     pub fn max(self, other: Amounts) -> Amounts {
         self.combined(other, u64::max)
     }
 
-    /// Whether it has at least `need` of everything.
+    /// Whether it has at least as much of each resource as `need`.
     pub const fn covers(&self, need: &Amounts) -> bool {
         self.gpus >= need.gpus && self.cpu_milli >= need.cpu_milli && self.memory_bytes >= need.memory_bytes
     }

@@ -6,12 +6,12 @@ use switchyard_model::{NamedResources, SimTime};
 
 use crate::{Amounts, DecodedNode, DecodedPod, Node, PodSpec};
 
-/// A pod of one scheduler. Another pod may get the number when this one is removed.
+/// Identifies a pod within one scheduler. The ID can be reused after the pod is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PodId(pub(crate) u32);
 
 impl PodId {
-    /// Small numbers: a place in a list.
+    /// The ID as a small integer, suitable for indexing a `Vec`.
     pub const fn index(self) -> usize {
         self.0 as usize
     }
@@ -34,12 +34,12 @@ pub(crate) struct NodeInfo {
     /// The extended resources that its pods request.
     pub(crate) extended: NamedResources,
     pub(crate) pods: Vec<Resident>,
-    /// Preemptors that wait for room here.
+    /// Pods that have preempted others on this node, and are waiting for them to terminate.
     pub(crate) nominated: Vec<(PodId, DecodedPod)>,
 }
 
 impl NodeInfo {
-    /// What is left for a pod, and whether there is a place for one more.
+    /// The resources that are free for a pod, and whether the node is below its pod limit.
     pub(crate) fn room_for(&self, id: Option<PodId>, priority: i32) -> (Amounts, bool) {
         let (mut taken, mut pods) = (self.requested, self.pods.len());
         for spec in self.nominated_before(id, priority) {
@@ -65,9 +65,9 @@ impl NodeInfo {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Cluster {
     pub(crate) nodes: Vec<NodeInfo>,
-    /// Bound pods with terms of affinity. Without any, no pod need be looked at for the sake of another.
+    /// The number of bound pods with affinity terms. While it is zero, scoring can skip the existing pods' terms.
     pub(crate) with_affinity: usize,
-    /// Those of them that keep other pods away.
+    /// The number of those pods that have required anti-affinity.
     pub(crate) with_anti_affinity: usize,
 }
 
@@ -92,7 +92,7 @@ impl Cluster {
         self.nodes.get_mut(place as usize)
     }
 
-    /// All nodes with their places.
+    /// All nodes with their indexes.
     pub(crate) fn all(&self) -> impl Iterator<Item = (u32, &NodeInfo)> {
         (0..).zip(&self.nodes)
     }

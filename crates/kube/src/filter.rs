@@ -39,7 +39,7 @@ impl Rejections {
         .with(Self::AFFINITY)
         .with(Self::ANTI_AFFINITY)
         .with(Self::OTHERS_ANTI_AFFINITY);
-    /// Those that no preemption mends.
+    /// Those that preemption can't resolve.
     pub(crate) const UNRESOLVABLE: Self = Self::CORDONED
         .with(Self::TAINT)
         .with(Self::NODE_AFFINITY)

@@ -1,8 +1,10 @@
-//! Jobs whose pods wait for each other, as those of a distributed training do, under a scheduler that knows nothing of that.
+//! Gangs on a scheduler without gang scheduling: jobs, such as distributed training, that can't start until all of their
+//! pods are bound.
 //!
-//! Each pod holds its share from its binding on, and work begins when the last one is bound. Half-started jobs can block each other for
-//! ever, so a job whose first pod has waited for its deadline starts over: its pods are deleted and created again. Under load that alone
-//! never ends, so after a few restarts the job is suspended, and gets pods again when they all fit, one such job at a time.
+//! Each pod holds its resources from the time it is bound, and the job starts when its last pod is bound. Partly bound jobs
+//! can deadlock, so a job that is still incomplete at its deadline restarts: its pods are deleted and created again. Under
+//! load, restarts alone can go on forever. After a few of them the job is therefore suspended, and gets new pods only when
+//! they all fit. Suspended jobs resume one at a time.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,14 +14,17 @@ use switchyard_model::{JobId, Resources, Shape, SimDuration, SimTime};
 
 use crate::{Decision, DecodedPod, KubeScheduler, Node, PodId, PodSpec};
 
-/// From so many restarts on a job is suspended; after the most it stays so, so that a run ends.
+/// A job is suspended after this many restarts. After `RESTARTS_MAX` it stays suspended, so that every run ends.
 const RESTARTS_UNTIL_SUSPENDED: u32 = 3;
 const RESTARTS_MAX: u32 = 100;
 
-/// What each pod of a job requests: a pod for each node that it asks for, or its tasks in pods that fill the smallest node. Where such
-/// pods would waste so much of larger nodes that the job never fits, they are as large as fills every node.
+/// Divides a job into pods, and returns the request of each.
 ///
-/// `nodes` are the kinds of nodes, each with its number.
+/// A job that requests nodes gets one pod per node. A job that requests tasks gets pods that fill the smallest node. If such
+/// pods would waste so much of the larger nodes that the job could never fit, it gets the largest pods that divide every
+/// node evenly.
+///
+/// `nodes` lists each node size, with the number of nodes of that size.
 pub fn pod_sizes(shape: Shape, nodes: &[(Resources, u32)]) -> impl Iterator<Item = Resources> + use<> {
     let (parts, &each) = shape.parts();
     let tasks =
@@ -44,16 +49,16 @@ const fn gcd(one: u32, other: u32) -> u32 {
     if other == 0 { one } else { gcd(other, one % other) }
 }
 
-/// A pod's node, and since when it is bound there.
+/// A pod's node, and the time when it was bound.
 type Binding = (u32, SimTime);
 
-/// What happened to a job.
+/// An event in the life of a gang.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum GangEvent {
-    /// One of its pods, by its place among them, is bound. With the last one the job is complete.
+    /// The job's pod with index `pod` was bound. `is_complete` is true if it was the last one.
     Bound { job: JobId, pod: usize, node: u32, is_complete: bool },
-    /// Its deadline has passed, and it holds nothing any more.
+    /// The job missed its deadline, and its pods were deleted. It is then either given new pods or suspended.
     Restarted { job: JobId },
 }
 
@@ -66,22 +71,24 @@ struct Gang {
     restarts: u32,
 }
 
-/// A scheduler with the jobs that its pods belong to. Their pods must not preempt.
+/// A [`KubeScheduler`] that tracks which job each pod belongs to, and restarts jobs that stay partly bound for too long.
+///
+/// The pods must not preempt.
 #[derive(Clone, Debug)]
 pub struct Gangs {
     scheduler: KubeScheduler,
     gangs: BTreeMap<JobId, Gang>,
-    /// By [`PodId::index`]: the job, and the pod's place in it.
+    /// Each pod's job and its index in that job, indexed by [`PodId::index`].
     owners: Vec<(JobId, usize)>,
     deadlines: BTreeSet<(SimTime, JobId)>,
-    /// The ids of their pods mean nothing.
+    /// The pod IDs of suspended jobs are stale.
     suspended: BTreeMap<JobId, Gang>,
     /// The job that was resumed last, until it is complete or suspended again.
     resumed: Option<JobId>,
 }
 
 impl Gangs {
-    /// Without jobs.
+    /// Wraps a scheduler. There are no jobs yet.
     pub const fn new(scheduler: KubeScheduler) -> Gangs {
         Gangs {
             scheduler,
@@ -93,7 +100,7 @@ impl Gangs {
         }
     }
 
-    /// The scheduler.
+    /// The wrapped scheduler.
     pub const fn scheduler(&self) -> &KubeScheduler {
         &self.scheduler
     }
@@ -104,13 +111,15 @@ impl Gangs {
         self.resume(now);
     }
 
-    /// Whether the job has no pods until they all fit.
+    /// Whether the job is suspended, which means that it has no pods until they all fit.
     pub fn is_suspended(&self, job: JobId) -> bool {
         self.suspended.contains_key(&job)
     }
 
-    /// Creates a job's pods, of which some may have been bound to a node since some moment. It starts over when it isn't complete
-    /// `patience` after the first binding.
+    /// Creates a job's pods, replacing any that it had. A pod that is already bound comes with its node and the time of its
+    /// binding.
+    ///
+    /// The job restarts if it is still incomplete `patience` after its first pod was bound.
     pub fn add(
         &mut self,
         job: JobId,
@@ -164,7 +173,7 @@ impl Gangs {
         self.gangs.get_mut(&job).into_iter().for_each(|new| new.restarts = gang.restarts);
     }
 
-    /// Gives pods to the first suspended job that fits.
+    /// Resumes the first suspended job that fits.
     fn resume(&mut self, now: SimTime) {
         if self.resumed.is_some() {
             return;
@@ -182,7 +191,7 @@ impl Gangs {
         }
     }
 
-    /// The next thing that happens before `limit`, with its moment.
+    /// Advances to the next event before `limit`, and returns it with its time.
     pub fn next_before(&mut self, limit: SimTime) -> Option<(SimTime, GangEvent)> {
         let due = self.deadlines.first().copied().filter(|(at, _)| *at < limit);
         while let Some(attempt) = self.scheduler.attempt_before(due.map_or(limit, |(at, _)| at)) {
@@ -202,7 +211,7 @@ impl Gangs {
         Some((at, GangEvent::Restarted { job }))
     }
 
-    /// When something happens next unless an event comes first.
+    /// The time of the next binding or deadline, assuming that the caller changes nothing before then.
     pub fn next_at(&self) -> Option<SimTime> {
         self.scheduler.next_binding().into_iter().chain(self.deadlines.first().map(|(at, _)| *at)).min()
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-/// Keys with their values.
+/// The labels of a node or pod, as key-value pairs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Labels(pub Vec<(Arc<str>, Arc<str>)>);
 
@@ -15,7 +15,7 @@ impl Labels {
     }
 }
 
-/// How a [`Requirement`] compares; the names are the API's.
+/// The operator of a [`Requirement`]. The names are those of the Kubernetes API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Operator {
@@ -37,12 +37,12 @@ pub struct Requirement {
 }
 
 impl Requirement {
-    /// The label has just this value.
+    /// Requires the label `key` to have exactly this value.
     pub fn equal(key: &str, value: &str) -> Requirement {
         Requirement { key: key.into(), operator: Operator::In, values: vec![value.into()] }
     }
 
-    /// Whether it holds of a label with this value, or of a missing one.
+    /// Whether a label with this value satisfies the requirement. `None` means that the label is missing.
     pub fn holds(&self, value: Option<&str>) -> bool {
         let is_listed = || self.values.iter().any(|one| Some(&**one) == value);
         let compared = || Some(value?.parse::<i64>().ok()?.cmp(&self.values.first()?.parse().ok()?));
@@ -57,7 +57,7 @@ impl Requirement {
     }
 }
 
-/// Requirements that must all hold. The empty one matches everything.
+/// A label selector: a list of requirements that must all be satisfied. An empty selector matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Selector(pub Vec<Requirement>);
 

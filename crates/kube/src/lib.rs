@@ -1,8 +1,12 @@
-//! A model of kube-scheduler 1.34: three queues, filter and score plugins, default preemption.
+//! A model of kube-scheduler 1.34, with its three queues, its filter and score plugins, and default preemption.
 //!
-//! A [`KubeScheduler`] is told of pods and nodes and tries one pod at a time; each attempt takes simulated time. It knows no
-//! runtimes and no gangs. [`Gangs`] stands before it for jobs whose pods wait for each other, and is the place for admission by a
-//! queue manager. `docs/kubernetes.md` says what is modelled and how it compares with the real scheduler.
+//! Add nodes and pods to a [`KubeScheduler`], then ask it for scheduling attempts. It tries one pod at a time, and each
+//! attempt takes simulated time. Like the real scheduler, it knows nothing about runtimes or gangs. [`Gangs`] wraps it for
+//! jobs that can't start until all of their pods are bound.
+//!
+//! The manual's `docs/kubernetes.md` describes what is modeled, and how the model compares with the real scheduler.
+//!
+//! # Example
 //!
 //! ```
 //! use std::sync::Arc;
@@ -11,11 +15,16 @@
 //!
 //! let node = Node::new("gpu-1", Amounts { cpu_milli: 64_000, memory_bytes: 512 << 30, gpus: 8 });
 //! let mut scheduler = KubeScheduler::new(Profile::default(), vec![node]);
+//!
+//! // The first pod gets all 8 GPUs of node 0.
 //! let pod = Arc::new(PodSpec::new(Amounts { gpus: 8, ..Amounts::default() }));
 //! scheduler.add_pod(Arc::clone(&pod), SimTime::ZERO);
-//! let first = scheduler.attempt_before(SimTime::MAX).map(|attempt| attempt.decision);
-//! assert_eq!(first, Some(Decision::Bound { node: 0 }));
-//! assert!(scheduler.why_not(&pod).is_some_and(|text| text.starts_with("0/1 nodes are available: 1 Insufficient nvidia.com/gpu.")));
+//! let attempt = scheduler.attempt_before(SimTime::MAX).unwrap();
+//! assert_eq!(attempt.decision, Decision::Bound { node: 0 });
+//!
+//! // A second pod would stay pending, with the message that the real scheduler gives.
+//! let message = scheduler.why_not(&pod).unwrap();
+//! assert!(message.starts_with("0/1 nodes are available: 1 Insufficient nvidia.com/gpu."));
 //! ```
 
 mod affinity;

@@ -1,4 +1,4 @@
-//! Why a pod fits nowhere, in the words of the event `FailedScheduling`.
+//! Explains why a pod is unschedulable, in the words of the `FailedScheduling` event.
 
 use switchyard_model::NamedResources;
 

@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Amounts, Labels, NODE_NAME, Selector};
 
-/// The label that names a node's host.
+/// The label that holds a node's host name.
 pub const HOSTNAME: &str = "kubernetes.io/hostname";
-/// The label that names its zone.
+/// The label that holds a node's zone.
 pub const ZONE: &str = "topology.kubernetes.io/zone";
-/// The label that names the model of its GPUs.
+/// The label that holds the model of a node's GPUs.
 pub const GPU_PRODUCT: &str = "nvidia.com/gpu.product";
 
 /// The kubelet's default.
@@ -19,15 +19,15 @@ const MAX_PODS: u32 = 110;
 /// What a taint does to pods that don't tolerate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Effect {
-    /// They are not placed there.
+    /// Such pods are not scheduled on the node.
     NoSchedule,
-    /// They score lower there.
+    /// The node gets a lower score for such pods.
     PreferNoSchedule,
-    /// They are not placed there. Evictions for it are not modelled.
+    /// Such pods are not scheduled on the node. The eviction of running pods is not modeled.
     NoExecute,
 }
 
-/// A mark on a node that keeps pods off.
+/// A taint, which repels pods that don't tolerate it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct Taint {
@@ -36,23 +36,23 @@ pub struct Taint {
     pub effect: Effect,
 }
 
-/// A node.
+/// A Kubernetes node, with the fields that affect scheduling.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub struct Node {
     pub name: Arc<str>,
-    /// What pods may request of it in sum.
+    /// The total resources that its pods can request (`status.allocatable`).
     pub allocatable: Amounts,
-    /// How many pods it takes.
+    /// The maximum number of pods on the node.
     pub max_pods: u32,
     pub labels: Labels,
     pub taints: Vec<Taint>,
-    /// It is cordoned.
+    /// Whether the node is cordoned (`spec.unschedulable`).
     pub unschedulable: bool,
 }
 
 impl Node {
-    /// A node that takes 110 pods and has no label but its host name.
+    /// Creates a node with a limit of 110 pods, whose only label is its host name.
     pub fn new(name: &str, allocatable: Amounts) -> Node {
         let name: Arc<str> = name.into();
         let labels = Labels(vec![(HOSTNAME.into(), Arc::clone(&name))]);

@@ -1,4 +1,4 @@
-//! What a pod asks of the scheduler.
+//! The parts of a pod's spec that affect scheduling.
 
 use std::sync::Arc;
 
@@ -9,9 +9,9 @@ use crate::{
     Amounts, Effect, GPU_PRODUCT, HOSTNAME, Labels, Node, Operator, Requirement, Selector, Taint, ZONE,
 };
 
-/// In a term of node affinity, the key that stands for the node's name (`matchFields`).
+/// The key that stands for the node's name in a node affinity term (`matchFields`).
 pub const NODE_NAME: &str = "metadata.name";
-/// A pod's namespace is kept as a label with this key, so that a selector says which namespaces it means.
+/// The label key that holds a pod's namespace, so that selectors can match on namespaces.
 pub const NAMESPACE: &str = "metadata.namespace";
 
 /// A host port is an extended resource with this prefix, of which each node has one.
@@ -22,68 +22,70 @@ pub const CLAIM_PREFIX: &str = "claims/";
 /// What scoring assumes of a container that requests no CPU, or no memory (`GetNonzeroRequests`).
 const ASSUMED: Amounts = Amounts { cpu_milli: 100, memory_bytes: 200 << 20, gpus: 0 };
 
-/// Lets a pod onto tainted nodes.
+/// Allows a pod to be scheduled on nodes with matching taints.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Toleration {
-    /// `None` is every key.
+    /// The taint key to match, or `None` for any key.
     pub key: Option<Arc<str>>,
-    /// `None` is every value (`operator: Exists`).
+    /// The taint value to match, or `None` for any value (`operator: Exists`).
     pub value: Option<Arc<str>>,
-    /// `None` is every effect.
+    /// The taint effect to match, or `None` for any effect.
     pub effect: Option<Effect>,
 }
 
-/// A term of affinity or anti-affinity to other pods.
+/// An inter-pod affinity or anti-affinity term.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AffinityTerm {
-    /// The other pods.
+    /// Selects the pods that this pod wants to be near, or away from.
     pub selector: Selector,
-    /// Nodes with the same value of this label count as one place.
+    /// Nodes with the same value for this label form one topology domain.
     pub topology_key: Arc<str>,
-    /// Away from those pods.
+    /// Whether this is anti-affinity, which keeps the pod away from the selected pods.
     pub anti: bool,
-    /// Of a preference, 1 to 100; `None` where the term is required.
+    /// The weight of a preferred term, from 1 to 100, or `None` for a required term.
     pub weight: Option<u32>,
 }
 
 /// A topology spread constraint.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpreadConstraint {
-    /// The pods that are spread.
+    /// Selects the pods to count in each domain. This field also stores the constraint's [`policies`](Self::policies).
     pub selector: Selector,
-    /// Nodes with the same value of this label count as one place.
+    /// Nodes with the same value for this label form one topology domain.
     pub topology_key: Arc<str>,
-    /// By how many pods places may differ.
+    /// The largest allowed difference between the pod counts of two domains (`maxSkew`).
     pub max_skew: u32,
-    /// `DoNotSchedule`; else it only scores.
+    /// True for `whenUnsatisfiable: DoNotSchedule`. False for `ScheduleAnyway`, which only affects scores.
     pub required: bool,
 }
 
-/// A pod's spec, as far as scheduling reads it.
+/// A pod's spec, with the fields that affect scheduling.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub struct PodSpec {
-    /// Of all containers together.
+    /// The total requests of all containers.
     pub requests: Amounts,
-    /// The same with [assumed](Self::assumed) requests for containers that name none; `NodeResourcesFit` scores by it.
+    /// The total requests, with [assumed](Self::assumed) values for containers that specify none. `NodeResourcesFit` uses
+    /// these for scoring.
     pub scored_requests: Amounts,
     /// The value of its priority class.
     pub priority: i32,
-    /// `preemptionPolicy: PreemptLowerPriority`; else `Never`.
+    /// True for `preemptionPolicy: PreemptLowerPriority`, and false for `Never`.
     pub preempts: bool,
     pub labels: Labels,
-    /// `nodeSelector`.
+    /// The labels that the pod's node must have (`nodeSelector`).
     pub node_selector: Selector,
-    /// Required node affinity: one of these terms must match, if there is any.
+    /// Required node affinity. Unless this is empty, a node must match at least one of the terms.
     pub required_nodes: Vec<Selector>,
-    /// The same by the nodes' places, in ascending order.
+    /// Restricts the pod to the nodes with these indexes, which must be in ascending order.
     pub only_nodes: Option<Arc<[u32]>>,
     /// Preferred node affinity, with weights.
     pub preferred_nodes: Vec<(u32, Selector)>,
     pub tolerations: Vec<Toleration>,
     pub affinity: Vec<AffinityTerm>,
     pub spread: Vec<SpreadConstraint>,
-    /// [`spread`](Self::spread) has the scheduler's built-in constraints, which also score nodes that lack their labels.
+    /// Whether [`spread`](Self::spread) holds the scheduler's default constraints. Unlike others, those also score nodes
+    /// that lack their topology labels.
     pub spread_is_default: bool,
 }
 
@@ -102,12 +104,12 @@ impl From<&PodRecord> for PodSpec {
 }
 
 impl PodSpec {
-    /// A pod of one container, with priority 0, that preempts nobody.
+    /// Creates a pod with one container and priority 0. It never preempts.
     pub fn new(requests: Amounts) -> PodSpec {
         PodSpec { requests, scored_requests: PodSpec::assumed(requests), ..PodSpec::default() }
     }
 
-    /// A container's requests with 100m of CPU and 200Mi of memory where it names none.
+    /// Fills in the values that scoring assumes for missing requests: 100m of CPU and 200Mi of memory.
     pub fn assumed(requests: Amounts) -> Amounts {
         let or = |own, assumed| if own == 0 { assumed } else { own };
         Amounts {
@@ -117,7 +119,8 @@ impl PodSpec {
         }
     }
 
-    /// A Service with this selector selects the pod. Without constraints of its own it is then spread over hosts and zones.
+    /// Records that a Service with this selector selects the pod. If the pod has no spread constraints, it gets the default
+    /// ones, which spread it across hosts and zones.
     pub fn selected_by_service(&mut self, selector: &Selector) {
         if self.spread.is_empty() {
             let over = |(key, max_skew): (&str, u32)| SpreadConstraint {
@@ -131,7 +134,8 @@ impl PodSpec {
         }
     }
 
-    /// Whether it may run on a node as far as labels and taints go.
+    /// Whether the pod's selectors, node affinity and tolerations allow it on `node`, whose index is `place`. Resources and
+    /// cordons aren't checked.
     pub fn accepts(&self, place: u32, node: &Node) -> bool {
         self.selects(place, node) && self.tolerates_all(node)
     }
@@ -163,12 +167,12 @@ impl PodSpec {
         })
     }
 
-    /// Whether it has required anti-affinity, which binds other pods too.
+    /// Whether it has required anti-affinity, which also constrains other pods.
     pub(crate) fn repels(&self) -> bool {
         self.affinity.iter().any(|term| term.anti && term.weight.is_none())
     }
 
-    /// Whether other pods decide where it may run, beyond the room that they take.
+    /// Whether it has required inter-pod affinity, anti-affinity or spread constraints.
     pub(crate) fn depends_on_pods(&self) -> bool {
         self.affinity.iter().any(|term| term.weight.is_none()) || self.spread.iter().any(|rule| rule.required)
     }

@@ -10,15 +10,15 @@ use crate::cluster::{Cluster, Resident};
 use crate::filter::{Filter, Rejections};
 use crate::{DecodedPod, PodId, Selector};
 
-/// The search ends with a tenth of the nodes as candidates, but not with fewer than this.
+/// The search stops once a tenth of the nodes are candidates, but not before it has this many.
 const CANDIDATES_MIN: usize = 100;
 
-/// A `PodDisruptionBudget`. Preemption avoids breaking it where it has a choice.
+/// A `PodDisruptionBudget`. Preemption avoids violating it when possible.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DisruptionBudget {
     /// The pods that it protects.
     pub selector: Selector,
-    /// `status.disruptionsAllowed`.
+    /// The number of those pods that may be evicted (`status.disruptionsAllowed`).
     pub allowed: u32,
 }
 
@@ -27,7 +27,7 @@ pub struct DisruptionBudget {
 pub(crate) enum NoRoom {
     NotHelpful,
     NoVictims,
-    /// Without all pods of lower priority the filters still say this.
+    /// The filters reject the node for these reasons even without its lower-priority pods.
     Still(Rejections),
 }
 
@@ -55,7 +55,7 @@ impl Candidate {
     }
 }
 
-/// A pod that fits nowhere and looks for victims.
+/// An unschedulable pod that is looking for victims.
 #[derive(Clone, Copy)]
 pub(crate) struct Preemptor<'a> {
     pub(crate) id: Option<PodId>,

@@ -1,11 +1,11 @@
-//! How the scheduler is configured: what a `KubeSchedulerConfiguration` says, and how long its work takes.
+//! The scheduler's configuration: the settings of a `KubeSchedulerConfiguration`, and how long each attempt takes.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
 
 use crate::Resource;
 
-/// The most points that the shape of [`Strategy::RequestedToCapacityRatio`] may have.
+/// The maximum number of points in the shape of [`Strategy::RequestedToCapacityRatio`].
 pub const SHAPE_POINTS_MAX: usize = 8;
 
 /// What scoring and binding add to an attempt; measured like [`Profile::attempt_micros`].
@@ -21,12 +21,12 @@ pub enum Plugin {
     PodTopologySpread,
     InterPodAffinity,
     NodeResourcesBalancedAllocation,
-    /// Nodes hold no images here, so it gives 0.
+    /// Always scores 0, because container images are not modeled.
     ImageLocality,
 }
 
 impl Plugin {
-    /// In the order of [`Profile::weights`].
+    /// All score plugins, in the order of [`Profile::weights`].
     pub const ALL: [Plugin; 7] = [
         Plugin::TaintToleration,
         Plugin::NodeAffinity,
@@ -37,7 +37,7 @@ impl Plugin {
         Plugin::ImageLocality,
     ];
 
-    /// As a configuration names it.
+    /// The plugin's name in a `KubeSchedulerConfiguration`.
     pub const fn name(self) -> &'static str {
         match self {
             Plugin::TaintToleration => "TaintToleration",
@@ -55,48 +55,54 @@ impl Plugin {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Strategy {
-    /// The emptier the node is with the pod, the better.
+    /// Prefers the nodes that would be emptiest with the pod, which spreads pods out.
     LeastAllocated,
-    /// The fuller, the better.
+    /// Prefers the nodes that would be fullest with the pod, which packs pods together.
     MostAllocated,
-    /// By a line through these points of utilisation (0 to 100, ascending) and score (0 to 10). A shorter shape repeats its last point.
+    /// Interpolates linearly between `(utilization, score)` points. Utilization is 0 to 100 and must ascend, and scores are
+    /// 0 to 10. To use fewer points, repeat the last one.
     RequestedToCapacityRatio([(u8, u8); SHAPE_POINTS_MAX]),
 }
 
-/// The weights of CPU, memory and GPUs; 0 leaves one out.
+/// The weights of CPU, memory and GPUs, in that order. A weight of 0 excludes the resource.
 pub type ResourceWeights = [u16; 3];
 
-/// A scheduler's settings. The default is kube-scheduler 1.34 as it is installed.
+/// A scheduler's settings. The default matches an unmodified kube-scheduler 1.34.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Profile {
-    /// Of each of [`Plugin::ALL`]; 0 switches its score off.
+    /// The weight of each plugin in [`Plugin::ALL`]. A weight of 0 disables the plugin's score.
     pub weights: [u16; 7],
-    /// How `NodeResourcesFit` scores.
+    /// The scoring strategy of `NodeResourcesFit`.
     pub strategy: Strategy,
-    /// What it scores.
+    /// The weight of each resource in the score of `NodeResourcesFit`.
     pub resources: ResourceWeights,
-    /// Whether `NodeResourcesBalancedAllocation` looks at CPU, memory and GPUs.
+    /// Whether `NodeResourcesBalancedAllocation` considers CPU, memory and GPUs, in that order.
     pub balanced: [bool; 3],
-    /// `hardPodAffinityWeight`.
+    /// The weight with which an existing pod's required affinity attracts matching pods (`hardPodAffinityWeight`).
     pub hard_affinity_weight: u8,
-    /// `percentageOfNodesToScore`; 0 lets it follow the size of the cluster.
+    /// The search stops once this percentage of all nodes, and at least 100, is found feasible (`percentageOfNodesToScore`).
+    /// With 0, the percentage depends on the size of the cluster.
     pub percentage_of_nodes: u8,
-    /// `podInitialBackoffSeconds`.
+    /// A pod's backoff after its first failed attempt, in seconds (`podInitialBackoffSeconds`).
     pub initial_backoff_secs: u32,
-    /// `podMaxBackoffSeconds`.
+    /// A pod's maximum backoff, in seconds (`podMaxBackoffSeconds`).
     pub max_backoff_secs: u32,
-    /// `--pod-max-in-unschedulable-pods-duration`: a pod that no event wakes is tried again after this long.
+    /// An unschedulable pod is retried after this many seconds, even if no event wakes it
+    /// (`--pod-max-in-unschedulable-pods-duration`).
     pub max_unschedulable_secs: u32,
-    /// The feature `SchedulerPopFromBackoffQ`, on since 1.33: an idle scheduler doesn't wait for a backoff to end.
+    /// Whether an idle scheduler tries pods before their backoff ends. This is the feature gate `SchedulerPopFromBackoffQ`,
+    /// which is enabled by default since 1.33.
     pub pops_from_backoff: bool,
-    /// Whether `DefaultPreemption` is on.
+    /// Whether the `DefaultPreemption` plugin is enabled.
     pub preemption: bool,
-    /// How long an attempt takes that finds no node. The default was measured on kube-scheduler 1.34.3 with 26 nodes.
+    /// The duration of an attempt that finds no node, in microseconds. The default was measured on kube-scheduler 1.34.3
+    /// with 26 nodes.
     pub attempt_micros: u32,
-    /// The workload runs so many times faster than the scheduler's clock, as in a compressed replay on a real control plane.
+    /// How many times faster the workload's clock runs than the scheduler's, as in a time-compressed replay on a real
+    /// control plane.
     pub speed: u16,
-    /// Of the stream that breaks ties.
+    /// The seed for random choices, such as breaking ties between nodes.
     pub seed: u64,
 }
 
@@ -122,7 +128,8 @@ impl Default for Profile {
 }
 
 impl Profile {
-    /// Bin packing as people configure it: `MostAllocated` with GPUs 5 : CPU 1 : memory 1, that plugin's weight 5, and no balancing.
+    /// A typical bin-packing profile. `NodeResourcesFit` has weight 5 and uses `MostAllocated`, with weight 5 for GPUs and 1
+    /// for CPU and memory. `NodeResourcesBalancedAllocation` is disabled.
     pub fn bin_packing() -> Profile {
         let mut profile =
             Profile { strategy: Strategy::MostAllocated, resources: [1, 1, 5], ..Profile::default() };
@@ -136,7 +143,7 @@ impl Profile {
         Resource::ALL.into_iter().zip(self.resources.map(u64::from)).filter(|(_, weight)| *weight > 0)
     }
 
-    /// A length on the scheduler's clock, on the workload's.
+    /// Converts a duration from the scheduler's clock to the workload's. See [`speed`](Self::speed).
     pub fn scaled(&self, length: SimDuration) -> SimDuration {
         length.saturating_mul(self.speed.max(1).into())
     }

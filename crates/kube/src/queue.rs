@@ -1,7 +1,7 @@
 //! The scheduling queue: active pods, pods in backoff, and unschedulable pods that wait for an event.
 //!
-//! It also keeps the scheduler's clock. Timers are worked off when somebody next looks, which gives the same order as long as all
-//! attempts before a moment are made before an event of that moment is told.
+//! The queue also keeps the scheduler's clock. Timers are processed lazily, on the next call. That gives the same order as
+//! real timers, provided that the caller makes all attempts before a given time before it reports an event at that time.
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
@@ -14,10 +14,11 @@ use crate::{PodId, Profile};
 /// How often the real scheduler looks for pods whose backoff is over, and for those that have been unschedulable for long.
 const BACKOFF_FLUSH_SECS: u32 = 1;
 const UNSCHEDULABLE_FLUSH_SECS: u32 = 30;
-/// So long after the last event the pool is no longer flushed: further retries would only repeat themselves.
+/// This long after the last event, unschedulable pods are no longer retried, because the result would be the same.
 const QUIET_SECS: u32 = 3600;
 
-/// A pod in line. Its order is the active queue's: by priority, then by who entered first, where each failure is a new entry.
+/// A queued pod. Pods are ordered as in the active queue: by priority, then by when they entered it. A pod enters again
+/// after each failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Queued {
     /// The priority, turned round, above a count of entries.

@@ -1,4 +1,5 @@
-//! The scheduling cycle: one pod at a time is filtered, scored and bound, or else preempts or goes back to wait.
+//! The scheduling cycle. One pod at a time is filtered, scored and bound. If no node fits, it preempts other pods or returns
+//! to the queue.
 
 use std::borrow::Cow;
 use std::collections::VecDeque;
@@ -20,20 +21,20 @@ use crate::{
 /// Picks one of a pod's best nodes, by its index among them.
 type Choose<'a> = &'a mut dyn FnMut(PodId, &[u32]) -> usize;
 
-/// What came of an attempt.
+/// The result of a scheduling attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Decision {
-    /// The pod is bound to the node at this place.
+    /// The pod was bound to the node with this index.
     Bound { node: u32 },
-    /// It fits nowhere.
+    /// The pod fits on no node, and returns to the queue.
     Unschedulable,
-    /// It is nominated to a node. The caller removes the victims when their grace period is over; those that were terminating
-    /// already are not among them.
+    /// The pod was nominated to a node, and preempts `victims` there. The caller must remove them when their grace period
+    /// ends. Pods that were already terminating are not listed.
     Preempts { node: u32, victims: Vec<PodId> },
 }
 
-/// One scheduling cycle.
+/// One attempt to schedule a pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct Attempt {
@@ -53,12 +54,14 @@ enum Stage {
 struct Pod {
     spec: DecodedPod,
     stage: Stage,
-    /// How many [gains](KubeScheduler::gains) there had been at its last failure, and the reasons of that.
+    /// The value of `gains_in_all` at the pod's last failure, and the reasons for that failure.
     failed: Option<(u64, Rejections)>,
 }
 
-/// The model of kube-scheduler. Before an event at some moment is told, all [attempts](Self::attempt_before) before that moment
-/// have to be made; moments never go back.
+/// A model of kube-scheduler.
+///
+/// Report events in order of time. Before you report an event, call [`attempt_before`](Self::attempt_before) with its time
+/// until that returns `None`.
 #[derive(Clone, Debug)]
 pub struct KubeScheduler {
     profile: Profile,
@@ -69,13 +72,13 @@ pub struct KubeScheduler {
     ties: Stream,
     /// Where the next search for feasible nodes begins.
     next_node: usize,
-    /// The last nodes on which something became free. A pod that has failed need look at no others.
+    /// The nodes on which resources were freed most recently. A pod that has failed only needs to check these.
     gains: VecDeque<u32>,
     gains_in_all: u64,
 }
 
 impl KubeScheduler {
-    /// With empty nodes. They are known by their places in this list.
+    /// Creates a scheduler with these nodes and no pods. Other methods identify a node by its index in this list.
     pub fn new(profile: Profile, nodes: Vec<Node>) -> KubeScheduler {
         let mut cluster = Cluster::default();
         nodes.into_iter().for_each(|node| cluster.add_node(node));
@@ -92,7 +95,7 @@ impl KubeScheduler {
         }
     }
 
-    /// The node at this place.
+    /// The node with this index.
     pub fn node(&self, place: u32) -> Option<&Node> {
         Some(&self.cluster.node(place)?.node)
     }
@@ -102,14 +105,14 @@ impl KubeScheduler {
         &self.pods[id.index()].spec
     }
 
-    /// A node joins. All unschedulable pods are tried again.
+    /// Adds a node with the next free index, and retries all unschedulable pods.
     pub fn add_node(&mut self, node: Node, now: SimTime) {
         self.cluster.add_node(node);
         self.forget_failures();
         self.queue.wake(now, &|_, _| true);
     }
 
-    /// A node changes. That wakes the pods that a plugin rejected which now says something else of it.
+    /// Replaces the node with this index, and retries the unschedulable pods that the change might help.
     pub fn update_node(&mut self, place: u32, node: Node, now: SimTime) {
         let Some(info) = self.cluster.node_mut(place) else { return };
         let old = std::mem::replace(&mut info.node, DecodedNode::from(Arc::new(node)));
@@ -131,24 +134,24 @@ impl KubeScheduler {
         });
     }
 
-    /// From now on preemption heeds this budget.
+    /// Adds a disruption budget for future preemptions to respect.
     pub fn add_budget(&mut self, budget: DisruptionBudget) {
         self.budgets.push(budget);
     }
 
-    /// A pod is created.
+    /// Creates a pod and adds it to the queue.
     pub fn add_pod(&mut self, spec: Arc<PodSpec>, now: SimTime) -> PodId {
         let id = self.add_gated_pod(spec);
         self.ungate(id, now);
         id
     }
 
-    /// A pod with a scheduling gate is created. It isn't tried until it is [ungated](Self::ungate).
+    /// Creates a pod with a scheduling gate. It isn't tried until you call [`ungate`](Self::ungate).
     pub fn add_gated_pod(&mut self, spec: Arc<PodSpec>) -> PodId {
         PodId(self.pods.insert(Pod { spec: spec.into(), stage: Stage::Gated, failed: None }) as u32)
     }
 
-    /// A pod's last gate goes: it enters the queue now, behind its equals.
+    /// Removes a pod's scheduling gate. The pod enters the queue behind the others of the same priority.
     pub fn ungate(&mut self, id: PodId, now: SimTime) {
         if let Some(pod) = self.pods.get_mut(id.index()).filter(|pod| pod.stage == Stage::Gated) {
             pod.stage = Stage::Queued { nominated: None };
@@ -156,14 +159,15 @@ impl KubeScheduler {
         }
     }
 
-    /// A pod appears that has been on a node since `since`, whether it fits there or not.
+    /// Adds a pod that has been bound to `node` since the time `since`, without checking that it fits.
     pub fn add_bound_pod(&mut self, spec: Arc<PodSpec>, node: u32, since: SimTime, now: SimTime) -> PodId {
         let id = self.add_gated_pod(spec);
         self.bind(id, node, since, now);
         id
     }
 
-    /// A bound pod is being deleted. It keeps its resources until it is removed, but no longer counts for spreading.
+    /// Marks a bound pod as terminating. It keeps its resources until it is removed, but no longer counts toward spread
+    /// constraints.
     pub fn mark_terminating(&mut self, id: PodId) {
         if let Some(Stage::Bound { node }) = self.pods.get(id.index()).map(|pod| pod.stage)
             && let Some(info) = self.cluster.node_mut(node)
@@ -172,14 +176,15 @@ impl KubeScheduler {
         }
     }
 
-    /// A queued pod has already preempted others on this node (`status.nominatedNodeName`), so room is kept for it there.
+    /// Records that a queued pod has already preempted others on this node (`status.nominatedNodeName`), so that room is
+    /// reserved for it there.
     pub fn nominate(&mut self, id: PodId, node: u32) {
         if self.pods.get(id.index()).is_some_and(|pod| matches!(pod.stage, Stage::Queued { .. })) {
             self.set_nomination(id, Some(node));
         }
     }
 
-    /// A waiting pod gets other tolerations, and is woken if taints kept it waiting.
+    /// Replaces a pending pod's tolerations, and retries the pod if a taint had blocked it.
     pub fn set_tolerations(&mut self, id: PodId, tolerations: Vec<crate::Toleration>, now: SimTime) {
         let Some(pod) = self.pods.get_mut(id.index()) else { return };
         pod.spec.update(|spec| spec.tolerations = tolerations);
@@ -187,7 +192,8 @@ impl KubeScheduler {
         self.queue.wake(now, &|other, by| other == id && by.meets(Rejections::TAINT));
     }
 
-    /// A pod has ended or is deleted. If it was bound, all pods that lacked room are woken, whichever node it was on.
+    /// Removes a pod that has ended or was deleted. If it was bound, all pods that lacked resources are retried, whichever
+    /// node it was on.
     pub fn remove_pod(&mut self, id: PodId, now: SimTime) {
         self.withdraw_nomination(id, now);
         match self.pods.try_remove(id.index()).map(|pod| pod.stage) {
@@ -202,7 +208,7 @@ impl KubeScheduler {
         }
     }
 
-    /// Makes the next attempt, if that begins before `limit`.
+    /// Makes the next scheduling attempt, if it begins before `limit`.
     pub fn attempt_before(&mut self, limit: SimTime) -> Option<Attempt> {
         self.attempt(limit, None)
     }
@@ -232,7 +238,7 @@ impl KubeScheduler {
         Some(Attempt { at, pod: id, decision })
     }
 
-    /// When the next pod is bound if no event comes first and nobody preempts.
+    /// The time of the next binding, assuming that no event or preemption happens first.
     pub fn next_binding(&self) -> Option<SimTime> {
         let is_queued = |pod: &Pod| matches!(pod.stage, Stage::Queued { .. });
         self.pods.iter().find(|(id, pod)| is_queued(pod) && self.search(PodId(*id as u32)).is_ok())?;
@@ -246,7 +252,7 @@ impl KubeScheduler {
         }
     }
 
-    /// The node that a pod has preempted others on, while it waits for them to go.
+    /// The node that a pod is nominated to while it waits for its victims to terminate.
     pub fn nominated_node(&self, id: PodId) -> Option<u32> {
         match self.pods.get(id.index())?.stage {
             Stage::Queued { nominated } => nominated,
@@ -254,14 +260,14 @@ impl KubeScheduler {
         }
     }
 
-    /// What the plugins would give the feasible nodes if such a pod were next.
+    /// The scores that the feasible nodes would get if this pod were tried next.
     pub fn scores(&self, pod: &PodSpec) -> Scores {
         let pod = &DecodedPod::copy_of(pod);
         let feasible = self.feasible(&Filter::new(&self.cluster, None, pod)).map(|(nodes, _)| nodes);
         Scores::of(&self.profile, &self.cluster, pod, feasible.unwrap_or_default())
     }
 
-    /// The message of `FailedScheduling` for such a pod; `None` if it fits somewhere.
+    /// The `FailedScheduling` message that this pod would get, or `None` if it fits on some node.
     pub fn why_not(&self, pod: &PodSpec) -> Option<String> {
         message::why_not(
             &self.cluster,
@@ -270,7 +276,8 @@ impl KubeScheduler {
         )
     }
 
-    /// Whether first fit finds room for all these pods at once, by their requests, selectors and tolerations.
+    /// Whether first-fit placement finds room for all of these pods at once. It checks requests, node selectors, node
+    /// affinity, taints and cordons, but not inter-pod affinity, spread constraints or pod limits.
     pub fn has_room_for<'a>(&self, pods: impl Iterator<Item = &'a PodSpec>) -> bool {
         self.has_room_for_decoded(pods.map(compat::with_extended))
     }
@@ -307,7 +314,7 @@ impl KubeScheduler {
         })
     }
 
-    /// Feasible nodes and how many were looked at; else why there is none.
+    /// The feasible nodes and the number of nodes checked, or the reasons why no node is feasible.
     fn search(&self, id: PodId) -> Result<(Vec<u32>, usize), Rejections> {
         let pod = self.pods.get(id.index()).ok_or(Rejections::NONE)?;
         let filter = Filter::new(&self.cluster, Some(id), &pod.spec);
@@ -325,14 +332,14 @@ impl KubeScheduler {
         }
     }
 
-    /// The only nodes of which the filters may say something else than at the pod's last failure, and the reasons of that.
+    /// The only nodes whose filter results can have changed since the pod's last failure, and the reasons for that failure.
     fn gains_since_failure(&self, pod: &Pod) -> Option<(impl Iterator<Item = &u32>, Rejections)> {
         let (seen, by) = pod.failed.filter(|_| !looks_at_other_pods(&self.cluster, &pod.spec))?;
         let first = (self.gains.len() as u64).checked_sub(self.gains_in_all - seen)?;
         Some((self.gains.range(first as usize..), by))
     }
 
-    /// Goes round from where the last search ended, until enough nodes have passed.
+    /// Checks nodes in round-robin order, from where the last search ended, until enough are feasible.
     fn feasible(&self, filter: &Filter<'_>) -> Result<(Vec<u32>, usize), Rejections> {
         let nodes = self.cluster.nodes.len();
         let enough = self.profile.nodes_to_find(nodes);
@@ -435,7 +442,7 @@ impl KubeScheduler {
         }
     }
 
-    /// The room that was kept for a preemptor is free again.
+    /// Frees the room that was reserved for a preemptor.
     fn withdraw_nomination(&mut self, id: PodId, now: SimTime) {
         if let Some(node) = self.nominated_node(id) {
             self.set_nomination(id, None);

@@ -3,12 +3,12 @@
 use crate::cluster::{Cluster, NodeInfo};
 use crate::{DecodedPod, Effect, Node, Plugin, PodSpec, Profile, Resource, Strategy, affinity, spread};
 
-/// What the plugins gave the feasible nodes for one pod.
+/// The scores of the feasible nodes for one pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scores {
-    /// The nodes, by their places.
+    /// The indexes of the feasible nodes.
     pub nodes: Vec<u32>,
-    /// For each plugin that did not skip the pod, each node's normalised score times the plugin's weight.
+    /// For each plugin that didn't skip the pod, each node's normalized score multiplied by the plugin's weight.
     pub by_plugin: Vec<(Plugin, Vec<u64>)>,
 }
 
@@ -40,13 +40,13 @@ impl Scores {
         }
     }
 
-    /// Each node's sum.
+    /// Each node's total score, in the order of [`nodes`](Self::nodes).
     pub fn totals(&self) -> Vec<u64> {
         let total = |place: usize| self.by_plugin.iter().filter_map(|(_, scores)| scores.get(place)).sum();
         (0..self.nodes.len()).map(total).collect()
     }
 
-    /// The nodes with the highest sum, of which one is drawn.
+    /// The nodes with the highest total score. The scheduler picks one of them at random.
     pub fn best(&self) -> Vec<u32> {
         let totals = self.totals();
         let top = totals.iter().max();
@@ -59,7 +59,7 @@ impl Scores {
     }
 }
 
-/// As parts of the largest, cut to whole per cent.
+/// Scales the scores so that the largest is 100, rounding down.
 fn normalised(mut raw: Vec<u64>) -> Vec<u64> {
     let top = raw.iter().max().map_or(1, |top| (*top).max(1));
     raw.iter_mut().for_each(|score| *score = *score * 100 / top);

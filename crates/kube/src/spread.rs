@@ -7,7 +7,7 @@ use crate::cluster::Cluster;
 use crate::filter::Rejections;
 use crate::{DecodedPod, HOSTNAME, Node, Selector};
 
-/// Which nodes a spread constraint counts. The default is that of Kubernetes.
+/// The policies that decide which nodes and domains a spread constraint counts. The default matches Kubernetes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct SpreadPolicies {
@@ -34,13 +34,13 @@ fn constraints(pod: &DecodedPod, required: bool) -> impl Iterator<Item = &Spread
     pod.spread_rules().iter().filter(move |rule| rule.required == required)
 }
 
-/// Whether a node takes part.
+/// Whether a node has the topology labels that it needs to be counted.
 fn has_labels(pod: &DecodedPod, required: bool, node: &Node) -> bool {
     pod.spread_is_default
         || constraints(pod, required).all(|rule| node.labels.get(&rule.topology_key).is_some())
 }
 
-/// How many of the selected pods each place has.
+/// The number of selected pods in each domain.
 fn counted<'a>(cluster: &'a Cluster, pod: &DecodedPod, rule: &'a SpreadRule) -> Tally<'a> {
     let mut tally = Tally::default();
     for (place, info) in cluster.all() {
@@ -58,7 +58,8 @@ fn counted<'a>(cluster: &'a Cluster, pod: &DecodedPod, rule: &'a SpreadRule) -> 
     tally
 }
 
-/// Each required constraint with its counts, and the most pods that a place may have before this one comes.
+/// For each required constraint: its topology key, its counts, and the most pods that a domain may have before this pod is
+/// added.
 pub(crate) struct SpreadFilter<'a>(Vec<(&'a str, Tally<'a>, i64)>);
 
 impl<'a> SpreadFilter<'a> {

@@ -1,21 +1,22 @@
-//! The Gregorian calendar, in days since 1 January 1970. Months and their days count from 1, and years are positive.
+//! Gregorian calendar arithmetic, in days since January 1, 1970. Months and days of the month start at 1, and years must be
+//! positive.
 
-/// The months as Slurm and `date` write them.
+/// Month names, abbreviated as Slurm and `date` print them.
 pub const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/// From 1 March of the year 0. Years that begin in March have their leap day at the end.
+/// Counted from March 1 of year 0. Starting the year in March puts the leap day at its end.
 const DAYS_BEFORE_1970: i64 = 719_468;
 const DAYS_IN_400_YEARS: i64 = 146_097;
 
-/// The day of a date, which is not checked.
+/// Converts a date to days since 1970, without checking that the date exists.
 #[inline]
 pub const fn days_to(year: i64, month: i64, day: i64) -> i64 {
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
     year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 1 - DAYS_BEFORE_1970
 }
 
-/// The day of a date, if there is such a date in the years 1970 to 9999.
+/// Converts a date to days since 1970. Returns `None` unless the date exists and is in the years 1970 to 9999.
 #[inline]
 pub fn checked_days_to(year: i64, month: i64, day: i64) -> Option<i64> {
     matches!((year, month, day), (1970..10_000, 1..=12, 1..=31))
@@ -23,7 +24,7 @@ pub fn checked_days_to(year: i64, month: i64, day: i64) -> Option<i64> {
         .filter(|&days| day <= 28 || date_of(days).1 == month)
 }
 
-/// Year, month and day.
+/// Converts days since 1970 to `(year, month, day)`.
 pub const fn date_of(days: i64) -> (i64, i64, i64) {
     let days = days + DAYS_BEFORE_1970;
     let (era, day) = (days.div_euclid(DAYS_IN_400_YEARS), days.rem_euclid(DAYS_IN_400_YEARS));
@@ -33,12 +34,12 @@ pub const fn date_of(days: i64) -> (i64, i64, i64) {
     (era * 400 + year + month / 10, (month + 2) % 12 + 1, day - (153 * month + 2) / 5 + 1)
 }
 
-/// The month in which a day lies, as `Jan`.
+/// The abbreviated month of a day, such as `Jan`.
 pub const fn month_name_of(days: i64) -> &'static str {
     MONTHS[date_of(days).1 as usize - 1]
 }
 
-/// The day of the week, as `Mon`.
+/// The abbreviated day of the week, such as `Mon`.
 pub const fn weekday_of(days: i64) -> &'static str {
     ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"][days.rem_euclid(7) as usize]
 }

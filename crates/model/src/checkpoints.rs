@@ -1,7 +1,7 @@
-//! When an attempt restarts, computes and writes checkpoints.
+//! The schedule on which a job's attempt restarts, computes and writes checkpoints.
 //!
-//! The rhythm depends only on the clock, not on how fast the job runs, so everything here is a closed form and a run needs no
-//! event per checkpoint.
+//! The schedule depends only on the clock, not on how fast the job runs. Everything here therefore has a closed form, and a
+//! run needs no event per checkpoint.
 
 use crate::{SimDuration, SimTime};
 
@@ -19,7 +19,7 @@ pub enum StretchKind {
     Unsaved,
 }
 
-/// One piece of an attempt's progress strip.
+/// An interval during which an attempt does one thing. The stretches of an attempt make up its progress bar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Stretch {

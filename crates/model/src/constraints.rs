@@ -1,4 +1,4 @@
-//! A job's constraints beyond its size: partition, features, dependencies, licences, priority.
+//! A job's constraints other than its size: partition, features, dependencies, licenses and priority.
 
 use std::sync::Arc;
 
@@ -6,60 +6,62 @@ use serde::{Deserialize, Serialize};
 
 use crate::{JobId, SimTime};
 
-/// What a job asks for beside resources and time. The default asks for nothing.
+/// Everything that a job requests other than its size and time limit. The default requests nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct JobConstraints {
-    /// The partition; `None` is the site's default one (Slurm: `--partition`).
+    /// The partition to run in, or `None` for the site's default partition (Slurm: `--partition`).
     pub partition: Option<Arc<str>>,
-    /// The name of its quality of service at the site (Slurm: `--qos`).
+    /// The name of the job's QOS (Slurm: `--qos`).
     pub qos: Option<Arc<str>>,
-    /// Taken off the priority; negative raises it (Slurm: `--nice`).
+    /// Subtracted from the job's priority, so a negative value raises it (Slurm: `--nice`).
     pub nice: i32,
-    /// It is not to start before this moment (Slurm: `--begin`).
+    /// The earliest time at which the job may start (Slurm: `--begin`).
     pub begin: SimTime,
-    /// All of these have to be met before it may start (Slurm: `--dependency`, joined by commas).
+    /// Dependencies that must all be satisfied before the job can start (Slurm: `--dependency`, joined by commas).
     pub after: Vec<Dependency>,
-    /// The array that it is a task of (Slurm: `--array`).
+    /// The job array that this job is a task of (Slurm: `--array`).
     pub array: Option<ArrayTask>,
-    /// Licences that it holds while it runs (Slurm: `--licenses`).
+    /// The licenses that the job holds while it runs (Slurm: `--licenses`).
     pub licences: Vec<LicenceAsk>,
-    /// It shares its nodes with nobody and gets all their processors (Slurm: `--exclusive`).
+    /// Whether the job gets whole nodes, with all their CPUs, and shares them with no other job (Slurm: `--exclusive`).
     pub exclusive: bool,
-    /// Its nodes must have all of these (Slurm: `--constraint`, joined by `&`). Of names joined by `|`, as in `ib|opa`, one is
-    /// enough. It also stores the job's [`resources`](Self::resources) and [options](Self::option), so read it through
-    /// [`plain_features`](Self::plain_features).
+    /// The features that each of the job's nodes must have (Slurm: `--constraint`, joined by `&`). An entry such as `ib|opa`
+    /// accepts either feature.
+    ///
+    /// This field also stores the job's named resources and [options](Self::option), so read it through
+    /// [`extras`](Self::extras).
     pub features: Vec<Arc<str>>,
-    /// Its GPUs must be of one of these models; empty means any (Slurm: `--gres=gpu:MODEL:N`).
+    /// The GPU models that the job accepts. If this is empty, it accepts any model (Slurm: `--gres=gpu:MODEL:N`).
     pub gpu_models: Vec<Arc<str>>,
-    /// All its GPUs must share one NVSwitch domain.
+    /// Whether all of the job's GPUs must be in one NVSwitch domain.
     pub one_domain: bool,
-    /// The advance reservation that it runs in (Slurm: `--reservation`).
+    /// The advance reservation that the job runs in (Slurm: `--reservation`).
     pub reservation: Option<Arc<str>>,
-    /// It is cancelled instead of requeued when it has to make room (Slurm: `--no-requeue`).
+    /// Whether the job is canceled instead of requeued when it is preempted (Slurm: `--no-requeue`).
     pub no_requeue: bool,
 }
 
-/// A job that comes first.
+/// A dependency on another job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Dependency {
-    /// The job.
+    /// The job to wait for.
     pub job: JobId,
-    /// What has to have become of it.
+    /// The state that the other job must reach.
     pub kind: DependencyKind,
 }
 
-/// What has to have become of the job before (Slurm's names).
+/// The state that a [`Dependency`] waits for. The names are Slurm's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum DependencyKind {
-    /// It has started.
+    /// The other job has started.
     After,
-    /// It has ended, however.
+    /// The other job has ended, with any outcome.
     AfterAny,
-    /// It has ended well.
+    /// The other job has completed successfully.
     AfterOk,
-    /// It has ended badly.
+    /// The other job has ended without completing successfully.
     AfterNotOk,
 }
 
@@ -67,20 +69,20 @@ pub enum DependencyKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ArrayTask {
-    /// The array's number: that of its first task.
+    /// The ID of the array, which is the ID of its first task.
     pub array: JobId,
     /// The task's index.
     pub index: u32,
-    /// At most so many tasks of the array run at once; 0 means any number (Slurm: `%N`).
+    /// The maximum number of the array's tasks that run at once, or 0 for no limit (Slurm: `%N`).
     pub throttle: u32,
 }
 
-/// Some licences of one kind.
+/// A request for licenses of one kind.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LicenceAsk {
-    /// The kind.
+    /// The name of the license.
     pub name: Arc<str>,
-    /// How many.
+    /// The number of licenses.
     pub count: u32,
 }

@@ -109,9 +109,9 @@ pub enum NodeEvent {
     Failed {
         /// The node.
         node: NodeId,
-        /// Why.
+        /// The cause of the failure.
         cause: FailureCause,
-        /// When it will be repaired, which may be at once.
+        /// When the node will be repaired. This can be the time of the failure itself.
         until: SimTime,
     },
 }
@@ -157,7 +157,7 @@ impl FailureSource {
         Some(event)
     }
 
-    /// Whether this node is a lemon.
+    /// Whether this node is a lemon: one that fails more often than the others.
     pub fn is_lemon(&self, node: NodeId) -> bool {
         matches!(&self.origin, Origin::Random(random) if random.is_lemon(node))
     }

@@ -1,4 +1,5 @@
-//! The machines: nodes of a few classes, in racks, each rack under a leaf switch, leaf switches under the spine.
+//! A cluster's hardware: classes of identical nodes, arranged in racks. Each rack has a leaf switch, and spine switches
+//! connect the racks.
 
 use std::sync::Arc;
 
@@ -9,49 +10,53 @@ use crate::compat::FleetSpecInFile;
 use crate::racks::{RackSpec, places, racks};
 use crate::{GpuId, NamedResourceError, NamedResources, NodeId, RackId, Resources, Topology};
 
-/// The most nodes a fleet may have; a typing error shall not eat the memory of a browser.
+/// The maximum number of nodes, so that a typo can't exhaust a browser's memory.
 const NODES_MAX: u64 = 1 << 20;
-/// More CPUs than this are no node.
+/// The maximum number of CPUs per node.
 const CPUS_PER_NODE_MAX: u32 = 1 << 16;
-/// A [`GpuSet`](crate::GpuSet) names up to this many GPUs of a node.
+/// The maximum number of GPUs per node, which is the capacity of a [`GpuSet`](crate::GpuSet).
 const GPUS_PER_NODE_MAX: u32 = 64;
 
-/// A fleet as a scenario file describes it.
+/// The description of a cluster's nodes and racks, as it appears in a scenario file. [`build`](Self::build) turns it into a
+/// [`Fleet`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "FleetSpecInFile", into = "FleetSpecInFile")]
 pub struct FleetSpec {
-    /// What people call it.
+    /// The cluster's display name.
     pub name: Arc<str>,
-    /// Its kinds of nodes, in order. Each class starts a new rack.
+    /// The classes of nodes, in order. Each class starts a new rack.
     pub classes: Vec<NodeClass>,
-    /// How many racks, with their leaf switches, stand under one switch of the level above; 0 means all of them.
+    /// The number of racks under each spine switch. With 0, all racks are under one.
     pub racks_per_switch: u32,
-    /// All racks, where they don't follow from the classes; empty where they do.
+    /// An explicit list of all racks. If this is empty, the racks are derived from the classes.
     pub racks: Vec<RackSpec>,
 }
 
-/// Some equal nodes.
+/// A group of identical nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "NodeClassInFile")]
 pub struct NodeClass {
-    /// What [`naming`](Self::naming) makes node names of.
+    /// The name of the class, which [`naming`](Self::naming) uses as the prefix of its node names.
     pub name: Arc<str>,
     /// How its nodes are named.
     pub naming: Naming,
-    /// The names of its nodes, where they have names of their own; nodes beyond the list are named by `naming`.
+    /// Explicit node names. Nodes beyond the end of this list are named by `naming`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub names: Vec<Arc<str>>,
-    /// How many.
+    /// The number of nodes.
     pub count: u32,
-    /// What each of them has.
+    /// The CPUs, GPUs and memory of each node.
     pub node: Resources,
-    /// How many stand in one rack.
+    /// The number of nodes in each rack.
     pub nodes_per_rack: u32,
     /// Which of their GPUs share an NVSwitch domain.
     pub domains: Domains,
     /// The model of their GPUs.
     pub gpu_model: Option<Arc<str>>,
-    /// What jobs can ask for by name (Slurm: `Features`). It also stores the class's [`resources`](Self::resources).
+    /// The features that jobs can require of these nodes (Slurm: `Features`).
+    ///
+    /// This field also stores the class's [`resources`](Self::resources) and, in the first class, the cluster's
+    /// [topology](FleetSpec::topology). Read it through [`plain_features`](Self::plain_features).
     pub features: Vec<Arc<str>>,
 }
 
@@ -88,7 +93,8 @@ impl From<NodeClassInFile> for NodeClass {
 }
 
 impl NodeClass {
-    /// `count` nodes named `name…`, four to a rack; the GPUs of each share a domain.
+    /// Creates a class of `count` nodes whose names start with `name`. It has four nodes per rack and one NVSwitch domain
+    /// per node.
     pub fn new(name: &str, count: u32, node: Resources) -> NodeClass {
         NodeClass {
             name: name.into(),
@@ -116,11 +122,12 @@ impl NodeClass {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Naming {
-    /// The class's name and a number from 1, all of one width: `n01`, `n02` … `n32`. Sorted by name they keep their order.
+    /// The class's name followed by a zero-padded number from 1: `n01`, `n02`, ..., `n32`. Sorting by name preserves the
+    /// order.
     #[default]
     FromOne,
-    /// The class's name, a dash and a number from 0, as pools of Kubernetes nodes are named: `dgx8-0` … `dgx8-11`. Sorted
-    /// by name, `dgx8-10` comes before `dgx8-2`.
+    /// The class's name, a dash and a number from 0, as in a Kubernetes node pool: `dgx8-0`, ..., `dgx8-11`. Sorting by name
+    /// puts `dgx8-10` before `dgx8-2`.
     DashFromZero,
 }
 
@@ -137,121 +144,121 @@ impl Naming {
     }
 }
 
-/// Which GPUs reach each other through NVSwitches.
+/// How GPUs are grouped into NVSwitch domains. The GPUs in a domain communicate over NVLink.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Domains {
-    /// Those of one node.
+    /// All GPUs of a node form one domain.
     #[default]
     Node,
-    /// None: each GPU is alone.
+    /// There are no NVSwitches, so each GPU is its own domain.
     None,
-    /// So many neighbours of one node, as with two boards of 4.
+    /// Each run of `gpus` consecutive GPUs in a node forms a domain. For example, a node can have two boards of 4 GPUs.
     PerNode { gpus: u32 },
-    /// Those of so many nodes that follow each other, within a rack: 18 nodes of 4 GPUs are one NVL72.
+    /// Each run of `nodes` consecutive nodes in a rack forms a domain. For example, 18 nodes with 4 GPUs each are one NVL72.
     Nodes { nodes: u32 },
 }
 
 /// A compute node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// Its place in [`Fleet::nodes`].
+    /// The node's index in [`Fleet::nodes`].
     pub id: NodeId,
     /// Its host name.
     pub name: Arc<str>,
-    /// The rack that it stands in.
+    /// The rack that contains the node.
     pub rack: RackId,
-    /// Its height in the rack, from 0 at the bottom.
+    /// The node's position in its rack, starting with 0 at the bottom.
     pub tray: u32,
-    /// What it has.
+    /// The node's total CPUs, GPUs and memory.
     pub capacity: Resources,
-    /// Its first GPU; the others follow.
+    /// The cluster-wide ID of the node's first GPU. Its other GPUs have the following IDs.
     pub first_gpu: GpuId,
-    /// Its class: the place in [`FleetSpec::classes`].
+    /// The index of the node's class in [`FleetSpec::classes`].
     pub class: u32,
     /// The model of its GPUs.
     pub gpu_model: Option<Arc<str>>,
-    /// What jobs can ask for by name.
+    /// The features that jobs can require of the node (Slurm: `Features`).
     pub features: Arc<[Arc<str>]>,
 }
 
 /// A rack and its leaf switch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rack {
-    /// Its place in [`Fleet::racks`].
+    /// The rack's index in [`Fleet::racks`].
     pub id: RackId,
     /// Its nodes, bottom to top.
     pub nodes: Vec<NodeId>,
-    /// The switch above it, counted from 0.
+    /// The number of the spine switch above the rack, starting at 0.
     pub switch: u32,
 }
 
-/// Why a description is no fleet.
+/// The reason that a [`FleetSpec`] is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum FleetError {
-    /// Nothing to run on.
+    /// The cluster has no nodes.
     #[error("cluster \"{name}\" has no nodes; add a class with a count of at least 1")]
     Empty { name: Arc<str> },
-    /// A node without processors can't run anything.
+    /// A class has nodes without CPUs.
     #[error("class \"{class}\" has nodes without CPUs; a node needs at least 1")]
     NoCpus {
         /// The class's name.
         class: Arc<str>,
     },
-    /// More CPUs than a node may have.
+    /// A class has more CPUs per node than are supported.
     #[error("class \"{class}\" has {cpus} CPUs per node; up to {CPUS_PER_NODE_MAX} are supported")]
     TooManyCpus {
         /// The class's name.
         class: Arc<str>,
-        /// What was asked.
+        /// The number that the description specifies.
         cpus: u32,
     },
-    /// More CPUs than a fleet may have.
+    /// The cluster has more CPUs in total than are supported.
     #[error("cluster \"{name}\" has {cpus} CPUs; up to {} are supported", u32::MAX)]
     TooManyCpusInAll {
         name: Arc<str>,
-        /// What was asked.
+        /// The number that the description specifies.
         cpus: u64,
     },
-    /// Racks of no nodes never hold all nodes.
+    /// A class has 0 nodes per rack.
     #[error("class \"{class}\" has 0 nodes per rack; at least 1 is needed")]
     NoNodesPerRack {
         /// The class's name.
         class: Arc<str>,
     },
-    /// More GPUs than a node may have.
+    /// A class has more GPUs per node than are supported.
     #[error("class \"{class}\" has {gpus} GPUs per node; up to {GPUS_PER_NODE_MAX} are supported")]
     TooManyGpus {
         /// The class's name.
         class: Arc<str>,
-        /// What was asked.
+        /// The number that the description specifies.
         gpus: u32,
     },
-    /// More nodes than a fleet may have.
+    /// The cluster has more nodes than are supported.
     #[error("cluster \"{name}\" has {nodes} nodes; up to {NODES_MAX} are supported")]
     TooManyNodes {
         name: Arc<str>,
-        /// What was asked.
+        /// The number that the description specifies.
         nodes: u64,
     },
-    /// Racks that don't hold each node once.
+    /// The list of racks is invalid, for example because it doesn't contain each node exactly once.
     #[error("invalid racks in cluster \"{name}\": {problem}")]
     Racks {
         name: Arc<str>,
-        /// What is wrong, and what to do.
+        /// The problem, and how to fix it.
         problem: String,
     },
-    /// Named resources that contradict the node's GPUs or CPUs.
+    /// A class's named resources contradict its GPUs or CPUs.
     #[error("invalid resources in class \"{class}\": {problem}")]
     NamedResources { class: Arc<str>, problem: NamedResourceError },
-    /// Blocks or switches that don't fit the nodes, or each other.
+    /// The topology's blocks or switches are inconsistent with the nodes or with each other.
     #[error("invalid topology in cluster \"{name}\": {problem}")]
     Topology { name: Arc<str>, problem: String },
 }
 
-/// All machines of a run.
+/// A cluster's nodes and racks, validated and numbered. Create one with [`FleetSpec::build`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fleet {
     name: Arc<str>,
@@ -266,20 +273,20 @@ pub struct Fleet {
 }
 
 impl FleetSpec {
-    /// One class of `count` equal nodes named `n…`, four to a rack.
+    /// Describes a cluster of `count` identical nodes, four per rack, whose names start with `n`.
     pub fn uniform(name: &str, count: u32, node: Resources) -> FleetSpec {
         FleetSpec::of(name, vec![NodeClass::new("n", count, node)])
     }
 
-    /// Nodes of these classes; all racks under one switch.
+    /// Describes a cluster with these classes, and all racks under one spine switch.
     pub fn of(name: &str, classes: Vec<NodeClass>) -> FleetSpec {
         FleetSpec { name: name.into(), classes, racks_per_switch: 0, racks: Vec::new() }
     }
 
-    /// Numbers nodes, racks and GPUs.
+    /// Validates the description and numbers its nodes, racks and GPUs.
     ///
     /// # Errors
-    /// When the description has no nodes, nodes that can't run anything, or more than is supported.
+    /// Returns an error if the description has no nodes, exceeds a supported size, or is inconsistent.
     pub fn build(&self) -> Result<Fleet, FleetError> {
         self.validate()?;
         let mut fleet = Fleet {
@@ -349,39 +356,39 @@ impl FleetSpec {
 }
 
 impl Fleet {
-    /// What people call it.
+    /// The cluster's display name.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// All nodes; a [`NodeId`] is an index.
+    /// All nodes, indexed by [`NodeId`].
     pub fn nodes(&self) -> &[Node] {
         &self.nodes
     }
 
-    /// All racks; a [`RackId`] is an index.
+    /// All racks, indexed by [`RackId`].
     pub fn racks(&self) -> &[Rack] {
         &self.racks
     }
 
-    /// All nodes sorted by name, letter by letter: the order in which the published Kubernetes model tries them.
+    /// All nodes in lexicographic order of their names. The model in k8s-gpu-scheduler-lab tries nodes in this order.
     pub fn by_name(&self) -> Vec<NodeId> {
         let mut nodes: Vec<&Node> = self.nodes.iter().collect();
         nodes.sort_by(|a, b| a.name.cmp(&b.name).then(a.id.cmp(&b.id)));
         nodes.into_iter().map(|node| node.id).collect()
     }
 
-    /// The node with this id, if there is one.
+    /// The node with this ID, if there is one.
     pub fn node(&self, id: NodeId) -> Option<&Node> {
         self.nodes.get(id.index())
     }
 
-    /// The sum over all nodes.
+    /// The total CPUs, GPUs and memory of all nodes.
     pub const fn capacity(&self) -> Resources {
         self.capacity
     }
 
-    /// Whether jobs are counted in GPUs here; without GPUs, processors are what is scarce.
+    /// Whether the cluster has any GPUs. If it does, job sizes are measured in GPUs, and otherwise in CPUs.
     pub const fn has_gpus(&self) -> bool {
         self.capacity.gpus > 0
     }

@@ -1,12 +1,12 @@
-//! Fleets that have a name: the first screen's, the classical machine, and those behind published figures.
+//! Built-in clusters: the default one, a CPU-only one for classic traces, and those that published results were measured on.
 
 use crate::{Domains, FleetSpec, Naming, NodeClass, Resources};
 
 impl FleetSpec {
-    /// The fleets that [`named`](Self::named) knows.
+    /// The names that [`named`](Self::named) accepts.
     pub const NAMES: [&'static str; 4] = ["yard", "seed-lab", "k8s-lab", "k8s-lab-homogeneous"];
 
-    /// The fleet that people call `name`, if it is one of [`NAMES`](Self::NAMES).
+    /// The built-in cluster with this name, or `None` if the name isn't in [`NAMES`](Self::NAMES).
     pub fn named(name: &str) -> Option<FleetSpec> {
         Some(match name {
             "yard" => FleetSpec::yard(),
@@ -17,7 +17,8 @@ impl FleetSpec {
         })
     }
 
-    /// What a named fleet is, and where its numbers come from; `None` for a name that is none of [`NAMES`](Self::NAMES).
+    /// Describes a built-in cluster and the source of its numbers. Returns `None` if the name isn't in
+    /// [`NAMES`](Self::NAMES).
     pub fn about(name: &str) -> Option<&'static str> {
         Some(match name {
             "yard" => {
@@ -35,12 +36,13 @@ impl FleetSpec {
         })
     }
 
-    /// The fleet of the first screen: 8 racks of 4 nodes with 8 GPUs each.
+    /// The default cluster: 8 racks of 4 nodes, with 8 GPUs per node.
     pub fn yard() -> FleetSpec {
         FleetSpec::uniform("yard", 32, Resources { cpus: 64, gpus: 8, memory_mib: 1 << 20 })
     }
 
-    /// `procs` processors for traces that know nothing of nodes: nodes of 8, and a smaller last one for the rest.
+    /// A cluster of `procs` CPUs, for traces that don't describe nodes. Each node has 8 CPUs, and a smaller last node has
+    /// the remainder.
     pub fn processors(procs: u32) -> FleetSpec {
         let class = |name: &str, count, cpus| NodeClass {
             node: Resources { cpus, gpus: 0, memory_mib: u64::from(cpus) * 4096 },
@@ -56,15 +58,17 @@ impl FleetSpec {
         FleetSpec::of(&format!("{procs} processors"), classes)
     }
 
-    /// The cluster of slurm-scheduler-lab: 16 nodes of 8 CPUs and 2 GPUs. Its jobs ask for no memory.
+    /// The cluster of slurm-scheduler-lab: 16 nodes with 8 CPUs and 2 GPUs each. The nodes have no memory, because that
+    /// lab's jobs request none.
     pub fn seed_lab() -> FleetSpec {
         FleetSpec::uniform("seed-lab", 16, Resources { cpus: 8, gpus: 2, memory_mib: 0 })
     }
 
-    /// The default fleet of k8s-gpu-scheduler-lab: 26 nodes with 140 GPUs and 1,680 CPUs in six racks, two racks to a
-    /// switch, so that the second switch has both nodes of 8 and nodes of 4 GPUs under it.
+    /// The default cluster of k8s-gpu-scheduler-lab: 26 nodes in six racks, with 140 GPUs and 1,680 CPUs in total. Each
+    /// spine switch has two racks, so the second one has both 8-GPU and 4-GPU nodes.
     ///
-    /// Nodes are numbered class by class; the lab's own model tries them by name ([`Fleet::by_name`](crate::Fleet::by_name)).
+    /// Nodes are numbered class by class. The lab's own model tries them in order of name
+    /// ([`Fleet::by_name`](crate::Fleet::by_name)).
     pub fn k8s_lab() -> FleetSpec {
         let classes = vec![
             dgx8(12),
@@ -74,7 +78,7 @@ impl FleetSpec {
         FleetSpec { racks_per_switch: 2, ..FleetSpec::of("k8s-lab", classes) }
     }
 
-    /// The homogeneous fleet of k8s-gpu-scheduler-lab: 17 nodes of 8 GPUs.
+    /// The homogeneous cluster of k8s-gpu-scheduler-lab: 17 nodes with 8 GPUs each.
     pub fn k8s_lab_homogeneous() -> FleetSpec {
         FleetSpec { racks_per_switch: 2, ..FleetSpec::of("k8s-lab-homogeneous", vec![dgx8(17)]) }
     }

@@ -1,4 +1,4 @@
-//! What can be wrong with single GPUs of a node.
+//! Faults of individual GPUs.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,11 +8,11 @@ use crate::GpuSet;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum GpuFault {
-    /// An uncorrectable memory error (ECC, Xid 48): it has to be reset before it can be used again.
+    /// An uncorrectable ECC memory error (Xid 48). The GPU must be reset before it can be used again.
     MemoryError,
-    /// It has fallen off the bus (Xid 79): gone until its node boots.
+    /// The GPU has fallen off the bus (Xid 79), and is unusable until its node reboots.
     OffBus,
-    /// A failed part, such as an NVSwitch, keeps jobs from starting on it until that part is repaired.
+    /// Another failed part, such as an NVSwitch, keeps jobs from starting on the GPU until that part is repaired.
     Unavailable,
 }
 
@@ -34,17 +34,17 @@ impl GpuFaults {
         }
     }
 
-    /// All that are broken.
+    /// The GPUs with any fault.
     pub const fn all(self) -> GpuSet {
         self.memory_errors.union(self.off_bus)
     }
 
-    /// Whether none is.
+    /// Whether no GPU has a fault.
     pub const fn is_empty(self) -> bool {
         self.all().is_empty()
     }
 
-    /// What is wrong with the GPU at this place of its node, if anything is.
+    /// The fault of the node's GPU number `slot`, if it has one.
     pub const fn of(self, slot: u32) -> Option<GpuFault> {
         match (self.off_bus.contains(slot), self.memory_errors.contains(slot)) {
             (true, true) => Some(GpuFault::Unavailable),
@@ -54,7 +54,7 @@ impl GpuFaults {
         }
     }
 
-    /// The same once this befalls the GPU at this place, or nothing is wrong with it any more.
+    /// Returns a copy in which GPU number `slot` has this fault. `None` marks the GPU as healthy.
     #[must_use]
     pub const fn set(self, slot: u32, fault: Option<GpuFault>) -> GpuFaults {
         let one = if slot < 64 { GpuSet(1 << slot) } else { GpuSet(0) };
@@ -67,14 +67,14 @@ impl GpuFaults {
         }
     }
 
-    /// Marks those of `gpus` as [unavailable](GpuFault::Unavailable) that have no other fault.
+    /// Returns a copy in which each of `gpus` is [unavailable](GpuFault::Unavailable), unless it already has another fault.
     #[must_use]
     pub const fn with_unavailable(self, gpus: GpuSet) -> GpuFaults {
         let more = gpus.minus(self.all());
         GpuFaults { memory_errors: self.memory_errors.union(more), off_bus: self.off_bus.union(more) }
     }
 
-    /// All broken GPUs with their faults, by place.
+    /// The number and fault of each broken GPU, in ascending order.
     pub fn iter(self) -> impl Iterator<Item = (u32, GpuFault)> {
         self.all().slots().filter_map(move |slot| Some((slot, self.of(slot)?)))
     }

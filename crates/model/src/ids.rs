@@ -1,4 +1,4 @@
-//! Identifiers as types of their own, so that a node can't be passed where a job is meant.
+//! Identifier types. They are distinct so that, for example, a node ID can't be passed as a job ID.
 
 use std::fmt;
 
@@ -20,23 +20,23 @@ macro_rules! id {
 }
 
 id! {
-    /// A compute node: its place in [`Fleet::nodes`](crate::Fleet::nodes).
+    /// Identifies a compute node by its index in [`Fleet::nodes`](crate::Fleet::nodes).
     NodeId(u32)
 }
 id! {
-    /// A GPU, counted over the whole fleet in node order.
+    /// Identifies a GPU. GPUs are numbered from 0 across the whole cluster, in node order.
     GpuId(u32)
 }
 id! {
-    /// A rack: its place in [`Fleet::racks`](crate::Fleet::racks). Each rack has one leaf switch.
+    /// Identifies a rack by its index in [`Fleet::racks`](crate::Fleet::racks). Each rack has one leaf switch.
     RackId(u32)
 }
 id! {
-    /// A job, as the trace or the generator numbered it.
+    /// Identifies a job by the number that the trace or generator gave it.
     JobId(u64)
 }
 id! {
-    /// A replica of the control plane, from 0.
+    /// Identifies a replica of the control plane. Replicas are numbered from 0.
     ReplicaId(u32)
 }
 
@@ -53,7 +53,7 @@ impl ReplicaId {
         self.0 as usize
     }
 
-    /// The letter by which people call it: A, B, C …
+    /// The replica's display name: A, B, C, and so on.
     pub fn letter(self) -> char {
         char::from_u32(u32::from(b'A') + self.0 % 26).unwrap_or('?')
     }

@@ -1,4 +1,4 @@
-//! A cluster that is already at work when a run begins.
+//! The state of a cluster that is already busy when a run begins.
 
 use std::sync::Arc;
 
@@ -6,20 +6,20 @@ use serde::{Deserialize, Serialize};
 
 use crate::{JobId, NodeId, Placement, SimTime};
 
-/// What runs and what is out of service at the moment at which a run begins.
+/// The running jobs, held jobs and unavailable nodes at the start of a run.
 ///
-/// The jobs themselves are in the run's workload. One that was submitted by [`at`](Self::at) and is not running waits.
+/// The jobs themselves are in the run's workload. A job that was submitted by [`at`](Self::at) and isn't running is pending.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct InitialState {
-    /// The moment.
+    /// The time at which the run begins.
     pub at: SimTime,
-    /// The jobs that run.
+    /// The running jobs.
     pub running: Vec<StartedJob>,
-    /// Waiting jobs that may not start until somebody releases them.
+    /// Pending jobs that can't start until they are released.
     pub held: Vec<JobId>,
-    /// Nodes that take no new jobs.
+    /// Nodes that accept no new jobs.
     pub unavailable: Vec<UnavailableNode>,
 }
 
@@ -27,24 +27,24 @@ pub struct InitialState {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StartedJob {
-    /// Its number.
+    /// The job's ID.
     pub job: JobId,
     /// When it started.
     pub start: SimTime,
-    /// What it holds.
+    /// The nodes and resources that the job holds.
     pub placement: Placement,
 }
 
-/// A node that takes no new jobs.
+/// A node that accepts no new jobs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct UnavailableNode {
     /// The node.
     pub node: NodeId,
-    /// It is down and runs nothing. Otherwise it is drained, and its jobs run on.
+    /// If true, the node is down and runs nothing. If false, it is drained, and its jobs keep running.
     #[serde(default)]
     pub down: bool,
-    /// What the operator noted; may be empty.
+    /// The reason that the operator gave, which may be empty.
     #[serde(default)]
     pub reason: Arc<str>,
 }

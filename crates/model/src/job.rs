@@ -1,4 +1,4 @@
-//! A job as its user describes it, and how jobs end.
+//! Job requests and outcomes.
 
 use std::sync::Arc;
 
@@ -6,40 +6,40 @@ use serde::{Deserialize, Serialize};
 
 use crate::{JobConstraints, JobId, Resources, SimDuration, SimTime, Truth};
 
-/// A factor in thousandths, 0 to 1000.
+/// A fraction in thousandths, from 0 to 1000.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct PerMille(pub u16);
 
 impl PerMille {
-    /// As a factor in [0, 1].
+    /// The fraction as a number from 0 to 1. Values above 1000 count as 1000.
     pub fn as_factor(self) -> f64 {
         f64::from(self.0.min(1000)) / 1000.0
     }
 }
 
-/// How a job's resources are cut.
+/// How a job's resources are divided among nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Shape {
-    /// `nodes` distinct nodes, each giving `per_node` (Slurm: `--nodes`, `--gpus-per-node`).
+    /// The job needs `per_node` on each of `nodes` distinct nodes (Slurm: `--nodes`, `--gpus-per-node`).
     Nodes {
         /// Number of distinct nodes.
         nodes: u32,
-        /// What each of them gives.
+        /// The resources that the job needs on each node.
         per_node: Resources,
     },
-    /// `tasks` pieces wherever there is room, several on a node if they fit (Slurm: `--ntasks`).
+    /// The job has `tasks` tasks that can run on any nodes. Several can share a node (Slurm: `--ntasks`).
     Tasks {
-        /// Number of pieces.
+        /// Number of tasks.
         tasks: u32,
-        /// What each piece needs.
+        /// The resources that each task needs.
         per_task: Resources,
     },
 }
 
 impl Shape {
-    /// The sum over the whole job.
+    /// The total resources of the job.
     pub const fn total(&self) -> Resources {
         match self {
             Shape::Nodes { nodes, per_node } => per_node.scaled(*nodes),
@@ -47,7 +47,7 @@ impl Shape {
         }
     }
 
-    /// Nodes or tasks, and what each needs.
+    /// The number of nodes or tasks, and the resources that each one needs.
     pub const fn parts(&self) -> (u32, &Resources) {
         match self {
             Shape::Nodes { nodes, per_node } => (*nodes, per_node),
@@ -56,32 +56,32 @@ impl Shape {
     }
 }
 
-/// What a user tells the scheduler about a job; all that a policy may know of it.
+/// A job as its user submitted it. This is all that a scheduling policy knows about the job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct JobSpec {
-    /// The job's number.
+    /// The job's ID.
     pub id: JobId,
-    /// Who submitted it.
+    /// The user who submitted the job.
     pub user: Arc<str>,
-    /// The account that pays.
+    /// The account that the job's usage is charged to.
     pub account: Arc<str>,
-    /// When it is submitted.
+    /// The submit time.
     pub submit: SimTime,
-    /// The time limit: how long it asks to run at most.
+    /// The requested time limit. Zero means that none was given, so the partition's limit applies.
     pub limit: SimDuration,
-    /// What it runs on.
+    /// The resources that the job requests.
     pub shape: Shape,
-    /// The normalised priority of its quality of service.
+    /// The normalized priority of the job's QOS. It applies when the site doesn't list that QOS.
     #[serde(default)]
     pub qos: PerMille,
-    /// Everything else that it asks for; most jobs ask for nothing else.
+    /// The job's other constraints. Most jobs have none.
     #[serde(default)]
     pub terms: JobConstraints,
 }
 
 impl JobSpec {
-    /// A job of nobody in particular, without further terms.
+    /// Creates a job with an empty user and account, and no constraints.
     pub fn new(id: JobId, submit: SimTime, limit: SimDuration, shape: Shape) -> JobSpec {
         JobSpec {
             id,
@@ -96,29 +96,29 @@ impl JobSpec {
     }
 }
 
-/// A job together with what really happens when it runs.
+/// A job's request, together with what really happens when it runs.
 #[derive(Clone, Debug)]
 pub struct Job {
     /// What the scheduler sees.
     pub spec: Arc<JobSpec>,
-    /// What only the driver can open.
+    /// The job's true runtime and outcome, which only an [`Oracle`](crate::Oracle) can read.
     pub truth: Truth,
 }
 
-/// How a run of a job ended.
+/// How an attempt to run a job ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
-    /// It ran to its end.
+    /// The job completed successfully.
     Completed,
-    /// It was stopped at its time limit.
+    /// The job reached its time limit and was stopped.
     TimeLimit,
-    /// It ended with an error of its own.
+    /// The job exited with an error.
     Failed,
-    /// A node under it was lost.
+    /// One of the job's nodes failed.
     NodeFail,
-    /// It had to make room for another job.
+    /// The job was preempted by another job.
     Preempted,
-    /// Somebody took it back.
+    /// The job was canceled.
     Cancelled,
 }

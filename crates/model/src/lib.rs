@@ -1,7 +1,30 @@
-//! The nouns of Switchyard: time, identifiers, resources, jobs, fleets. Data and arithmetic, no policy.
+//! The data types that all Switchyard crates share: time, IDs, resources, jobs and clusters. This crate has no scheduling policy.
 //!
-//! Everything else is said in these words: the scheduler decides about [`JobSpec`]s on a [`Fleet`], the world runs
-//! them for as long as their [`Truth`] says, and a decision is a [`Placement`].
+//! - A [`JobSpec`] is a job as its user submitted it. Its real runtime is a [`Truth`], which schedulers can't read.
+//! - A [`Fleet`] is a cluster's nodes and racks, built from a [`FleetSpec`]. A [`Site`] adds partitions, QOS and limits.
+//! - A [`Placement`] is the set of nodes and GPUs that a scheduler gives to a job.
+//! - [`SimTime`] and [`SimDuration`] count whole microseconds, so results are identical on every platform.
+//!
+//! # Example
+//!
+//! ```
+//! use switchyard_model::{FleetSpec, JobId, JobSpec, Resources, Shape, SimDuration, SimTime};
+//!
+//! // A cluster of 16 nodes with 8 GPUs each.
+//! let node = Resources { cpus: 64, gpus: 8, memory_mib: 512 * 1024 };
+//! let cluster = FleetSpec::uniform("lab", 16, node).build()?;
+//! assert_eq!(cluster.capacity().gpus, 128);
+//!
+//! // A job that requests 4 whole nodes for up to 2 hours.
+//! let shape = Shape::Nodes { nodes: 4, per_node: node };
+//! let job = JobSpec::new(JobId(1), SimTime::ZERO, SimDuration::from_secs(2 * 3600), shape);
+//! assert_eq!(job.shape.total().gpus, 32);
+//! assert_eq!(job.limit.to_string(), "2 h");
+//!
+//! // The cluster has enough resources for four such jobs.
+//! assert_eq!(cluster.capacity().times(&job.shape.total()), 4);
+//! # Ok::<(), switchyard_model::FleetError>(())
+//! ```
 
 pub mod calendar;
 mod checkpoints;

@@ -1,4 +1,4 @@
-//! Named resources: GPUs by model, MIG instances, shards, millicores, and anything else that a node has a number of.
+//! Named resources: GPUs by model, MIG instances, shards, millicores, and any other countable resource of a node.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -72,7 +72,7 @@ impl NamedResources {
         });
     }
 
-    /// Whether it has at least `need` of everything.
+    /// Whether every count is at least as large as the one in `need`.
     pub fn covers(&self, need: &NamedResources) -> bool {
         need.iter().all(|(name, count)| count <= self.get(name))
     }
@@ -106,7 +106,7 @@ impl From<NamedResources> for BTreeMap<Arc<str>, u64> {
     }
 }
 
-/// Why a node can't have, or a job can't request, some named resources.
+/// The reason that the named resources of a node or job are invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "the messages say it")]
@@ -144,7 +144,7 @@ impl JobSpec {
     /// Requests more named resources on each of the job's nodes. `gpu:MODEL` sets its GPUs per node and its `gpu_models`.
     ///
     /// # Errors
-    /// When the request has several GPU models, or contradicts the job's shape. The job is unchanged then.
+    /// Returns an error, and leaves the job unchanged, if the request has several GPU models or contradicts the job's shape.
     pub fn add_resources(&mut self, resources: &NamedResources) -> Result<(), NamedResourceError> {
         let mut models = resources.gpu_models();
         if let Some((model, count)) = models.next() {
@@ -193,11 +193,11 @@ impl Fleet {
         if wanted(node.gpu_model.as_deref()) { found.union(rest) } else { found }
     }
 
-    /// What is left of `free` on a node while its jobs hold `held` in total: shards and millicores occupy whole GPUs and CPUs,
-    /// rounded up.
+    /// The part of `free` that remains on a node whose jobs hold `held` in total. Shards and millicores occupy whole GPUs
+    /// and CPUs, rounded up.
     ///
     /// # Errors
-    /// The name of the first resource that the node has too little of.
+    /// Returns the name of the first resource that the node doesn't have enough of.
     pub fn free_beside<'a>(
         &self,
         node: NodeId,

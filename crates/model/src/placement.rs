@@ -1,4 +1,4 @@
-//! Where a job runs: which GPUs and how much else of which nodes.
+//! Where a job runs: its nodes, and the GPUs, CPUs and memory that it holds on each.
 
 use std::fmt;
 
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{NodeId, Resources};
 
-/// A set of GPUs of one node, by their place in it (0 to 63).
+/// A set of one node's GPUs. Bit `n` stands for GPU number `n`, from 0 to 63.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct GpuSet(pub u64);
@@ -17,37 +17,37 @@ impl GpuSet {
         if n >= 64 { GpuSet(u64::MAX) } else { GpuSet((1 << n) - 1) }
     }
 
-    /// How many GPUs.
+    /// The number of GPUs in the set.
     pub const fn len(self) -> u32 {
         self.0.count_ones()
     }
 
-    /// Whether there is none.
+    /// Whether the set is empty.
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Whether GPU `slot` is in it.
+    /// Whether the set contains GPU number `slot`.
     pub const fn contains(self, slot: u32) -> bool {
         slot < 64 && self.0 >> slot & 1 == 1
     }
 
-    /// Both sets together.
+    /// The GPUs that are in either set.
     pub const fn union(self, other: GpuSet) -> GpuSet {
         GpuSet(self.0 | other.0)
     }
 
-    /// What is here and not in `other`.
+    /// The GPUs that are in this set but not in `other`.
     pub const fn minus(self, other: GpuSet) -> GpuSet {
         GpuSet(self.0 & !other.0)
     }
 
-    /// What is in both.
+    /// The GPUs that are in both sets.
     pub const fn intersection(self, other: GpuSet) -> GpuSet {
         GpuSet(self.0 & other.0)
     }
 
-    /// Whether the two share a GPU.
+    /// Whether the two sets have a GPU in common.
     pub const fn overlaps(self, other: GpuSet) -> bool {
         self.0 & other.0 != 0
     }
@@ -64,7 +64,7 @@ impl GpuSet {
         Some(GpuSet(self.0 & !rest))
     }
 
-    /// The places in the set, lowest first.
+    /// The GPU numbers in the set, in ascending order.
     pub fn slots(self) -> impl Iterator<Item = u32> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
@@ -75,50 +75,50 @@ impl GpuSet {
     }
 }
 
-/// What one node gives to a job.
+/// The resources that a job holds on one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeShare {
     /// The node.
     pub node: NodeId,
-    /// Processors.
+    /// The number of CPUs.
     pub cpus: u32,
     /// Memory in MiB.
     pub memory_mib: u64,
-    /// Which GPUs.
+    /// The GPUs that the job holds.
     pub gpus: GpuSet,
 }
 
 impl NodeShare {
-    /// The amounts without the GPUs' names.
+    /// The share as amounts, with a count in place of the set of GPUs.
     pub const fn resources(&self) -> Resources {
         Resources { cpus: self.cpus, gpus: self.gpus.len(), memory_mib: self.memory_mib }
     }
 }
 
-/// What a job holds: shares of distinct nodes, in node order.
+/// The resources that a job holds: one share for each of its nodes, in node order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Placement(pub Vec<NodeShare>);
 
 impl Placement {
-    /// The nodes that take part.
+    /// The job's nodes, in order.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
         self.0.iter().map(|share| share.node)
     }
 
-    /// The sum over all shares.
+    /// The total resources of all shares.
     pub fn total(&self) -> Resources {
         self.0.iter().fold(Resources::default(), |sum, share| sum.plus(&share.resources()))
     }
 
-    /// The share of `node`, if it takes part.
+    /// The share on `node`, if the job uses that node.
     pub fn share_of(&self, node: NodeId) -> Option<&NodeShare> {
         self.0.iter().find(|share| share.node == node)
     }
 }
 
 impl fmt::Display for Placement {
-    /// Node numbers as ranges, `0-3 7`: the way Batsim and the golden files write host sets.
+    /// Formats the node numbers as ranges, such as `0-3 7`, which is how Batsim writes host sets.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt_nodes(self.nodes(), f)
     }
@@ -143,14 +143,14 @@ fn fmt_nodes(nodes: impl Iterator<Item = NodeId>, f: &mut fmt::Formatter<'_>) ->
     Ok(())
 }
 
-/// Neighbouring nodes that give the same.
+/// A run of consecutive nodes with identical shares.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Stretch {
     first: NodeShare,
     nodes: u32,
 }
 
-/// A placement for keeping: a million of them fit into memory even where jobs run on hundreds of nodes.
+/// A run-length encoded [`Placement`]. A million of them fit in memory, even if jobs run on hundreds of nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CompactPlacement(Box<[Stretch]>);
 
@@ -163,34 +163,34 @@ impl CompactPlacement {
             .flat_map(move |stretch| (0..stretch.nodes).map(move |offset| share(stretch.first, offset)))
     }
 
-    /// The nodes that take part.
+    /// The job's nodes, in order.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.shares().map(|share| share.node)
     }
 
-    /// The number of nodes that take part.
+    /// The number of nodes.
     pub fn len(&self) -> usize {
         self.0.iter().map(|stretch| stretch.nodes as usize).sum()
     }
 
-    /// Whether no node takes part.
+    /// Whether the placement has no nodes.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The sum over all shares.
+    /// The total resources of all shares.
     pub fn total(&self) -> Resources {
         let sum =
             |sum: Resources, stretch: &Stretch| sum.plus(&stretch.first.resources().scaled(stretch.nodes));
         self.0.iter().fold(Resources::default(), sum)
     }
 
-    /// The share of `node`, if it takes part.
+    /// The share on `node`, if the job uses that node.
     pub fn share_of(&self, node: NodeId) -> Option<NodeShare> {
         self.shares().find(|share| share.node == node)
     }
 
-    /// The placement as decisions are made of it.
+    /// Converts it back to a [`Placement`].
     pub fn unpack(&self) -> Placement {
         Placement(self.shares().collect())
     }
@@ -213,7 +213,7 @@ impl From<&Placement> for CompactPlacement {
 }
 
 impl fmt::Display for CompactPlacement {
-    /// As [`Placement`] is written.
+    /// Uses the same format as [`Placement`].
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt_nodes(self.nodes(), f)
     }

@@ -1,4 +1,4 @@
-//! How far a running job has come, how fast it is going, and when it will be done.
+//! A running job's progress, speed and expected end.
 
 use crate::checkpoints::Rhythm;
 use crate::{AttemptTime, PerMille, SimDuration, SimTime, Stretch};
@@ -112,13 +112,13 @@ impl Progress {
         self.rate
     }
 
-    /// Runs at `rate` from `now` on. Time does not go backward: a moment before the last change counts as that change's.
+    /// Changes the rate from `now` on. If `now` is before the previous change, the time of that change is used instead.
     pub fn set_rate(&mut self, now: SimTime, rate: Rate) {
         self.saved = self.saved_by(now);
         (self.done, self.since, self.rate) = (self.done_by(now), self.since.max(now), rate);
     }
 
-    /// Takes back `work`, which the job has to make up for. This may be more than it has done so far.
+    /// Discards `work`, which the job then has to redo. This may be more than it has done so far.
     pub const fn lose(&mut self, work: SimDuration) {
         self.done -= scaled(work);
     }
@@ -175,7 +175,8 @@ impl Progress {
         self.rhythm.time_spent(now)
     }
 
-    /// The progress strip from the attempt's start until `now`. A long attempt has many stretches; `rev` gives the latest first.
+    /// What the attempt has been doing from its start until `now`, in order. A long attempt has many stretches, so use `rev`
+    /// to get the latest ones first.
     pub fn stretches(&self, now: SimTime) -> impl DoubleEndedIterator<Item = Stretch> + use<> {
         self.rhythm.stretches(now)
     }

@@ -1,21 +1,21 @@
-//! Which nodes stand in which rack, and which racks under which switch: class by class, or as a list says.
+//! Assigns nodes to racks and racks to spine switches, either class by class or from an explicit list.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Domains, FleetError, FleetSpec, NodeId, Rack, RackId};
 
-/// A rack whose nodes are listed, for fleets whose racks don't follow from their classes.
+/// A rack with an explicit list of nodes, for clusters whose racks can't be derived from their classes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RackSpec {
-    /// Its nodes, bottom to top; they are numbered from 0, class by class.
+    /// The rack's nodes, from bottom to top. Nodes are numbered from 0, class by class.
     pub nodes: Vec<NodeId>,
-    /// The switch above its leaf switch, from 0; less than there are racks.
+    /// The number of the spine switch above the rack, starting at 0. It must be less than the number of racks.
     #[serde(default)]
     pub switch: u32,
 }
 
-/// The racks of a fleet that has been checked otherwise.
+/// Builds the racks of a description that is otherwise valid.
 pub(crate) fn racks(spec: &FleetSpec) -> Result<Vec<Rack>, FleetError> {
     if spec.racks.is_empty() { Ok(by_class(spec)) } else { listed(spec) }
 }
@@ -80,7 +80,7 @@ fn listed(spec: &FleetSpec) -> Result<Vec<Rack>, FleetError> {
     Ok((0..).zip(&spec.racks).map(rack).collect())
 }
 
-/// The rack of each node, and its height there.
+/// The rack of each node, and its position in that rack.
 pub(crate) fn places(racks: &[Rack]) -> Vec<(RackId, u32)> {
     let count = racks.iter().map(|rack| rack.nodes.len()).sum();
     let mut places = vec![(RackId(0), 0); count];

@@ -1,4 +1,4 @@
-//! The settings for node failures, repairs, hot spares and checkpoints, and what theory predicts for them.
+//! Settings for node failures, repairs, hot spares and checkpoints, and the theoretical predictions for them.
 
 use std::sync::Arc;
 
@@ -43,9 +43,9 @@ pub struct Reliability {
     pub fault_trace: Vec<RecordedFault>,
     /// How long a failed node stays out of service.
     pub repair: Repair,
-    /// The share of nodes that are lemons, from 0 to 1.
+    /// The fraction of nodes that are lemons, from 0 to 1. A lemon is a node that fails more often than the others.
     pub lemon_share: f64,
-    /// How many times as often a lemon fails.
+    /// The factor by which a lemon's failure rate exceeds that of other nodes.
     pub lemon_factor: f64,
     /// How many of the cluster's nodes are set aside as hot spares.
     pub spares: u32,
@@ -143,7 +143,7 @@ impl RecordedFault {
     }
 }
 
-/// An impossible setting in a [`Reliability`].
+/// An invalid setting in a [`Reliability`].
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{field} {problem}")]
 #[non_exhaustive]
@@ -160,7 +160,7 @@ impl Reliability {
     /// The failure rate of Meta's RSC-1 cluster (arXiv 2410.21680).
     pub const RSC1_RATE: f64 = 6.5;
 
-    /// Whether these settings change nothing about a run.
+    /// Whether these settings have no effect on a run.
     pub fn is_off(&self) -> bool {
         !self.has_failures() && self.spares == 0 && self.checkpoint.is_none() && self.restart.is_zero()
     }
@@ -173,7 +173,7 @@ impl Reliability {
     /// Checks the settings for a cluster of `nodes` nodes.
     ///
     /// # Errors
-    /// Names the first field whose value is impossible.
+    /// Returns an error that names the first invalid field.
     pub fn validate(&self, nodes: u32) -> Result<(), ReliabilityError> {
         let refuse = |field, problem: &str| Err(ReliabilityError { field, problem: problem.to_owned() });
         if !(0.0..=MAX_RATE).contains(&self.failure_rate) {
@@ -275,7 +275,7 @@ impl Reliability {
         f64::from(nodes) * down_per_up / (1.0 + down_per_up)
     }
 
-    /// The exact ETTR of a long job on `nodes` nodes. `None` without checkpoints.
+    /// The exact effective training time ratio (ETTR) of a long job on `nodes` nodes. Returns `None` without checkpoints.
     pub fn expected_ettr(&self, nodes: u32) -> Option<f64> {
         let interval = self.checkpoint?.as_secs_f64();
         let cycle = interval + self.checkpoint_write.as_secs_f64();

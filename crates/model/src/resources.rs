@@ -1,12 +1,12 @@
-//! What a job asks for and a node has.
+//! Amounts of CPUs, GPUs and memory.
 
 use serde::{Deserialize, Serialize};
 
-/// An amount of resources: of one node, of one task, or free on a node.
+/// An amount of CPUs, GPUs and memory, such as a node's capacity or a task's request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Resources {
-    /// Processors (cores as the scheduler counts them).
+    /// CPUs, as the scheduler counts them.
     pub cpus: u32,
     /// Whole GPUs.
     #[serde(default)]
@@ -17,17 +17,17 @@ pub struct Resources {
 }
 
 impl Resources {
-    /// Only processors.
+    /// An amount with CPUs only.
     pub const fn cpus(cpus: u32) -> Self {
         Resources { cpus, gpus: 0, memory_mib: 0 }
     }
 
-    /// Whether `self` holds at least `need` of everything.
+    /// Whether `self` has at least as much of each resource as `need`.
     pub const fn covers(&self, need: &Resources) -> bool {
         self.cpus >= need.cpus && self.gpus >= need.gpus && self.memory_mib >= need.memory_mib
     }
 
-    /// How many times `need` goes into `self`; `u32::MAX` when `need` is nothing.
+    /// How many copies of `need` fit in `self`. Returns `u32::MAX` if `need` is all zeros.
     #[inline]
     pub fn times(&self, need: &Resources) -> u32 {
         let memory = self.memory_mib.checked_div(need.memory_mib);
@@ -41,7 +41,7 @@ impl Resources {
         share(self.cpus, need.cpus).min(share(self.gpus, need.gpus)).min(memory)
     }
 
-    /// The sum, saturating.
+    /// Adds each resource, saturating on overflow.
     pub const fn plus(&self, other: &Resources) -> Resources {
         Resources {
             cpus: self.cpus.saturating_add(other.cpus),
@@ -50,7 +50,7 @@ impl Resources {
         }
     }
 
-    /// What is left of `self` without `other`; nothing where `other` has more.
+    /// Subtracts each resource, stopping at zero.
     pub const fn minus(&self, other: &Resources) -> Resources {
         Resources {
             cpus: self.cpus.saturating_sub(other.cpus),
@@ -59,7 +59,7 @@ impl Resources {
         }
     }
 
-    /// The smaller amount of each.
+    /// The minimum of each resource.
     pub fn min(&self, other: &Resources) -> Resources {
         Resources {
             cpus: self.cpus.min(other.cpus),
@@ -68,7 +68,7 @@ impl Resources {
         }
     }
 
-    /// `self * n`, saturating.
+    /// Multiplies each resource by `n`, saturating on overflow.
     pub const fn scaled(&self, n: u32) -> Resources {
         Resources {
             cpus: self.cpus.saturating_mul(n),

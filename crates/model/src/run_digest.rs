@@ -1,17 +1,17 @@
-//! The fingerprint of a run: two runs are the same if and only if (but for hash collisions) their digests are.
+//! A run's fingerprint. Barring hash collisions, two runs have the same digest only if they are identical.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
-/// A hash chain over everything that happened so far.
+/// A hash chain over every event of a run so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct RunDigest(pub u64);
 
 impl RunDigest {
-    /// Takes in the next happening, as bytes.
+    /// Adds the next event, encoded as bytes, to the hash.
     pub fn absorb(&mut self, bytes: &[u8]) {
         self.0 = xxh3_64_with_seed(bytes, self.0);
     }

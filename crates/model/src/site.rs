@@ -1,4 +1,4 @@
-//! How a site runs its cluster: partitions, qualities of service, associations, licences, advance reservations.
+//! A site's configuration: partitions, QOS, associations, licenses and advance reservations.
 //!
 //! The names are Slurm's. The default site has one partition of all nodes, and no limits.
 
@@ -13,21 +13,24 @@ use crate::{JobConstraints, JobSpec, NodeId, Resources, SimDuration, SimTime};
 
 pub use quotas::{QosTable, Quota, QuotaHolder, QuotaScope, Quotas};
 
-/// The configuration of a cluster, apart from its machines and from how its queue is scheduled.
+/// The rules under which a cluster accepts and runs jobs. Its hardware and its scheduling policy are described separately.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Site {
-    /// Empty means one partition of all nodes. A job that names none goes to the first with `default`, else to the first.
+    /// The partitions. If this is empty, one partition contains all nodes. A job that names no partition goes to the first
+    /// one marked `default`, or else to the first one.
     pub partitions: Vec<Partition>,
-    /// Qualities of service. A job whose quality is not listed has no rights and no limits by it.
-    /// It also stores the site's [`quotas`](Self::quotas).
+    /// The QOS levels. A job whose QOS isn't listed gets no preemption rights or limits from it.
+    ///
+    /// This field also stores the site's [`quotas`](Self::quotas) as an extra entry. Read it through
+    /// [`qos_table`](Self::qos_table), [`find_qos`](Self::find_qos) or [`qos_count`](Self::qos_count).
     pub qos: Vec<Qos>,
-    /// Accounts and users with shares and limits. Who isn't listed has one share and no limits.
+    /// Accounts and users, with their shares and limits. Any that aren't listed have one share and no limits.
     pub associations: Vec<Association>,
-    /// How many there are of each license.
+    /// The number of licenses of each kind.
     #[serde(alias = "licenses")]
     pub licences: BTreeMap<Arc<str>, u32>,
-    /// Nodes kept for some for a while.
+    /// The advance reservations.
     pub reservations: Vec<AdvanceReservation>,
 }
 
@@ -36,14 +39,14 @@ pub struct Site {
 pub enum Destination {
     /// The site has no partitions: the job may use all nodes.
     Anywhere,
-    /// The partition at this place of [`Site::partitions`].
+    /// The partition with this index in [`Site::partitions`].
     Partition(usize),
     /// The job names a partition that the site doesn't have.
     Unknown,
 }
 
 impl Site {
-    /// Whether it holds no job back: no partitions, limits, licences, reservations.
+    /// Whether the site is empty: it has no partitions, QOS, quotas, associations, licenses or reservations.
     pub fn is_plain(&self) -> bool {
         self.partitions.is_empty()
             && self.qos.is_empty()
@@ -52,7 +55,7 @@ impl Site {
             && self.reservations.is_empty()
     }
 
-    /// The partition that a job with these terms goes to. Without partitions any name will do.
+    /// The partition that a job with these constraints goes to. If the site has no partitions, any name is accepted.
     pub fn destination(&self, terms: &JobConstraints) -> Destination {
         if self.partitions.is_empty() {
             return Destination::Anywhere;
@@ -66,7 +69,7 @@ impl Site {
         }
     }
 
-    /// The job with the time limit that counts here: one that gives none gets its partition's.
+    /// Gives a job without a time limit the default limit of its partition, or else the partition's maximum.
     pub fn with_limit(&self, spec: Arc<JobSpec>) -> Arc<JobSpec> {
         let here = match self.destination(&spec.terms) {
             Destination::Partition(place) if spec.limit.is_zero() => self.partitions.get(place),
@@ -79,43 +82,43 @@ impl Site {
     }
 }
 
-/// A set of nodes with rules of its own.
+/// A Slurm partition: a set of nodes with its own limits and priority.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Partition {
     /// Its name.
     pub name: Arc<str>,
-    /// Its nodes; `None` means all.
+    /// The partition's nodes, or `None` for all nodes.
     #[serde(default)]
     pub nodes: Option<Vec<NodeId>>,
-    /// Where jobs go that name no partition.
+    /// Whether jobs that name no partition go to this one.
     #[serde(default)]
     pub default: bool,
-    /// The longest time limit (`MaxTime`).
+    /// The maximum time limit of a job (`MaxTime`).
     #[serde(default)]
     pub max_time: Option<SimDuration>,
-    /// The time limit of jobs that give none, which is a limit of zero (`DefaultTime`). Without it they get `max_time`.
+    /// The time limit for jobs that don't specify one (`DefaultTime`). If this is `None`, they get `max_time`.
     #[serde(default)]
     pub default_time: Option<SimDuration>,
-    /// The most nodes of one job (`MaxNodes`).
+    /// The maximum number of nodes per job (`MaxNodes`).
     #[serde(default)]
     pub max_nodes: Option<u32>,
-    /// Jobs of a higher tier are looked at first, and may preempt lower ones (`PriorityTier`).
+    /// Jobs in a higher tier are considered first, and may preempt jobs in lower tiers (`PriorityTier`).
     #[serde(default = "one")]
     pub tier: u16,
-    /// What the partition counts in the priority, relative to the largest of all partitions (`PriorityJobFactor`).
+    /// The partition's factor in a job's priority, relative to the largest factor of any partition (`PriorityJobFactor`).
     #[serde(default = "one")]
     pub job_factor: u16,
-    /// What happens to its jobs when others need room, if not what the cluster says (`PreemptMode`).
+    /// What happens to its jobs when they are preempted. `None` uses the cluster's setting (`PreemptMode`).
     #[serde(default)]
     pub preempt: Option<PreemptMode>,
-    /// How long a preempted job of it may still run (`GraceTime`).
+    /// How long one of its jobs may keep running after it is selected for preemption (`GraceTime`).
     #[serde(default)]
     pub grace: SimDuration,
-    /// Its jobs share no nodes (`OverSubscribe=EXCLUSIVE`).
+    /// Whether its jobs always get whole nodes (`OverSubscribe=EXCLUSIVE`).
     #[serde(default)]
     pub exclusive: bool,
-    /// It starts no jobs (`State=DOWN`).
+    /// Whether the partition is down, so that its jobs stay pending (`State=DOWN`).
     #[serde(default)]
     pub down: bool,
 }
@@ -125,7 +128,7 @@ const fn one() -> u16 {
 }
 
 impl Partition {
-    /// A partition of these nodes (`None`: all) without limits.
+    /// Creates a partition without limits. With `None`, it contains all nodes.
     pub fn new(name: &str, nodes: Option<Vec<NodeId>>) -> Partition {
         Partition {
             name: name.into(),
@@ -144,23 +147,23 @@ impl Partition {
     }
 }
 
-/// A quality of service.
+/// A Slurm quality of service (QOS): a priority, preemption rights and limits that jobs request by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Qos {
     /// Its name.
     pub name: Arc<str>,
-    /// Its priority; what counts is its part of the highest of all.
+    /// Its priority. By default, it is divided by the highest priority of any QOS.
     pub priority: u32,
-    /// The qualities of service whose jobs it may preempt.
+    /// The names of the QOS whose jobs it may preempt.
     pub preempt: Vec<Arc<str>>,
-    /// What happens to its jobs when others need room, if not what the cluster says (`PreemptMode`).
+    /// What happens to its jobs when they are preempted. `None` uses the cluster's setting (`PreemptMode`).
     pub preempt_mode: Option<PreemptMode>,
-    /// How long a preempted job of it may still run (`GraceTime`).
+    /// How long one of its jobs may keep running after it is selected for preemption (`GraceTime`).
     pub grace: SimDuration,
-    /// A job of it can't be preempted before it has run this long (`PreemptExemptTime`).
+    /// How long one of its jobs must run before it can be preempted (`PreemptExemptTime`).
     pub exempt: Option<SimDuration>,
-    /// Limits on its jobs, taken together and per user.
+    /// Limits on its jobs: in total, per user and per job.
     pub limits: Limits,
 }
 
@@ -168,15 +171,15 @@ pub struct Qos {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "UPPERCASE")]
 pub enum PreemptMode {
-    /// It can't be preempted.
+    /// The job can't be preempted.
     Off,
-    /// It is ended.
+    /// The job is canceled.
     Cancel,
-    /// It goes back to the queue.
+    /// The job is requeued.
     Requeue,
 }
 
-/// An account, or a user of an account.
+/// A Slurm association: an account, or a user within an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Association {
@@ -185,10 +188,10 @@ pub struct Association {
     /// The user; `None` for the account itself.
     #[serde(default)]
     pub user: Option<Arc<str>>,
-    /// The account above this one; `None` is the root. Only for accounts.
+    /// The parent account, or `None` for the root. This applies only to accounts, not to users.
     #[serde(default)]
     pub parent: Option<Arc<str>>,
-    /// Its shares among its siblings (`Fairshare`).
+    /// Its fair-share weight, relative to its siblings (`Fairshare`).
     #[serde(default = "one_share")]
     pub shares: u32,
     /// Limits on its jobs.
@@ -200,29 +203,29 @@ const fn one_share() -> u32 {
     1
 }
 
-/// Limits; `None` means none.
+/// The limits of a QOS or association. `None` means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Limits {
-    /// Running jobs in all (`GrpJobs`).
+    /// The maximum number of running jobs (`GrpJobs`).
     pub jobs: Option<u32>,
-    /// Running jobs of one user (`MaxJobsPerUser`).
+    /// The maximum number of running jobs per user (`MaxJobsPerUser`).
     pub jobs_per_user: Option<u32>,
-    /// Resources of all running jobs (`GrpTRES`).
+    /// The maximum total resources of all running jobs (`GrpTRES`).
     pub running: Option<ResourceCap>,
-    /// Resources of one user's running jobs (`MaxTRESPerUser`).
+    /// The maximum total resources of one user's running jobs (`MaxTRESPerUser`).
     pub running_per_user: Option<ResourceCap>,
-    /// Resources of one job (`MaxTRESPerJob`).
+    /// The maximum resources of one job (`MaxTRESPerJob`).
     pub per_job: Option<ResourceCap>,
-    /// The longest time limit of a job (`MaxWall`).
+    /// The maximum time limit of a job (`MaxWall`).
     pub wall: Option<SimDuration>,
 }
 
-/// The most of each resource; `None` means any amount.
+/// An upper limit on each resource. `None` means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ResourceCap {
-    /// Processors.
+    /// CPUs.
     pub cpus: Option<u32>,
     /// GPUs.
     pub gpus: Option<u32>,
@@ -242,11 +245,11 @@ impl ResourceCap {
     }
 }
 
-/// Nodes that are kept for some jobs from one moment to another (Slurm: `scontrol create reservation`).
+/// Nodes that are reserved for certain users or accounts during a time window (Slurm: `scontrol create reservation`).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AdvanceReservation {
-    /// Its name; jobs ask for it by that.
+    /// The name by which jobs request it.
     pub name: Arc<str>,
     /// When it begins.
     pub start: SimTime,
@@ -254,16 +257,16 @@ pub struct AdvanceReservation {
     pub end: SimTime,
     /// Its nodes.
     pub nodes: Vec<NodeId>,
-    /// Who may use it; empty with empty `accounts` means nobody (maintenance).
+    /// The users who may use it. If this and `accounts` are both empty, no job can use it, as in a maintenance window.
     #[serde(default)]
     pub users: Vec<Arc<str>>,
-    /// Which accounts may use it.
+    /// The accounts that may use it.
     #[serde(default)]
     pub accounts: Vec<Arc<str>>,
 }
 
 impl AdvanceReservation {
-    /// Whether this job may use it.
+    /// Whether the job's user or account may use the reservation.
     pub fn admits(&self, spec: &JobSpec) -> bool {
         self.users.contains(&spec.user) || self.accounts.contains(&spec.account)
     }

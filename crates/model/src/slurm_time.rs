@@ -1,4 +1,4 @@
-//! Lengths of time as Slurm's configuration and commands write them, for all who read settings from text.
+//! Parses durations in the formats of Slurm's configuration files and commands.
 
 use crate::SimDuration;
 
@@ -6,8 +6,11 @@ const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
-/// `MINUTES`, `MINUTES:SECONDS`, `HOURS:MINUTES:SECONDS`, `DAYS-HOURS`, `DAYS-HOURS:MINUTES`, `DAYS-HOURS:MINUTES:SECONDS`.
-/// `INFINITE`, `UNLIMITED` and `-1`, in any case, are [`SimDuration::MAX`]. Source: `slurm.conf(5)`.
+/// Parses a Slurm duration, or returns `None` if the text is malformed.
+///
+/// The formats are those of `slurm.conf(5)`: `MINUTES`, `MINUTES:SECONDS`, `HOURS:MINUTES:SECONDS`, `DAYS-HOURS`,
+/// `DAYS-HOURS:MINUTES` and `DAYS-HOURS:MINUTES:SECONDS`. `INFINITE` and `UNLIMITED`, in any letter case, and `-1` mean
+/// [`SimDuration::MAX`].
 pub fn slurm_time(text: &str) -> Option<SimDuration> {
     let text = text.trim();
     if text == "-1" || ["infinite", "unlimited"].iter().any(|word| text.eq_ignore_ascii_case(word)) {

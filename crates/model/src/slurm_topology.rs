@@ -10,9 +10,9 @@ use crate::{Domains, Fleet, NodeId};
 
 pub use rows::TopologyRow;
 
-/// What a `topology.conf` says: blocks if there are `block_sizes`, and a tree of switches otherwise.
+/// The contents of a `topology.conf`. It describes blocks if `block_sizes` is set, and a tree of switches otherwise.
 ///
-/// The default says nothing, which leaves it to the fleet's racks: see [`Fleet::blocks`] and [`Fleet::tree`].
+/// The default is empty, in which case the topology is derived from the racks. See [`Fleet::blocks`] and [`Fleet::tree`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
@@ -23,7 +23,8 @@ pub struct Topology {
     /// The base blocks or the switches. Their order breaks ties, and decides which blocks form larger ones.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub units: Vec<TopologyUnit>,
-    /// The weights of the nodes in order; those beyond the list have weight 1. Lighter nodes are allocated first.
+    /// Each node's weight, in node order. Nodes beyond the end of the list have weight 1. Nodes with lower weights are
+    /// allocated first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub weights: Vec<u32>,
 }
@@ -51,10 +52,10 @@ impl TopologyUnit {
 }
 
 impl Topology {
-    /// A tree may have this many levels of switches.
+    /// The maximum number of levels in a tree of switches.
     pub const LEVELS_MAX: usize = 32;
 
-    /// Whether it says nothing.
+    /// Whether it has no block sizes, units or weights.
     pub const fn is_empty(&self) -> bool {
         self.block_sizes.is_empty() && self.units.is_empty() && self.weights.is_empty()
     }
@@ -64,7 +65,7 @@ impl Topology {
         !self.block_sizes.is_empty()
     }
 
-    /// Whether these are legal `block_sizes`.
+    /// Whether these are valid `block_sizes`.
     pub fn are_block_sizes(sizes: &[u32]) -> bool {
         let doubles = |[smaller, larger]: &[u32; 2]| {
             larger > smaller && larger.is_multiple_of(*smaller) && (larger / smaller).is_power_of_two()
@@ -78,7 +79,7 @@ impl Topology {
         std::iter::successors(Some(unit), parent).take(Self::LEVELS_MAX + 1)
     }
 
-    /// Says what is wrong with it on a cluster of this many nodes.
+    /// Validates the topology for a cluster with this many nodes.
     pub(crate) fn check(&self, nodes: usize) -> Result<(), String> {
         if !Self::are_block_sizes(&self.block_sizes) {
             return Err(
@@ -124,7 +125,7 @@ impl Topology {
 }
 
 impl Fleet {
-    /// The topology that the fleet's description gives, which may be empty.
+    /// The topology from the cluster's description, which may be empty.
     pub fn topology(&self) -> &Topology {
         &self.topology
     }

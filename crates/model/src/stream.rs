@@ -1,13 +1,14 @@
-//! Named random streams: every consumer draws from its own, so that switching one thing leaves all other draws as they were.
+//! Named random number streams. Each consumer has its own, so changing one part of a run doesn't affect the draws of any
+//! other.
 
 use rand::SeedableRng;
 use rand_chacha::ChaCha8Rng;
 use xxhash_rust::xxh3::xxh3_128_with_seed;
 
-/// The generator behind every stream: portable and of fixed algorithm.
+/// The random number generator of every stream. Its algorithm is fixed, and gives the same numbers on every platform.
 pub type Stream = ChaCha8Rng;
 
-/// The stream that belongs to `name` in the run with this `seed`.
+/// Creates the stream called `name` for the run with this `seed`.
 pub fn stream(seed: u64, name: &str) -> Stream {
     let mut key = [0; 32];
     let (low, high) = key.split_at_mut(16);

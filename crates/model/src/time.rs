@@ -1,4 +1,4 @@
-//! Simulated time as an integer, so that a run has the same bits on every machine.
+//! Simulated time. It is an integer, so that a run gives identical results on every machine.
 
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 
 const MICROS_PER_SEC: u64 = 1_000_000;
 
-/// A moment: microseconds since the start of the run. Arithmetic saturates, so that absurd input can't wrap around.
+/// A point in simulated time, in microseconds since the start of the run. Arithmetic saturates instead of overflowing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct SimTime(u64);
 
-/// A length of time in microseconds.
+/// A span of simulated time, in microseconds. Arithmetic saturates instead of overflowing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct SimDuration(u64);
@@ -20,7 +20,7 @@ pub struct SimDuration(u64);
 impl SimTime {
     /// The start of the run.
     pub const ZERO: SimTime = SimTime(0);
-    /// Later than everything that happens.
+    /// The latest possible time, which stands for "never".
     pub const MAX: SimTime = SimTime(u64::MAX);
 
     /// From microseconds since the start.
@@ -33,7 +33,7 @@ impl SimTime {
         SimTime(secs.saturating_mul(MICROS_PER_SEC))
     }
 
-    /// From seconds, rounded to the nearest microsecond; `None` for a negative, unordered or too large number.
+    /// From seconds, rounded to the nearest microsecond. Returns `None` if the number is negative, NaN or too large.
     pub fn from_secs_f64(secs: f64) -> Option<Self> {
         SimDuration::from_secs_f64(secs).map(|d| SimTime(d.0))
     }
@@ -48,16 +48,16 @@ impl SimTime {
         SimDuration(self.0).as_secs_f64()
     }
 
-    /// How long after `earlier` this is; zero when it is not after it.
+    /// The time elapsed since `earlier`, or zero if `earlier` is later.
     pub const fn since(self, earlier: SimTime) -> SimDuration {
         SimDuration(self.0.saturating_sub(earlier.0))
     }
 }
 
 impl SimDuration {
-    /// No time.
+    /// A duration of zero.
     pub const ZERO: SimDuration = SimDuration(0);
-    /// Longer than everything.
+    /// The longest possible duration, which stands for "unlimited".
     pub const MAX: SimDuration = SimDuration(u64::MAX);
 
     /// From microseconds.
@@ -75,29 +75,29 @@ impl SimDuration {
         SimDuration(secs.saturating_mul(MICROS_PER_SEC))
     }
 
-    /// From seconds, rounded to the nearest microsecond; `None` for a negative, unordered or too large number.
+    /// From seconds, rounded to the nearest microsecond. Returns `None` if the number is negative, NaN or too large.
     pub fn from_secs_f64(secs: f64) -> Option<Self> {
         let micros = secs * MICROS_PER_SEC as f64;
         // 2^63 µs are 292,000 years: more than any trace, and far from where sums would saturate.
         if (0.0..9.2e18).contains(&micros) { Some(SimDuration(round_half_up(micros))) } else { None }
     }
 
-    /// Microseconds.
+    /// The duration in microseconds.
     pub const fn as_micros(self) -> u64 {
         self.0
     }
 
-    /// Seconds.
+    /// The duration in seconds.
     pub fn as_secs_f64(self) -> f64 {
         self.0 as f64 / MICROS_PER_SEC as f64
     }
 
-    /// `self * n`, saturating.
+    /// Multiplies the duration by `n`, saturating on overflow.
     pub const fn saturating_mul(self, n: u64) -> SimDuration {
         SimDuration(self.0.saturating_mul(n))
     }
 
-    /// Whether this is no time at all.
+    /// Whether the duration is zero.
     pub const fn is_zero(self) -> bool {
         self.0 == 0
     }
@@ -150,7 +150,7 @@ impl Sub for SimDuration {
 }
 
 impl fmt::Display for SimDuration {
-    /// The two largest units that matter: `850 ms`, `12.5 s`, `3 min 5 s`, `1 h 39 min`, `2 d 3 h`.
+    /// Formats the duration with at most two units: `850 ms`, `12.5 s`, `3 min 5 s`, `1 h 39 min`, `2 d 3 h`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let secs = self.0 / MICROS_PER_SEC;
         let (days, hours, mins) = (secs / 86_400, secs / 3_600 % 24, secs / 60 % 60);
@@ -172,7 +172,7 @@ impl fmt::Display for SimDuration {
 }
 
 impl fmt::Display for SimTime {
-    /// `D-HH:MM:SS` since the start, as Slurm writes durations; without the day while it is day 0.
+    /// Formats the time as `D-HH:MM:SS`, the way Slurm writes durations. The day is omitted when it is 0.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let secs = self.0 / MICROS_PER_SEC;
         let (days, hours, mins, rest) = (secs / 86_400, secs / 3_600 % 24, secs / 60 % 60, secs % 60);

@@ -1,49 +1,49 @@
-//! Which GPUs share an NVSwitch domain, which nodes a rack or a switch, and how far a job is spread.
+//! NVSwitch domains, racks and switches, and how widely a job is spread across them.
 
 use std::ops::Range;
 
 use crate::{Domains, Fleet, GpuSet, NodeId, Placement, RackId};
 
-/// An NVSwitch domain: the node with which it begins, and which of that node's domains it is.
+/// Identifies an NVSwitch domain by its first node and its index on that node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct DomainId {
-    /// The first node.
+    /// The domain's first node.
     pub node: NodeId,
-    /// Counted from 0 on that node.
+    /// The domain's index on that node, starting at 0.
     pub part: u32,
 }
 
-/// An NVSwitch domain and what belongs to it.
+/// An NVSwitch domain, with its nodes and GPUs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DomainSpan {
-    /// Which.
+    /// The domain's ID.
     pub id: DomainId,
-    /// Its nodes: those of these numbers.
+    /// The range of its node IDs.
     pub nodes: Range<u32>,
-    /// Its GPUs on each of them.
+    /// The GPUs that belong to the domain on each of those nodes.
     pub gpus: GpuSet,
 }
 
-/// How far the nodes of a job are apart: the smallest thing that holds them all.
+/// How widely a job is spread: the smallest part of the cluster that contains all of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Tier {
     /// One NVSwitch domain.
     Domain,
     /// One node.
     Node,
-    /// One rack: one leaf switch.
+    /// One rack, under one leaf switch.
     Rack,
-    /// One switch above the racks.
+    /// Several racks under one spine switch.
     Switch,
-    /// More than one of those.
+    /// Several spine switches.
     Fleet,
 }
 
 impl Tier {
-    /// All, the nearest first.
+    /// All tiers, from the narrowest to the widest.
     pub const ALL: [Tier; 5] = [Tier::Domain, Tier::Node, Tier::Rack, Tier::Switch, Tier::Fleet];
 
-    /// What people call it.
+    /// The tier's name in output.
     pub const fn name(self) -> &'static str {
         match self {
             Tier::Domain => "domain",
@@ -56,7 +56,7 @@ impl Tier {
 }
 
 impl Fleet {
-    /// The domain of the GPU in this place of the node, or `None` where there is no such node.
+    /// The domain of the node's GPU number `slot`, or `None` if there is no such node.
     pub fn domain_of(&self, node: NodeId, slot: u32) -> Option<DomainId> {
         let at = self.node(node)?;
         let here = |part| DomainId { node, part };
@@ -71,7 +71,7 @@ impl Fleet {
         })
     }
 
-    /// The domains that the GPUs of a node belong to, lowest GPU first; none where a node has no GPUs.
+    /// The domains that a node's GPUs belong to, in GPU order. A node without GPUs has none.
     pub fn domains_at(&self, node: NodeId) -> impl Iterator<Item = DomainSpan> {
         let mut left = GpuSet::first(self.node(node).map_or(0, |node| node.capacity.gpus));
         std::iter::from_fn(move || {
@@ -111,17 +111,17 @@ impl Fleet {
         Some(DomainSpan { id, nodes, gpus })
     }
 
-    /// The switch above a rack, counted from 0.
+    /// The number of the spine switch above a rack, starting at 0.
     pub fn switch_of(&self, rack: RackId) -> u32 {
         self.racks().get(rack.0 as usize).map_or(0, |rack| rack.switch)
     }
 
-    /// How many switches there are above the racks.
+    /// The number of spine switches.
     pub fn switches(&self) -> u32 {
         self.racks().iter().map(|rack| rack.switch + 1).max().unwrap_or(0)
     }
 
-    /// How far a placement is spread. A job without GPUs is in no domain, so that one node is its nearest tier.
+    /// How widely a placement is spread. A job without GPUs is in no domain, so its narrowest tier is [`Tier::Node`].
     pub fn tier(&self, placement: &Placement) -> Tier {
         let mut domains = placement
             .0

@@ -1,8 +1,8 @@
-//! The true runtime of a job, closed to everyone who schedules.
+//! A job's true runtime, which is hidden from schedulers.
 //!
-//! A policy that reads how long a job will really run has perfect foresight, and its results are worthless. So the
-//! field is private, and only an [`Oracle`], built by whoever drives (the replay loop, the node agents), opens it.
-//! Reading it elsewhere does not compile:
+//! A policy that knew how long a job will really run would have perfect foresight, and its results would be meaningless. The
+//! runtime is therefore private, and only an [`Oracle`] can read it. The code that drives a simulation (the replay loop and
+//! the node agents) creates one. Reading the runtime directly doesn't compile:
 //!
 //! ```compile_fail
 //! use switchyard_model::{SimDuration, Truth};
@@ -12,7 +12,7 @@
 
 use crate::{Profile, SimDuration};
 
-/// What will really happen when the job runs.
+/// What really happens when a job runs: its runtime, whether it fails, and its profile. Only an [`Oracle`] can read it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Truth {
     runtime: SimDuration,
@@ -43,19 +43,19 @@ impl Truth {
         Truth { runtime, fails: true, profile: None }
     }
 
-    /// The same job with another profile. Its runtime is then what it takes in its best placement.
+    /// The same job with another profile. The runtime is then the time that the job takes in its best placement.
     #[must_use]
     pub const fn with_profile(self, profile: Option<Profile>) -> Self {
         Truth { profile, ..self }
     }
 }
 
-/// The right to open a [`Truth`]. Held by drivers, never handed to a policy.
+/// Grants access to a [`Truth`]. The code that drives a simulation holds one, and never passes it to a policy.
 #[derive(Clone, Debug)]
 pub struct Oracle(());
 
 impl Oracle {
-    /// For drivers: the replay loop and the node agents.
+    /// Creates an oracle. Only code that drives a simulation, such as the replay loop or a node agent, should call this.
     #[allow(clippy::new_without_default)] // a Default would let an oracle appear by accident
     pub const fn new() -> Self {
         Oracle(())
@@ -66,12 +66,12 @@ impl Oracle {
         truth.runtime
     }
 
-    /// Whether it then ends with an error.
+    /// Whether the job exits with an error at the end of its runtime.
     pub const fn fails(&self, truth: &Truth) -> bool {
         truth.fails
     }
 
-    /// How it computes and communicates, if that is known.
+    /// How the job computes and communicates, if that is known.
     pub const fn profile(&self, truth: &Truth) -> Option<Profile> {
         truth.profile
     }

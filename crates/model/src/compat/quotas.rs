@@ -62,12 +62,12 @@ impl Site {
         self.named_qos().count()
     }
 
-    /// Its `qos`, without the entry that stores its [`quotas`](Self::quotas).
+    /// The QOS that jobs can request: `qos` without the entry that stores the [`quotas`](Self::quotas).
     pub fn named_qos(&self) -> impl Iterator<Item = &Qos> {
         self.qos.iter().filter(|qos| !qos.name.starts_with(STORED_PREFIX))
     }
 
-    /// Its further limits, if it has been given any.
+    /// The site's quotas, if any have been set.
     pub fn quotas(&self) -> Option<Quotas> {
         let text = self.qos.iter().find_map(|qos| qos.name.strip_prefix(STORED_PREFIX))?;
         let mut quotas = Quotas::default();
@@ -84,7 +84,7 @@ impl Site {
         Some(quotas)
     }
 
-    /// Replaces its further limits.
+    /// Replaces the site's quotas.
     pub fn set_quotas(&mut self, quotas: &Quotas) {
         let partitions =
             quotas.partition_qos.iter().map(|(partition, qos)| format!("partition\t{partition}\t{qos}"));

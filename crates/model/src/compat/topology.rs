@@ -26,7 +26,7 @@ fn split(list: &str) -> impl Iterator<Item = u32> {
 }
 
 impl FleetSpec {
-    /// The topology that was [set](Self::set_topology); empty if none was.
+    /// The topology that was [set](Self::set_topology), or an empty one.
     pub fn topology(&self) -> Topology {
         let mut topology = Topology::default();
         for feature in self.classes.iter().take(1).flat_map(|class| &class.features) {
@@ -41,7 +41,8 @@ impl FleetSpec {
         topology
     }
 
-    /// Sets the blocks or switches that Slurm's topology plugins schedule by. The classes must be in place already.
+    /// Sets the blocks or switches that Slurm's topology plugins schedule by. They are stored in the first class, so assign
+    /// `classes` first.
     pub fn set_topology(&mut self, topology: &Topology) {
         let Some(NodeClass { features, .. }) = self.classes.first_mut() else { return };
         features.retain(|feature| !is_stored(feature));

@@ -22,7 +22,8 @@ impl QosTable {
     }
 }
 
-/// Further limits of a site. A site that has this value, even an empty one, also follows two rules of Slurm:
+/// A site's limits beyond those in [`Limits`](super::Limits). A site that has quotas, even empty ones, also follows two of
+/// Slurm's rules:
 ///
 /// - A limit of the partition's QOS overrides the same limit of the job's QOS, which overrides that of its associations.
 /// - A node that several jobs share counts once toward a limit on nodes.
@@ -43,12 +44,12 @@ pub struct Quotas {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Quota {
-    /// Whose limit it is.
+    /// The QOS, account or user that the limit applies to.
     pub holder: QuotaHolder,
     /// Which jobs count together.
     pub scope: QuotaScope,
-    /// Slurm's name for it, such as `cpu`, `mem` (in MiB), `gres/gpu:a100` or `license/matlab`, or else [`Quota::JOBS`] or
-    /// [`Quota::WALL`].
+    /// Slurm's name for the resource, such as `cpu`, `mem` (in MiB), `gres/gpu:a100` or `license/matlab`. It can also be
+    /// [`Quota::JOBS`] or [`Quota::WALL`].
     pub resource: Arc<str>,
     /// Whether each job's amount is multiplied by the minutes left of its time limit (`GrpTRESRunMins`, `MaxTRESMins`).
     pub in_minutes: bool,
@@ -56,7 +57,7 @@ pub struct Quota {
     pub most: u64,
 }
 
-/// Whose limit a [`Quota`] is.
+/// The QOS, account or user that a [`Quota`] applies to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "the fields need no more than their names")]
