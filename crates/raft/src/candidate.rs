@@ -28,7 +28,8 @@ impl Tally {
 }
 
 impl<R: Rng> RawNode<R> {
-    /// Lets the election timer fire now: the replica stands for election, under the same rules as ever. A leader stays what it is.
+    /// Fires the election timer now, so that the replica starts an election under the usual rules. It has no effect on a
+    /// leader.
     pub fn campaign(&mut self) {
         if matches!(self.role, RoleState::Leader(_)) {
             return;

@@ -1,44 +1,44 @@
-//! What a replica is told when it starts, and the bounds within which that makes sense.
+//! A replica's configuration, and its validation.
 
 use crate::message::PeerId;
 use crate::rule::Rules;
 
-/// How one replica behaves. All durations are counted in calls of [`RawNode::tick`](crate::RawNode::tick).
+/// The configuration of one replica. All durations are in ticks, which are calls of [`RawNode::tick`](crate::RawNode::tick).
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Config {
-    /// This replica's own id.
+    /// This replica's ID.
     pub id: PeerId,
-    /// The voters with which the group began, this replica included, in any order; the same at every start. Changes of the group
-    /// are in the log. Empty for a replica that joins a group: it learns from the leader who is in it.
+    /// The group's initial voters, including this replica, in any order. Pass the same list at every start, because later
+    /// changes are in the log. Leave it empty for a replica that joins an existing group, which learns the members from the
+    /// leader.
     pub voters: Vec<PeerId>,
-    /// The shortest election timeout in ticks. Each timeout is drawn from
-    /// `election_ticks..2 * election_ticks`. For as long as `election_ticks` after it heard from a leader, a
-    /// replica helps nobody else to power.
+    /// The minimum election timeout, in ticks. Each timeout is drawn at random from `election_ticks..2 * election_ticks`.
+    /// For `election_ticks` after it hears from a leader, a replica doesn't vote for any other candidate.
     pub election_ticks: u32,
-    /// Ticks between two heartbeats of a leader; less than `election_ticks`.
+    /// The number of ticks between a leader's heartbeats. It must be less than `election_ticks`.
     pub heartbeat_ticks: u32,
-    /// The most entries that one append message carries.
+    /// The maximum number of entries in one append message.
     pub max_entries_per_message: usize,
-    /// The most bytes of commands that one append message carries; a single greater command travels alone.
+    /// The maximum number of command bytes in one append message. A larger command is sent in a message by itself.
     pub max_bytes_per_message: usize,
-    /// The most unanswered append messages with entries to one follower.
+    /// The maximum number of unacknowledged append messages with entries, per follower.
     pub max_inflight: usize,
-    /// No further entries are sent to a follower while this many bytes of commands are unanswered.
+    /// The leader stops sending entries to a follower while this many command bytes are unacknowledged.
     pub max_inflight_bytes: usize,
-    /// How many entries the log keeps from before a snapshot of its own, so that a follower that lags a little needn't be sent
-    /// the whole snapshot.
+    /// The number of entries that compaction keeps from before the snapshot, so that a follower that is slightly behind
+    /// doesn't need the whole snapshot.
     pub keep_entries: usize,
-    /// A leader steps down when its disk hasn't finished a write for this long.
+    /// A leader steps down if a write to its disk is still unfinished after this many ticks.
     pub max_write_ticks: u32,
-    /// By how much, in thousandths, the ticks of two replicas may differ in length before
-    /// [`ReadMode::Lease`](crate::ReadMode::Lease) can go wrong.
+    /// The largest difference in tick length between two replicas, in thousandths, at which
+    /// [`ReadMode::Lease`](crate::ReadMode::Lease) is still safe.
     pub max_drift: u32,
-    /// Rules that this replica breaks: none, except to see what they are for.
+    /// Rules that this replica deliberately breaks. Leave this empty, except to demonstrate what a rule prevents.
     #[serde(default)]
     pub broken: Rules,
 }
 
-/// Why a [`Config`] was refused.
+/// The reason that a [`Config`] is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ConfigError {
     /// The replica isn't one of the voters.
@@ -56,7 +56,7 @@ pub enum ConfigError {
     /// `heartbeat_ticks` is zero.
     #[error("heartbeat_ticks is 0; it must be at least 1")]
     NoHeartbeat,
-    /// The election timeout doesn't leave room for a heartbeat.
+    /// The election timeout is too short for the heartbeat interval.
     #[error(
         "election_ticks is {election_ticks} and heartbeat_ticks is {heartbeat_ticks}; the election timeout must be longer than the heartbeat interval"
     )]
@@ -81,7 +81,7 @@ pub enum ConfigError {
 }
 
 impl Config {
-    /// A replica that waits 10 ticks for a leader and sends a heartbeat with each second tick.
+    /// Creates a configuration with a minimum election timeout of 10 ticks and a heartbeat every 2 ticks.
     #[must_use]
     pub fn new(id: PeerId, voters: Vec<PeerId>) -> Self {
         Self {
@@ -100,10 +100,10 @@ impl Config {
         }
     }
 
-    /// Checks the options against each other.
+    /// Checks that the options are valid and consistent.
     ///
     /// # Errors
-    /// The first rule that is broken, with the option's name.
+    /// Returns the first problem found.
     pub fn validate(&self) -> Result<(), ConfigError> {
         let mut voters = self.voters.clone();
         voters.sort_unstable();

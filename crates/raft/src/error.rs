@@ -1,4 +1,4 @@
-//! Why a replica refuses to start, to take a message, or to take a proposal.
+//! The errors that a replica's methods return.
 
 use crate::config::ConfigError;
 use crate::message::{Index, PeerId, Term};
@@ -7,18 +7,18 @@ use crate::message::{Index, PeerId, Term};
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum NewError {
-    /// The configuration makes no sense.
+    /// The configuration is invalid.
     #[error("invalid configuration: {0}")]
     Config(#[from] ConfigError),
-    /// The restored log has a hole, or doesn't begin at index 1 or after the snapshot.
+    /// The restored log has a gap, or doesn't begin at index 1 or right after the snapshot.
     #[error("restored log: expected entry {expected} but found entry {found}; the disk has lost data")]
     Gap {
-        /// The index that should stand there.
+        /// The expected index.
         expected: Index,
-        /// The index that does.
+        /// The index that was found instead.
         found: Index,
     },
-    /// Log and snapshot don't belong together.
+    /// The restored log and snapshot don't match.
     #[error(
         "restored log: the snapshot's entry {index} of term {term} is missing; the log and the snapshot were not written together"
     )]
@@ -27,17 +27,17 @@ pub enum NewError {
         index: Index,
         term: Term,
     },
-    /// The terms in the restored log fall.
+    /// The terms in the restored log decrease.
     #[error(
         "restored log: entry {index} has term {term} after term {previous}; the disk reordered its writes"
     )]
     FallingTerm {
         index: Index,
         term: Term,
-        /// The term before it (1 at the beginning: terms start there).
+        /// The term of the previous entry, or 1 for the first entry.
         previous: Term,
     },
-    /// The log has entries of a term that the hard state hasn't seen.
+    /// The log has entries from a later term than the hard state's.
     #[error(
         "restored hard state: term {term} is behind the log's last term {last_term}; they were not written together"
     )]
@@ -47,7 +47,7 @@ pub enum NewError {
         /// The log's last term.
         last_term: Term,
     },
-    /// The log ends before what is known to be committed.
+    /// The log ends before the commit index.
     #[error(
         "restored log: the last entry is {last_index}, but the commit index is {commit}; the disk has lost data"
     )]
@@ -59,18 +59,19 @@ pub enum NewError {
     },
 }
 
-/// Why a message was refused. The log and the vote are as they were before.
+/// The reason that a message was rejected. The replica's log and vote are unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum StepError {
-    /// The message is for someone else.
+    /// The message is addressed to another replica.
     #[error("message for replica {to} was delivered to {id}; check the routing")]
     WrongRecipient {
         to: PeerId,
-        /// Who got it.
+        /// The replica that received it.
         id: PeerId,
     },
-    /// The message bears this replica's own name. (Strangers are heard: this replica may not know yet that they joined.)
+    /// The message claims to come from this replica itself. Messages from unknown replicas are accepted, because this
+    /// replica may not know yet that they have joined.
     #[error("message from replica {id} to itself; two replicas have the same id, or the routing is wrong")]
     OwnMessage {
         /// The replica.
@@ -84,25 +85,25 @@ pub enum StepError {
         /// The kind of message.
         kind: &'static str,
     },
-    /// The entries of an append don't follow each other, or have impossible terms.
+    /// The entries in an append message aren't consecutive, or have impossible terms.
     #[error(
         "append from {from}: the entry at position {place} is inconsistent with the previous entry or the sender's term"
     )]
     MalformedEntries {
         /// The sender.
         from: PeerId,
-        /// Which of the entries, from 0.
+        /// The position of the entry in the message, starting at 0.
         place: usize,
     },
-    /// A snapshot without voters, or of a place that no leader of this term can have committed.
+    /// The snapshot has no voters, or ends at an entry that no leader of this term could have committed.
     #[error("snapshot from {from} at entry {index} has no voters, or an invalid index or term")]
     MalformedSnapshot {
         /// The sender.
         from: PeerId,
-        /// The last entry in it.
+        /// The index of the snapshot's last entry.
         index: Index,
     },
-    /// Two replicas claim to lead the same term: the other one broke the rules, or its disk lied.
+    /// Two replicas claim to be the leader of the same term. Some replica has violated the protocol or lost durable data.
     #[error("{from} and {leader} both claim to be the leader of term {term}; a vote was lost or cast twice")]
     SecondLeader {
         /// The sender.
@@ -111,7 +112,7 @@ pub enum StepError {
         leader: PeerId,
         term: Term,
     },
-    /// A leader wants to replace an entry that is committed here.
+    /// A leader tried to overwrite an entry that this replica knows to be committed.
     #[error(
         "leader {from} of term {term} would overwrite entry {index}, which is committed here; committed data was lost"
     )]
@@ -122,7 +123,7 @@ pub enum StepError {
         /// The first entry it would replace.
         index: Index,
     },
-    /// An answer speaks of something that this leader has never sent.
+    /// A reply refers to something that this leader never sent.
     #[error("{kind} from {from} replies to a request that was never sent")]
     UnaskedAnswer {
         /// The sender.
@@ -132,65 +133,65 @@ pub enum StepError {
     },
 }
 
-/// Why a proposal was not taken.
+/// The reason that a proposal was rejected.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
-    /// Only the leader takes proposals.
+    /// Only the leader accepts proposals.
     #[error("this replica is not the leader; {}", ask(*leader))]
     NotLeader {
-        /// Whom to ask instead, if known.
+        /// The current leader, if known.
         leader: Option<PeerId>,
     },
-    /// The leader is handing over, and appends nothing meanwhile.
+    /// The leader is transferring leadership, and accepts no proposals in the meantime.
     #[error("leadership is being transferred to replica {target}; retry there shortly")]
     HandingOver {
-        /// The next leader, if all goes well.
+        /// The target of the transfer.
         target: PeerId,
     },
-    /// An empty command can't be told from none.
+    /// The command is empty, so it would be indistinguishable from an entry without a command.
     #[error("the proposal is empty; it must contain at least one byte")]
     Empty,
 }
 
-/// Why a read was not begun.
+/// The reason that a read could not be started.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ReadError {
-    /// There is nobody to ask.
+    /// No leader is known.
     #[error("no leader is known; try again later")]
     NoLeader,
 }
 
-/// Why the leadership is not handed over.
+/// The reason that a leadership transfer could not be started.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum TransferError {
-    /// Only the leader can hand over.
+    /// Only the leader can transfer leadership.
     #[error("this replica is not the leader; {}", ask(*leader))]
     NotLeader {
-        /// Whom to ask instead, if known.
+        /// The current leader, if known.
         leader: Option<PeerId>,
     },
-    /// The target can't lead.
+    /// The target isn't eligible to become the leader.
     #[error("cannot transfer leadership to replica {target}; choose another voter")]
     NotAnotherVoter { target: PeerId },
 }
 
-/// Why a change of the group was not begun.
+/// The reason that a membership change could not be started.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ChangeError {
-    /// Only the leader changes the group.
+    /// Only the leader can change the membership.
     #[error("this replica is not the leader; {}", ask(*leader))]
     NotLeader {
-        /// Whom to ask instead, if known.
+        /// The current leader, if known.
         leader: Option<PeerId>,
     },
-    /// Changes come one after the other.
+    /// Another membership change is still in progress.
     #[error("the membership change at entry {index} is still in progress; try again once it is committed")]
     UnderWay {
-        /// Where it stands in the log.
+        /// The log index of that change.
         index: Index,
     },
-    /// The leader has committed nothing in its term yet.
+    /// The leader hasn't committed an entry in its term yet.
     #[error("the leader has not committed an entry in term {term} yet; try again shortly")]
     TooEarly {
         /// The leader's term.
@@ -202,35 +203,35 @@ pub enum ChangeError {
         /// The replica.
         id: PeerId,
     },
-    /// Nobody would be left to vote.
+    /// The change would leave no voters.
     #[error("the change would leave no voters; keep or add at least one")]
     NoVoters,
-    /// The group is like that already.
+    /// The change would have no effect.
     #[error("the change would not alter the membership")]
     NothingToChange,
 }
 
-/// Why the log was not shortened.
+/// The reason that the log could not be compacted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CompactError {
-    /// The state machine can't have been there yet.
+    /// The snapshot's index hasn't been applied yet.
     #[error(
         "cannot snapshot at entry {index}, because entries are only applied up to {applied}; use the index of the last applied entry"
     )]
     NotApplied {
         /// The snapshot's index.
         index: Index,
-        /// Entries up to here were handed out to be applied.
+        /// The index of the last entry that was returned for applying.
         applied: Index,
     },
-    /// There is a snapshot of that state or a later one.
+    /// A snapshot with the same or a later index already exists.
     #[error(
         "cannot snapshot at entry {index}, because there is already a snapshot at entry {newest}; use a later index"
     )]
     NotNewer {
         /// The snapshot's index.
         index: Index,
-        /// The index of the newest one (0: none).
+        /// The index of the newest snapshot, or 0 if there is none.
         newest: Index,
     },
 }

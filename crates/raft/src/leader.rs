@@ -145,8 +145,8 @@ impl<R: Rng> RawNode<R> {
         Some(u32::try_from(age).unwrap_or(u32::MAX).saturating_add(1))
     }
 
-    /// Whether this replica may act as the leader without asking anybody: its lease is valid even if ticks differ by
-    /// [`Config::max_drift`](crate::Config::max_drift).
+    /// Whether this replica can act as the leader without asking a quorum. That requires a lease that is valid even if tick
+    /// lengths differ by [`Config::max_drift`](crate::Config::max_drift).
     #[must_use]
     pub fn holds_lease(&self) -> bool {
         let sticky_ticks = u64::from(self.config.election_ticks - 1);

@@ -1,32 +1,65 @@
-//! A Raft consensus core without clock, disk or network.
+//! An implementation of the Raft consensus algorithm that uses no clock, disk or network.
 //!
-//! Replicas agree on one log of commands, as long as a majority of them lives and can talk. [`RawNode`] is one
-//! replica: a pure state machine. Its driver gives it ticks, messages and proposals, and carries out what it hands back
-//! in [`Ready`]. The same inputs and the same random generator always give the same outputs.
+//! Replicas agree on one log of commands, as long as a majority of them are running and can communicate. A [`RawNode`] is
+//! one replica, written as a pure state machine. Your code, the *driver*, gives it ticks, messages and proposals, and
+//! carries out the work that it returns in a [`Ready`]. The same inputs and the same random number generator always give the
+//! same outputs.
 //!
-//! # The driver's duties
+//! # Example
 //!
-//! 1. Call [`RawNode::tick`] at a steady pace, [`RawNode::step`] for each message, [`RawNode::propose`] for each command.
-//! 2. While [`RawNode::has_ready`], take [`RawNode::ready`] and
-//!    - send [`Ready::messages`], at once;
-//!    - write [`Ready::persist`] in the order of the marks, each one all or nothing. When a write is durable, send
-//!      [`Persist::messages`] and call [`RawNode::on_persisted`]. Further writes may be handed over meanwhile;
-//!    - put [`Ready::snapshot`] in place of the state machine's state, apply [`Ready::committed`] to it, in order, and then
-//!      answer [`Ready::reads`] from it.
-//! 3. From time to time, hand the state machine's image to [`RawNode::compact`], so that the log doesn't grow for ever.
-//! 4. After a crash, start a new [`RawNode`] with what is durable ([`Restored`]) and an empty state machine.
-//!    Completions of writes from before the crash are not for the new one.
+//! A group of one replica elects itself and commits a command. `examples/three_nodes.rs` runs a group of three.
 //!
-//! Messages may be lost, repeated, delayed and reordered at will. The disk may lose what wasn't acknowledged; it may not lose
-//! anything else.
+//! ```
+//! use rand::SeedableRng;
+//! use rand_chacha::ChaCha8Rng;
+//! use switchyard_raft::{Config, RawNode, Restored, Role};
 //!
-//! Some mistakes of a driver are caught: a message for another replica or from a stranger is refused ([`StepError`]), a mark that
-//! was never handed out, or belongs to a finished write, is ignored. Two things can't be noticed from inside: a write that is reported before it is
-//! durable, and a [`Persist::messages`] that is sent before its write.
+//! /// Does the replica's pending work, and returns the commands that were committed.
+//! fn drive(node: &mut RawNode<ChaCha8Rng>) -> Vec<Vec<u8>> {
+//!     let mut commands = Vec::new();
+//!     while node.has_ready() {
+//!         let ready = node.ready();
+//!         if let Some(write) = ready.persist {
+//!             // A real driver makes the write durable first, and also sends messages.
+//!             node.on_persisted(write.mark);
+//!         }
+//!         commands.extend(ready.committed.iter().map(|entry| entry.command().to_vec()));
+//!     }
+//!     commands
+//! }
+//!
+//! let mut node = RawNode::new(Config::new(1, vec![1]), Restored::default(), ChaCha8Rng::seed_from_u64(7))?;
+//! while node.role() != Role::Leader {
+//!     node.tick();
+//!     drive(&mut node);
+//! }
+//! node.propose(b"reserve gpu-0".as_slice().into())?;
+//! assert_eq!(drive(&mut node), [b"reserve gpu-0"]);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! # What the driver must do
+//!
+//! 1. Call [`RawNode::tick`] at regular intervals, [`RawNode::step`] for each message, and [`RawNode::propose`] for each command.
+//! 2. While [`RawNode::has_ready`] is true, call [`RawNode::ready`] and handle the result:
+//!    - Send [`Ready::messages`] immediately.
+//!    - Write each [`Ready::persist`] atomically, in the order of the marks. Once a write is durable, send
+//!      [`Persist::messages`] and call [`RawNode::on_persisted`]. Several writes can be in progress at once.
+//!    - Load [`Ready::snapshot`] into the state machine, apply [`Ready::committed`] in order, and then serve [`Ready::reads`].
+//! 3. Periodically pass the serialized state machine to [`RawNode::compact`], so that the log doesn't grow forever.
+//! 4. After a crash, create a new [`RawNode`] from the durable state ([`Restored`]), with an empty state machine. Don't report
+//!    writes from before the crash to the new node.
+//!
+//! The network may lose, duplicate, delay and reorder messages. The disk may lose writes that it hasn't acknowledged, but
+//! nothing else.
+//!
+//! Some driver mistakes are caught. A message that is addressed to another replica is rejected with a [`StepError`], and a
+//! mark that is unknown or already reported is ignored. Two mistakes can't be detected: reporting a write before it is
+//! durable, and sending [`Persist::messages`] before their write is durable.
 //!
 //! # Messages
 //!
-//! | message | from | answered with | leaves |
+//! | message | from | reply | is sent |
 //! |---|---|---|---|
 //! | [`Body::PreVote`] | pre-candidate | [`Body::PreVoteReply`] | once the term is durable |
 //! | [`Body::Vote`] | candidate | [`Body::VoteReply`] | once term and own vote are durable |
@@ -39,32 +72,37 @@
 //! | [`Body::Confirm`] | leader | [`Body::ConfirmReply`] | at once |
 //! | [`Body::TimeoutNow`] | leader | [`Body::Vote`] to all | at once |
 //!
-//! The header's term is always the sender's own term, durable before the message leaves. A higher term is adopted from every
-//! message except a pre-vote, and except a vote that is refused because of leader stickiness.
+//! A message always carries the sender's own term, which is durable before the message is sent. The receiver adopts a higher
+//! term from any message, except a pre-vote request and a vote request that it rejects because of leader stickiness.
 //!
 //! # Elections and leader stickiness
 //!
-//! A replica whose timer fires asks first ([`Rule::PreVote`]), without raising its term. A replica
-//! that heard from a leader less than `election_ticks` ago refuses both kinds of votes, in whatever term they are asked,
-//! unless it is that leader who asks (then it has stepped down: [`Rule::LeaderStickiness`]); and a leader that has heard no quorum for
-//! `election_ticks` steps down and falls silent ([`Rule::CheckQuorum`]). Leader stickiness is what makes [`Status::quorum_contact`] a lease, so it must survive
-//! a restart: a replica that has ever seen a term refuses votes during its first `election_ticks`, since it forgets whom it heard.
-//! The only voter of a group asks nobody, so it never waits for this.
+//! When a replica's election timer fires, it first holds a pre-vote, without raising its term ([`Rule::PreVote`]). A replica
+//! that has heard from a leader within `election_ticks` rejects both pre-votes and votes, in any term
+//! ([`Rule::LeaderStickiness`]). The exception is a request from that leader, which shows that it has stepped down. A leader
+//! that hasn't heard from a quorum for `election_ticks` steps down and stops sending heartbeats ([`Rule::CheckQuorum`]).
+//!
+//! Leader stickiness is what makes [`Status::quorum_contact`] a lease, so it must survive a restart. A restarted replica
+//! doesn't know when it last heard from a leader. If it has ever seen a term, it therefore rejects votes for its first
+//! `election_ticks`. A group's only voter needs no other votes, so it never waits.
 //!
 //! # Snapshots
 //!
-//! Each replica shortens its own log. Its disk then holds the snapshot and what is left of the log, written in one piece:
-//! a [`Persist`] with a snapshot replaces both. A follower that lacks what the leader's log has forgotten is sent the leader's
-//! snapshot; until it accepts, it gets heartbeats only, and after `election_ticks` it is asked where it stands.
+//! Each replica compacts its own log. A [`Persist`] with a snapshot atomically replaces both the snapshot and the log on
+//! disk. If a follower needs entries that the leader has compacted, the leader sends its snapshot. Until the follower
+//! accepts it, the leader sends only heartbeats, and after `election_ticks` it probes the follower's log again.
 //!
-//! # Members
+//! # Membership changes
 //!
-//! [`RawNode::change_members`] changes the group by an entry of the log, which counts as soon as it is *in* a log, committed or not.
-//! When voters change, a joint configuration comes first: elections, commits and leases then need a majority of the old
-//! voters and one of the new. Learners get the log but don't count. Messages of strangers are heard, because a replica may learn last
-//! who is in the group; whose word counts is decided by the configuration of the one who counts.
-//! To add a replica, start it with no [`Config::voters`], make it a learner, and a voter once it has caught up. To remove one,
-//! let it run until the change is committed.
+//! [`RawNode::change_members`] appends a configuration entry, which takes effect on each replica as soon as it is in that
+//! replica's log, committed or not. A change of voters goes through a joint configuration, in which elections, commits and
+//! leases need a majority of both the old and the new voters. Learners receive the log but don't vote.
+//!
+//! A replica accepts messages from replicas outside its configuration, because its configuration may be out of date. It
+//! counts only the votes and acknowledgments of the voters that it knows.
+//!
+//! To add a replica, start it with empty [`Config::voters`], add it as a learner, and make it a voter once it has caught up.
+//! To remove a replica, keep it running until the change is committed.
 
 mod config;
 mod deprecated;

@@ -1,5 +1,5 @@
-//! The replicated log of one replica: its entries, and how far they are durable, committed and handed out to be applied.
-//! Its beginning may be forgotten; `snapshot.rs` says when.
+//! One replica's log: its entries, and how far they are durable, committed and applied. A snapshot can replace the beginning
+//! of the log.
 
 use crate::entries::Entries;
 use crate::history::History;
@@ -14,7 +14,7 @@ pub(crate) struct Place {
     pub(crate) term: Term,
 }
 
-/// A replica's log. Entries have the indexes 1, 2, 3 and so on, with terms that never fall; the first ones may be forgotten.
+/// A replica's log. Indexes start at 1, and terms never decrease. The first entries may have been compacted.
 #[derive(Debug, Clone)]
 pub struct Log {
     /// The last entry that is forgotten. It was committed, and a snapshot covers it.
@@ -38,31 +38,32 @@ pub(crate) struct CommittedConflict {
 }
 
 impl Log {
-    /// The index of the last entry, forgotten or not; 0 if there never was one.
+    /// The index of the last entry, even if it was compacted. It is 0 if the log has never had an entry.
     #[must_use]
     pub fn last_index(&self) -> Index {
         self.entries.last().map_or(self.start.index, |entry| entry.index)
     }
 
-    /// The term of the last entry, forgotten or not; 0 if there never was one.
+    /// The term of the last entry, even if it was compacted. It is 0 if the log has never had an entry.
     #[must_use]
     pub fn last_term(&self) -> Term {
         self.entries.last().map_or(self.start.term, |entry| entry.term)
     }
 
-    /// The first index that isn't forgotten. There may be no entry yet.
+    /// The first index that hasn't been compacted. There may be no entry at that index yet.
     #[must_use]
     pub fn first_index(&self) -> Index {
         self.start.index + 1
     }
 
-    /// The newest snapshot, if there is one. It covers at least what is forgotten.
+    /// The newest snapshot, if there is one. It covers at least all compacted entries.
     #[must_use]
     pub fn snapshot(&self) -> Option<&Snapshot> {
         self.snapshot.as_ref()
     }
 
-    /// The term of the entry at `index`: known from the last forgotten entry on; 0 at index 0 of a log that is whole.
+    /// The term of the entry at `index`. It is known for the last compacted entry and all later ones. In a log that was
+    /// never compacted, index 0 has term 0.
     #[must_use]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.start.index {
@@ -71,7 +72,7 @@ impl Log {
         self.entry(index).map(|entry| entry.term)
     }
 
-    /// The entry at `index`, unless it is forgotten.
+    /// The entry at `index`, unless it doesn't exist or was compacted.
     #[must_use]
     pub fn entry(&self, index: Index) -> Option<&Entry> {
         let at = usize::try_from(index.checked_sub(self.first_index())?).ok()?;
@@ -88,19 +89,19 @@ impl Log {
         self.entries.range(self.position(first.saturating_sub(1))..self.position(last))
     }
 
-    /// Entries up to here are known to be committed.
+    /// The highest index that is known to be committed.
     #[must_use]
     pub fn commit(&self) -> Index {
         self.commit
     }
 
-    /// Entries up to here were handed out in [`Ready::committed`](crate::Ready::committed).
+    /// The index of the last entry that was returned in [`Ready::committed`](crate::Ready::committed).
     #[must_use]
     pub fn applied(&self) -> Index {
         self.applied
     }
 
-    /// Entries up to here survive a crash of this replica.
+    /// The index up to which the log is durable on this replica.
     #[must_use]
     pub fn durable(&self) -> Index {
         self.unstable.durable()

@@ -1,5 +1,5 @@
-//! Who takes part in the group, and whose agreement makes a quorum. Every count of votes, disks or signs of life goes through
-//! here, so that none can forget one half of a joint configuration.
+//! The members of the group, and what counts as a quorum. All counting of votes, acknowledgments and heartbeat replies goes
+//! through this module, so that none of it can miss half of a joint configuration.
 
 use std::collections::BTreeMap;
 
@@ -7,27 +7,27 @@ use crate::error::ChangeError;
 use crate::message::PeerId;
 use crate::quorum::{self, Outcome};
 
-/// The members of the group. All lists ascend; a replica may stand in two of them while the group changes.
+/// The members of the group. Each list is in ascending order. During a change, a replica can be in two of them.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Membership {
-    /// Replicas whose votes and disks count.
+    /// The replicas whose votes and acknowledgments count toward a quorum.
     pub voters: Vec<PeerId>,
-    /// While the group changes from one set of voters to the next: the earlier set, whose majority is needed as well (joint
-    /// consensus, Raft thesis, section 4.3). Empty otherwise.
+    /// During a change of voters, the previous voters, of which a majority is also required (joint consensus, Raft thesis,
+    /// section 4.3). Otherwise, this is empty.
     pub outgoing: Vec<PeerId>,
-    /// Replicas that are sent the log but don't count.
+    /// The replicas that receive the log but don't count toward a quorum.
     pub learners: Vec<PeerId>,
 }
 
-/// One step from a group to the next.
+/// A change to one member of the group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum MemberChange {
-    /// Its vote counts from now on; it may be new or a learner. A new one holds up commits until it has caught up, so let it
-    /// learn first.
+    /// Adds a voter, or promotes a learner. A new voter can delay commits until it has caught up, so add it as a learner
+    /// first.
     Voter(PeerId),
-    /// It is sent the log, but doesn't count; it may be new or a voter.
+    /// Adds a learner, or demotes a voter.
     Learner(PeerId),
-    /// It no longer takes part.
+    /// Removes a member.
     Remove(PeerId),
 }
 
@@ -38,13 +38,13 @@ impl Membership {
         Self { voters, ..Self::default() }
     }
 
-    /// Whether this replica's vote and disk count, in either half.
+    /// Whether this replica is a voter, in either half of a joint configuration.
     #[must_use]
     pub fn is_voter(&self, id: PeerId) -> bool {
         self.voters.binary_search(&id).is_ok() || self.outgoing.binary_search(&id).is_ok()
     }
 
-    /// Everybody who is sent the log, ascending, each once.
+    /// All voters and learners, in ascending order and without duplicates.
     #[must_use]
     pub fn everyone(&self) -> Vec<PeerId> {
         let mut everyone = [&self.voters[..], &self.outgoing, &self.learners].concat();
@@ -53,7 +53,7 @@ impl Membership {
         everyone
     }
 
-    /// Whether the group is on its way from one set of voters to the next.
+    /// Whether this is a joint configuration.
     #[must_use]
     pub fn is_joint(&self) -> bool {
         !self.outgoing.is_empty()
@@ -100,7 +100,7 @@ impl Membership {
         self.voters == [id] && (self.outgoing.is_empty() || self.outgoing == [id])
     }
 
-    /// Whether those who agree are a quorum: a majority, in a joint configuration of either half.
+    /// Whether the voters for which `agrees` is true form a majority. A joint configuration needs a majority of both halves.
     pub fn has_quorum(&self, agrees: impl Fn(PeerId) -> bool) -> bool {
         self.reached_by_quorum(agrees) == Some(true)
     }

@@ -13,14 +13,18 @@ use crate::raw_node::{RawNode, RoleState};
 use crate::rule::Rule;
 
 impl<R: Rng> RawNode<R> {
-    /// Begins a change of the group and returns where it stands in the log. The new configuration counts as soon as it is in a
-    /// replica's log. If voters change, it is a joint one first (Raft thesis, section 4.3), which the leader ends by itself.
-    /// A leader that isn't a voter afterwards steps down when the change is committed.
+    /// Starts a membership change, and returns the term and index of its log entry.
+    ///
+    /// The new configuration takes effect on each replica as soon as it is in that replica's log. A change of voters goes
+    /// through a joint configuration (Raft thesis, section 4.3), which the leader ends automatically. A leader that is no
+    /// longer a voter steps down once the change is committed.
     ///
     /// # Errors
-    /// If this replica doesn't lead, has committed nothing in its term yet, if another change is under way, or if the new
-    /// group makes no sense. A leader that has told the target of a transfer to stand answers [`ChangeError::NotLeader`] and
-    /// names the target. Before that, a change that takes the target's vote aborts the transfer.
+    /// Returns an error if this replica isn't the leader, hasn't committed an entry in its term, has another change in
+    /// progress, or if the new configuration is invalid.
+    ///
+    /// Once a leader has told the target of a transfer to start an election, it returns [`ChangeError::NotLeader`] with that
+    /// target. Before then, a change that removes the target's vote aborts the transfer.
     pub fn change_members(&mut self, changes: &[MemberChange]) -> Result<(Term, Index), ChangeError> {
         let RoleState::Leader(leader_state) = &self.role else {
             return Err(ChangeError::NotLeader { leader: self.leader });

@@ -1,4 +1,4 @@
-//! What replicas say to each other: the entries of the log and the messages that carry them.
+//! Log entries, and the messages that replicas exchange.
 
 use std::sync::Arc;
 
@@ -6,38 +6,38 @@ use crate::membership::Membership;
 use crate::reads::ReadMode;
 use crate::snapshot::Snapshot;
 
-/// A replica's name. Never used again for another replica, nor for the same one with an emptied disk.
+/// Identifies a replica. Never reuse an ID, even for the same replica after its disk has been wiped.
 pub type PeerId = u64;
-/// A leader's reign; at most one replica leads in a term. The first term is 1.
+/// A Raft term. Each term has at most one leader, and the first term is 1.
 pub type Term = u64;
-/// A place in the log. The first entry has index 1; 0 stands for "before the log".
+/// A position in the log. The first entry has index 1, and 0 means "before the first entry".
 pub type Index = u64;
 
 /// One entry of the log.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Entry {
-    /// The term of the leader that appended it first.
+    /// The term in which a leader created the entry.
     pub term: Term,
-    /// Its place in the log.
+    /// The entry's position in the log.
     pub index: Index,
-    /// What it says.
+    /// The contents.
     pub payload: Payload,
 }
 
-/// What an entry says.
+/// The contents of a log entry.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Payload {
-    /// The no-op entry with which a new leader opens its term.
+    /// The no-op entry that a new leader appends at the start of its term.
     #[doc(alias = "Noop")]
     Nothing,
     /// A command to the state machine.
     Command(Arc<[u8]>),
-    /// The group is this from here on; no concern of the state machine.
+    /// A new configuration, which takes effect at this entry. The state machine can ignore it.
     Membership(Arc<Membership>),
 }
 
 impl Entry {
-    /// The command to the state machine; empty if there is none in it.
+    /// The entry's command, or an empty slice if it has none.
     #[must_use]
     pub fn command(&self) -> &[u8] {
         match &self.payload {
@@ -47,53 +47,54 @@ impl Entry {
     }
 }
 
-/// One message from replica to replica. The network may lose, delay, repeat and reorder messages.
+/// A message from one replica to another. The network may lose, delay, duplicate and reorder messages.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Message {
     /// The sender.
     pub from: PeerId,
-    /// The replica that it is meant for.
+    /// The recipient.
     pub to: PeerId,
-    /// The sender's own term, on its disk before the message leaves.
+    /// The sender's term, which is durable before the message is sent.
     pub term: Term,
-    /// What it says.
+    /// The contents.
     pub body: Body,
 }
 
-/// What a message says.
+/// The contents of a message.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Body {
-    /// "Would you vote for me in the term after mine?" Nobody's term changes.
+    /// Asks whether the recipient would vote for the sender in the sender's next term. It changes no replica's term.
     PreVote {
         /// The last index of the sender's log.
         last_index: Index,
         /// The term of that entry.
         last_term: Term,
     },
-    /// The answer to [`Body::PreVote`]. A refusal may come with a higher term, which the asker then adopts.
+    /// The reply to [`Body::PreVote`]. A rejection may carry a higher term, which the pre-candidate then adopts.
     PreVoteReply {
-        /// Whether the sender would vote for the asker.
+        /// Whether the sender would vote for the pre-candidate.
         granted: bool,
-        /// The term for which the asker wanted votes.
+        /// The term for which the vote was requested.
         campaign_term: Term,
     },
-    /// "Vote for me in this term."
+    /// Requests a vote in the sender's term (the Raft paper's RequestVote).
     Vote {
         /// The last index of the candidate's log.
         last_index: Index,
         /// The term of that entry.
         last_term: Term,
-        /// The leader itself wants the sender to take over: leader stickiness is no reason to refuse.
+        /// Whether the leader asked the sender to take over, in which case leader stickiness doesn't apply.
         transfer: bool,
     },
-    /// The answer to [`Body::Vote`]; a grant is on the voter's disk before it leaves.
+    /// The reply to [`Body::Vote`]. A granted vote is durable before the reply is sent.
     VoteReply {
-        /// Whether the sender has voted for the asker.
+        /// Whether the sender voted for the candidate.
         granted: bool,
-        /// The term for which the asker wanted votes.
+        /// The term for which the vote was requested.
         campaign_term: Term,
     },
-    /// The leader's entries that follow `prev_index`, or none, to look where the logs agree or to tell the commit index.
+    /// Replicates the entries after `prev_index` (the Raft paper's AppendEntries). Without entries, it probes for where the
+    /// logs match, or announces the commit index.
     Append {
         /// The index before the first of `entries`.
         prev_index: Index,
@@ -103,81 +104,82 @@ pub enum Body {
         entries: Vec<Entry>,
         /// The leader's commit index, which may be beyond `entries`.
         commit: Index,
-        /// The leader's tick when it sent this; the answer brings it back.
+        /// The leader's tick count when it sent the message. The reply echoes it.
         round: u64,
     },
-    /// The answer to [`Body::Append`] and [`Body::Snapshot`].
+    /// The reply to [`Body::Append`] and [`Body::Snapshot`].
     AppendReply {
-        /// What the follower did with it.
+        /// Whether the follower accepted the message.
         outcome: AppendOutcome,
-        /// The `round` of the append; 0 to a leader of an earlier term.
+        /// The `round` of the append, or 0 in a reply to a leader of an earlier term.
         round: u64,
     },
-    /// The leader's snapshot, because its log no longer reaches back to what the follower lacks. Answered like an append.
+    /// Sends the leader's snapshot to a follower that needs entries that have been compacted. The reply is a
+    /// [`Body::AppendReply`].
     Snapshot {
-        /// The newest one that the leader has.
+        /// The leader's newest snapshot.
         snapshot: Snapshot,
-        /// The leader's tick when it sent this; the answer brings it back.
+        /// The leader's tick count when it sent the message. The reply echoes it.
         round: u64,
     },
-    /// "I still lead."
+    /// Tells a follower that the leader is still active.
     Heartbeat {
-        /// The leader's commit index, but no more than it knows the follower to hold.
+        /// The leader's commit index, capped at the last index that the follower is known to have.
         commit: Index,
-        /// The leader's tick when it sent this; the answer brings it back.
+        /// The leader's tick count when it sent the message. The reply echoes it.
         round: u64,
     },
-    /// The answer to [`Body::Heartbeat`].
+    /// The reply to [`Body::Heartbeat`].
     HeartbeatReply {
-        /// The `round` of the heartbeat; 0 to a leader of an earlier term.
+        /// The `round` of the heartbeat, or 0 in a reply to a leader of an earlier term.
         round: u64,
     },
-    /// "From which index on may I answer a read?"
+    /// Asks the leader for a read index, which is the index that the sender must apply before it serves a read.
     Read {
-        /// The sender's number for this question, never used again.
+        /// The sender's ID for this request. It is never reused.
         attempt: u64,
-        /// How the leader may make sure that it still leads.
+        /// How the leader may confirm that it is still the leader.
         mode: ReadMode,
     },
-    /// The answer to [`Body::Read`]; there is none from a replica that doesn't lead.
+    /// The reply to [`Body::Read`]. Only a leader replies.
     ReadReply {
-        /// Of the question.
+        /// The `attempt` of the request.
         attempt: u64,
-        /// What the reader must have applied.
+        /// The index that the reader must apply before it serves the read.
         index: Index,
     },
-    /// "Do I still lead?" A leader asks it for the sake of reads.
+    /// Asks a follower to confirm that the sender is still the leader, so that it can serve reads.
     Confirm {
         /// Rounds are counted from 1 in each term.
         round: u64,
     },
-    /// The answer to [`Body::Confirm`].
+    /// The reply to [`Body::Confirm`].
     ConfirmReply {
-        /// The `round` of the question; 0 to a leader of an earlier term.
+        /// The `round` of the request, or 0 in a reply to a leader of an earlier term.
         round: u64,
     },
-    /// "Stand for election now, and take over from me."
+    /// Tells the target of a leadership transfer to start an election immediately.
     TimeoutNow {
-        /// The end of the leader's log, and of the receiver's. If the latter has moved on, the request is out of date.
+        /// The last index of the leader's log, and of the recipient's. If the recipient's log has grown since, the request
+        /// is stale.
         last_index: Index,
     },
 }
 
-/// What a follower did with an append.
+/// A follower's response to an append.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum AppendOutcome {
-    /// The follower's log agrees with the leader's up to `index`, on its disk.
+    /// The follower's log matches the leader's up to `index`, and is durable that far.
     Accepted {
-        /// `prev_index` plus the number of entries of the append that is answered; never more, even if the
-        /// follower's log is longer, because what lies beyond has not been compared. After a snapshot: the follower's
-        /// commit index.
+        /// The append's `prev_index` plus its number of entries. It is never higher, even if the follower's log is longer,
+        /// because later entries haven't been compared. After a snapshot, it is the follower's commit index.
         index: Index,
     },
-    /// The follower has no entry, or another one, at `prev_index`.
+    /// The follower has no entry at `prev_index`, or has one from a different term.
     Rejected {
-        /// The `prev_index` of the append that is answered.
+        /// The `prev_index` of the rejected append.
         prev_index: Index,
-        /// The highest index at which the logs can still agree, as far as the follower can tell.
+        /// The highest index at which the logs might still match, as far as the follower can tell.
         hint_index: Index,
         /// The term of the follower's entry there (0 at index 0).
         hint_term: Term,
@@ -185,7 +187,7 @@ pub enum AppendOutcome {
 }
 
 impl Body {
-    /// The kind of message, in the words of the Raft literature.
+    /// The name of the message type, as used in the Raft literature.
     #[must_use]
     pub fn kind(&self) -> &'static str {
         match self {

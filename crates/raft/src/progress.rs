@@ -4,14 +4,14 @@ use crate::config::Config;
 use crate::inflight::Inflight;
 use crate::message::Index;
 
-/// How a leader sends to a follower.
+/// How a leader replicates its log to one follower.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum ProgressState {
-    /// It isn't known where the logs agree: one append at a time, until one is accepted.
+    /// The leader doesn't know where the logs match, so it sends one append at a time until one is accepted.
     Probe,
-    /// The logs agree: appends are sent ahead of their answers.
+    /// The logs match, so the leader pipelines appends without waiting for replies.
     Replicate,
-    /// A snapshot is on its way, and nothing else until it is accepted or must be lost.
+    /// A snapshot is in flight. The leader sends no entries until it is accepted or presumed lost.
     Snapshot,
 }
 

@@ -51,7 +51,7 @@ pub(crate) struct ElectionTimer {
     pub(crate) timeout: u32,
 }
 
-/// One replica. A clone is a replica in the same state, down to its future random timeouts.
+/// One Raft replica. A clone has exactly the same state, including its future random timeouts.
 #[derive(Debug, Clone)]
 pub struct RawNode<R> {
     pub(crate) config: Config,
@@ -73,12 +73,14 @@ pub struct RawNode<R> {
 }
 
 impl<R: Rng> RawNode<R> {
-    /// Starts a replica with what its disk gave back. The state machine it drives starts empty: it is handed the snapshot, if
-    /// there is one, and then the log again. `rng` must not repeat what an earlier life of the replica drew: the numbers of its
-    /// questions about reads begin with it.
+    /// Starts a replica from the state that was read from its disk.
+    ///
+    /// The state machine must start empty. The replica returns the snapshot, if there is one, and then the committed entries
+    /// again. `rng` must not repeat the numbers that it gave this replica before a restart, because the IDs of read requests
+    /// are drawn from it.
     ///
     /// # Errors
-    /// If the configuration makes no sense or the disk has lost data.
+    /// Returns an error if the configuration is invalid, or the restored state is inconsistent.
     pub fn new(mut config: Config, restored: Restored, rng: R) -> Result<Self, NewError> {
         config.validate()?;
         config.voters.sort_unstable();
@@ -105,7 +107,7 @@ impl<R: Rng> RawNode<R> {
         Ok(node)
     }
 
-    /// From now on the replica breaks these rules, and keeps all others: see [`Config::broken`].
+    /// Replaces the set of rules that the replica deliberately breaks. See [`Config::broken`].
     pub const fn set_broken(&mut self, rules: Rules) {
         self.config.broken = rules;
     }
@@ -116,19 +118,19 @@ impl<R: Rng> RawNode<R> {
         &self.log
     }
 
-    /// The options it was started with; the voters ascending.
+    /// The replica's configuration, with the voters in ascending order.
     #[must_use]
     pub fn config(&self) -> &Config {
         &self.config
     }
 
-    /// Its own id.
+    /// The replica's ID.
     #[must_use]
     pub fn id(&self) -> PeerId {
         self.config.id
     }
 
-    /// Its term.
+    /// The replica's current term.
     #[must_use]
     pub fn term(&self) -> Term {
         self.term_and_vote.term
@@ -145,7 +147,7 @@ impl<R: Rng> RawNode<R> {
         !self.config.broken.contains(rule)
     }
 
-    /// A tick has passed.
+    /// Advances the replica's clock by one tick.
     pub fn tick(&mut self) {
         self.clock += 1;
         self.reads.forget_before(self.clock.saturating_sub(2 * u64::from(self.config.election_ticks)));
@@ -159,11 +161,11 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// A message came in.
+    /// Handles a message from another replica.
     ///
     /// # Errors
-    /// If the message can't come from a replica that keeps the rules, or isn't for this one. Log and vote
-    /// are then untouched; the sender's higher term may have been adopted.
+    /// Returns an error if the message is addressed to another replica, or couldn't have come from a correct one. The log
+    /// and the vote are then unchanged, but the replica may have adopted the sender's higher term.
     pub fn step(&mut self, message: Message) -> Result<(), StepError> {
         self.check_envelope(&message)?;
         let Message { from, term, body, .. } = message;
@@ -240,11 +242,13 @@ impl<R: Rng> RawNode<R> {
         Ok(())
     }
 
-    /// Appends a command to the leader's log. Returns its term and index: it is committed when [`Ready::committed`] brings
-    /// an entry with both, and lost when it brings one with that index and another term.
+    /// Appends a command to the leader's log, and returns the entry's term and index.
+    ///
+    /// The command is committed once [`Ready::committed`] contains an entry with that term and index. If it contains that
+    /// index with another term, the command was lost.
     ///
     /// # Errors
-    /// If this replica doesn't lead or is handing over, or `data` is empty.
+    /// Returns an error if this replica isn't the leader, is transferring leadership, or if `data` is empty.
     pub fn propose(&mut self, data: Arc<[u8]>) -> Result<(Term, Index), ProposeError> {
         if data.is_empty() {
             return Err(ProposeError::Empty);
@@ -258,16 +262,17 @@ impl<R: Rng> RawNode<R> {
         Ok((self.term_and_vote.term, self.append_own(Payload::Command(data))))
     }
 
-    /// Takes the state machine's image after the entry `index` in place of the log up to there, except for the last
-    /// [`Config::keep_entries`]. Any replica may do this at any time, on its own account.
+    /// Replaces the log up to `index` with a snapshot, except for the last [`Config::keep_entries`] entries. `state` is the
+    /// state machine's serialized state after applying that entry. Each replica can do this independently, at any time.
     ///
     /// # Errors
-    /// If the entry wasn't handed out yet, or there is a snapshot at least as new. Nothing changes then.
+    /// Returns an error, and changes nothing, if the entry hasn't been returned for applying yet, or a snapshot at least as
+    /// new exists.
     pub fn compact(&mut self, index: Index, state: Arc<[u8]>) -> Result<(), CompactError> {
         self.log.compact(index, state, self.config.keep_entries as Index)
     }
 
-    /// The write with this mark is durable, and with it all earlier ones. Unknown marks are ignored.
+    /// Reports that the write with this mark, and all earlier writes, are durable. Unknown marks are ignored.
     pub fn on_persisted(&mut self, mark: PersistMark) {
         self.log.unstable.acknowledge(mark);
         match self.role {
@@ -277,7 +282,7 @@ impl<R: Rng> RawNode<R> {
         }
     }
 
-    /// Whether [`RawNode::ready`] has something to do for the driver.
+    /// Whether [`RawNode::ready`] has any work for the driver.
     #[must_use]
     pub fn has_ready(&self) -> bool {
         !self.send_now.is_empty()
@@ -288,7 +293,7 @@ impl<R: Rng> RawNode<R> {
             || self.reads.is_due(self.log.applied())
     }
 
-    /// What the driver has to do now; each thing is handed out once.
+    /// Takes the work that the driver must do now. Each item is returned only once.
     pub fn ready(&mut self) -> Ready {
         self.send_appends();
         self.confirm_reads();
@@ -354,13 +359,13 @@ impl<R: Rng> RawNode<R> {
             && (has_log || !self.enforces(Rule::DurableAcks))
     }
 
-    /// The group as this replica knows it: by the newest configuration in its log, committed or not.
+    /// The newest configuration in this replica's log, committed or not.
     #[must_use]
     pub fn membership(&self) -> &Membership {
         self.log.members.current()
     }
 
-    /// What it is at the moment.
+    /// The replica's current role.
     #[must_use]
     pub fn role(&self) -> Role {
         match self.role {

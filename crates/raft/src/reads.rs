@@ -13,22 +13,23 @@ use crate::message::{Body, Index, PeerId};
 use crate::raw_node::{RawNode, RoleState};
 use crate::rule::Rule;
 
-/// How a leader makes sure that nobody has taken over when it answers a read.
+/// How a leader confirms that it is still the leader before it serves a read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum ReadMode {
-    /// It asks a quorum: right however clocks run.
+    /// The leader asks a quorum (ReadIndex). This is safe regardless of clock drift.
     Quorum,
-    /// It relies on its lease ([`Status::quorum_contact`](crate::Status::quorum_contact)) if it holds one, and asks a quorum otherwise. Right as
-    /// long as ticks differ by no more than [`Config::max_drift`](crate::Config::max_drift).
+    /// The leader relies on its lease ([`Status::quorum_contact`](crate::Status::quorum_contact)) if it has one, and
+    /// otherwise asks a quorum. This is safe as long as tick lengths differ by no more than
+    /// [`Config::max_drift`](crate::Config::max_drift).
     Lease,
 }
 
-/// A read that may be answered.
+/// A read that is ready to be served.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Read {
-    /// What [`RawNode::read`](crate::RawNode::read) was given.
+    /// The `context` that was passed to [`RawNode::read`](crate::RawNode::read).
     pub context: u64,
-    /// The answer must come from a state machine that has applied this index.
+    /// The state machine must have applied this index before it serves the read.
     pub index: Index,
 }
 
@@ -99,12 +100,14 @@ impl ReadIndexRounds {
 }
 
 impl<R: Rng> RawNode<R> {
-    /// Asks from which index on the state machine may answer a read that begins now. [`Ready::reads`](crate::Ready::reads) brings `context` back when it
-    /// may. Questions and answers can get lost, and are forgotten after two election timeouts: ask again then, with
-    /// a `context` that tells the attempts apart if that matters.
+    /// Starts a linearizable read. When the state machine may serve it, `context` appears in
+    /// [`Ready::reads`](crate::Ready::reads).
+    ///
+    /// The request or its reply can be lost, and the replica forgets a request after two election timeouts. Retry after that
+    /// time, with a different `context` if you need to tell the attempts apart.
     ///
     /// # Errors
-    /// If no leader is known.
+    /// Returns an error if no leader is known.
     pub fn read(&mut self, context: u64, mode: ReadMode) -> Result<(), ReadError> {
         let leader = self.leader.ok_or(ReadError::NoLeader)?;
         let attempt = self.reads.next.unwrap_or_else(|| self.rng.random());

@@ -1,75 +1,82 @@
-//! The rules that make Raft safe and keep it available, each with a switch that breaks it.
+//! The rules that keep Raft safe and available. Each one can be deliberately broken.
 //!
-//! A check that never fired proves little. With a rule broken on purpose, the harm it prevents must show up, and whoever
-//! watches the group must notice. Outside of such experiments [`Config::broken`](crate::Config::broken) stays empty.
+//! A check that has never failed proves little. Breaking a rule on purpose must cause the harm that the rule prevents, and
+//! the invariant checker must notice. Outside such experiments, leave [`Config::broken`](crate::Config::broken) empty.
 
-/// One rule, named after what it demands.
+/// A rule of the protocol. Each variant describes what goes wrong without it, and cites real bugs or the Raft literature.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Rule {
-    /// Term and vote are on disk before a vote is asked for, given or counted. Otherwise a restarted replica votes twice in a term,
-    /// and two leaders rule it (PySyncObj #202, NodeDB #161).
+    /// The term and vote are durable before a vote is requested, granted or counted. Otherwise a restarted replica can vote
+    /// twice in a term, which elects two leaders (PySyncObj #202, NodeDB #161).
     DurableVotes,
-    /// A replica that steps down within a term keeps its vote. Otherwise a late request gets a second one (CCF #5891).
+    /// A replica that steps down within a term keeps its vote. Otherwise a delayed request can get a second vote (CCF
+    /// #5891).
     OneVotePerTerm,
-    /// Votes go only to logs that hold at least as much. Otherwise a leader lacks committed entries (Raft paper, 5.4.1).
+    /// A replica votes only for a candidate whose log is at least as up to date as its own. Otherwise a leader can lack
+    /// committed entries (Raft paper, 5.4.1).
     UpToDateVotes,
     /// It takes more than half of the voters to elect a leader. Otherwise both sides of a partition elect one.
     ElectionMajority,
-    /// A grant counts only in the term for which it was given. Otherwise one voter elects two candidates (akka-raft #45).
+    /// A vote counts only in the term for which it was granted. Otherwise one voter can help elect two candidates (akka-raft
+    /// #45).
     CurrentVotes,
     /// It takes more than half of the voters to commit an entry. Otherwise the next leader may never have heard of it
     /// (openraft #1802).
     CommitMajority,
-    /// Only entries of the leader's own term are committed by counting. Otherwise they can be overwritten (Raft paper, figure 8;
-    /// logcabin #44).
+    /// A leader commits by counting replicas only for entries of its own term. Otherwise committed entries can be
+    /// overwritten (Raft paper, figure 8; logcabin #44).
     OwnTermCommits,
-    /// A follower commits only what this leader has compared with its own log. Otherwise it commits a tail that is
-    /// about to be replaced (copycat #265, CCF #8172).
+    /// A follower commits only entries that are known to match the current leader's log. Otherwise it can commit entries
+    /// that are about to be overwritten (copycat #265, CCF #8172).
     VerifiedCommits,
-    /// A follower acknowledges what was compared, not all it has. Otherwise the leader counts entries that aren't there
-    /// (CCF #6001).
+    /// A follower acknowledges only the entries that were compared, not its whole log. Otherwise the leader counts entries
+    /// that the follower doesn't have (CCF #6001).
     ExactAcks,
-    /// Entries count, for followers and leader, only once they are on disk. Otherwise a power cut takes back what was committed (NATS
-    /// #7564, etcd #14370).
+    /// Entries count toward a commit only once they are durable, on followers and on the leader. Otherwise a power failure
+    /// can lose committed entries (NATS #7564, etcd #14370).
     DurableAcks,
-    /// A log is cut only where it really differs. Otherwise a late append removes what was acknowledged (akka-raft #66,
-    /// old-raft-rs #113).
+    /// A log is truncated only at a real conflict. Otherwise a delayed append can remove acknowledged entries (akka-raft
+    /// #66, old-raft-rs #113).
     CutOnlyConflicts,
-    /// Rejections that contradict what was acknowledged since are ignored. Otherwise the leader forgets what its followers hold
-    /// (etcd #1207, CCF #5991).
+    /// The leader ignores rejections that contradict a later acknowledgment. Otherwise it loses track of what its followers
+    /// have (etcd #1207, CCF #5991).
     IgnoreOldRejections,
-    /// A replica asks whether it could win before it raises the term. Otherwise one that was cut off deposes a healthy leader
-    /// when it comes back (Raft thesis, 9.6).
+    /// A replica holds a pre-vote before it raises its term. Otherwise a replica that was partitioned deposes a healthy
+    /// leader when it reconnects (Raft thesis, 9.6).
     PreVote,
-    /// A replica that hears its leader helps nobody else to power. Otherwise two replicas can take turns for ever (Cloudflare,
-    /// November 2020), and no leader has a lease (Raft thesis, 4.2.3).
+    /// A replica that hears from its leader votes for no other candidate. Otherwise two replicas can depose each other
+    /// forever (Cloudflare, November 2020), and leases are unsafe (Raft thesis, 4.2.3).
     LeaderStickiness,
-    /// A leader that hears no quorum steps down and falls silent. Otherwise it keeps some from voting for others without being able to
-    /// commit (openraft #2080, cockroach #79699).
+    /// A leader that can't reach a quorum steps down and stops sending heartbeats. Otherwise it keeps some replicas from
+    /// voting for a new leader, although it can't commit (openraft #2080, cockroach #79699).
     CheckQuorum,
-    /// A lease counts from the sending of what was answered. Otherwise it outlasts the leader stickiness it rests on (sofa-jraft #34).
+    /// A lease starts when the leader sends a message, not when the reply arrives. Otherwise it outlasts the leader
+    /// stickiness that it depends on (sofa-jraft #34).
     LeaseFromSending,
-    /// A leader whose disk doesn't finish a write steps down. Otherwise it leads a group that can't commit by it (hashicorp/raft #503,
-    /// tikv #19626).
+    /// A leader whose disk stalls steps down. Otherwise it remains the leader although it can't make progress
+    /// (hashicorp/raft #503, tikv #19626).
     WatchDisk,
-    /// A new leader answers reads as of its own first entry. Otherwise it misses what its predecessor committed last (etcd #7331).
+    /// A new leader serves reads only once its own first entry is applied. Otherwise it can miss the last entries that its
+    /// predecessor committed (etcd #7331).
     ReadsAwaitTerm,
-    /// A leader asks a quorum whether it still leads before it answers a read. Otherwise one that was cut off answers from the past
-    /// (etcd #741).
+    /// A leader confirms its leadership with a quorum before it serves a read. Otherwise a partitioned leader returns stale
+    /// data (etcd #741).
     ReadsAskQuorum,
-    /// Only answers to a round that began after the request vouch for a read. Otherwise old ones do (etcd #20418).
+    /// Only replies to a round that began after a read request can confirm that read. Otherwise delayed replies allow stale
+    /// reads (etcd #20418).
     FreshReadRounds,
-    /// Telling another replica to take over ends the lease. Otherwise two leaders answer reads (raft-rs #234, etcd #12704).
+    /// A leader gives up its lease when it tells another replica to take over. Otherwise two leaders can serve reads
+    /// (raft-rs #234, etcd #12704).
     TransferEndsLease,
-    /// A replica doesn't take over once the leader has gone on appending, or is of another term. Otherwise a late request deposes a leader that
-    /// has long given up the transfer (raft #99).
+    /// A replica ignores a request to take over if the leader has since appended entries, or if the request is from another
+    /// term. Otherwise a delayed request deposes a leader that abandoned the transfer long ago (raft #99).
     TimelyTransfers,
-    /// A group changes by way of a joint configuration, in which both sets of voters must agree. Otherwise the earlier set elects a leader
-    /// of its own (Raft thesis, 4.3).
+    /// A change of voters goes through a joint configuration, in which both sets of voters must agree. Otherwise the old
+    /// voters can elect their own leader (Raft thesis, 4.3).
     JointChanges,
-    /// The next change of the group waits for the end of the one before. Otherwise a set of voters is passed over that still
-    /// decides elsewhere (openraft #1808, copycat #23).
+    /// A membership change waits for the previous one to finish. Otherwise it can skip a configuration that other replicas
+    /// still use (openraft #1808, copycat #23).
     OneChangeAtATime,
 }
 
@@ -107,13 +114,13 @@ impl Rule {
     }
 }
 
-/// A set of rules; written as a list of their names.
+/// A set of rules. It is serialized as a list of their names.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(into = "Vec<Rule>", from = "Vec<Rule>")]
 pub struct Rules(u64);
 
 impl Rules {
-    /// No rule.
+    /// The empty set.
     pub const NONE: Self = Self(0);
 
     /// Whether `rule` is in the set.
@@ -122,7 +129,7 @@ impl Rules {
         self.0 & rule.bit() != 0
     }
 
-    /// The set with `rule`.
+    /// Returns the set with `rule` added.
     #[must_use]
     pub const fn with(self, rule: Rule) -> Self {
         Self(self.0 | rule.bit())

@@ -1,5 +1,5 @@
-//! The state machine's image in place of the log's beginning: taken here to shorten the log, or sent by a leader whose log no
-//! longer reaches back to what this replica lacks.
+//! Snapshots, which replace the beginning of the log. A replica takes one to compact its log, or receives one from a leader
+//! that has compacted the entries that it needs.
 
 use std::sync::Arc;
 
@@ -13,16 +13,16 @@ use crate::membership::Membership;
 use crate::message::{AppendOutcome, Body, Index, PeerId, Term};
 use crate::raw_node::{RawNode, RoleState};
 
-/// What the log up to `index` has led to.
+/// The state that results from applying the log up to `index`.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Snapshot {
-    /// The last entry that went into it.
+    /// The index of the last entry that the snapshot includes.
     pub index: Index,
     /// The term of that entry.
     pub term: Term,
-    /// The group as it stood there.
+    /// The configuration at that index.
     pub membership: Membership,
-    /// The state machine's image, as the driver gave it.
+    /// The serialized state machine, as the driver provided it.
     pub data: Arc<[u8]>,
 }
 

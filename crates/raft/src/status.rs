@@ -1,4 +1,4 @@
-//! What an onlooker may see of a replica: plain data, copied out.
+//! A copy of a replica's state, for monitoring and display.
 
 use rand::Rng;
 
@@ -7,64 +7,66 @@ use crate::message::{Index, PeerId, Term};
 use crate::progress::{Progress, ProgressState};
 use crate::raw_node::{RawNode, RoleState};
 
-/// What a replica is at the moment.
+/// A replica's role.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
 pub enum Role {
     /// Follows a leader, or waits for one.
     Follower,
-    /// Asks whether an election could be won.
+    /// Holds a pre-vote, to find out whether it could win an election.
     PreCandidate,
-    /// Stands for election.
+    /// Requests votes to become the leader.
     Candidate,
-    /// Leads its term.
+    /// Is the leader of its term.
     Leader,
 }
 
-/// A replica at a glance.
+/// A summary of a replica's state.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Status {
-    /// The replica.
+    /// The replica's ID.
     pub id: PeerId,
-    /// What it is.
+    /// Its current role.
     pub role: Role,
     /// Its term.
     pub term: Term,
-    /// Whom it voted for in this term.
+    /// The candidate that it voted for in this term.
     pub vote: Option<PeerId>,
     /// The leader of this term, if known.
     pub leader: Option<PeerId>,
-    /// The group as the replica knows it.
+    /// The newest configuration in its log.
     pub membership: Membership,
-    /// The log is known to be committed up to here.
+    /// The highest index that is known to be committed.
     pub commit: Index,
-    /// Entries up to here were handed out to be applied.
+    /// The index of the last entry that was returned for applying.
     pub applied: Index,
-    /// The log begins here; what came before is in a snapshot.
+    /// The first index in the log. Earlier entries are in a snapshot.
     pub first_index: Index,
-    /// The log ends here.
+    /// The last index in the log.
     pub last_index: Index,
-    /// The log survives a crash up to here.
+    /// The index up to which the log is durable.
     pub durable_index: Index,
-    /// Ticks since the election timer was last reset. A leader has none: 0.
+    /// Ticks since the election timer was last reset. It is 0 on a leader.
     pub election_elapsed: u32,
     /// The tick count at which the election timer fires next, drawn at random.
     pub election_timeout: u32,
-    /// Leaders: ticks since the last heartbeat; others: 0.
+    /// On a leader, the ticks since its last heartbeat. Otherwise 0.
     pub heartbeat_elapsed: u32,
-    /// (Pre-)candidates: who granted a vote, ascending.
+    /// On a candidate or pre-candidate, the replicas that granted a vote, in ascending order.
     pub granted: Vec<PeerId>,
-    /// (Pre-)candidates: who refused, ascending.
+    /// On a candidate or pre-candidate, the replicas that rejected it, in ascending order.
     pub rejected: Vec<PeerId>,
-    /// Leaders: the other replicas, learners included, ascending by id.
+    /// On a leader, the other replicas, including learners, in order of ID.
     pub peers: Vec<PeerStatus>,
-    /// Leaders: how old, in ticks, the newest sign is that a quorum (the leader included) still followed it; 0 if the leader
-    /// is the only voter; `None` for all others and for a leader whose first round isn't answered by a quorum yet.
+    /// On a leader, the age in ticks of the newest evidence that a quorum, including the leader, still follows it. It is 0
+    /// if the leader is the only voter. It is `None` on other replicas, and on a leader until a quorum has replied to its
+    /// first round.
     ///
-    /// The age is counted from the *sending* of the round (heartbeat or append) that the quorum answered, and the tick that
-    /// has begun counts in full, so it is never too small. It is a lease: as long as it is below
-    /// `election_ticks` no other replica can have become leader, provided that ticks are equally long on all replicas and
-    /// none are skipped (the driver of a replica that was paused makes up for the missed ticks first). A leader without
-    /// such a value must not act as leader towards others.
+    /// The age is measured from when the leader *sent* the heartbeat or append that the quorum replied to. The current tick
+    /// counts in full, so the age is never too low.
+    ///
+    /// This acts as a lease. While the age is below `election_ticks`, no other replica can have become the leader, provided
+    /// that ticks are equally long on all replicas and none are skipped. The driver of a replica that was paused must
+    /// therefore deliver the missed ticks first. A leader without a lease must not act as the leader toward clients.
     pub quorum_contact: Option<u32>,
 }
 
@@ -73,20 +75,21 @@ pub struct Status {
 pub struct PeerStatus {
     /// The follower.
     pub id: PeerId,
-    /// The follower's disk agrees with the leader's log up to here.
+    /// The index up to which the follower's durable log is known to match the leader's.
     pub match_index: Index,
-    /// The next entry to send.
+    /// The index of the next entry to send.
     pub next_index: Index,
-    /// How appends are sent.
+    /// How the leader is sending entries to the follower.
     pub pace: ProgressState,
-    /// Unanswered appends with entries.
+    /// The number of unacknowledged appends with entries.
     pub inflight: u32,
-    /// Ticks since the sending of the newest message that it answered; `None` if it never answered in this term.
+    /// Ticks since the leader sent the newest message that the follower replied to, or `None` if it hasn't replied in this
+    /// term.
     pub contact: Option<u32>,
 }
 
 impl<R: Rng> RawNode<R> {
-    /// Everything an onlooker may want to know.
+    /// Returns a summary of the replica's state.
     #[must_use]
     pub fn status(&self) -> Status {
         let (granted, rejected) = match &self.role {

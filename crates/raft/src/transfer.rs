@@ -1,5 +1,5 @@
-//! Handing the leadership over on purpose (Raft thesis, section 3.10): the target is caught up, told to stand at once, and helped
-//! to power in spite of everybody's leader stickiness. So whoever is told ends the lease.
+//! Leadership transfer (Raft thesis, section 3.10). The leader brings the target's log up to date and tells it to start an
+//! election, in which leader stickiness doesn't apply. Sending that request therefore ends the leader's lease.
 
 use rand::Rng;
 
@@ -41,11 +41,11 @@ impl Transfer {
 }
 
 impl<R: Rng> RawNode<R> {
-    /// Hands the leadership over to `target`: catches it up, then lets it stand for election at once. Until it leads, or an
-    /// election timeout has passed in vain, proposals are refused.
+    /// Transfers leadership to `target`. The leader brings the target's log up to date, then tells it to start an election.
+    /// Proposals are rejected until the target is the leader or an election timeout has passed.
     ///
     /// # Errors
-    /// If this replica doesn't lead, or `target` can't: it has no vote, or is about to lose it.
+    /// Returns an error if this replica isn't the leader, or if `target` isn't a voter or is about to stop being one.
     pub fn transfer(&mut self, target: PeerId) -> Result<(), TransferError> {
         // A voter of the outgoing configuration alone would have to step down as soon as it leads.
         let may_lead = target != self.config.id && self.membership().voters.contains(&target);
