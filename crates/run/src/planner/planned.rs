@@ -204,13 +204,13 @@ impl RunSource {
         let jobs = match &given.trace {
             Some((file, _)) => {
                 scenario.name = Arc::clone(&file.name);
-                scenario.workload = named(&file.name);
+                *scenario.jobs_mut() = named(&file.name);
                 JobSource::File(file.clone())
             }
             None if is_yard => JobSource::Scenario,
             None => {
                 scenario.name = "New cluster".into();
-                scenario.workload = named(plan.mix().kind.name());
+                *scenario.jobs_mut() = named(plan.mix().kind.name());
                 JobSource::Mix
             }
         };
