@@ -68,6 +68,10 @@ test('a dropped Kueue dump says why a job is pending, and what reclaim would cos
   await visited.untilText(exactly(reclaim.summary), PANEL);
   await visited.untilText(/genomics: 0 started, 1 preempted, 12\.0 GPU-hours lost/, PANEL);
   await visited.press('Quotas', PANEL);
-  await visited.untilText(/The queues right after your changes/, PANEL);
+  await visited.untilText(/the queues right after your changes/, PANEL);
+
+  await visited.key('3');
+  await visited.press('Job climate/ocean');
+  await visited.untilText(/Job climate\/ocean is waiting for quota/);
   assertNoErrors(visited);
 });

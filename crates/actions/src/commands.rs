@@ -3,6 +3,7 @@
 //! The rows of faults come from the catalog in `switchyard_sim::faults`.
 
 use switchyard_model::Fleet;
+use switchyard_model::Names;
 use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{
     Command, DetailedJob, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology,
@@ -36,7 +37,7 @@ pub(crate) struct OrderRow {
 }
 
 #[rustfmt::skip]
-pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
+pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> CommandRow {
     use Mark::{Broken, Cross, Cut, Election, Mended, Switch};
     use Thing::{Node, Replica};
 
@@ -118,17 +119,17 @@ pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
         Command::ActOnAbsentEvidence(false) => row(Mended, None, "Ignore missing data",
             "You told the daemons to ignore missing readings.".to_owned()),
         Command::Order(order) => {
-            let OrderRow { target, label, asked, .. } = describe_order(fleet, *order);
+            let OrderRow { target, label, asked, .. } = describe_order(fleet, names, *order);
             row(Switch, Some(target), label, format!("You asked to {asked}."))
         }
         _ => command.fault().map_or_else(|| {
             debug_assert!(false, "{command:?} has no row");
             row(Switch, None, "", String::new())
-        }, |(fault, phase)| describe_fault(fleet, &fault, phase)),
+        }, |(fault, phase)| describe_fault(fleet, names, &fault, phase)),
     }
 }
 
-fn describe_fault(fleet: &Fleet, fault: &Fault, phase: Phase) -> CommandRow {
+fn describe_fault(fleet: &Fleet, names: &Names, fault: &Fault, phase: Phase) -> CommandRow {
     let mark = match (phase, fault.kind) {
         (Phase::End, _) => Mark::Mended,
         (_, FaultKind::GpuMemoryError) => Mark::MemoryError,
@@ -138,12 +139,12 @@ fn describe_fault(fleet: &Fleet, fault: &Fault, phase: Phase) -> CommandRow {
     };
     let action = fault.kind.entry().action(phase);
     let [label, sentence] =
-        [action.label, action.sentence].map(|text| fault_display::text(fleet, fault, text));
+        [action.label, action.sentence].map(|text| fault_display::text(fleet, names, fault, text));
     CommandRow { mark, target: fault_display::thing_of(fault), label, sentence }
 }
 
 #[rustfmt::skip]
-pub(crate) fn describe_order(fleet: &Fleet, order: Order) -> OrderRow {
+pub(crate) fn describe_order(fleet: &Fleet, names: &Names, order: Order) -> OrderRow {
     use Thing::{Job, Node, Replica};
 
     let row = |target, label, asked, committed| OrderRow { target, label, asked, committed };
@@ -154,17 +155,17 @@ pub(crate) fn describe_order(fleet: &Fleet, order: Order) -> OrderRow {
         Order::Resume(node) => row(Node(node), "Resume",
             format!("put {} back into service", name(node)), format!("Node {} is accepting jobs again.", name(node))),
         Order::Hold(job) => row(Job(job), "Hold",
-            format!("hold job {job}"), format!("Job {job} is on hold.")),
+            format!("hold job {}", names.job(job)), format!("Job {} is on hold.", names.job(job))),
         Order::Release(job) => row(Job(job), "Release",
-            format!("release job {job}"), format!("Job {job} was released.")),
+            format!("release job {}", names.job(job)), format!("Job {} was released.", names.job(job))),
         Order::Requeue(job) => row(Job(job), "Requeue",
-            format!("requeue job {job}"), format!("Job {job} is being requeued.")),
+            format!("requeue job {}", names.job(job)), format!("Job {} is being requeued.", names.job(job))),
         Order::Cancel(job) => row(Job(job), "Cancel job",
-            format!("cancel job {job}"), format!("Job {job} is being canceled.")),
+            format!("cancel job {}", names.job(job)), format!("Job {} is being canceled.", names.job(job))),
         Order::SetLimit { job, limit } => row(Job(job), "Change time limit",
-            format!("limit job {job} to {limit}"), format!("The time limit of job {job} is now {limit}.")),
+            format!("limit job {} to {limit}", names.job(job)), format!("The time limit of job {} is now {limit}.", names.job(job))),
         Order::SetNice { job, nice } => row(Job(job), "Change priority",
-            format!("change the priority of job {job}"), format!("The nice value of job {job} is now {nice}.")),
+            format!("change the priority of job {}", names.job(job)), format!("The nice value of job {} is now {nice}.", names.job(job))),
         Order::AddReplica(id) => row(Replica(id), "Add to Raft group",
             format!("add replica {}", id.letter()), format!("Replica {} is joining the Raft group.", id.letter())),
         Order::RemoveReplica(id) => row(Replica(id), "Remove from Raft group",
@@ -254,7 +255,8 @@ mod tests {
     #[test]
     fn sentences_have_the_words_and_numbers_of_the_page() {
         let fleet = switchyard_model::FleetSpec::yard().build().unwrap();
-        let sentence = |json| describe_command(&fleet, &serde_json::from_str(json).unwrap()).sentence;
+        let sentence =
+            |json| describe_command(&fleet, &Names::default(), &serde_json::from_str(json).unwrap()).sentence;
         let hold = r#"{"hold": {"on": "A > B", "only": "vote_request"}}"#;
         assert_eq!(sentence(hold), "You started holding vote requests from A to B.");
         assert_eq!(sentence(r#"{"fail_feed": 0}"#), "You cut power feed 1.");

@@ -27,16 +27,23 @@ pub fn sentence(world: &World, finding: &Finding) -> String {
                 _ => String::new(),
             };
             format!(
-                "The reaper flags job {job} as {}{action}.",
+                "The reaper flags job {} as {}{action}.",
+                world.job_name(job),
                 signature.word().replace("unknown", "wasteful")
             )
         }
         Finding::UnfitGpu { node, job, ref reason, enforced } => {
-            format!("After job {job}, the validator {} {} ({reason}).", does(enforced, "drain"), name(node))
+            format!(
+                "After job {}, the validator {} {} ({reason}).",
+                world.job_name(job),
+                does(enforced, "drain"),
+                name(node)
+            )
         }
         Finding::PortErrors { node, job, per_second, enforced } => {
-            let whose =
-                job.map_or("not attributed to a job".to_owned(), |job| format!("attributed to job {job}"));
+            let whose = job.map_or("not attributed to a job".to_owned(), |job| {
+                format!("attributed to job {}", world.job_name(job))
+            });
             format!(
                 "The exporter sees {per_second} errors per second on {}'s port ({whose}) and {} the node.",
                 name(node),

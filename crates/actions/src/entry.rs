@@ -1,13 +1,14 @@
 //! Entries of the replicated log in words.
 
-use switchyard_model::{Fleet, JobId, Outcome};
+use switchyard_model::Outcome;
 use switchyard_raft::Payload;
-use switchyard_sim::{Entry, NodeState, Op};
+use switchyard_sim::{Entry, NodeState, Op, World};
 
 use crate::words::{counted, node_name, node_names};
 
 /// An entry in a sentence.
-pub fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
+pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
+    let fleet = world.fleet();
     let data = match &entry.payload {
         Payload::Membership(_) => return "The membership of the Raft group changes.".to_owned(),
         Payload::Nothing => {
@@ -18,7 +19,7 @@ pub fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
     };
     match Entry::decode(data) {
         Some(Entry::Request(request)) => match request.op {
-            Op::Submit(spec) => format!("Job {} is accepted.", spec.id),
+            Op::Submit(spec) => format!("Job {} is accepted.", world.job_name(spec.id)),
             Op::SetBackfill(on) => format!("Backfill is turned {}.", if on { "on" } else { "off" }),
             Op::SetPolicy(name) => format!("The scheduling policy changes to {name}."),
             Op::Order { .. } | Op::Drain { .. } => {
@@ -33,19 +34,23 @@ pub fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
         },
         Some(Entry::Start { job, attempt, placement, .. }) => {
             let nodes: Vec<_> = placement.nodes().collect();
-            format!("Job {job} starts on {} (attempt {attempt}).", node_names(fleet, &nodes))
+            format!(
+                "Job {} starts on {} (attempt {attempt}).",
+                world.job_name(job),
+                node_names(fleet, &nodes)
+            )
         }
-        Some(Entry::Finish { job, outcome, .. }) => finished(job, outcome),
-        Some(Entry::Preempt { job, .. }) => format!("Job {job} is being preempted."),
+        Some(Entry::Finish { job, outcome, .. }) => finished(&world.job_name(job), outcome),
+        Some(Entry::Preempt { job, .. }) => format!("Job {} is being preempted.", world.job_name(job)),
         Some(Entry::Bind { job, pods, .. }) if pods.is_empty() => {
-            format!("Job {job} no longer has any bound pods.")
+            format!("Job {} no longer has any bound pods.", world.job_name(job))
         }
         Some(Entry::Bind { job, pods, .. }) => {
-            format!("Job {job} has {} bound.", counted(pods.len() as u64, "pod"))
+            format!("Job {} has {} bound.", world.job_name(job), counted(pods.len() as u64, "pod"))
         }
-        Some(Entry::Admit { job, .. }) => format!("Job {job} is admitted and holds quota."),
-        Some(Entry::Revoke { job, .. }) => format!("Job {job} no longer holds quota."),
-        Some(Entry::Requeue { job, .. }) => format!("Job {job} is requeued."),
+        Some(Entry::Admit { job, .. }) => format!("Job {} is admitted and holds quota.", world.job_name(job)),
+        Some(Entry::Revoke { job, .. }) => format!("Job {} no longer holds quota.", world.job_name(job)),
+        Some(Entry::Requeue { job, .. }) => format!("Job {} is requeued.", world.job_name(job)),
         Some(Entry::Node { node, state, .. }) => {
             let how = match state {
                 NodeState::Joining => "is joining",
@@ -70,7 +75,7 @@ pub fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
 }
 
 /// How a job ended, in a sentence.
-pub(crate) fn finished(job: JobId, outcome: Outcome) -> String {
+pub(crate) fn finished(name: &str, outcome: Outcome) -> String {
     let how = match outcome {
         Outcome::Completed => "completed",
         Outcome::TimeLimit => "timed out",
@@ -79,7 +84,7 @@ pub(crate) fn finished(job: JobId, outcome: Outcome) -> String {
         Outcome::Preempted => "was preempted",
         Outcome::Cancelled => "was canceled",
     };
-    format!("Job {job} {how}.")
+    format!("Job {name} {how}.")
 }
 
 /// An entry in a word.

@@ -6,7 +6,7 @@ mod gpus;
 mod tests;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId};
+use switchyard_model::{GpuFault, JobId, Names, NodeId, ReplicaId};
 use switchyard_scheduler::EvictionLoop;
 use switchyard_sim::operations::Finding;
 use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Preempted, Record, World};
@@ -153,7 +153,7 @@ fn line(world: &World, record: &Record) -> EventLine {
 /// The mark of an event.
 pub fn mark(world: &World, event: &Event) -> Mark {
     match event {
-        Event::Intervened(command) => describe_command(world.fleet(), command).mark,
+        Event::Intervened(command) => describe_command(world.fleet(), world.names(), command).mark,
         Event::LeaderElected { .. } => Mark::Crown,
         Event::LeaderStoodDown { .. } => Mark::Election,
         Event::JobAccepted(_) | Event::JobAdmitted(_) | Event::JobFinished { .. } => Mark::Job,
@@ -205,8 +205,8 @@ pub fn axis_mark(world: &World, event: &Event) -> Option<Mark> {
 /// What an event is about.
 fn about(world: &World, event: &Event) -> Option<Thing> {
     match event {
-        Event::Intervened(command) => describe_command(world.fleet(), command).target,
-        Event::Ordered(order) => Some(describe_order(world.fleet(), *order).target),
+        Event::Intervened(command) => describe_command(world.fleet(), world.names(), command).target,
+        Event::Ordered(order) => Some(describe_order(world.fleet(), world.names(), *order).target),
         Event::BackfillSet(_)
         | Event::PolicySet(_)
         | Event::QueuesSet
@@ -250,7 +250,7 @@ fn about(world: &World, event: &Event) -> Option<Thing> {
 pub fn sentence(world: &World, event: &Event) -> String {
     let fleet = world.fleet();
     match event {
-        Event::Intervened(command) => describe_command(fleet, command).sentence,
+        Event::Intervened(command) => describe_command(fleet, world.names(), command).sentence,
         Event::LeaderElected { replica, term } => {
             format!("Replica {} was elected leader for {}.", replica.letter(), term_name(*term))
         }
@@ -269,7 +269,8 @@ pub fn sentence(world: &World, event: &Event) -> String {
             format!("The voting replicas are now {}{catching_up}.", names(voters))
         }
         Event::Answered { replica, accepted, newest } => {
-            let last = newest.map_or(String::new(), |job| format!(", most recently job {job}"));
+            let last =
+                newest.map_or(String::new(), |job| format!(", most recently job {}", world.job_name(job)));
             let jobs = counted((*accepted).into(), "job");
             format!("Replica {} reported that the cluster has accepted {jobs}{last}.", replica.letter())
         }
@@ -283,47 +284,52 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::DiskDistrusted { replica, damage } => {
             format!("Replica {} {damage}. It stays down.", replica.letter())
         }
-        Event::JobAccepted(job) => format!("Job {job} was accepted."),
+        Event::JobAccepted(job) => format!("Job {} was accepted.", world.job_name(*job)),
         Event::JobPlaced { job, attempt, backfilled } => {
             let again = if *attempt > 1 { format!(" (attempt {attempt})") } else { String::new() };
             let how = match world.passed(*job, *attempt) {
                 Some(OvertakenJob { job, due }) => {
-                    format!("was backfilled ahead of job {job}, whose reservation is for {}", clock(*due))
+                    format!(
+                        "was backfilled ahead of job {}, whose reservation is for {}",
+                        world.job_name(*job),
+                        clock(*due)
+                    )
                 }
                 None if *backfilled => "was backfilled".to_owned(),
                 None => "started".to_owned(),
             };
-            format!("Job {job} {how}{again}.")
+            format!("Job {} {how}{again}.", world.job_name(*job))
         }
-        Event::JobFinished { job, outcome } => finished(*job, *outcome),
+        Event::JobFinished { job, outcome } => finished(&world.job_name(*job), *outcome),
         Event::JobRequeued { job, cause: Cause::Lost { node, evidence }, .. } => {
             let why = lost_because(world, &node_name(fleet, *node), *evidence);
-            format!("Job {job} was requeued because {why}.")
+            format!("Job {} was requeued because {why}.", world.job_name(*job))
         }
         Event::JobRequeued { job, cause: Cause::Ordered, .. } => {
-            format!("Job {job} was requeued on request.")
+            format!("Job {} was requeued on request.", world.job_name(*job))
         }
         Event::JobRequeued { job, cause: Cause::Preempted, .. } => {
-            format!("Job {job} was preempted and requeued.")
+            format!("Job {} was preempted and requeued.", world.job_name(*job))
         }
         Event::JobPreempted { job, attempt, terms } => {
             match terms.by.zip(world.eviction_cause(*job, *attempt)) {
                 Some((by, cause)) => evicted(world, *job, by, cause),
-                None => preempted(*job, terms),
+                None => preempted(world.names(), *job, terms),
             }
         }
-        Event::JobAdmitted(job) => format!("Job {job} was admitted and now holds quota."),
+        Event::JobAdmitted(job) => format!("Job {} was admitted and now holds quota.", world.job_name(*job)),
         Event::AdmissionRevoked { job, eviction } => evicted(world, *job, eviction.by, eviction.cause),
-        Event::EvictionLoop(jobs) => EvictionLoop::sentence(jobs),
+        Event::EvictionLoop(jobs) => EvictionLoop::sentence_with(jobs, world.names()),
         Event::QueuesSet => "The queues have changed.".to_owned(),
         Event::ReclaimSet(on) => format!("Reclaim is now {}.", if *on { "on" } else { "off" }),
         Event::PodsBound { job, pods } => {
             format!(
-                "Job {job} is partially scheduled: {} bound and waiting for the rest.",
+                "Job {} is partially scheduled: {} bound and waiting for the rest.",
+                world.job_name(*job),
                 counted_are((*pods).into(), "pod")
             )
         }
-        Event::Ordered(order) => describe_order(fleet, *order).committed,
+        Event::Ordered(order) => describe_order(fleet, world.names(), *order).committed,
         Event::NodeFencedItself { node, stopped } => format!(
             "Node {} lost its lease and fenced itself, stopping {}.",
             node_name(fleet, *node),
@@ -374,12 +380,12 @@ pub fn sentence(world: &World, event: &Event) -> String {
     }
 }
 
-fn preempted(job: JobId, terms: &Preempted) -> String {
-    let other = terms.by.map_or("another job".to_owned(), |by| format!("job {by}"));
+fn preempted(names: &Names, job: JobId, terms: &Preempted) -> String {
+    let other = terms.by.map_or("another job".to_owned(), |by| format!("job {}", names.job(by)));
     let when =
         if terms.until > terms.at { format!("by {}", clock(terms.until)) } else { "immediately".to_owned() };
     let then = if terms.requeue_delay.is_some() { "will be requeued" } else { "will not run again" };
-    format!("Job {job} is being preempted by {other}. It must stop {when} and {then}.")
+    format!("Job {} is being preempted by {other}. It must stop {when} and {then}.", names.job(job))
 }
 
 fn began_down(world: &World, node: NodeId) -> bool {

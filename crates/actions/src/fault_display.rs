@@ -1,7 +1,7 @@
 //! Maps the fault catalog (`switchyard_sim::faults`) to the page: which object a fault belongs to, and its text for a target.
 
 use switchyard_fabric::Part;
-use switchyard_model::{Fleet, Node};
+use switchyard_model::{Fleet, Names, Node};
 use switchyard_sim::World;
 use switchyard_sim::faults::{Component, Fault, FaultKind, Scope};
 
@@ -50,14 +50,14 @@ fn shares_nvswitches(fleet: &Fleet, node: &Node) -> bool {
     rack.filter(|other| fleet.domain_of(**other, 0) == domain).count() > 1
 }
 
-fn target_name(fleet: &Fleet, fault: &Fault) -> Option<String> {
+fn target_name(fleet: &Fleet, names: &Names, fault: &Fault) -> Option<String> {
     if let Some(part) = fault.part().filter(|_| fault.gpu.is_none()) {
         return Some(part_name(fleet, part));
     }
     Some(match fault {
         Fault { node: Some(node), gpu: Some(gpu), .. } => gpu_name(fleet, *node, *gpu),
         Fault { node: Some(node), .. } => node_name(fleet, *node),
-        Fault { job: Some(job), .. } => format!("job {job}"),
+        Fault { job: Some(job), .. } => format!("job {}", names.job(*job)),
         Fault { account: Some(account), .. } => format!("account {account}"),
         Fault { replica: Some(replica), .. } => replica.letter().to_string(),
         Fault { rack: Some(rack), .. } => rack_name(*rack),
@@ -68,8 +68,8 @@ fn target_name(fleet: &Fleet, fault: &Fault) -> Option<String> {
 }
 
 /// Fills in the placeholders in a text from the fault's catalog entry.
-pub fn text(fleet: &Fleet, fault: &Fault, template: &str) -> String {
-    let (entry, target) = (fault.kind.entry(), target_name(fleet, fault));
+pub fn text(fleet: &Fleet, names: &Names, fault: &Fault, template: &str) -> String {
+    let (entry, target) = (fault.kind.entry(), target_name(fleet, names, fault));
     let text = template
         .replace("{fault}", if target.is_some() { "{name} ({target})" } else { "{name}" })
         .replace("{name}", entry.name)

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use switchyard_experiment::now::LIMIT_BASED_START;
+use switchyard_model::Names;
 use switchyard_model::SimTime;
 use switchyard_scheduler::{Charge, NamedPolicy, Order, Policy, Reason};
 use switchyard_sim::{Command, World};
@@ -10,7 +12,7 @@ use crate::intent::Intent;
 use crate::kubernetes;
 use crate::queue::Why;
 use crate::switch::on_its_way;
-use crate::words::{deadline, moment, relative};
+use crate::words::{moment, relative, start_time};
 
 /// What is different here from a replay, for policies of which that is so.
 const CHARGED_AT_THE_END: &str =
@@ -213,6 +215,22 @@ pub fn reservations_may_move(world: &World) -> bool {
     policy.order != Order::Fifo || policy.discipline.slurm_params().is_some() || !world.site().is_plain()
 }
 
+/// Whether a world started from a snapshot of a real cluster, so that it has a forecast with sampled runtimes too.
+pub fn is_snapshot(world: &World) -> bool {
+    world.names().clock.is_some()
+}
+
+/// The label for the start times of pending jobs. In a snapshot, "expected" is the forecast's word for its median.
+pub fn start_label(world: &World, is_guaranteed: bool) -> &'static str {
+    if is_guaranteed {
+        "Starts by"
+    } else if is_snapshot(world) {
+        LIMIT_BASED_START
+    } else {
+        "Expected start"
+    }
+}
+
 /// When a job is expected to start, or why nobody can tell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
@@ -241,17 +259,20 @@ impl Expected {
         }
     }
 
-    /// The time rounded up to the minute, as captions give it, or a dash if it is unknown.
-    pub fn short(&self, now: SimTime) -> String {
+    /// The time to the minute, as captions give it, or a dash if it is unknown.
+    pub fn short(&self, names: &Names, now: SimTime) -> String {
         match self {
-            Expected::At(at) => deadline(*at, now),
+            Expected::At(at) => start_time(names, *at, now),
             Expected::Unknown(_) => "-".to_owned(),
         }
     }
 
     /// The time, and how long it is until then.
-    pub fn long(&self, now: SimTime) -> String {
+    pub fn long(&self, names: &Names, now: SimTime) -> String {
         match self {
+            Expected::At(at) if *at > now && names.clock.is_some() => {
+                format!("{}, {}", self.short(names, now), relative(now, *at))
+            }
             Expected::At(at) if *at > now => format!("{}, {}", moment(*at, now), relative(now, *at)),
             Expected::At(_) => "any moment now".to_owned(),
             Expected::Unknown(_) => "unknown".to_owned(),

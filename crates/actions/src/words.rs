@@ -1,7 +1,7 @@
 //! Formats names, numbers and times, so that every part of the page writes them the same way.
 
 pub use switchyard_experiment::text::{capital as capitalised, grouped};
-use switchyard_model::{Fleet, GpuFault, JobId, NodeId, RackId, Resources, Shape, SimDuration, SimTime};
+use switchyard_model::{Fleet, GpuFault, Names, NodeId, RackId, Resources, Shape, SimDuration, SimTime};
 use switchyard_sim::{Endpoint, World};
 
 use crate::thing::Thing;
@@ -90,6 +90,11 @@ pub fn minute(at: SimTime, now: SimTime) -> String {
 /// The same, rounded up, for a time by which something will have happened.
 pub fn deadline(at: SimTime, now: SimTime) -> String {
     minute(at + SimDuration::from_micros(59_999_999), now)
+}
+
+/// When a pending job starts. A real cluster's time is written as in its forecast, and a simulated one is rounded up.
+pub fn start_time(names: &Names, at: SimTime, now: SimTime) -> String {
+    names.clock.map_or_else(|| deadline(at, now), |clock| clock.short(at, now))
 }
 
 /// The time of day with milliseconds, `HH:MM:SS.mmm`.
@@ -235,7 +240,7 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
             format!("{} {slot} on {}", unit_on(fleet, node), node_name(fleet, node))
         }
         Thing::Replica(replica) => format!("Replica {}", replica.letter()),
-        Thing::Job(JobId(job)) => format!("Job {job}"),
+        Thing::Job(job) => format!("Job {}", world.job_name(job)),
         Thing::Rack(rack) => format!("Rack {}", rack_name(rack)),
         // With a hardware preset, "leaf" and "spine" are the switches of the compute network.
         Thing::Leaf(rack) if world.fabric().is_some() => format!("Top-of-rack switch in {}", rack_name(rack)),

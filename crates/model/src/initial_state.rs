@@ -1,10 +1,11 @@
 //! The state of a cluster that is already busy when a run begins.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{JobId, NodeId, Placement, SimTime};
+use crate::{JobId, Names, NodeId, Placement, SimTime};
 
 /// The running jobs, held jobs and unavailable nodes at the start of a run.
 ///
@@ -21,6 +22,27 @@ pub struct InitialState {
     pub held: Vec<JobId>,
     /// Nodes that accept no new jobs.
     pub unavailable: Vec<UnavailableNode>,
+    /// What the cluster's users call its jobs and times.
+    #[serde(skip_serializing_if = "Names::is_default")]
+    pub names: Names,
+    /// Why jobs are pending at this moment, where a snapshot says more than a simulation can find out. It affects no decision.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub assessments: Arc<BTreeMap<JobId, Assessment>>,
+}
+
+/// Why a job is pending in an [`InitialState`], and when it would start.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Assessment {
+    /// The reason, as a sentence.
+    pub reason: Arc<str>,
+    /// The numbers behind it; may be empty.
+    pub evidence: Arc<str>,
+    /// Its start if every job runs to its time limit, or `None` if that is unknown.
+    pub start: Option<SimTime>,
+    /// Whether the job is among the [held](InitialState::held) ones, so that the reason stays true until it is released.
+    pub is_held: bool,
 }
 
 /// A job that started before the run began. Its runtime and its time limit count from its start.

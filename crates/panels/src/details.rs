@@ -97,9 +97,6 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
             gantt_ui(ui, gantt, page.selected, controls == Controls::Full, out);
         }
         TabView::Queue(view) => queue_ui(ui, view, page.selected, out),
-        TabView::Queues { view: None, forecast, .. } if forecast.queues.is_some() => {
-            crate::now::queues_ui(ui, forecast, false);
-        }
         TabView::Queues { view, has_leader, .. } => {
             crate::queues::tab_ui(ui, view.as_ref(), *has_leader, out);
         }

@@ -68,7 +68,7 @@ fn the_queue_says_why_and_a_click_selects_the_job() {
     let queue = QueueView::of(&world, &Accounts::of(world.jobs()), Sort::default(), QueueFilter::All, None);
     let first = queue.row(0).unwrap();
     let mut page = open(world, Tab::Queue, None);
-    assert!(page.get_all_by_label(&first.why.sentence()).count() > 0);
+    assert!(page.get_all_by_label(&first.waiter.reason()).count() > 0);
     let wished = press(&mut page, &first.spec.id.to_string());
     assert_eq!(wished, [Intent::Select(Some(Thing::Job(first.spec.id)))]);
 }

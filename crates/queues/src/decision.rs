@@ -75,6 +75,38 @@ impl Step {
     }
 }
 
+/// Why a job is pending, worded to follow a sentence that has named the job.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// The kind of the scheduler's last step.
+    pub kind: StepKind,
+    /// A short sentence.
+    pub text: String,
+    /// A sentence with the numbers; may be empty.
+    pub detail: String,
+}
+
+impl Verdict {
+    /// The verdict on the job called `name`, from the last step that [`explain_pending`](crate::QueueScheduler::explain_pending)
+    /// has for it.
+    pub fn of(name: &str, last: Option<&Step>) -> Verdict {
+        let plain = |kind, text: &str| Verdict { kind, text: text.to_owned(), detail: String::new() };
+        match last {
+            None => plain(StepKind::Wait, "It is waiting for pods to terminate."),
+            Some(Step { kind: StepKind::Start, .. }) => plain(StepKind::Start, "It can start now."),
+            Some(Step { kind: StepKind::Evict, .. }) => {
+                plain(StepKind::Evict, "It can preempt other jobs to make room.")
+            }
+            Some(step) => {
+                let predicate = step.text.strip_prefix(name).filter(|rest| rest.starts_with(' '));
+                let text = predicate.map_or_else(|| step.text.clone(), |rest| format!("It{rest}"));
+                Verdict { kind: step.kind, text, detail: step.detail.clone() }
+            }
+        }
+    }
+}
+
 /// The kinds of [`Step`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]

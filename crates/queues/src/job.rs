@@ -55,6 +55,25 @@ impl Job {
         }
     }
 
+    /// Whether enough of its pods are running: all that were admitted, or else its minimum.
+    pub fn has_enough_pods(&self) -> bool {
+        let needed = self.admission.as_ref().map_or(self.min_pods, |admission| admission.pods);
+        self.pods.iter().filter(|pod| pod.is_running()).count() >= needed as usize
+    }
+
+    /// Adapts a job from a dump to a scheduler other than its own, which has other flavors and doesn't share GPUs.
+    pub fn prepare_for_other_scheduler(&mut self) {
+        self.admission = None;
+        self.kueue.topology = None;
+        let Some(shared) = self.kai.shared_gpus.take() else { return };
+        for pod in self.pods.iter_mut().filter(|pod| pod.bound.is_none()) {
+            pod.spec.update(|spec| {
+                spec.requests.gpus = shared.devices.into();
+                spec.scored_requests.gpus = shared.devices.into();
+            });
+        }
+    }
+
     /// Sorts older jobs first.
     pub(crate) const fn age(&self) -> (SimTime, JobId) {
         (self.created, self.id)

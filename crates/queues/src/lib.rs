@@ -7,6 +7,7 @@
 mod cluster;
 mod decision;
 mod draws;
+mod dump;
 mod engine;
 mod job;
 pub mod kai;
@@ -21,8 +22,9 @@ mod usage;
 pub mod volcano;
 mod words;
 
-pub use decision::{Action, Cause, Decision, Step, StepKind};
+pub use decision::{Action, Cause, Decision, Step, StepKind, Verdict};
 pub use draws::{Draws, Subject};
+pub use dump::{DumpedCluster, DumpedGang};
 pub use engine::Kind;
 pub use job::{Admission, Binding, Job, Pod, PodKey};
 pub use manifest::QueueError;

@@ -2,12 +2,14 @@
 
 use std::fmt;
 use std::str::FromStr;
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use switchyard_model::JobId;
 
-use crate::Kind;
 use crate::manifest::api_group;
+use crate::{DumpedCluster, Kind};
 
 /// The queues of a cluster, in a form that works with any of the three schedulers.
 ///
@@ -25,9 +27,17 @@ pub struct Queues {
     /// Queues, flavors, topologies and the scheduler's configuration. Another scheduler reads them as teams.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub objects: Vec<Value>,
+    /// The nodes and pods of the real cluster that these queues come from, if a simulation starts from its dump.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub dump: Option<Arc<DumpedCluster>>,
 }
 
 impl Queues {
+    /// Whether a job comes from the [dump](Self::dump). Such a job needs no queue that is named after its account.
+    pub fn is_dumped(&self, job: JobId) -> bool {
+        self.dump.as_ref().is_some_and(|dump| dump.contains(job))
+    }
+
     /// The scheduler that the objects were written for.
     pub fn scheduler(&self) -> Option<Kind> {
         self.objects.iter().find_map(|object| Kind::of_api_group(api_group(object)))

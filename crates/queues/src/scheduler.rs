@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_kube::{Node, PodSpec};
+use switchyard_kube::{DecodedPod, Node, PodSpec};
 use switchyard_model::{JobId, SimTime};
 
 use crate::cluster::{Cluster, JobEntry};
@@ -100,6 +100,28 @@ impl QueueScheduler {
             self.cluster.set_other_pods(index, pods);
             self.engine.observe(Event::NodeChanged(index), &mut self.cluster, now);
         }
+    }
+
+    /// The first node in service that accepts a pod outside all queues and has room for it.
+    pub fn first_fit(&self, pod: &PodSpec) -> Option<u32> {
+        let requests =
+            |pods: &[DecodedPod]| pods.iter().fold(pod.requests, |sum, other| sum.plus(other.requests));
+        let mut needed: Vec<_> = self.cluster.nodes.iter().map(|state| requests(&state.other_pods)).collect();
+        for own in self.jobs().flat_map(|job| &job.pods) {
+            if let Some(binding) = &own.bound {
+                let sum = &mut needed[binding.node as usize];
+                *sum = sum.plus(own.spec.requests);
+            }
+        }
+        let extended = pod.extended();
+        let nodes = (0..).zip(self.cluster.nodes.iter().map(|state| &state.node));
+        let mut fitting = nodes.zip(needed).filter(|((index, node), needed)| {
+            !node.unschedulable
+                && node.allocatable.covers(needed)
+                && pod.accepts(*index, node)
+                && node.extended_resources().covers(&extended)
+        });
+        fitting.next().map(|((index, _), _)| index)
     }
 
     /// The node with this index.
@@ -233,7 +255,7 @@ impl QueueScheduler {
             Team { borrow, ..Team::new(&queue.name, quota as u32) }
         };
         let reclaim = Some(status.iter().any(|queue| queue.reclaims));
-        Queues { teams: leaves.map(team).collect(), reclaim, objects: Vec::new() }
+        Queues { teams: leaves.map(team).collect(), reclaim, ..Queues::default() }
     }
 }
 

@@ -93,9 +93,10 @@ impl Prepared {
         let files: Vec<_> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
         let mut options = SnapshotOptions::default();
         (options.written, options.utc_offset) = clock.unzip();
-        LiveCluster::read_with(&files, SiteFiles::default(), options)
-            .map(Self::of_live)
-            .map_err(|error| error.to_string())
+        let mut live =
+            LiveCluster::read_with(&files, SiteFiles::default(), options).map_err(|error| error.0)?;
+        live.assess_pending_jobs().map_err(|error| error.0)?;
+        Ok(Self::of_live(live))
     }
 
     pub(crate) fn of_live(live: LiveCluster) -> Prepared {
@@ -107,7 +108,7 @@ impl Prepared {
                 initial: Some(Arc::clone(&live.initial)),
                 instant: true,
             }),
-            policy: Policy::named(&live.policy.name).is_err().then(|| live.policy.clone()),
+            policy: Some(live.scene_policy()).filter(|policy| Policy::named(&policy.name).is_err()),
             origin: SimTime::ZERO,
             jobs: live.jobs.clone(),
             live: Some(Arc::new(live)),
@@ -127,6 +128,9 @@ impl Prepared {
         if let Some(policy) = &self.policy {
             scenario.policies.retain(|own| own.name != policy.name);
             scenario.policies.push(policy.clone());
+        }
+        if let Some(queues) = self.live.as_ref().and_then(|live| live.scene_queues()) {
+            scenario = scenario.with_queues(queues);
         }
         scenario.with_environment(self.environment.clone().unwrap_or_default())
     }

@@ -178,7 +178,7 @@ impl RunSource {
         if let (Some(live), None) = (&prepared.live, &self.scenario.fleet) {
             (self.scenario.name, self.scenario.fleet) =
                 (Arc::clone(&live.name), Some(live.fleet_spec.clone()));
-            self.adopt(&live.policy);
+            self.adopt(&live.scene_policy());
         }
         RunSource { prepared: Some(prepared), ..self }
     }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Site, Truth};
-use switchyard_queues::Queues;
+use switchyard_queues::{DumpedCluster, Queues};
 use switchyard_scheduler::metrics::GoodputTally;
 
 use crate::accounting::Accounting;
@@ -81,6 +81,8 @@ pub(crate) struct SimContext {
     /// The cluster state before the first entry of the log.
     pub(crate) initial_state: Arc<ClusterState>,
     pub(crate) environment: Environment,
+    /// The real nodes and pods that the run starts from. They never change, so they are not part of the cluster state.
+    dump: Option<Arc<DumpedCluster>>,
     /// The site without the limits that faults have set, once a fault has set any.
     pub(crate) given_site: Option<Arc<Site>>,
     /// The cluster is being switched on, which takes no time.
@@ -132,21 +134,24 @@ impl SimContext {
         timing: Timing,
         fleet: Arc<Fleet>,
         policies: Policies,
-        queues: Arc<Queues>,
+        mut queues: Arc<Queues>,
         truths: BTreeMap<JobId, Truth>,
     ) -> Self {
         let replicas = roster.assignments().count() as u32;
         let state = ClusterState::new(&fleet, policies.first().clone(), roster.clone());
+        let dump = Arc::make_mut(&mut queues).dump.take();
         let recorder = Recorder::new(state.with_queues(queues));
         let net = Network::new(seed, replicas, Arc::clone(&fleet), &timing);
         let traffic = vec![0; fleet.nodes().len()];
-        let checker = InvariantChecker::new(roster.founders(), replicas, &timing);
+        let mut checker = InvariantChecker::new(roster.founders(), replicas, &timing);
+        checker.set_dump(dump.clone());
         SimContext {
             now: SimTime::ZERO,
             seed,
             began: SimTime::ZERO,
             initial_state: Arc::new(recorder.cluster_state().clone()),
             environment: Environment::default(),
+            dump,
             given_site: None,
             boots_instantly: false,
             timing: Arc::new(timing),
@@ -176,6 +181,15 @@ impl SimContext {
             replica_traffic: vec![0; replicas as usize],
             passes: 0,
         }
+    }
+
+    /// These queues, with the dump that the run starts from.
+    pub(crate) fn with_dump(&self, queues: &Arc<Queues>) -> Arc<Queues> {
+        let mut queues = Arc::clone(queues);
+        if queues.dump != self.dump {
+            Arc::make_mut(&mut queues).dump.clone_from(&self.dump);
+        }
+        queues
     }
 
     /// A leader's scheduler is due at `at`, after everything else that happens then.
@@ -241,8 +255,9 @@ impl SimContext {
     pub(crate) fn tell_checker_limits(&mut self, since: Option<SimTime>) {
         let state = self.recorder.cluster_state();
         let kind = self.policies.in_force(state.setting()).discipline.queue_kind();
-        let scheduler =
-            kind.and_then(|kind| switchyard_scheduler::check_queues(kind, state.queues(), &self.fleet).ok());
+        let scheduler = kind.and_then(|kind| {
+            switchyard_scheduler::check_queues(kind, &self.with_dump(state.queues()), &self.fleet).ok()
+        });
         self.checker.set_limits(scheduler.as_ref(), state, since);
     }
 

@@ -117,7 +117,7 @@ impl RaftView {
         let furthest = logs.max_by_key(|log| (log.term_at(log.last_index()), log.last_index()));
         let entry = |index| {
             let entry = furthest?.entry(index)?;
-            Some((entry.term, told(world.fleet(), entry)))
+            Some((entry.term, told(world, entry)))
         };
         RaftView {
             first,

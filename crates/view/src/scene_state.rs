@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::Palette;
 use switchyard_actions::thing::Thing;
-use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
+use switchyard_model::{GpuFault, JobId, Names, NodeId, RackId, ReplicaId};
 use switchyard_sim::Endpoint;
 
 use crate::scene_hardware::HardwareState;
@@ -26,6 +26,8 @@ pub struct SceneState {
     pub hardware: HardwareState,
     /// The host names of the nodes, in the order of their ids.
     pub node_names: Vec<Arc<str>>,
+    /// What the jobs are called.
+    pub names: Names,
     /// Replicas of the control plane, in the order of their ids.
     pub replicas: Vec<Replica>,
     /// What stands beside the control plane.

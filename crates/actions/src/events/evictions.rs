@@ -7,8 +7,10 @@ use switchyard_sim::World;
 use crate::words::capitalised;
 
 /// "Job 5 evicted job 3", without a period.
-pub fn who_evicted(victim: JobId, by: JobId) -> String {
-    if victim == by { format!("Job {victim} was evicted") } else { format!("Job {by} evicted job {victim}") }
+pub fn who_evicted(world: &World, victim: JobId, by: JobId) -> String {
+    let is_own = victim == by;
+    let (victim, by) = (world.job_name(victim), world.job_name(by));
+    if is_own { format!("Job {victim} was evicted") } else { format!("Job {by} evicted job {victim}") }
 }
 
 /// The reason for an eviction, as a sentence.
@@ -18,6 +20,7 @@ pub fn why_evicted(world: &World, victim: JobId, by: JobId, cause: Cause) -> Str
         account.filter(|name| !name.is_empty()).map_or("its queue".to_owned(), |name| format!("queue {name}"))
     };
     let (theirs, ours) = (queue(victim), queue(by));
+    let (victim, by) = (world.job_name(victim), world.job_name(by));
     let reason = match cause {
         Cause::Preempt => "it ranks higher in the same queue".to_owned(),
         Cause::Reclaim => format!("{ours} is reclaiming GPUs that {theirs} had borrowed"),
@@ -33,5 +36,5 @@ pub fn why_evicted(world: &World, victim: JobId, by: JobId, cause: Cause) -> Str
 }
 
 pub(super) fn evicted(world: &World, victim: JobId, by: JobId, cause: Cause) -> String {
-    format!("{}. {}", who_evicted(victim, by), why_evicted(world, victim, by, cause))
+    format!("{}. {}", who_evicted(world, victim, by), why_evicted(world, victim, by, cause))
 }

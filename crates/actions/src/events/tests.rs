@@ -21,12 +21,12 @@ fn a_preemption_is_told_with_its_terms() {
     let terms = r#"{"by": 9, "at": 0, "until": 0, "requeue_delay": null, "checkpoint": 0}"#;
     let mut terms: Preempted = serde_json::from_str(terms).unwrap();
     assert_eq!(
-        preempted(JobId(7), &terms),
+        preempted(&Names::default(), JobId(7), &terms),
         "Job 7 is being preempted by job 9. It must stop immediately and will not run again."
     );
     let minute = switchyard_model::SimDuration::from_secs(60);
     (terms.until, terms.requeue_delay) = (terms.at + minute, Some(minute));
-    assert!(preempted(JobId(7), &terms).ends_with("by 00:01:00 and will be requeued."));
+    assert!(preempted(&Names::default(), JobId(7), &terms).ends_with("by 00:01:00 and will be requeued."));
 }
 
 #[test]

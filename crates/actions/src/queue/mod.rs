@@ -17,7 +17,7 @@ use switchyard_model::{JobSpec, SimDuration, SimTime};
 use switchyard_sim::World;
 
 use crate::accounts::Accounts;
-use crate::policy::Expected;
+use crate::policy::{Expected, start_label};
 use crate::words::{counted, span, unit};
 
 use listing::Listing;
@@ -46,14 +46,8 @@ pub struct QueueRow {
     pub units: u32,
     /// When it was submitted, or last requeued.
     pub queued_at: SimTime,
-    /// Why it waits.
-    pub why: Why,
-    /// The reason that `squeue` shows.
-    pub code: &'static str,
-    /// When it is expected to start.
-    pub expected: Expected,
-    /// Whether that time is a reservation ("starts by") rather than an estimate ("expected").
-    pub is_bound: bool,
+    /// Its name, and why and until when it waits.
+    pub waiter: Waiter,
     /// Its priority, if the policy has priorities and has seen it.
     pub priority: Option<f64>,
 }
@@ -61,7 +55,7 @@ pub struct QueueRow {
 impl QueueRow {
     /// Where its expected start stands on an axis that begins `now`: 1 is its end, and more lies beyond it.
     pub fn start_on(&self, now: SimTime, axis: SimDuration) -> Option<f32> {
-        let Expected::At(at) = self.expected else { return None };
+        let Expected::At(at) = self.waiter.expected() else { return None };
         Some(at.since(now).as_secs_f64() as f32 / axis.as_secs_f64() as f32)
     }
 
@@ -85,6 +79,7 @@ pub struct QueueView {
     pub sort: Sort,
     /// Which part of it is shown.
     pub filter: QueueFilter,
+    start_label: &'static str,
     has_gpus: bool,
     waiters: Waiters,
     accounts: Accounts,
@@ -109,6 +104,7 @@ impl QueueView {
             summary: summary(world, accounts, filter, listing.tally),
             sort,
             filter,
+            start_label: start_label(world, waiters.starts_are_bounds()),
             has_gpus: world.fleet().has_gpus(),
             waiters,
             accounts: accounts.clone(),
@@ -142,7 +138,17 @@ impl QueueView {
 
     /// The heading of the column of start times: "Starts by" only if they are all upper bounds.
     pub const fn start_heading(&self) -> &'static str {
-        if self.waiters.starts_are_bounds() { "Starts by" } else { "Expected start" }
+        self.start_label
+    }
+
+    /// A start time as that column shows it.
+    pub fn start_words(&self, start: &Expected) -> String {
+        start.short(self.waiters.names(), self.now)
+    }
+
+    /// The number of characters in the longest job name that isn't a plain number.
+    pub fn longest_name(&self) -> usize {
+        self.waiters.names().jobs().map(|(_, name)| name.len()).max().unwrap_or(0)
     }
 
     /// Whether nobody waits.
@@ -156,8 +162,8 @@ impl QueueView {
             Some(order) => *order.get(row)? as usize,
             None => row,
         };
-        let Waiter { job, why, code, planned, is_bound } = self.waiters.get(place)?;
-        let record = self.waiters.record(job)?;
+        let waiter = self.waiters.get(place)?;
+        let record = self.waiters.record(waiter.job)?;
         let total = record.spec.shape.total();
         Some(QueueRow {
             place: place + 1,
@@ -165,10 +171,7 @@ impl QueueView {
             account: self.accounts.number(&record.spec.account),
             units: if self.has_gpus { total.gpus } else { total.cpus },
             queued_at: record.queued_at(),
-            expected: Expected::of(planned, &why),
-            is_bound,
-            why,
-            code,
+            waiter,
             priority: self
                 .listing
                 .priorities
@@ -244,7 +247,7 @@ mod tests {
 
     fn said(world: &World) -> Vec<(u64, String)> {
         let view = view(world);
-        view.rows(0..view.len()).map(|row| (row.spec.id.0, row.why.sentence())).collect()
+        view.rows(0..view.len()).map(|row| (row.spec.id.0, row.waiter.reason())).collect()
     }
 
     #[test]
@@ -256,12 +259,15 @@ mod tests {
         let rows: Vec<_> = view.rows(0..view.len()).collect();
         let [first, second] = rows.as_slice() else { panic!("{rows:?}") };
         assert_eq!((first.spec.id.0, first.account, first.place), (2, 5, 1));
-        assert_eq!(first.why.sentence(), "Needs 4 nodes; 1 is free.");
-        assert_eq!(first.expected.short(view.now), "00:11", "job 1 ends by 00:10:03");
-        assert_eq!(second.expected.short(view.now), "00:21", "job 2 ends by 00:20:03");
-        assert_eq!((first.why.slurm(), first.waits(view.now).as_str()), ("Resources", "58 s"));
-        assert!(matches!(second.why, Why::Reason(Reason::WouldDelayReservation { head: JobId(2), .. })));
-        assert_eq!(second.why.slurm(), "Priority");
+        assert_eq!(first.waiter.reason(), "Needs 4 nodes; 1 is free.");
+        assert_eq!(view.start_words(&first.waiter.expected()), "00:11", "job 1 ends by 00:10:03");
+        assert_eq!(view.start_words(&second.waiter.expected()), "00:21", "job 2 ends by 00:20:03");
+        assert_eq!((first.waiter.why.slurm(), first.waits(view.now).as_str()), ("Resources", "58 s"));
+        assert!(matches!(
+            second.waiter.why,
+            Why::Reason(Reason::WouldDelayReservation { head: JobId(2), .. })
+        ));
+        assert_eq!(second.waiter.why.slurm(), "Priority");
     }
 
     #[test]
@@ -342,7 +348,8 @@ mod tests {
             let its = shown(&world, Sort::default(), group.filter);
             assert_eq!(its.len(), group.tally.jobs, "{}", group.name);
             assert!(
-                its.rows(0..its.len()).all(|row| QueueFilter::Cause(Cause::of(&row.why)) == group.filter)
+                its.rows(0..its.len())
+                    .all(|row| QueueFilter::Cause(Cause::of(&row.waiter.why)) == group.filter)
             );
         }
         assert_eq!(by_reason.groups().iter().map(|group| group.tally.jobs).sum::<usize>(), 4);

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, SimTime};
-use switchyard_scheduler::{Discipline, Plan};
+use switchyard_model::{Assessment, JobId, Names, SimTime};
+use switchyard_scheduler::{Discipline, Plan, Reason};
 use switchyard_sim::{Event, JobRecord, JobState, Jobs, World};
 
 use super::Why;
-use crate::policy::reservations_may_move;
+use crate::policy::{Expected, reservations_may_move};
 
 /// All pending jobs: in queue order where a leader has decided, else by submission. Making this costs next to nothing, however
 /// many wait; it stays as it is while the world goes on.
@@ -29,6 +29,12 @@ pub struct Waiters {
     all_reserved: bool,
     /// No later job can delay a reservation.
     reservations_hold: bool,
+    names: Names,
+    now: SimTime,
+    /// What the snapshot that the world started from says about its pending jobs.
+    assessments: Arc<BTreeMap<JobId, Assessment>>,
+    /// Whether nothing has happened since that snapshot.
+    is_as_assessed: bool,
 }
 
 /// What the order of the queue comes from: as long as it is equal, so is the order.
@@ -64,6 +70,44 @@ pub struct Waiter {
     pub planned: Option<SimTime>,
     /// Whether `planned` is a reservation that later jobs cannot delay. If not, it is only an estimate.
     pub is_bound: bool,
+    /// What a snapshot says about it, while that is still true. It takes the place of the leader's reason and forecast.
+    pub assessment: Option<Assessment>,
+    names: Names,
+    now: SimTime,
+}
+
+/// Every view gets its words about a pending job from here.
+impl Waiter {
+    /// What the job is called after the word "job".
+    pub fn name(&self) -> String {
+        self.names.job(self.job)
+    }
+
+    /// Why it is pending, as a sentence.
+    pub fn reason(&self) -> String {
+        match &self.assessment {
+            Some(assessment) => assessment.reason.to_string(),
+            None => self.why.sentence(&self.names, self.now),
+        }
+    }
+
+    /// The numbers behind the reason; may be empty.
+    pub fn evidence(&self) -> String {
+        match &self.assessment {
+            Some(assessment) => assessment.evidence.to_string(),
+            None => self.why.evidence(&self.names, self.now),
+        }
+    }
+
+    /// When it starts if every job runs to its time limit.
+    pub fn expected(&self) -> Expected {
+        match &self.assessment {
+            Some(Assessment { start: None, .. }) => {
+                Expected::Unknown("The snapshot doesn't show when it could start. See the Forecast view.")
+            }
+            _ => Expected::of(self.planned, &self.why),
+        }
+    }
 }
 
 impl Waiters {
@@ -86,7 +130,13 @@ impl Waiters {
             (None, None) => Why::NoLeader,
         };
         let discipline = world.policy().discipline;
+        let initial = world.environment().initial.as_ref();
         Waiters {
+            names: world.names().clone(),
+            now: world.now(),
+            assessments: initial.map(|initial| Arc::clone(&initial.assessments)).unwrap_or_default(),
+            is_as_assessed: initial.is_some_and(|initial| world.now() <= initial.at)
+                && world.interventions().is_empty(),
             jobs,
             plan,
             forecast: world.quick_forecast(),
@@ -121,7 +171,7 @@ impl Waiters {
     /// The one at this place; the first in line is at 0.
     pub fn get(&self, place: usize) -> Option<Waiter> {
         let job = self.job(place)?;
-        let unplanned = |why| Some(Waiter { job, why, code: "None", planned: None, is_bound: false });
+        let unplanned = |why| Some(self.unplanned(job, why));
         let Some(place) = place.checked_sub(self.starting.len()) else { return unplanned(Why::Starting) };
         let Some(waiting) = self.planned().get(place) else { return unplanned(self.unseen.clone()) };
         let why = match is_pending(&self.jobs, waiting.job) {
@@ -130,12 +180,31 @@ impl Waiters {
         };
         let is_behind = self.behind.binary_search(&place).is_ok() && why != Why::Gone;
         let code = if is_behind { "Priority" } else { why.slurm() };
+        let is_held = why == Why::Reason(Reason::Held);
+        if let Some(assessment) =
+            self.assessments.get(&job).filter(|one| self.is_as_assessed || one.is_held && is_held)
+        {
+            let (planned, assessment) = (assessment.start, Some(assessment.clone()));
+            return Some(Waiter { code, planned, assessment, ..self.unplanned(job, why) });
+        }
         // The forecast has every job overrun its limit by the launch latency, which would cost the next job its reservation.
         let reserved = waiting.expected.filter(|_| self.all_reserved);
         let planned = reserved.or_else(|| self.forecast.get(&waiting.job).copied());
         let head = self.plan.as_ref().and_then(|plan| plan.head_reservation());
         let has_reservation = reserved.is_some() || head.is_some_and(|head| head.job == waiting.job);
-        Some(Waiter { job, why, code, planned, is_bound: has_reservation && self.reservations_hold })
+        let is_bound = has_reservation && self.reservations_hold;
+        Some(Waiter { code, planned, is_bound, ..self.unplanned(job, why) })
+    }
+
+    /// A pending job that the leader's plan says nothing about.
+    pub fn unplanned(&self, job: JobId, why: Why) -> Waiter {
+        let (names, now) = (self.names.clone(), self.now);
+        Waiter { job, why, code: "None", planned: None, is_bound: false, assessment: None, names, now }
+    }
+
+    /// What the jobs and times are called.
+    pub const fn names(&self) -> &Names {
+        &self.names
     }
 
     /// What the order comes from.

@@ -1,5 +1,7 @@
 //! Why a job waits, in words.
 
+use switchyard_experiment::now::with_names;
+use switchyard_model::{Names, SimTime};
 use switchyard_scheduler::Reason;
 
 /// Why a job waits, by what the leader decided, or why nobody decides.
@@ -21,9 +23,9 @@ pub enum Why {
 
 impl Why {
     /// The reason as a sentence.
-    pub fn sentence(&self) -> String {
+    pub(super) fn sentence(&self, names: &Names, now: SimTime) -> String {
         match self {
-            Why::Reason(reason) => reason.to_string(),
+            Why::Reason(reason) => with_names(reason.to_string(), reason, names, now),
             Why::Starting => "Starting.".to_owned(),
             Why::NotSeenYet => "Waiting for the next scheduling pass.".to_owned(),
             Why::Gone => "Canceled.".to_owned(),
@@ -33,9 +35,9 @@ impl Why {
     }
 
     /// What the reason rests on.
-    pub fn evidence(&self) -> String {
+    pub(super) fn evidence(&self, names: &Names, now: SimTime) -> String {
         match self {
-            Why::Reason(reason) => reason.evidence(),
+            Why::Reason(reason) => with_names(reason.evidence(), reason, names, now),
             Why::Starting => {
                 "The decision to start it takes effect once a majority of the replicas has stored it."
                     .to_owned()

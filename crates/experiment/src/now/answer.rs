@@ -11,7 +11,7 @@ use super::kubernetes::{QueueReport, QueuedCluster, TeamCosts, with_warnings};
 use super::play::{Played, starts};
 use super::range::{mean, shifts};
 use super::runtimes::UNLIMITED;
-use super::words::{size, span, why};
+use super::words::{pending_reason, size, span};
 use super::{Change, LiveCluster, Question, Range, Unknown, UnknownKind, evidence, sentences, starved};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -197,7 +197,7 @@ impl<'a> Findings<'a> {
 
     pub(super) fn answer(&self, what_ifs: &[(&[Change], &[Played])]) -> Answer {
         let cluster = QueuedCluster::of(self.live);
-        let row = |&(place, Queued { spec, reason }): &(usize, &Queued)| Row {
+        let row = |&(place, queued @ Queued { spec, .. }): &(usize, &Queued)| Row {
             job: spec.id,
             place,
             user: spec.user.to_string(),
@@ -205,9 +205,9 @@ impl<'a> Findings<'a> {
                 let limit = if spec.limit < UNLIMITED { span(spec.limit) } else { "no limit".to_owned() };
                 format!("{}, {limit}", size(spec))
             }),
-            why: match self.unknowns_of(spec.id) {
-                [first, ..] if first.kind == UnknownKind::Reason => first.sentence.clone(),
-                _ => why(self.live, spec.id, reason.as_ref(), false),
+            why: {
+                let (reason, evidence) = pending_reason(self.live, queued, self.unknowns_of(spec.id));
+                format!("{reason} {evidence}").trim_end().to_owned()
             },
             unknowns: self.unknowns_of(spec.id).to_vec(),
             start: self.range(spec.id),

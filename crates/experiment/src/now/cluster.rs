@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    Destination, Fleet, FleetSpec, InitialState, Job, JobId, JobSpec, Partition, SimDuration, SimTime, Site,
+    Destination, Fleet, FleetSpec, InitialState, Job, JobId, JobSpec, LocalClock, Partition, SimDuration,
+    SimTime, Site,
 };
 use switchyard_queues::{Kind, Queues};
 use switchyard_scheduler::{Charge, Order, Policy, ReplayOptions, StepwiseReplay};
 use thiserror::Error;
 
-use super::LocalClock;
 use super::evidence::Evidence;
 use super::kubernetes::{DumpedQueues, Pods, QueuedCluster};
 use super::runtimes::{LimitUse, UNLIMITED};
@@ -82,9 +82,9 @@ impl LiveCluster {
         self.reported.get(self.reported.binary_search_by_key(&job, |one| one.job).ok()?)
     }
 
-    /// A job's id as Slurm writes it.
+    /// What the cluster's users call a job: `4711_3` or `training/j09`.
     pub fn label(&self, job: JobId) -> String {
-        self.reported(job).map_or_else(|| job.to_string(), |one| one.id.to_string())
+        self.initial.names.job(job)
     }
 
     /// The job with this id, or all tasks of the array or parts of the heterogeneous job.
@@ -116,7 +116,7 @@ impl LiveCluster {
         QueuedCluster::of(self)?.dumped()
     }
 
-    /// The name of the policy that forecasts use. Under a queue manager, `policy` only moves the scene.
+    /// The name of the policy that the cluster runs.
     pub fn policy_name(&self) -> &str {
         self.queue_manager().map_or(&self.policy.name, |kind| kind.policy_name())
     }
@@ -188,7 +188,7 @@ impl LiveCluster {
             pods,
         ) = serde_json::from_str(text).map_err(NowError::of)?;
         let fleet = Arc::new(FleetSpec::build(&fleet_spec).map_err(NowError::of)?);
-        let clock = LocalClock { unix_start, utc_offset };
+        let clock = LocalClock::new(unix_start, utc_offset);
         Ok(LiveCluster {
             name,
             files,

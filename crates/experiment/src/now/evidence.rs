@@ -208,10 +208,14 @@ pub(super) fn unknowns(live: &LiveCluster, queued: &Queued, by_limits: Start) ->
 
 /// Whether a job starts in the scheduler's first passes, before anything has ended.
 fn starts_at_once(live: &LiveCluster, by_limits: Start) -> bool {
-    let interval = live.policy.discipline.slurm_params().map_or(0, |params| params.bf_interval.max(0));
-    let first_passes =
-        live.initial.at + AT_ONCE.max(SimDuration::from_secs(u64::from(interval.unsigned_abs()) + 1));
+    let first_passes = end_of_first_passes(live);
     by_limits.at().is_some_and(|at| at <= first_passes && live.evidence.first_end.is_none_or(|end| at < end))
+}
+
+/// By this time, the main scheduler and the backfill scheduler have both run.
+pub(super) fn end_of_first_passes(live: &LiveCluster) -> SimTime {
+    let interval = live.policy.discipline.slurm_params().map_or(0, |params| params.bf_interval.max(0));
+    live.initial.at + AT_ONCE.max(SimDuration::from_secs(u64::from(interval.unsigned_abs()) + 1))
 }
 
 /// Compares the reason that Slurm reported with the one that the simulation finds.

@@ -71,23 +71,36 @@ pub struct Forecaster {
     planned: Option<(Question, Vec<Key>, Budget)>,
 }
 
+/// The pending jobs in the scheduler's order, with held ones last.
+pub(super) fn pending_jobs(live: &LiveCluster) -> Result<Vec<Queued>, NowError> {
+    if let Some(pods) = &live.pods {
+        return Ok(kubernetes::queue(live, pods));
+    }
+    let replay = live.resume(&live.jobs, &live.policy, &live.initial)?;
+    let specs: BTreeMap<JobId, &Arc<JobSpec>> = live.waiting().map(|spec| (spec.id, spec)).collect();
+    let plan = replay.explain();
+    let starting = plan.starts.iter().map(|start| (start.job, None));
+    let all = starting.chain(plan.waiting.into_iter().map(|one| (one.job, Some(one.reason))));
+    let mut queue: Vec<Queued> =
+        all.filter_map(|(job, reason)| Some(Queued { spec: Arc::clone(specs.get(&job)?), reason })).collect();
+    let held: Vec<Queued> = queue.extract_if(.., |one| one.reason == Some(Reason::Held)).collect();
+    queue.extend(held);
+    Ok(queue)
+}
+
 impl Forecaster {
     pub fn new(live: Arc<LiveCluster>) -> Result<Self, NowError> {
-        if let Some(pods) = &live.pods {
-            let queue = kubernetes::queue(&live, pods);
-            return Ok(Forecaster { live, queue, setting: (0, 0, 0), kept: Vec::new(), planned: None });
-        }
-        let replay = live.resume(&live.jobs, &live.policy, &live.initial)?;
-        let specs: BTreeMap<JobId, &Arc<JobSpec>> = live.waiting().map(|spec| (spec.id, spec)).collect();
-        let plan = replay.explain();
-        let starting = plan.starts.iter().map(|start| (start.job, None));
-        let all = starting.chain(plan.waiting.into_iter().map(|one| (one.job, Some(one.reason))));
-        let mut queue: Vec<Queued> = all
-            .filter_map(|(job, reason)| Some(Queued { spec: Arc::clone(specs.get(&job)?), reason }))
-            .collect();
-        let held: Vec<Queued> = queue.extract_if(.., |one| one.reason == Some(Reason::Held)).collect();
-        queue.extend(held);
+        let queue = pending_jobs(&live)?;
         Ok(Forecaster { live, queue, setting: (0, 0, 0), kept: Vec::new(), planned: None })
+    }
+
+    /// Plays all the runs that a question needs.
+    pub fn answer(&mut self, question: &Question) -> Result<Answer, NowError> {
+        loop {
+            if let Step::Done(answer) = self.step(question)? {
+                return Ok(*answer);
+            }
+        }
     }
 
     /// Plays one more run, or answers if none is missing.

@@ -7,7 +7,7 @@ mod answer;
 pub mod backtest;
 mod budget;
 mod change;
-mod clock;
+
 mod cluster;
 mod evidence;
 mod forecaster;
@@ -18,6 +18,7 @@ mod range;
 mod read;
 mod remedies;
 mod runtimes;
+mod scene;
 mod sentences;
 mod starved;
 #[cfg(test)]
@@ -33,10 +34,10 @@ mod words;
 
 pub use answer::{Answer, Beside, Line, Row};
 pub use change::{Change, ChangeKind};
-pub use clock::LocalClock;
+
 pub use cluster::{LiveCluster, NowError, Reported};
 pub use evidence::{Unknown, UnknownKind};
 pub use forecaster::{Forecaster, Question, Step};
 pub use kubernetes::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
 pub use range::{Range, Start};
-pub use words::shift;
+pub use words::{LIMIT_BASED_START, shift, with_names};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobId, JobSpec, Oracle, SimDuration, SimTime, Truth};
+use switchyard_model::{Job, JobId, JobSpec, LocalClock, Names, Oracle, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Discipline, Policy, SlurmSettings};
 use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload, kind_of, text_of};
@@ -11,7 +11,7 @@ use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload
 use super::evidence::Evidence;
 use super::runtimes::{LimitUse, is_telling};
 use super::words::counted;
-use super::{LiveCluster, LocalClock, NowError, Reported, kubernetes, order, unseen_limits};
+use super::{LiveCluster, NowError, Reported, kubernetes, order, unseen_limits};
 use crate::form::Form;
 use crate::site_files::{OF_CONF, SiteFiles, fit};
 
@@ -90,6 +90,9 @@ impl LiveCluster {
             vec!["No new jobs are submitted, and no jobs or nodes fail.".to_owned(), limit_use.assumption()];
         let policy = conf.policy.map_or_else(|| usual_policy(snapshot.kubernetes, &mut assumptions), Ok)?;
         let (reported, evidence) = (reported(&snapshot), Evidence::of(&snapshot));
+        let clock = LocalClock::new(snapshot.unix_start, snapshot.utc_offset.unwrap_or(0));
+        let mut initial = snapshot.initial;
+        initial.names = Names::new(reported.iter().map(|one| (one.job, Arc::clone(&one.id))), Some(clock));
         let workload =
             Workload { unix_start: Some(snapshot.unix_start), ..Workload::new(name, snapshot.jobs) };
         // The jobs have been through slurmctld, so the configuration's defaults are in them already.
@@ -102,11 +105,8 @@ impl LiveCluster {
             site: Arc::new(site),
             policy: fitted.policy,
             jobs: fitted.workload.jobs,
-            initial: Arc::new(snapshot.initial),
-            clock: LocalClock {
-                unix_start: snapshot.unix_start,
-                utc_offset: snapshot.utc_offset.unwrap_or(0),
-            },
+            initial: Arc::new(initial),
+            clock,
             assumptions,
             reported,
             limit_use,
@@ -149,7 +149,7 @@ pub(super) fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> R
     let mut policy =
         Policy { name: OF_CONF.into(), ..SlurmSettings::default().policy().map_err(NowError::of)? };
     match &mut policy.discipline {
-        // The scene, and a dump without nodes, start pods in priority order wherever they fit.
+        // The scene of a dump without queues, and a forecast without nodes, start pods in priority order wherever they fit.
         Discipline::Slurm(params) if kubernetes => {
             params.bf_min_prio_reserve = u32::MAX;
             policy.name = KUBERNETES.into();

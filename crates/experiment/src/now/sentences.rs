@@ -14,7 +14,7 @@ use super::kubernetes::QueuedCluster;
 use super::play::Played;
 use super::range::{AT_ONCE, mean};
 use super::runtimes::UNLIMITED;
-use super::words::{counted, grouped, shift, span, why};
+use super::words::{LIMIT_BASED_START, counted, grouped, shift, span, why};
 use super::{Change, ChangeKind, Line, LiveCluster, Range, Start, Unknown, evidence};
 
 /// The headline names this many of a job's unknowns, and the others follow as cautions.
@@ -174,7 +174,20 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     text
 }
 
+/// Where the range of times comes from, and the limit-based start of the job in focus, which the scene shows too.
 pub(super) fn spread(findings: &Findings<'_>) -> String {
+    let by_limits = findings.focus.and_then(|one| findings.range(one.spec.id).by_limits.at());
+    let source = source_of_spread(findings);
+    match by_limits.filter(|_| findings.runs.len() > 1) {
+        Some(at) => {
+            let (label, time) = (LIMIT_BASED_START, findings.live.time(at));
+            format!("{source} {label}, if every job runs to its time limit: {time}.")
+        }
+        None => source,
+    }
+}
+
+fn source_of_spread(findings: &Findings<'_>) -> String {
     if let Some(guessed) = QueuedCluster::spread(findings) {
         return guessed;
     }

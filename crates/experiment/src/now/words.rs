@@ -1,10 +1,15 @@
 //! Counts, durations and pending reasons in the words of a forecast.
 
-use switchyard_model::{JobId, JobSpec, NamedResources, Shape, SimDuration};
-use switchyard_scheduler::{Reason, ReservationProblem};
+use switchyard_model::{JobId, JobSpec, NamedResources, Names, Shape, SimDuration, SimTime};
+use switchyard_scheduler::{EvictionLoop, Reason, ReservationProblem};
 
-use super::LiveCluster;
+use super::forecaster::Queued;
+use super::kubernetes::QueuedCluster;
+use super::{LiveCluster, Unknown, UnknownKind};
 use crate::text;
+
+/// What every view calls a job's start if all jobs run to their time limits. The median of the sampled runs is "expected".
+pub const LIMIT_BASED_START: &str = "Limit-based start";
 
 pub(super) fn grouped(n: usize) -> String {
     text::grouped(n as u64)
@@ -46,6 +51,16 @@ pub(super) fn size(spec: &JobSpec) -> String {
     nodes + &amount
 }
 
+/// The reason that all views give for a pending job, and a second sentence with the numbers if a queue manager has one.
+pub(super) fn pending_reason(live: &LiveCluster, queued: &Queued, unknowns: &[Unknown]) -> (String, String) {
+    let job = queued.spec.id;
+    match (unknowns, QueuedCluster::of(live).and_then(|cluster| cluster.pending_reason(job))) {
+        ([first, ..], _) if first.kind == UnknownKind::Reason => (first.sentence.clone(), String::new()),
+        (_, Some(sentences)) => sentences,
+        _ => (why(live, job, queued.reason.as_ref(), false), String::new()),
+    }
+}
+
 /// Why a job waits, with local times and Slurm's own job ids.
 pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_evidence: bool) -> String {
     let Some(reason) = reason else {
@@ -67,7 +82,16 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
             said => format!("Blocked: {said}."),
         };
     }
-    let mut text = if with_evidence { format!("{reason} {}", reason.evidence()) } else { reason.to_string() };
+    let text = if with_evidence { format!("{reason} {}", reason.evidence()) } else { reason.to_string() };
+    with_names(text, reason, &live.initial.names, live.initial.at)
+}
+
+/// Gives a reason's sentence or evidence the job names and local times of a real cluster.
+pub fn with_names(mut text: String, reason: &Reason, names: &Names, now: SimTime) -> String {
+    let Some(clock) = names.clock else { return text };
+    if let Reason::EvictionLoop { jobs, .. } = reason {
+        return text.replace(&EvictionLoop::sentence(jobs), &EvictionLoop::sentence_with(jobs, names));
+    }
     let moments = match *reason {
         Reason::WouldDelayReservation { until: at, .. }
         | Reason::BeginTime { at, .. }
@@ -79,7 +103,7 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
         _ => Vec::new(),
     };
     for at in moments {
-        text = text.replace(&at.to_string(), &live.time(at));
+        text = text.replace(&at.to_string(), &clock.short(at, now));
     }
     if let Reason::WouldDelayReservation { head: other, .. }
     | Reason::BehindHead { head: other, .. }
@@ -88,7 +112,7 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
     | Reason::DependencyNeverSatisfied { on: other, .. } = *reason
     {
         for noun in ["job", "Job"] {
-            text = text.replace(&format!("{noun} {other}"), &format!("{noun} {}", live.label(other)));
+            text = text.replace(&format!("{noun} {other}"), &format!("{noun} {}", names.job(other)));
         }
     }
     text

@@ -255,6 +255,9 @@ fn is_on_disk(replica: &Replica, job: &str) -> bool {
 }
 
 fn faults(Facts { world, .. }: Facts<'_>, _: &str) -> Option<u64> {
-    let marks = world.interventions().iter().map(|act| describe_command(world.fleet(), &act.command).mark);
+    let marks = world
+        .interventions()
+        .iter()
+        .map(|act| describe_command(world.fleet(), world.names(), &act.command).mark);
     count(marks.filter(|mark| matches!(mark, Mark::Cross | Mark::Cut | Mark::MemoryError | Mark::OffBus)))
 }

@@ -84,7 +84,7 @@ fn lane_ui(ui: &Ui, lane: &JobLane, (rect, response): (Rect, &Response), scale: 
     }
     let colour = if lane.attempt == 0 { colours.muted } else { colours.text };
     let name = pos2(scale.lanes.left() - 6.0, rect.center().y);
-    all.text(name, Align2::RIGHT_CENTER, lane.job.to_string(), medium_font(12.0), colour);
+    all.text(name, Align2::RIGHT_CENTER, &lane.name, medium_font(12.0), colour);
     let painter = all.with_clip_rect(all.clip_rect().intersect(scale.lanes));
     for stretch in &lane.stretches {
         let (left, right) = (scale.x(stretch.hours.0), scale.x(stretch.hours.1));
@@ -152,7 +152,7 @@ fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: 
 }
 
 fn about(lane: &JobLane) -> String {
-    let mut lines = vec![format!("Job {}", lane.job)];
+    let mut lines = vec![format!("Job {}", lane.name)];
     if lane.attempt > 1 {
         lines.push(format!("Attempt {}", lane.attempt));
     }

@@ -55,8 +55,12 @@ pub(super) fn lanes_ui(
         if response.clicked() {
             out.push(Intent::Select(Some(Thing::Job(bar.job))));
         }
-        let words =
-            format!("Job {}\n{} from {}", bar.job, told(bar.kind, bar.backfilled), span_of(bar.hours));
+        let words = format!(
+            "Job {}\n{} from {}",
+            view.names.job(bar.job),
+            told(bar.kind, bar.backfilled),
+            span_of(bar.hours)
+        );
         response.on_hover_text_at_pointer(words);
     }
 }
@@ -79,8 +83,9 @@ fn paint(painter: &Painter, place: &Places<'_>, bar: &Bar, selected: bool, colou
     if bar.kind != Kind::UntilLimit && seen.height() >= NAME && seen.width() > 34.0 {
         let text = if bar.kind == Kind::Runs { words_on(colour) } else { colours.text };
         let indent = if bar.backfilled && begins { 14.0 } else { 5.0 };
-        let reserved = (bar.kind == Kind::Reserved).then(|| format!("reserved for {}", bar.job));
-        let labels = reserved.into_iter().chain([bar.job.to_string()]);
+        let name = place.view.names.job(bar.job);
+        let reserved = (bar.kind == Kind::Reserved).then(|| format!("reserved for {name}"));
+        let labels = reserved.into_iter().chain([name]);
         let mut labels = labels.map(|words| painter.layout_no_wrap(words, medium_font(12.0), text));
         if let Some(label) = labels.find(|label| indent + label.size().x + 2.0 <= seen.width()) {
             painter.galley(seen.left_center() + vec2(indent, -label.size().y / 2.0), label, text);

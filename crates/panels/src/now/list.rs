@@ -22,6 +22,7 @@ enum Column {
     Why,
     About,
     Latest,
+    ByLimits,
     WhatIf,
     Shift,
     Bar,
@@ -29,15 +30,17 @@ enum Column {
 
 /// Each with its rank (the highest are left out first), least width, name and meaning.
 #[rustfmt::skip]
-const COLUMNS: [(Column, u8, f32, &str, &str); 10] = [
+const COLUMNS: [(Column, u8, f32, &str, &str); 11] = [
     (Column::Place, 7, 38.0, "#", "Position in the queue"),
     (Column::Job, 0, 62.0, "job", "Job ID"),
     (Column::User, 2, 66.0, "user", "The user who submitted the job"),
     (Column::Asks, 4, 112.0, "request", "Nodes × resources per node, and the time limit"),
     (Column::Why, 5, 176.0, "reason", "The main reason the job was pending when the snapshot was taken"),
-    (Column::About, 0, 72.0, "est. start", "The median start time across runs with sampled runtimes"),
+    (Column::About, 0, 72.0, "expected", "The median start time across runs with sampled runtimes"),
     (Column::Latest, 1, 72.0, "latest start", "The latest start in any run, including one where all jobs \
          run to their time limits. Jobs submitted later are not included."),
+    (Column::ByLimits, 6, 104.0, "limit-based start", "The start time if every job runs to its time limit. \
+         The Pending view and the inspector show this one."),
     (Column::WhatIf, 0, 72.0, "what if", "The median start time with your changes"),
     (Column::Shift, 2, 112.0, "mean change", "How much your changes shift the start time on average, using the same sampled runtimes"),
     (Column::Bar, 3, 76.0, "now", "The range from the earliest to the latest start. A dot marks the median, \
@@ -164,6 +167,7 @@ impl<'a> List<'a> {
             Column::Why => (row.why.clone(), colours.muted),
             Column::About => (row.start.about.words(live), colours.text),
             Column::Latest => (row.start.latest_words(live), colours.text),
+            Column::ByLimits => (row.start.by_limits.words(live), colours.muted),
             Column::WhatIf => (beside.map(|(range, _)| range.about.words(live)).unwrap_or_default(), moved),
             Column::Shift => (beside.and_then(|(_, secs)| *secs).map(shift).unwrap_or_default(), moved),
             Column::Bar => {

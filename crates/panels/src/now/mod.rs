@@ -12,7 +12,7 @@ use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_actions::thing::Thing;
 use switchyard_view::now::{Answer, Line, LiveCluster, NowView};
 
-pub(crate) use queues::queues_ui;
+use queues::queues_ui;
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;

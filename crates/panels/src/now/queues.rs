@@ -16,7 +16,7 @@ pub(super) fn reclaim_ui(ui: &mut Ui, view: &NowView, answer: &Answer, out: &mut
     let Some(report) = answer.queues.as_ref().filter(|report| report.now.has_teams()) else { return };
     let setting = if report.now.reclaims() { "off" } else { "on" };
     let meaning = "With reclaim, a team takes back its quota by preempting the jobs that borrowed it. \
-        In Kueue, the setting is reclaimWithinCohort. This only changes the forecast.";
+        In Kueue, the setting is reclaimWithinCohort. This only changes the forecast. To change the scene too, use the Reclaim switch in the action bar.";
     match view.changes.iter().position(|change| change.0 == ChangeKind::Reclaim) {
         Some(place) => intent_button(ui, "Undo the reclaim change", Intent::Now(NowIntent::Undo(place)), out),
         None => {
@@ -74,7 +74,7 @@ pub(super) fn costs_ui(ui: &mut Ui, answer: &Answer) {
 }
 
 /// The queues at the moment of the dump, or right after the what-if.
-pub(crate) fn queues_ui(ui: &mut Ui, view: &NowView, is_scrolled: bool) {
+pub(super) fn queues_ui(ui: &mut Ui, view: &NowView, is_scrolled: bool) {
     let Some((caption, chart)) = view.queues.as_deref() else { return };
     ui.label(small(ui, *caption));
     if is_scrolled { crate::queues::append(ui, chart) } else { crate::queues::show(ui, chart, None) }

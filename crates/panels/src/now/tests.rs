@@ -34,7 +34,7 @@ fn every_section_stays_within_a_narrow_panel() {
 
         let mut harness = panel(widths, TALL, |ui, out| now_ui(ui, &view, out));
         let text = text_within(&harness, widths.0);
-        assert!(["job", "est. start", "what if"].iter().all(|heading| text.contains(&(*heading).to_owned())));
+        assert!(["job", "expected", "what if"].iter().all(|heading| text.contains(&(*heading).to_owned())));
         for (_, name, short) in SECTIONS.into_iter().filter(|(section, ..)| *section != Section::Queues) {
             let label = if harness.query_by_label(name).is_some() { name } else { short };
             press(&mut harness, label);

@@ -70,7 +70,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
                 words(&mut row, grouped(units(tally)));
                 words(&mut row, tally.oldest.map_or_else(String::new, |at| span(view.now.since(at))));
                 if roomy {
-                    let starts = tally.starts.map(|at| Expected::At(at).short(view.now));
+                    let starts = tally.starts.map(|at| view.start_words(&Expected::At(at)));
                     words(&mut row, starts.as_deref().unwrap_or("unknown"));
                     row.col(|ui| share_ui(ui, units(tally) as f32 / all as f32, group.account));
                 }

@@ -13,6 +13,8 @@ use switchyard_actions::queue::{Column as By, QueueRow, QueueView, Sort};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{grouped, shape_short, span};
 
+use switchyard_view::now::LIMIT_BASED_START;
+
 use crate::access::Accessible;
 use crate::control::text_width;
 use crate::focus::scroll_to_if_focused;
@@ -39,7 +41,7 @@ const WITH_CODES: f32 = 1_300.0;
 type Head = (&'static str, &'static str, Option<By>);
 const PLACE: Head =
     ("#", "Position in the queue. Jobs start in this order unless they are backfilled", Some(By::Place));
-const JOB: Head = ("Job", "The job ID", Some(By::Job));
+const JOB: Head = ("Job", "The job's ID or name", Some(By::Job));
 const TEAM: Head = ("Team", "The account that the job is charged to", Some(By::Account));
 const SIZE: Head = ("Size", "Number of nodes or tasks × GPUs (or CPUs) per node or task", Some(By::Size));
 const LIMIT: Head = ("Time limit", "How long the job may run before it is stopped", Some(By::Limit));
@@ -85,7 +87,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
     let has_requests = width >= WITH_REQUESTS;
     let columns = [
         (PLACE, exact(26.0), has_requests),
-        (JOB, exact(44.0), true),
+        (JOB, exact((view.longest_name() as f32 * 7.5).min(width * 0.25).max(44.0)), true),
         (TEAM, exact(if has_requests { 126.0 } else { 80.0 }), true),
         (SIZE, exact(94.0), has_requests),
         (
@@ -101,7 +103,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
         (CODE, exact(92.0), width >= WITH_CODES),
         (
             (view.start_heading(), EXPECTED, Some(By::Start)),
-            exact(if view.start_heading().len() > 10 { 78.0 } else { 62.0 }),
+            exact((view.start_heading().len() as f32 * 5.6).max(62.0)),
             true,
         ),
     ];
@@ -196,8 +198,9 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
     }
     let mut named = false;
     row.col(|ui| {
-        let name = Label::new(strong(job.spec.id.to_string(), 13.5)).sense(Sense::click()).selectable(false);
-        named = scroll_to_if_focused(ui.add(name).named(|| format!("Job {}", job.spec.id))).clicked();
+        let name =
+            Label::new(strong(job.waiter.name(), 13.5)).truncate().sense(Sense::click()).selectable(false);
+        named = scroll_to_if_focused(ui.add(name).named(|| format!("Job {}", job.waiter.name()))).clicked();
     });
     row.col(|ui| {
         swatch(ui, UiColours::of(ui).account(job.account), 9.0);
@@ -222,17 +225,19 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
     if has_requests && view.has_priorities() {
         words(row, job.priority.map_or_else(String::new, |priority| grouped(priority.round() as u64)));
     }
-    words(row, job.why.sentence());
+    words(row, job.waiter.reason());
     if wide {
-        row.col(|ui| drop(ui.add(Label::new(muted(ui, job.why.evidence())).truncate())));
+        row.col(|ui| drop(ui.add(Label::new(muted(ui, job.waiter.evidence())).truncate())));
     }
     if width >= WITH_CODES {
-        row.col(|ui| drop(ui.add(Label::new(muted(ui, job.code).monospace()).truncate())));
+        row.col(|ui| drop(ui.add(Label::new(muted(ui, job.waiter.code).monospace()).truncate())));
     }
     row.col(|ui| {
-        ui.add(Label::new(job.expected.short(view.now)).truncate())
-            .named(|| format!("{} {}", view.start_heading(), job.expected.short(view.now)))
-            .on_hover_text(job.expected.about());
+        let expected = job.waiter.expected();
+        let start = view.start_words(&expected);
+        ui.add(Label::new(&start).truncate())
+            .named(|| format!("{} {start}", view.start_heading()))
+            .on_hover_text(expected.about());
     });
     if wide {
         row.col(|ui| axis(ui, job.start_on(view.now, view.axis), job.place == 1));
@@ -280,7 +285,7 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
             let thing = Thing::Job(job.spec.id);
             let (rect, response) =
                 ui.allocate_exact_size(vec2(ui.available_width(), TALL_ROW), Sense::click());
-            let response = scroll_to_if_focused(response).named(|| format!("Job {}", job.spec.id));
+            let response = scroll_to_if_focused(response).named(|| format!("Job {}", job.waiter.name()));
             let colours = UiColours::of(ui);
             if selected == Some(thing) {
                 ui.painter().rect_filled(rect, CornerRadius::same(4), colours.raised);
@@ -291,16 +296,20 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                 ui.spacing_mut().interact_size.y = 18.0;
                 ui.horizontal(|ui| {
                     swatch(ui, UiColours::of(ui).account(job.account), 9.0);
-                    ui.label(strong(job.spec.id.to_string(), 13.0));
+                    ui.label(strong(job.waiter.name(), 13.0));
                     ui.label(muted(
                         ui,
                         format!("{}, {}", shape_short(&job.spec.shape), span(job.spec.limit)),
                     ));
                     ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-                        let starts = match job.expected {
-                            Expected::At(_) => {
-                                let verb = if job.is_bound { "starts by" } else { "expected" };
-                                format!(", {verb} {}", job.expected.short(view.now))
+                        let starts = match job.waiter.expected() {
+                            expected @ Expected::At(_) => {
+                                let verb = match view.start_heading() {
+                                    _ if job.waiter.is_bound => "starts by",
+                                    LIMIT_BASED_START => "limit-based start",
+                                    _ => "expected",
+                                };
+                                format!(", {verb} {}", view.start_words(&expected))
                             }
                             Expected::Unknown(_) => String::new(),
                         };
@@ -311,7 +320,7 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                         ui.label(muted(ui, if fits { whole } else { pending }));
                     });
                 });
-                ui.add(Label::new(job.why.sentence()).truncate());
+                ui.add(Label::new(job.waiter.reason()).truncate());
             });
             if response.clicked() {
                 out.push(Intent::Select(Some(thing)));

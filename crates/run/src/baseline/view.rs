@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{capitalised, counted, counted_are, grouped, node_name, span, unit};
-use switchyard_model::{Fleet, JobId, SimDuration, SimTime};
+use switchyard_model::{Fleet, JobId, Names, SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention};
 
 use super::{Course, Difference};
@@ -182,7 +182,9 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
     let with = |what: &str| [format!("with {what}"), format!("without {what}")];
     let power = |host: String, states: [&str; 2]| states.map(|state| format!("with {host} {state}"));
     let commands: Vec<_> = act.iter().map(|one| &one.command).collect();
-    let all = |mark| commands.iter().all(|command| describe_command(fleet, command).mark == mark);
+    let all = |mark| {
+        commands.iter().all(|command| describe_command(fleet, &Names::default(), command).mark == mark)
+    };
     match commands[..] {
         [Command::SetBackfill(true)] => with("backfill"),
         [Command::SetBackfill(false)] => ["without backfill", "with backfill"].map(str::to_owned),

@@ -396,7 +396,7 @@ impl Cluster {
         Ok(running)
     }
 
-    fn check(&self, job: JobId, placement: &Placement) -> Result<(), ClusterError> {
+    pub(crate) fn check(&self, job: JobId, placement: &Placement) -> Result<(), ClusterError> {
         let pending = self.pending_job(job);
         if pending.is_some_and(|pending| !self.licences().covers(pending.licences())) {
             return Err(ClusterError::NoLicences { job });

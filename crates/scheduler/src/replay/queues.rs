@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, Names, SimTime};
 use switchyard_queues::{QueueError, Queues};
 
 use super::ReplayError;
@@ -28,7 +28,12 @@ pub struct EvictionLoop {
 impl EvictionLoop {
     /// "Jobs 3 and 5 evict each other in a loop."
     pub fn sentence(jobs: &[JobId]) -> String {
-        let names = list(jobs.iter().map(JobId::to_string).collect());
+        EvictionLoop::sentence_with(jobs, &Names::default())
+    }
+
+    /// The same [sentence](Self::sentence) with the job names of a real cluster.
+    pub fn sentence_with(jobs: &[JobId], names: &Names) -> String {
+        let names = list(jobs.iter().map(|job| names.job(*job)).collect());
         match jobs {
             [_] => format!("Job {names} is evicted over and over in a loop."),
             _ => format!("Jobs {names} evict each other in a loop."),
@@ -55,7 +60,8 @@ impl Driver {
     pub(super) fn set_queues(&mut self, queues: Arc<Queues>, seed: u64) -> Result<(), ReplayError> {
         if let Some(kind) = self.scheduler.policy().discipline.queue_kind() {
             let scheduler = check_queues(kind, &queues, self.cluster.fleet())?;
-            let accounts = self.jobs.iter().map(|job| &*job.spec.account);
+            let own = self.jobs.iter().filter(|job| !queues.is_dumped(job.spec.id));
+            let accounts = own.map(|job| &*job.spec.account);
             let missing: BTreeSet<&str> = accounts.filter(|account| !scheduler.has_queue(account)).collect();
             if !missing.is_empty() {
                 let quoted = |name: &str| format!("\"{name}\"");

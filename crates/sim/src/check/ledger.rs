@@ -1,11 +1,13 @@
 //! The checker's own accounts of the committed cluster state: requests, jobs and what they hold.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use imbl::OrdMap;
 use switchyard_model::{
     Fleet, GpuSet, JobId, NamedResources, Node, NodeId, NodeShare, Placement, Resources, Shape, SimTime,
 };
+use switchyard_queues::DumpedCluster;
 use switchyard_scheduler::{Cluster, Plan, Running, Start};
 
 use super::Findings;
@@ -26,6 +28,7 @@ enum Stage {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ledger {
     pub(super) environment: Environment,
+    pub(super) dump: Option<Arc<DumpedCluster>>,
     /// Kubernetes may put several parts of a job on one node.
     pub(super) pods_share_nodes: bool,
     site: SiteLedger,
@@ -43,6 +46,12 @@ pub(super) struct Ledger {
 }
 
 impl Ledger {
+    /// Whether a job comes from a dump, and has the GPUs for the pods that it needs.
+    fn covers_dumped_pods(&self, job: JobId, placement: &Placement) -> bool {
+        let needed = self.dump.as_ref().and_then(|dump| dump.min_gpus(job));
+        needed.is_some_and(|gpus| u64::from(placement.total().gpus) >= gpus)
+    }
+
     /// An answer reaches the login host.
     pub(super) fn answered(&mut self, seq: u64, reply: Reply, findings: &mut Findings) {
         match self.answered {
@@ -104,6 +113,7 @@ impl Ledger {
                 if let Some(record) = cluster_state.job(*job)
                     && !self.environment.is_past(*at)
                     && !is_whole(&record.spec.shape, placement, self.pods_share_nodes)
+                    && !self.covers_dumped_pods(*job, placement)
                 {
                     findings.broken(Invariant::GangWhole, || {
                         format!(

@@ -13,10 +13,12 @@ mod machines;
 mod quotas;
 mod site;
 
+use std::sync::Arc;
+
 use imbl::OrdSet;
 use rand::Rng;
 use switchyard_model::{Fleet, GpuSet, JobId, NodeId, NodeShare, ReplicaId, Resources, SimDuration, SimTime};
-use switchyard_queues::{Kind, QueueScheduler};
+use switchyard_queues::{DumpedCluster, Kind, QueueScheduler};
 use switchyard_raft::{Entry, Index, Message, PeerId, Persist, RawNode, Ready, Restored, Term};
 use switchyard_scheduler::{Cluster, Discipline, Plan};
 
@@ -97,6 +99,11 @@ impl InvariantChecker {
         self.ledger.environment = environment.clone();
     }
 
+    /// The jobs of a dump are checked against their real pods, because their sizes are only approximate.
+    pub(crate) fn set_dump(&mut self, dump: Option<Arc<DumpedCluster>>) {
+        self.ledger.dump = dump;
+    }
+
     /// Starts may come from this discipline from now on.
     pub(crate) const fn schedules_by(&mut self, discipline: &Discipline) {
         self.ledger.pods_share_nodes |= discipline.binds_pods();
@@ -109,7 +116,7 @@ impl InvariantChecker {
         cluster_state: &ClusterState,
         since: Option<SimTime>,
     ) {
-        let ledger = |scheduler| QuotaLedger::new(scheduler, cluster_state, since);
+        let ledger = |scheduler| QuotaLedger::new(scheduler, cluster_state, since, self.ledger.dump.clone());
         self.quotas = scheduler.filter(|_| !self.asleep).map(ledger).unwrap_or_default();
     }
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, NodeId, SimTime};
-use switchyard_queues::{Job, Kind, QueueScheduler};
+use switchyard_model::{Fleet, JobId, JobSpec, NodeId, SimTime};
+use switchyard_queues::{DumpedCluster, Job, Kind, QueueScheduler};
 
 use super::Findings;
 use super::invariant::Invariant;
@@ -27,11 +27,17 @@ pub(super) struct QuotaLedger {
     /// Decisions up to this moment were made under other limits.
     since: Option<SimTime>,
     holders: BTreeSet<JobId>,
+    dump: Option<Arc<DumpedCluster>>,
 }
 
 impl QuotaLedger {
     /// Only the limits are taken from `scheduler`, which has no jobs.
-    pub(super) fn new(scheduler: &QueueScheduler, state: &ClusterState, since: Option<SimTime>) -> Self {
+    pub(super) fn new(
+        scheduler: &QueueScheduler,
+        state: &ClusterState,
+        since: Option<SimTime>,
+        dump: Option<Arc<DumpedCluster>>,
+    ) -> Self {
         let status = scheduler.status();
         let limit = |index: usize| {
             let is_below = |leaf: &usize| {
@@ -56,6 +62,7 @@ impl QuotaLedger {
             counts_admissions,
             since,
             holders,
+            dump,
         }
     }
 
@@ -88,6 +95,16 @@ impl QuotaLedger {
         }
     }
 
+    /// The GPUs that a job certainly counts toward its queue.
+    fn gpus(&self, job: &JobSpec) -> u64 {
+        match &self.dump {
+            Some(dump) if dump.lone_pods.contains_key(&job.id) => 0,
+            dump => {
+                dump.as_ref().and_then(|dump| dump.min_gpus(job.id)).unwrap_or(job.shape.total().gpus.into())
+            }
+        }
+    }
+
     fn applies_at(&self, decided: SimTime) -> bool {
         self.since.is_none_or(|since| decided > since)
     }
@@ -95,13 +112,13 @@ impl QuotaLedger {
     fn grant(&mut self, job: JobId, at: SimTime, state: &ClusterState, findings: &mut Findings) {
         self.holders.insert(job);
         let Some(spec) = state.job(job).map(|record| &record.spec) else { return };
-        if !self.applies_at(at) || spec.shape.total().gpus == 0 {
+        if !self.applies_at(at) || self.gpus(spec) == 0 {
             return;
         }
         for limit in self.limits.iter().filter(|limit| limit.queues.contains(&spec.account)) {
             let held = self.holders.iter().filter_map(|job| state.job(*job));
             let held = held.filter(|record| limit.queues.contains(&record.spec.account));
-            let gpus: u64 = held.map(|record| u64::from(record.spec.shape.total().gpus)).sum();
+            let gpus: u64 = held.map(|record| self.gpus(&record.spec)).sum();
             if gpus as f64 > limit.gpus {
                 findings.broken(Invariant::QuotaLimits, || {
                     format!(

@@ -213,7 +213,7 @@ impl World {
             }
             None => StepwiseReplay::new(fleet, jobs, &policy, options).map_err(|_| NO_REPLAY),
         }?;
-        let queues = Arc::clone(self.queues());
+        let queues = self.context.with_dump(self.queues());
         replay.set_queues(queues, self.seed()).map_err(|error| ScenarioError::field("queues", &error))?;
         Ok(replay)
     }

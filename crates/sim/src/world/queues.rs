@@ -59,18 +59,23 @@ impl World {
     }
 
     /// A scheduler without jobs. Under a policy without queues, it is the one that the queues were written for.
-    fn empty_scheduler(&self, policy: &Policy, queues: &Queues) -> Result<QueueScheduler, QueueError> {
+    fn empty_scheduler(&self, policy: &Policy, queues: &Arc<Queues>) -> Result<QueueScheduler, QueueError> {
         let kind = policy.discipline.queue_kind().or_else(|| queues.scheduler()).unwrap_or(Kind::Kueue);
-        switchyard_scheduler::check_queues(kind, queues, self.fleet())
+        switchyard_scheduler::check_queues(kind, &self.context.with_dump(queues), self.fleet())
     }
 
     /// Checks that the queues are valid under this policy, and that every job of the workload has one.
-    pub(super) fn check_queues(&self, policy: &Policy, queues: &Queues) -> Result<(), String> {
-        if *queues == Queues::default() {
+    pub(super) fn check_queues(&self, policy: &Policy, queues: &Arc<Queues>) -> Result<(), String> {
+        if **queues == Queues::default() {
             return Ok(());
         }
+        let queues = &self.context.with_dump(queues);
         let scheduler = self.empty_scheduler(policy, queues).map_err(|error| error.to_string())?;
-        match self.jobs.iter().find(|job| !scheduler.has_queue(&job.spec.account)) {
+        match self
+            .jobs
+            .iter()
+            .find(|job| !queues.is_dumped(job.spec.id) && !scheduler.has_queue(&job.spec.account))
+        {
             Some(job) => Err(no_queue(&format!("job {}", job.spec.id), &job.spec.account, &scheduler)),
             None => Ok(()),
         }

@@ -1,9 +1,11 @@
 //! Makes a world and switches it on.
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use switchyard_fabric::Fabric;
-use switchyard_model::{Fleet, FleetSpec, Job, JobId, Reliability, ReplicaId, RunDigest, SimTime, Site};
+use switchyard_model::{
+    Fleet, FleetSpec, Job, JobId, Names, Reliability, ReplicaId, RunDigest, SimTime, Site,
+};
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fleet_for};
 
@@ -40,6 +42,17 @@ impl World {
     /// The scenario's site, date and initial state.
     pub const fn environment(&self) -> &Environment {
         &self.context.environment
+    }
+
+    /// What the cluster's users call its jobs and times. Only a run that starts from a snapshot has names other than numbers.
+    pub fn names(&self) -> &Names {
+        static NUMBERS: LazyLock<Names> = LazyLock::new(Names::default);
+        self.context.environment.initial.as_ref().map_or(&NUMBERS, |initial| &initial.names)
+    }
+
+    /// What a job is called after the word "job": `17`, `4711_3` or `training/j09`.
+    pub fn job_name(&self, job: JobId) -> String {
+        self.names().job(job)
     }
 
     /// The site's partitions, QOS, limits, licenses and advance reservations.

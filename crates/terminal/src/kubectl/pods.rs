@@ -1,6 +1,6 @@
 //! Jobs as pods: `get pods`, `get events`, `describe pod` and `top pods`.
 
-use switchyard_actions::queue::{Waiters, Why};
+use switchyard_actions::queue::{Waiter, Waiters, Why};
 use switchyard_actions::words::node_name;
 use switchyard_model::{JobId, NodeId, Outcome, Resources, Shape, SimTime};
 use switchyard_scheduler::Reason;
@@ -92,11 +92,17 @@ impl Pod<'_> {
 
     /// Its newest event: type, reason and message.
     fn event(&self, context: &Context<'_>) -> (&'static str, &'static str, String) {
-        match context.waiter(self.record.spec.id).filter(|_| self.node.is_none()).map(|waiter| waiter.why) {
-            Some(Why::Reason(Reason::PodsPending { message: Some(message), .. })) => {
-                ("Warning", "FailedScheduling", message.to_string())
-            }
-            Some(why) => ("Warning", "FailedScheduling", format!("{} {}", why.sentence(), why.evidence())),
+        match context.waiter(self.record.spec.id).filter(|_| self.node.is_none()) {
+            Some(Waiter {
+                why: Why::Reason(Reason::PodsPending { message: Some(message), .. }),
+                assessment: None,
+                ..
+            }) => ("Warning", "FailedScheduling", message.to_string()),
+            Some(waiter) => (
+                "Warning",
+                "FailedScheduling",
+                format!("{} {}", waiter.reason(), waiter.evidence()).trim_end().to_owned(),
+            ),
             None if self.node.is_none() => ("Normal", "Scheduled", "Successfully assigned".to_owned()),
             None => {
                 let namespace = if self.name.contains('/') { "" } else { "default/" };

@@ -4,9 +4,11 @@
 
 use std::fmt::Write as _;
 
-use switchyard_experiment::now::{DumpedQueues, LiveCluster};
+use switchyard_experiment::now::{DumpedJob, DumpedQueues, LiveCluster};
 use switchyard_model::SimTime;
 use switchyard_queues::{JobState, Kind, QueueScheduler, QueueStatus};
+
+use switchyard_sim::World;
 
 use super::super::context::Context;
 use super::super::options::Options;
@@ -80,9 +82,24 @@ impl Resource {
     }
 }
 
-/// The open dump, unless the simulation itself runs a scheduler with queues.
+/// The open dump, unless the simulation has switched to another scheduler with queues.
 fn dump<'a>(context: &Context<'a>) -> Option<&'a LiveCluster> {
-    context.live.filter(|_| context.world.policy().discipline.queue_kind().is_none())
+    let running = context.world.policy().discipline.queue_kind();
+    context.live.filter(|live| running.is_none() || running == live.queue_manager())
+}
+
+/// Brings a dump's jobs up to date with a simulation that runs the same scheduler.
+fn follow(dump: &mut DumpedQueues, world: &World, scheduler: &QueueScheduler) {
+    dump.chart.queues = scheduler.status();
+    dump.chart.steps = world.pending_steps();
+    dump.jobs.retain_mut(|DumpedJob { queued, .. }| {
+        let record = world.cluster_state().job(queued.job.id);
+        if let Some(job) = scheduler.job(queued.job.id) {
+            queued.job.clone_from(job);
+            queued.blocked = None;
+        }
+        record.is_none_or(|record| !matches!(record.state, switchyard_sim::JobState::Finished(_)))
+    });
 }
 
 fn scheduler(context: &Context<'_>) -> Option<Kind> {
@@ -161,7 +178,7 @@ pub(super) fn answer(
         let plural = format!("{resource:?}s.{}", api_group(kind)).to_lowercase();
         return Err(missing(&plural, name));
     }
-    if queues.dump.is_some() {
+    if queues.dump.is_some() && context.world.queue_scheduler().is_none() {
         context.warn("(This is the state at the time of the dump. It isn't updated as the simulation runs.)");
     }
     let is_wanted = |full: &str| {
@@ -200,7 +217,10 @@ pub(super) struct Queues<'a> {
 impl<'a> Queues<'a> {
     fn of(context: &Context<'a>) -> Self {
         let (world, live) = (context.world, dump(context));
-        let dump = live.and_then(LiveCluster::dumped_queues);
+        let mut dump = live.and_then(LiveCluster::dumped_queues);
+        if let Some((dump, scheduler)) = dump.as_mut().zip(world.queue_scheduler()) {
+            follow(dump, world, scheduler);
+        }
         let status = match &dump {
             Some(dump) => dump.chart.queues.clone(),
             None => world.queue_scheduler().map(QueueScheduler::status).unwrap_or_default(),
@@ -220,7 +240,8 @@ impl<'a> Queues<'a> {
                 local.push((queue.name.to_string(), queue.name.to_string()));
             }
         }
-        let now = live.map_or(world.now(), |live| live.initial.at);
+        let now =
+            live.filter(|_| world.queue_scheduler().is_none()).map_or(world.now(), |live| live.initial.at);
         let mut queues = Queues { dump, now, declared, status, local, local_counts: LocalCounts::new() };
         queues.local_counts = workloads::counts_by_local_queue(context, &queues);
         queues

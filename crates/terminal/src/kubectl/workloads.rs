@@ -44,11 +44,15 @@ struct Workload {
 impl Workload {
     /// All of them, by ID.
     fn all(context: &Context<'_>, queues: &Queues<'_>) -> Vec<Workload> {
-        if let Some(dump) = &queues.dump {
-            return dump.jobs.iter().map(Workload::dumped).collect();
-        }
         let records = context.world.cluster_state().jobs().values();
         let active = records.filter(|record| !matches!(record.state, JobState::Finished(_)));
+        if let Some(dump) = &queues.dump {
+            let is_added = |id| context.live.is_some_and(|live| live.reported(id).is_none());
+            let added =
+                active.filter(|record| is_added(record.spec.id) && context.world.queue_scheduler().is_some());
+            let added = added.map(|record| Workload::simulated(context.world, queues, record));
+            return dump.jobs.iter().map(Workload::dumped).chain(added).collect();
+        }
         active.map(|record| Workload::simulated(context.world, queues, record)).collect()
     }
 
@@ -197,11 +201,15 @@ pub(super) fn describe(
     queues: &Queues<'_>,
     is_wanted: &dyn Fn(&str) -> bool,
 ) -> Vec<String> {
-    let pending = if queues.dump.is_some() { BTreeMap::new() } else { context.world.pending_steps() };
+    let pending = context.world.pending_steps();
     let page = |(index, workload): (usize, &Workload)| {
-        let events = match &queues.dump {
-            Some(dump) => dumped_events(&dump.jobs[index], &dump.chart.steps, queues.now),
-            None => events(context, workload.id, &pending),
+        let events = match queues.dump.as_ref().and_then(|dump| Some((dump, dump.jobs.get(index)?))) {
+            Some((dump, job))
+                if context.world.queue_scheduler().is_none() || job.queued.blocked.is_some() =>
+            {
+                dumped_events(job, &dump.chart.steps, queues.now)
+            }
+            _ => events(context, workload.id, &pending),
         };
         workload.fields(kind) + &event_table(queues.now, events)
     };
@@ -238,7 +246,12 @@ fn events(context: &Context<'_>, id: JobId, pending: &BTreeMap<JobId, Vec<Step>>
             && pods.iter().any(|pod| pod.job == id)
         {
             let why = why_evicted(world, id, decision.job, *cause);
-            events.push((*at, "Warning", "Evicted", format!("{}. {why}", who_evicted(id, decision.job))));
+            events.push((
+                *at,
+                "Warning",
+                "Evicted",
+                format!("{}. {why}", who_evicted(world, id, decision.job)),
+            ));
         }
     }
     if world.cluster_state().job(id).is_some_and(|record| record.state == JobState::Pending) {
@@ -246,7 +259,7 @@ fn events(context: &Context<'_>, id: JobId, pending: &BTreeMap<JobId, Vec<Step>>
         match (pending.get(&id).filter(|_| !is_looping), context.waiter(id)) {
             (Some(steps), _) => events.extend(steps.iter().map(|step| step_event(world.now(), step))),
             (None, Some(waiter)) => {
-                let message = format!("{} {}", waiter.why.sentence(), waiter.why.evidence());
+                let message = format!("{} {}", waiter.reason(), waiter.evidence());
                 events.push((world.now(), "Warning", "Pending", message));
             }
             (None, None) => {}

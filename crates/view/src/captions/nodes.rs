@@ -71,9 +71,9 @@ pub(super) fn cut_off_nodes(world: &World, deciders: &[ReplicaId]) -> BTreeSet<N
 }
 
 /// `job 7`, or `3 jobs`, and whether that is one.
-fn jobs(victims: &[Victim]) -> (String, bool) {
+fn jobs(world: &World, victims: &[Victim]) -> (String, bool) {
     match victims {
-        [only] => (format!("job {}", only.job), true),
+        [only] => (format!("job {}", world.job_name(only.job)), true),
         _ => (counted(victims.len() as u64, "job"), false),
     }
 }
@@ -120,7 +120,7 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
     }
     let stuck: Vec<Victim> = victims.iter().filter(|victim| victim.requeued.is_none()).cloned().collect();
     if let Some(largest) = stuck.first() {
-        let (jobs, is_one) = jobs(&stuck);
+        let (jobs, is_one) = jobs(world, &stuck);
         let title = format!("{name} {is} down, and {jobs} {} stuck.", if is_one { "is" } else { "are" });
         let body = if is_broken(world, Sabotage::RequeueWaitsForTheLease) {
             "With leases turned off, the scheduler requeues jobs as soon as a node misses its heartbeats."
@@ -135,8 +135,11 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
         let mut notes = vec![killed];
         let survivor = highest(world, largest.nodes.iter().copied().filter(|node| !nodes.contains(node)));
         notes.extend(survivor.map(|node| {
-            let text =
-                format!("Job {} stuck for {}", largest.job, whole_minutes(world.now().since(largest.hit)));
+            let text = format!(
+                "Job {} stuck for {}",
+                world.job_name(largest.job),
+                whole_minutes(world.now().since(largest.hit))
+            );
             Note::at(Thing::Node(node), Tone::Plain, text)
         }));
         let focus = Focus { lit, notes, shot: shot(world, nodes), ..Focus::default() };
@@ -144,7 +147,7 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
             Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)),
         );
     }
-    let (jobs, is_one) = jobs(&victims);
+    let (jobs, is_one) = jobs(world, &victims);
     let title = match (has_checkpoints(world), is_one) {
         (true, true) => format!("{name} {is} down, so {jobs} rolls back to its last checkpoint."),
         (true, false) => format!("{name} {is} down, so {jobs} roll back to their last checkpoints."),
@@ -204,7 +207,7 @@ fn aftermath(
     victims: &[Victim],
     (nodes, fault): (&BTreeSet<NodeId>, Note),
 ) -> Caption {
-    let (jobs, is_one) = jobs(victims);
+    let (jobs, is_one) = jobs(world, victims);
     let lost = lost_work(world, victims);
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     let caption = if let Some(pending) = victims.iter().find(|victim| victim.is_pending(world)) {
@@ -219,8 +222,10 @@ fn aftermath(
         lit.extend(
             victims.iter().filter(|victim| victim.is_pending(world)).map(|victim| Thing::Job(victim.job)),
         );
-        let mut notes =
-            vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued at {when}", pending.job))];
+        let mut notes = vec![
+            fault,
+            Note::at(job, Tone::Plain, format!("Job {} requeued at {when}", world.job_name(pending.job))),
+        ];
         let is_idle = |node: &&NodeId| !nodes.contains(node) && !is_busy(world, **node);
         let idle: Vec<NodeId> = pending.nodes.iter().filter(is_idle).copied().collect();
         if let Some(node) = highest(world, idle.iter().copied()) {
@@ -238,11 +243,17 @@ fn aftermath(
         let waited = at.since(victim.requeued.unwrap_or(at));
         let from = if has_checkpoints(world) { "from the last checkpoint" } else { "from scratch" };
         let (title, body) = if is_one && waited.as_secs_f64() < 5.0 {
-            (title, format!("Job {} lost {lost} and restarted right away on other nodes.", victim.job))
+            (
+                title,
+                format!(
+                    "Job {} lost {lost} and restarted right away on other nodes.",
+                    world.job_name(victim.job)
+                ),
+            )
         } else if is_one {
             let waited = whole_minutes(waited);
             (
-                format!("Job {} restarted {from} at {when}.", victim.job),
+                format!("Job {} restarted {from} at {when}.", world.job_name(victim.job)),
                 format!("It lost {lost} and waited {waited} in the queue."),
             )
         } else {
@@ -252,7 +263,7 @@ fn aftermath(
             )
         };
         let is_running = world.cluster_state().job(victim.job).is_some_and(|record| record.ended_at < at);
-        let notes = vec![Note::at(job, Tone::Good, format!("Job {} restarted", victim.job))];
+        let notes = vec![Note::at(job, Tone::Good, format!("Job {} restarted", world.job_name(victim.job)))];
         let focus = if is_running { Focus::briefly(vec![job], notes) } else { Focus::default() };
         Caption::new(Topic::Restarted, title, body).pointing(Focus { secs: Some(4.0), ..focus })
     } else {
@@ -267,9 +278,9 @@ fn why_idle(world: &World, victim: &Victim, idle: usize) -> String {
     let reserved_for =
         world.plan().and_then(|plan| plan.head_reservation()).map(|reservation| reservation.job);
     if reserved_for == Some(job) {
-        format!("{nodes} reserved for job {job},\nwhich needs {needed}")
+        format!("{nodes} reserved for job {},\nwhich needs {needed}", world.job_name(job))
     } else {
-        format!("{nodes} idle,\nbut job {job} needs {needed}")
+        format!("{nodes} idle,\nbut job {} needs {needed}", world.job_name(job))
     }
 }
 
@@ -288,6 +299,7 @@ pub(super) fn runs_twice(world: &World) -> Option<Caption> {
         Note::at(Thing::Node(old), Tone::Bad, "Still running"),
         Note::at(Thing::Node(new), Tone::Bad, "Second copy"),
     ];
-    let caption = Caption::new(Topic::Violation, format!("Job {job} is running twice."), body);
+    let caption =
+        Caption::new(Topic::Violation, format!("Job {} is running twice.", world.job_name(job)), body);
     Some(caption.pointing(Focus::briefly(vec![Thing::Job(job)], notes)))
 }

@@ -65,7 +65,7 @@ fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(
             let (fault, _) =
                 command.fault().filter(|(fault, phase)| *phase == Phase::Begin && fault.is_active(world))?;
             let repair = fault.command(Phase::End)?;
-            Some((describe_command(world.fleet(), &repair).label, Intent::Do(repair)))
+            Some((describe_command(world.fleet(), world.names(), &repair).label, Intent::Do(repair)))
         }
     }
 }

@@ -32,11 +32,9 @@ pub(super) fn broken(world: &World, fault: &Fault, at: SimTime) -> Option<Captio
     let caption =
         aborted(world, fabric, part, at, &happened).or_else(|| slowed(world, fabric, part, &happened));
     Some(caption.unwrap_or_else(|| {
-        let body = fault
-            .kind
-            .entry()
-            .caption
-            .map_or(rule.text.to_owned(), |[_, body]| fault_display::text(world.fleet(), fault, body));
+        let body = fault.kind.entry().caption.map_or(rule.text.to_owned(), |[_, body]| {
+            fault_display::text(world.fleet(), world.names(), fault, body)
+        });
         let lit = thing.node().map(Thing::Node).into_iter().chain([thing]).collect();
         Caption::new(Topic::Change, format!("{happened}."), body).pointing(Focus::briefly(lit, Vec::new()))
     }))
@@ -50,7 +48,7 @@ fn aborted(world: &World, fabric: &Fabric, part: Part, at: SimTime, happened: &s
     victims.retain(|victim| victim.requeued.is_some_and(|requeued| requeued.since(at) <= ABORT_REPORTED));
     let largest = victims.first()?;
     let (jobs, they) = match victims.len() {
-        1 => (format!("job {}", largest.job), "it"),
+        1 => (format!("job {}", world.job_name(largest.job)), "it"),
         count => (counted(count as u64, "job"), "they"),
     };
     let why = match part {
@@ -87,14 +85,14 @@ fn slowed(world: &World, fabric: &Fabric, part: Part, happened: &str) -> Option<
     };
     let caption = Caption::new(
         Topic::Change,
-        format!("{happened}, so job {job} {effect}."),
+        format!("{happened}, so job {} {effect}.", world.job_name(job)),
         part.rule(fabric.health(part)).text,
     );
     let cost = Cost {
         label: "Time per step",
         value: step_time(&traffic.now),
         unit: String::new(),
-        detail: format!("Job {job}; {} without the fault", step_time(&traffic.repaired)),
+        detail: format!("Job {}; {} without the fault", world.job_name(job), step_time(&traffic.repaired)),
         about: "A job computes and then exchanges data between its GPUs, over and over. The slowest component sets the pace for the whole job.",
         tone: Tone::Bad,
     };

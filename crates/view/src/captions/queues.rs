@@ -28,7 +28,7 @@ pub(super) fn last_eviction(world: &World, since: SimTime) -> Option<Caption> {
         Action::Evict(pods, cause) => Some((pods.first()?.job, decision.job, *cause)),
         _ => None,
     })?;
-    let title = format!("{}.", who_evicted(victim, by));
+    let title = format!("{}.", who_evicted(world, victim, by));
     Some(Caption::new(Topic::Setting, title, why_evicted(world, victim, by, cause)))
 }
 
@@ -38,7 +38,7 @@ pub(super) fn looping(world: &World) -> Option<Caption> {
         "A real scheduler would keep going. The simulation pauses the loop until a job arrives or finishes.";
     let things = jobs.iter().copied().map(Thing::Job).collect();
     Some(
-        Caption::new(Topic::Change, EvictionLoop::sentence(jobs), body)
+        Caption::new(Topic::Change, EvictionLoop::sentence_with(jobs, world.names()), body)
             .pointing(Focus::briefly(things, Vec::new())),
     )
 }

@@ -173,9 +173,9 @@ fn recent_kills(world: &World, at: SimTime) -> BTreeMap<NodeId, SimTime> {
 fn from_catalog(world: &World, command: &Command) -> Option<Caption> {
     let (fault, _) = command.fault().filter(|(_, phase)| *phase == Phase::Begin)?;
     let (entry, backlog) = (fault.kind.entry(), counted(world.accounting_queue() as u64, "record"));
-    let [title, body] = entry
-        .caption?
-        .map(|text| fault_display::text(world.fleet(), &fault, &text.replace("{backlog}", &backlog)));
+    let [title, body] = entry.caption?.map(|text| {
+        fault_display::text(world.fleet(), world.names(), &fault, &text.replace("{backlog}", &backlog))
+    });
     // Like a setting, a silent fault gives way to the comparison with the baseline once that shows a difference.
     let topic = if entry.announced { Topic::Change } else { Topic::Setting };
     let things = fault_display::thing_of(&fault).into_iter().collect();

@@ -49,7 +49,7 @@ impl NodeCard {
             free.retain(|unit| !units.contains(unit));
             tenants.push(Tenant {
                 job: Some((part.job, colors.of_job(world, part.job).unwrap_or(0))),
-                label: format!("Job {}", part.job),
+                label: format!("Job {}", world.job_name(part.job)),
                 share: if units.is_empty() {
                     counted(part.share.cpus.into(), "CPU")
                 } else {

@@ -65,6 +65,12 @@ impl StepCard {
         let bottleneck =
             traffic.bottleneck.as_ref().map(|found| bottleneck_sentence(found) + assumed(found.assumed));
         let profile = traffic.profile.parallelism().title().to_owned();
-        Some(StepCard { title: format!("Job {job}: time per step"), color, profile, rows, bottleneck })
+        Some(StepCard {
+            title: format!("Job {}: time per step", world.job_name(job)),
+            color,
+            profile,
+            rows,
+            bottleneck,
+        })
     }
 }

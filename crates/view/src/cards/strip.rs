@@ -34,6 +34,7 @@ pub struct Segment {
 impl StripCard {
     /// There is a strip for a job that has lost work, and for every job where checkpoints are on.
     pub(super) fn of(world: &World, job: JobId, color: u8) -> Option<Self> {
+        let name = world.job_name(job);
         let (strip, now) = (world.progress_strip(job)?, world.now());
         let has_checkpoints = strip.checkpoints > 0 || has_checkpoints(world);
         let lost = strip.lost.as_hours_f64();
@@ -62,13 +63,13 @@ impl StripCard {
         });
         let title = if lost > 0.0 {
             format!(
-                "Job {job} lost {} {}-hours in {}",
+                "Job {name} lost {} {}-hours in {}",
                 hours(lost),
                 unit(world.fleet()),
                 counted(strip.interruptions.max(1).into(), "interruption")
             )
         } else {
-            format!("Job {job} has written {}", counted(strip.checkpoints.into(), "checkpoint"))
+            format!("Job {name} has written {}", counted(strip.checkpoints.into(), "checkpoint"))
         };
         let mut figures = counted(strip.units.into(), unit(world.fleet()));
         match strip.ettr {

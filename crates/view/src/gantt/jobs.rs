@@ -21,6 +21,7 @@ pub struct Stretch {
 #[derive(Clone, Debug, PartialEq)]
 pub struct JobLane {
     pub job: JobId,
+    pub name: String,
     /// The number of its account.
     pub account: u8,
     /// Whether the job was started past one that waited before it.
@@ -95,6 +96,7 @@ impl JobLanes {
         };
         Some(JobLane {
             job: attempt.job,
+            name: self.waiters.names().job(attempt.job),
             account: self.accounts.number(&spec.account),
             backfilled: attempt.backfilled,
             attempt: attempt.number,
@@ -103,24 +105,26 @@ impl JobLanes {
         })
     }
 
-    fn waits(&self, Waiter { job, why, planned, .. }: Waiter) -> Option<JobLane> {
+    fn waits(&self, waiter: Waiter) -> Option<JobLane> {
+        let job = waiter.job;
         let spec = &self.waiters.record(job)?.spec;
         let kind = if self.reserved == Some(job) { Kind::Reserved } else { Kind::Planned };
-        let stretch = match Expected::of(planned, &why) {
+        let stretch = match waiter.expected() {
             Expected::At(at) => Some(Stretch { kind, hours: (hours(at), hours(at + spec.limit)) }),
             // It starts at this very moment.
-            Expected::Unknown(_) if why == Why::Starting => {
+            Expected::Unknown(_) if waiter.why == Why::Starting => {
                 Some(Stretch { kind, hours: (hours(self.now), hours(self.now + spec.limit)) })
             }
             Expected::Unknown(_) => None,
         };
         Some(JobLane {
             job,
+            name: waiter.name(),
             account: self.accounts.number(&spec.account),
             backfilled: false,
             attempt: 0,
             stretches: stretch.into_iter().collect(),
-            why: why.sentence(),
+            why: waiter.reason(),
         })
     }
 }

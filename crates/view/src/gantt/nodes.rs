@@ -2,7 +2,7 @@
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::words::rack_name;
-use switchyard_model::{Fleet, JobId, NodeId, SimTime};
+use switchyard_model::{Fleet, JobId, Names, NodeId, SimTime};
 use switchyard_sim::World;
 
 use super::stacks::Stacks;
@@ -45,6 +45,8 @@ pub struct NodeLanes {
     pub nodes: f32,
     /// What was left out, in words; usually nothing.
     pub left_out: String,
+    /// What the jobs are called.
+    pub names: Names,
     window: (f64, f64),
 }
 
@@ -54,6 +56,7 @@ impl NodeLanes {
         let now = world.now();
         let mut view = NodeLanes {
             bars: Vec::new(),
+            names: world.names().clone(),
             groups: groups(world.fleet()),
             nodes: world.fleet().nodes().len() as f32,
             left_out: String::new(),

@@ -129,7 +129,7 @@ fn job(world: &World, id: JobId, waiter: Option<&Waiter>) -> Option<Job> {
         },
         started: (record.attempt > 0 && !is_pending).then(|| record.started_at.as_secs_f64()),
         reason: waiter.map(|waiter| waiter.why.slurm()),
-        why: waiter.map(|waiter| waiter.why.sentence()),
+        why: waiter.map(Waiter::reason),
         expected: waiter.and_then(|waiter| waiter.planned).map(SimTime::as_secs_f64),
     })
 }

@@ -4,7 +4,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::policy::PolicyView;
-use switchyard_actions::queue::{Waiter, Waiters};
+use switchyard_actions::queue::Waiters;
 use switchyard_actions::quorum::are_connected;
 use switchyard_actions::switch::SwitchView;
 use switchyard_actions::thing::Thing;
@@ -157,13 +157,14 @@ pub(super) fn signal(world: &World) -> InspectorView {
             view.headline = "No jobs are pending.".to_owned();
             view.detail = "New jobs wait here until the scheduler finds room for them.".to_owned();
         }
-        Some(Waiter { job, why, .. }) => {
+        Some(waiter) => {
+            let name = waiter.name();
             view.chip(if world.plan().is_some() { "waiting" } else { "not scheduling" }, Tone::Plain, None);
             view.headline =
-                format!("{} pending, and job {job} is first.", counted_are(queue.len() as u64, "job"));
-            view.detail = super::job::reason(&why);
-            view.evidence = why.evidence();
-            view.link("First in queue", format!("job {job}"), Thing::Job(job));
+                format!("{} pending, and job {name} is first.", counted_are(queue.len() as u64, "job"));
+            view.detail = super::job::reason(&waiter);
+            view.evidence = waiter.evidence();
+            view.link("First in queue", format!("job {name}"), Thing::Job(waiter.job));
         }
     }
     view.fact("Pending", counted(queue.len() as u64, "job"));

@@ -4,7 +4,7 @@ use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;
 use switchyard_actions::mark::Mark;
-use switchyard_actions::policy::Expected;
+use switchyard_actions::policy::{Expected, is_snapshot, start_label};
 use switchyard_actions::queue::{Waiter, Waiters, Why};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{
@@ -13,6 +13,7 @@ use switchyard_actions::words::{
 };
 use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
+use switchyard_scheduler::queues::StepKind;
 use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, StretchKind, World};
 
 use super::caption::{DETAIL_CHARS, HEADLINE_CHARS, fits};
@@ -113,10 +114,9 @@ fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorVi
     let now = world.now();
     let queue = Waiters::of(world);
     let place = queue.place_of(job);
-    let waiter = place.and_then(|place| queue.get(place));
-    let code = waiter.as_ref().map_or("None", |waiter| waiter.code);
-    let is_guaranteed = waiter.as_ref().is_some_and(|waiter| waiter.is_bound);
-    let (why, planned) = waiter.map_or((Why::NotSeenYet, None), |Waiter { why, planned, .. }| (why, planned));
+    let waiter =
+        place.and_then(|place| queue.get(place)).unwrap_or_else(|| queue.unplanned(job, Why::NotSeenYet));
+    let (why, is_guaranteed) = (&waiter.why, waiter.is_bound);
     let position = place.map(|place| ordinal(place as u64 + 1));
     view.chip(
         position.map_or("pending".into(), |nth| format!("pending, {nth} in the queue")),
@@ -131,40 +131,49 @@ fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorVi
             "If the other pods are not scheduled within the job's time limit, all its pods are deleted and recreated.",
         );
     }
-    view.detail = reason(&why);
-    view.evidence = why.evidence();
+    view.detail = reason(&waiter);
+    view.evidence = waiter.evidence();
     view.bars = free_bars(world, record);
 
     let reservation = world.plan().and_then(|plan| plan.head_reservation()).filter(|first| first.job == job);
-    let expected = Expected::of(planned.or(reservation.map(|reservation| reservation.at)), &why);
+    let reserved = reservation.map(|reservation| reservation.at).filter(|_| waiter.planned.is_none());
+    let expected = match reserved {
+        Some(at) if waiter.assessment.is_none() => Expected::of(Some(at), why),
+        _ => waiter.expected(),
+    };
     match expected {
-        _ if why == Why::Starting => view.say("is starting"),
+        _ if *why == Why::Starting => view.say("is starting"),
         _ if record.held => view.say("is on hold"),
         _ if !bound.is_empty() => {
             view.say("is only partially scheduled");
             let pods = counted_are(bound.len() as u64, "pod");
             view.detail = format!("{pods} bound and idle, waiting for the rest.");
         }
+        // A snapshot's forecast has the likely start, so the headline doesn't offer another time.
+        _ if is_snapshot(world) => view.say(match why {
+            Why::Reason(Reason::Queued { kind: StepKind::NoQuota, .. }) => "is waiting for quota".to_owned(),
+            _ => format!("is {}", in_queue(place.filter(|_| world.queue_scheduler().is_none()))),
+        }),
         Expected::At(at) if at > now => say_start(view, place, &deadline(at, now), is_guaranteed),
         Expected::At(_) => view.say("is about to start"),
         Expected::Unknown(_) => view.say(format!("is {}", in_queue(place))),
     }
-    view.fact(if is_guaranteed { "Starts by" } else { "Expected start" }, expected.long(now));
+    view.fact(start_label(world, is_guaranteed), expected.long(world.names(), now));
     view.about(expected.about());
     if let Some(reservation) = reservation {
         view.fact("Reserved nodes", node_names(world.fleet(), &reservation.nodes));
         match reservation.waits_for.as_slice() {
             [] => {}
-            [one] => view.link("Waiting for", format!("job {one}"), Thing::Job(*one)),
+            [one] => view.link("Waiting for", format!("job {}", world.job_name(*one)), Thing::Job(*one)),
             several => {
-                let names: Vec<String> = several.iter().map(ToString::to_string).collect();
+                let names: Vec<String> = several.iter().map(|job| world.job_name(*job)).collect();
                 view.fact("Waiting for", format!("jobs {}", listed(&names)));
             }
         }
     }
     view.fact("Pending for", span(now.since(record.queued_at())));
     if !kubernetes::is_in_force(world) {
-        view.fact("Slurm reason", code);
+        view.fact("Slurm reason", waiter.code);
     }
     let held = if record.held { Order::Release(job) } else { Order::Hold(job) };
     view.acts.push(command_act(world, Command::Order(held)));
@@ -202,8 +211,9 @@ fn say_start(view: &mut InspectorView, place: Option<usize>, at: &str, is_guaran
 }
 
 /// Why a job is pending, as a sentence that can follow a headline about the job.
-pub(super) fn reason(why: &Why) -> String {
-    match why {
+pub(super) fn reason(waiter: &Waiter) -> String {
+    match &waiter.why {
+        _ if waiter.assessment.is_some() => waiter.reason(),
         Why::Reason(Reason::Resources(short) | Reason::FragmentedResources(short))
             if short.ask.whole_nodes =>
         {
@@ -221,7 +231,7 @@ pub(super) fn reason(why: &Why) -> String {
         Why::Reason(Reason::Held) => "It will not start until an operator releases it.".to_owned(),
         _ => {
             // The queue's table leaves the subject out.
-            let sentence = why.sentence();
+            let sentence = waiter.reason();
             let (first, rest) = sentence.split_once(' ').unwrap_or_default();
             match first {
                 "Needs" | "Fits," | "Can" | "Requests" | "Would" => {
@@ -283,9 +293,9 @@ fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
             if end <= passed.due { "will end before then" } else { "uses none of the reserved resources" };
         view.evidence = format!(
             "It was backfilled ahead of job {}, whose reservation was for {due}, because it {why}.",
-            passed.job
+            world.job_name(passed.job)
         );
-        view.link("Ahead of", format!("job {}", passed.job), Thing::Job(passed.job));
+        view.link("Ahead of", format!("job {}", world.job_name(passed.job)), Thing::Job(passed.job));
     }
     match nodes.as_slice() {
         [one] => view.link("Node", node_name(fleet, *one), Thing::Node(*one)),

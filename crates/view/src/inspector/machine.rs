@@ -26,13 +26,17 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     view.fact("In use", format!("{busy} of {}", counted(all.into(), unit_on(world.fleet(), id))));
     for part in agent.running() {
         let units = units_on(world.fleet(), id, &part.share.resources());
-        let words = format!("job {}, {}", part.job, counted(units.into(), unit_on(world.fleet(), id)));
+        let words = format!(
+            "job {}, {}",
+            world.job_name(part.job),
+            counted(units.into(), unit_on(world.fleet(), id))
+        );
         view.link("Running", words, Thing::Job(part.job));
     }
     for (job, share) in kubernetes::held_on(world, id) {
         let units =
             counted(units_on(world.fleet(), id, &share.resources()).into(), unit_on(world.fleet(), id));
-        view.link("Held by", format!("job {job}, {units}"), Thing::Job(job));
+        view.link("Held by", format!("job {}, {units}", world.job_name(job)), Thing::Job(job));
     }
     for (gpu, fault) in agent.gpus().iter() {
         let known = if knows(world, id, gpu) { "" } else { " (not detected yet)" };
@@ -106,7 +110,7 @@ fn explain_state(world: &World, id: NodeId, agent: &Agent, known: NodeState, vie
     let lease = span(world.timing().lease());
     let jobs = match agent.running().collect::<Vec<_>>().as_slice() {
         [] => None,
-        [only] => Some(format!("job {}", only.job)),
+        [only] => Some(format!("job {}", world.job_name(only.job))),
         several => Some(counted(several.len() as u64, "job")),
     };
     let record = world.cluster_state().node(id);
@@ -239,7 +243,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     let part = part_on(shows_gpus(fleet, id), agent, &range);
     if let Some(part) = &part {
         view.chip("busy", Tone::Plain, None);
-        view.link("Job", format!("job {}", part.job), Thing::Job(part.job));
+        view.link("Job", format!("job {}", world.job_name(part.job)), Thing::Job(part.job));
         view.account =
             world.cluster_state().job(part.job).map(|record| accounts.number(&record.spec.account));
     }
@@ -266,7 +270,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
             view.evidence = "The control plane has not detected the failure yet.".to_owned();
         }
     } else if let Some(part) = part {
-        view.say(format!("{is} running job {}", part.job));
+        view.say(format!("{is} running job {}", world.job_name(part.job)));
         view.detail = format!("The job has been running here since {}.", moment(part.since, world.now()));
     } else if !agent.is_up() {
         view.chip("offline", Tone::Bad, Some(Mark::Cross));
@@ -275,14 +279,17 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     } else if let Some((job, _)) = held {
         view.chip("allocated but idle", Tone::Warn, Some(Mark::HalfStarted));
         view.say(format!("{is} allocated but idle"));
-        view.detail = format!("A pod of job {job} is bound here and is waiting for the job's other pods.");
-        view.link("Held by", format!("job {job}"), Thing::Job(job));
+        view.detail = format!(
+            "A pod of job {} is bound here and is waiting for the job's other pods.",
+            world.job_name(job)
+        );
+        view.link("Held by", format!("job {}", world.job_name(job)), Thing::Job(job));
     } else if let Some(reservation) = reservation {
         let (job, at) = (reservation.job, moment(reservation.at, world.now()));
         view.chip("idle", Tone::Plain, None);
-        view.say(format!("{is} reserved for job {job}"));
+        view.say(format!("{is} reserved for job {}", world.job_name(job)));
         view.detail = format!("The reservation begins at {at}.");
-        view.link("Reserved for", format!("job {job}"), Thing::Job(job));
+        view.link("Reserved for", format!("job {}", world.job_name(job)), Thing::Job(job));
     } else {
         view.chip("idle", Tone::Plain, None);
         view.say(format!("{is} idle"));

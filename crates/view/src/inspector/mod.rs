@@ -245,7 +245,7 @@ fn is_on(fault: &Fault, thing: Thing) -> bool {
 
 /// The button of a command, labelled as its row says.
 pub(crate) fn command_act(world: &World, command: Command) -> Act {
-    let label = describe_command(world.fleet(), &command).label;
+    let label = describe_command(world.fleet(), world.names(), &command).label;
     act(Intent::Do(command), &label)
 }
 

@@ -51,7 +51,7 @@ impl PriorityView {
         let mut offer = |label, priority: i64| {
             let order = set_priority(world, job, priority)
                 .filter(|order| world.cluster_state().order_error(*order).is_none());
-            let about = format!("scontrol update JobId={job} Priority={priority}");
+            let about = format!("scontrol update JobId={} Priority={priority}", world.job_name(job));
             buttons.extend(order.map(|order| (label, about, Intent::Order(order))));
         };
         if let Some((&least, &most)) = others.iter().min().zip(others.iter().max()) {
@@ -65,7 +65,7 @@ impl PriorityView {
         if record.spec.terms.nice != 0 {
             buttons.push((
                 "Reset",
-                format!("scontrol update JobId={job} Nice=0"),
+                format!("scontrol update JobId={} Nice=0", world.job_name(job)),
                 Intent::Order(Order::SetNice { job, nice: 0 }),
             ));
         }

@@ -15,7 +15,8 @@ pub(super) fn changes(live: &LiveCluster, acts: &[Intervention]) -> (Vec<Change>
         match (change(live, command), all.last_mut()) {
             (None, _) => left_out = true,
             (Some(Change(kind, text)), Some(last))
-                if last.0 == kind && !matches!(kind, ChangeKind::Limit | ChangeKind::Policy) =>
+                if last.0 == kind
+                    && !matches!(kind, ChangeKind::Limit | ChangeKind::Policy | ChangeKind::Reclaim) =>
             {
                 last.1.push(',');
                 last.1.push_str(&text);
@@ -24,7 +25,9 @@ pub(super) fn changes(live: &LiveCluster, acts: &[Intervention]) -> (Vec<Change>
         }
     }
     let count = all.len();
-    all.retain(|change| change.0 != ChangeKind::Policy || change.check(live).is_ok());
+    all.retain(|change| {
+        !matches!(change.0, ChangeKind::Policy | ChangeKind::Reclaim) || change.check(live).is_ok()
+    });
     left_out |= all.len() < count;
     (all, left_out)
 }
@@ -44,6 +47,7 @@ fn change(live: &LiveCluster, command: &Command) -> Option<Change> {
             Change(ChangeKind::Limit, format!("{}={}", id(job)?, SimTime::ZERO + limit))
         }
         Command::SetPolicy(ref name) => Change(ChangeKind::Policy, name.to_string()),
+        Command::SetReclaim(on) => Change(ChangeKind::Reclaim, if on { "on" } else { "off" }.to_owned()),
         Command::SetBackfill(on) => {
             Change(ChangeKind::Policy, format!("backfill={}", if on { "on" } else { "off" }))
         }

@@ -12,8 +12,8 @@ use std::sync::Arc;
 use switchyard_model::{SimDuration, SimTime};
 
 pub use switchyard_experiment::now::{
-    Answer, Change, ChangeKind, Forecaster, Line, LiveCluster, Question, Range, Row, Start, Step, TeamCost,
-    shift,
+    Answer, Change, ChangeKind, Forecaster, LIMIT_BASED_START, Line, LiveCluster, Question, Range, Row,
+    Start, Step, TeamCost, shift,
 };
 pub use switchyard_workload::kubernetes::dump_command;
 pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};

@@ -68,9 +68,6 @@ impl NowState {
         let Some(live) = self.live() else { return };
         let (changes, left_out) = acts::changes(live, acts);
         self.view.scene_note = match (changes.is_empty(), left_out) {
-            _ if has_moved && live.queue_manager().is_some() => {
-                "These times are based on the dump. The scene starts jobs in priority order and ignores quotas."
-            }
             (false, false) => {
                 "Your actions in the scene and terminal are included as a what-if, applied at the time of the snapshot."
             }
@@ -175,7 +172,10 @@ impl NowState {
 
 fn queues(live: &LiveCluster, answer: &Answer) -> Option<(&'static str, QueuesView)> {
     let (caption, chart) = match answer.team_costs(0) {
-        Some(costs) => ("The queues right after your changes, before any job ends.", &costs.after),
+        Some(costs) => (
+            "What if: the queues right after your changes, before any job ends. Only this view includes a what-if.",
+            &costs.after,
+        ),
         None => ("The queues at the time of the dump.", &answer.queues.as_ref()?.now),
     };
     Some((caption, QueuesView::of_forecast(chart, live)))

@@ -45,8 +45,9 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
     let (first, small, now) = (reservation.job, start.job, world.now());
     let spec = |job| Some(&world.cluster_state().job(job)?.spec);
     let (due, ends) = (deadline(reservation.at, now), now + spec(small)?.limit);
-    let first_label = (Thing::Job(first), format!("Job {first} needs {}", shape(&spec(first)?.shape)));
-    let small_label = (Thing::Job(small), format!("Job {small} needs {}", shape(&spec(small)?.shape)));
+    let (first_name, small_name) = (world.job_name(first), world.job_name(small));
+    let first_label = (Thing::Job(first), format!("Job {first_name} needs {}", shape(&spec(first)?.shape)));
+    let small_label = (Thing::Job(small), format!("Job {small_name} needs {}", shape(&spec(small)?.shape)));
     let with_nodes = |label, nodes: Vec<_>, text: String| {
         let mut labels = vec![label];
         labels.extend(nodes.first().map(|node| (Thing::Node(*node), text)));
@@ -56,36 +57,39 @@ pub(super) fn slides(world: &World) -> Option<Vec<Slide>> {
     };
     let reserved = format!("{} reserved", counted(reservation.nodes.len() as u64, "node"));
     let harmless = if ends <= reservation.at {
-        format!("Job {small} fits now and will end by {}, before the {due} reservation.", deadline(ends, now))
+        format!(
+            "Job {small_name} fits now and will end by {}, before the {due} reservation.",
+            deadline(ends, now)
+        )
     } else {
-        format!("Job {small} fits now, in space that job {first} won't need.")
+        format!("Job {small_name} fits now, in space that job {first_name} won't need.")
     };
     let slide = |world: &World, phase, sentence, focus| Slide::new(world, phase, "Backfill", sentence, focus);
     let mut slides = vec![
         slide(
             world,
             "Blocked",
-            format!("Job {first} is first in the queue, but it doesn't fit yet."),
+            format!("Job {first_name} is first in the queue, but it doesn't fit yet."),
             pointing(std::slice::from_ref(&first_label)),
         ),
         slide(
             world,
             "Reservation",
-            format!("The scheduler reserves room for job {first} at {due}."),
+            format!("The scheduler reserves room for job {first_name} at {due}."),
             with_nodes(first_label, reservation.nodes.clone(), reserved),
         ),
         slide(
             world,
             "Gap",
             harmless,
-            with_nodes(small_label, start.placement.nodes().collect(), format!("Job {small} fits here")),
+            with_nodes(small_label, start.placement.nodes().collect(), format!("Job {small_name} fits here")),
         ),
     ];
     let labels = [
-        (Thing::Job(small), format!("Job {small} running")),
-        (Thing::Job(first), format!("Job {first} starts by {due}")),
+        (Thing::Job(small), format!("Job {small_name} running")),
+        (Thing::Job(first), format!("Job {first_name} starts by {due}")),
     ];
-    let sentence = format!("Job {small} skips ahead, and job {first} still starts by {due}.");
+    let sentence = format!("Job {small_name} skips ahead, and job {first_name} still starts by {due}.");
     slides.push(slide(ahead.run_until(now + LAUNCH)?, "Backfill", sentence, pointing(&labels)));
     Some(slides)
 }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use switchyard_actions::words::{listed, moment};
-use switchyard_experiment::now::{Eviction, LiveCluster};
-use switchyard_model::{JobId, SimTime};
+use switchyard_experiment::now::Eviction;
+use switchyard_model::{JobId, Names, SimTime};
 use switchyard_queues::{Action, Cause, Decision, Step};
 
 use super::QueueRow;
@@ -37,6 +37,7 @@ pub(super) fn of_pending(
 /// Joins what was decided for one job at one moment, and returns the newest first.
 pub(super) fn of_decisions<'a>(
     decisions: impl Iterator<Item = &'a (SimTime, Decision)>,
+    names: &Names,
     now: SimTime,
 ) -> Vec<Explanation> {
     let decisions: Vec<&(SimTime, Decision)> = decisions.collect();
@@ -48,13 +49,13 @@ pub(super) fn of_decisions<'a>(
             if let Action::Evict(pods, cause) = &decision.action {
                 victims.extend(pods.iter().map(|pod| pod.job));
                 victims.dedup();
-                title = Some(eviction_title(last.job, &victims, *cause, &|job| job.0.to_string()));
+                title = Some(eviction_title(last.job, &victims, *cause, names));
             }
         }
         let title = title.unwrap_or_else(|| match last.action {
-            Action::Admit(_) => format!("Admitted job {}", last.job.0),
-            Action::Enqueue => format!("Enqueued job {}", last.job.0),
-            _ => format!("Placed job {}", last.job.0),
+            Action::Admit(_) => format!("Admitted job {}", names.job(last.job)),
+            Action::Enqueue => format!("Enqueued job {}", names.job(last.job)),
+            _ => format!("Placed job {}", names.job(last.job)),
         });
         let steps: Vec<Step> =
             group.iter().flat_map(|(_, decision)| decision.steps.iter().cloned()).collect();
@@ -70,19 +71,20 @@ pub(super) fn of_decisions<'a>(
 }
 
 /// The evictions that a forecast expects, newest first.
-pub(super) fn of_forecast(evictions: &[Eviction], live: &LiveCluster) -> Vec<Explanation> {
+pub(super) fn of_forecast(evictions: &[Eviction], names: &Names) -> Vec<Explanation> {
     let explain = |Eviction { job, victims, cause, steps }: &Eviction| Explanation {
         job: *job,
         victims: victims.clone(),
         at: None,
-        title: eviction_title(*job, victims, *cause, &|job| live.label(job)),
+        title: eviction_title(*job, victims, *cause, names),
         steps: steps.clone(),
     };
     evictions.iter().rev().map(explain).collect()
 }
 
-fn eviction_title(job: JobId, victims: &[JobId], cause: Cause, name: &dyn Fn(JobId) -> String) -> String {
-    let names: Vec<String> = victims.iter().copied().map(name).collect();
+fn eviction_title(job: JobId, victims: &[JobId], cause: Cause, names: &Names) -> String {
+    let name = names.job(job);
+    let names: Vec<String> = victims.iter().map(|victim| names.job(*victim)).collect();
     let victims = match names.len() {
         1 => format!("job {}", names[0]),
         2 | 3 => format!("jobs {}", listed(&names)),
@@ -90,7 +92,7 @@ fn eviction_title(job: JobId, victims: &[JobId], cause: Cause, name: &dyn Fn(Job
     };
     match cause {
         Cause::Timeout => format!("Evicted {victims} after a timeout"),
-        Cause::Consolidation => format!("Moved {victims} for job {}", name(job)),
-        _ => format!("Preempted {victims} for job {}", name(job)),
+        Cause::Consolidation => format!("Moved {victims} for job {name}"),
+        _ => format!("Preempted {victims} for job {name}"),
     }
 }

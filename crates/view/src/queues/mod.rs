@@ -63,7 +63,7 @@ impl QueuesView {
     pub fn of_forecast(chart: &QueueChart, live: &LiveCluster) -> Self {
         let (accounts, steps) = (Accounts::of(&live.jobs), chart.steps.clone());
         QueuesView {
-            decisions: explanations::of_forecast(&chart.evictions, live),
+            decisions: explanations::of_forecast(&chart.evictions, &live.initial.names),
             ..QueuesView::new(chart.scheduler, &chart.queues, chart.total_gpus, &accounts, steps)
         }
     }
@@ -80,8 +80,8 @@ impl QueuesView {
             accounts,
             world.pending_steps(),
         );
-        view.decisions = explanations::of_decisions(world.queue_decisions().iter(), now);
-        view.warning = world.eviction_loop().map(EvictionLoop::sentence);
+        view.decisions = explanations::of_decisions(world.queue_decisions().iter(), world.names(), now);
+        view.warning = world.eviction_loop().map(|jobs| EvictionLoop::sentence_with(jobs, world.names()));
         view.mark_preemptors();
         if let [row] = &mut view.rows[..] {
             view.nodes = nodes::of(scheduler, row);

@@ -12,7 +12,7 @@ use switchyard_actions::intent::Colouring;
 use switchyard_actions::kubernetes::held_on;
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::SLOTS_PER_NODE;
-use switchyard_actions::words::{deadline, rack_name};
+use switchyard_actions::words::{rack_name, start_time};
 use switchyard_model::{Job, NodeId, Rack as FleetRack};
 use switchyard_raft::Role as RaftRole;
 use switchyard_scheduler::Reservation;
@@ -83,6 +83,7 @@ impl SceneBuilder {
         let mut animations = self.starts(world);
         animations.extend(self.losses(world, messages));
         SceneState {
+            names: world.names().clone(),
             palette: self.job_colours.by.palette(),
             racks: self.racks(world, reservation, &apart),
             hardware: hardware::hardware(world, &self.job_colours, self.subject, &mut self.traffic),
@@ -101,7 +102,7 @@ impl SceneBuilder {
             unsubmitted: self.unsubmitted(world),
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
-                from: deadline(kept.at, world.now()),
+                from: start_time(world.names(), kept.at, world.now()),
                 may_move: switchyard_actions::policy::reservations_may_move(world),
             }),
             pending: world.counts().pending as usize,

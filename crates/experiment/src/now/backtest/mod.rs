@@ -9,12 +9,12 @@ mod score;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, JobId, SimDuration, SimTime, Site};
+use switchyard_model::{Fleet, FleetSpec, JobId, LocalClock, SimDuration, SimTime, Site};
 use switchyard_scheduler::Policy;
 use switchyard_workload::{Report, Workload, fit_terms, fleet_for};
 
 use super::read::usual_policy;
-use super::{Forecaster, LocalClock, NowError, Question, Step};
+use super::{Forecaster, NowError, Question, Step};
 use crate::site_files::{SiteFiles, dated};
 
 pub use score::{Guess, Sample, Score};
@@ -96,7 +96,7 @@ impl Backtest {
     /// The history's own clock. One without dates begins in 1970.
     pub fn clock(&self) -> LocalClock {
         let origin = self.history.origin.as_micros() / 1_000_000;
-        LocalClock { unix_start: self.history.unix_start.unwrap_or(0).saturating_add(origin), utc_offset: 0 }
+        LocalClock::new(self.history.unix_start.unwrap_or(0).saturating_add(origin), 0)
     }
 
     /// Evenly spaced moments. They skip the first and last twentieth of the submissions, where a history's queue is incomplete.

@@ -1,12 +1,12 @@
 //! Runs the scheduler's cycles, and turns its bindings and evictions into starts and preemptions of whole jobs.
 
-use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, PreemptMode, SimDuration, SimTime};
+use switchyard_model::{JobId, NodeId, NodeShare, PreemptMode, SimTime};
 use switchyard_queues::{Action, Binding, Cause, Decision, Job, PodKey};
 
-use super::{CYCLE_PERIOD, State};
+use super::{CYCLE_PERIOD, State, dump, jobs};
 use crate::pass::Pass;
 use crate::queue::BoundPod;
-use crate::queue::kubernetes::pods;
+
 use crate::{Cluster, Preemption};
 
 /// Kueue needs one cycle for each job in a queue, so a pass may run this many in addition to a few for each pending job.
@@ -73,19 +73,28 @@ impl State {
     }
 
     /// Gives each pod the lowest free GPUs of a model that it accepts.
-    fn bind(&mut self, id: JobId, bindings: &[(PodKey, Binding)], cluster: &Cluster) {
+    pub(super) fn bind(&mut self, id: JobId, bindings: &[(PodKey, Binding)], cluster: &Cluster) {
         let Some(job) = cluster.pending_job(id) else {
-            debug_assert!(false, "only a pending job has pods without a node");
+            // The cluster can't grow a running job, so only the scheduler knows about these pods.
+            debug_assert!(
+                dump::contains(cluster, id),
+                "only an elastic job from a dump gets pods while it runs"
+            );
             return;
         };
-        let sizes = pods::sizes(job);
+        let (sizes, is_dumped) = (jobs::sizes(job, cluster), dump::contains(cluster, id));
         for (key, binding) in bindings {
-            let (node, size) = (NodeId(binding.node), sizes[key.index as usize]);
-            let mut free = cluster.node(node).map_or(GpuSet::default(), |state| state.free_gpus);
+            let node = NodeId(binding.node);
+            let (mut free, mut free_gpus) =
+                cluster.node(node).map(|state| (state.free, state.free_gpus)).unwrap_or_default();
             for other in self.bound.values().flatten().filter(|other| other.share.node == node) {
-                free = free.minus(other.share.gpus);
+                free = free.minus(&dump::at_most(other.share.resources(), free));
+                free_gpus = free_gpus.minus(other.share.gpus);
             }
-            let accepted = free.intersection(cluster.fleet().gpus_of_models(node, &job.named().gpu_models));
+            let size = sizes[key.index as usize];
+            let size = if is_dumped { dump::at_most(size, free) } else { size };
+            let accepted =
+                free_gpus.intersection(cluster.fleet().gpus_of_models(node, &job.named().gpu_models));
             // A job that doesn't get all its GPUs here is stopped before it starts.
             let gpus = accepted.lowest(size.gpus).unwrap_or_default();
             let share = NodeShare { node, cpus: size.cpus, memory_mib: size.memory_mib, gpus };
@@ -105,7 +114,7 @@ impl State {
                 victim,
                 by,
                 mode: PreemptMode::Requeue,
-                grace: SimDuration::ZERO,
+                grace: dump::grace(pass.cluster, victim),
             });
         }
     }

@@ -4,12 +4,13 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, SimTime};
-use switchyard_queues::{QueueError, Step, StepKind};
+use switchyard_model::{JobId, Resources};
+use switchyard_queues::{QueueError, Step, StepKind, Verdict};
 
-use super::State;
+use super::jobs::gate;
+use super::{State, dump};
 use crate::pass::Pass;
-use crate::queue::kubernetes::{gate, pods};
+use crate::queue::kubernetes::pods;
 use crate::{Pending, Reason};
 
 impl State {
@@ -22,11 +23,18 @@ impl State {
             return;
         }
         jobs.sort_by_cached_key(|job| Reverse(self.translator.priority(&job.spec, cluster)));
-        let reasons = self.reasons.take().unwrap_or_else(|| Arc::new(self.find_reasons(pass.now)));
+        let reasons = self.reasons.take().unwrap_or_else(|| Arc::new(self.find_reasons(pass)));
         for job in jobs {
             let id = job.spec.id;
             if let Some(outcome) = gate(job, pass) {
                 pass.note(job, outcome);
+            } else if dump::lone_pod(cluster, id).is_some() {
+                let message =
+                    Some("No queue manages the pod, so it starts on the first node with room.".into());
+                pass.note_reason(
+                    job,
+                    Reason::PodsPending { pods: 1, bound: 0, held: Resources::default(), message },
+                );
             } else if !self.scheduler.has_queue(&job.spec.account) {
                 let text = format!("There is no queue named \"{}\".", job.spec.account);
                 pass.note_reason(job, Reason::NoQueue { problem: text.into() });
@@ -39,13 +47,16 @@ impl State {
         self.reasons = Some(reasons);
     }
 
-    fn find_reasons(&self, now: SimTime) -> BTreeMap<JobId, Reason> {
+    fn find_reasons(&self, pass: &Pass<'_>) -> BTreeMap<JobId, Reason> {
         // Explaining must not change the choices that follow, so it draws from a copy.
-        let steps = self.scheduler.explain_pending(now, &mut self.draws.clone());
-        steps.into_iter().filter_map(|(job, mut steps)| Some((job, self.reason(job, steps.pop()?)))).collect()
+        let steps = self.scheduler.explain_pending(pass.now, &mut self.draws.clone());
+        let reason = |(job, mut steps): (JobId, Vec<Step>)| {
+            Some((job, self.reason(job, steps.pop()?, dump::contains(pass.cluster, job))))
+        };
+        steps.into_iter().filter_map(reason).collect()
     }
 
-    fn reason(&self, id: JobId, last: Step) -> Reason {
+    fn reason(&self, id: JobId, last: Step, is_dumped: bool) -> Reason {
         match (self.bound.get(&id), self.scheduler.job(id), last.kind) {
             (Some(bound), Some(job), _) => Reason::PodsPending {
                 pods: job.pods.len() as u32,
@@ -53,6 +64,13 @@ impl State {
                 held: pods::placement(bound).total(),
                 message: Some(last.detail.into()),
             },
+            // A forecast for the same dump uses these words.
+            (_, Some(job), _) if is_dumped => {
+                let Verdict { kind, text, detail, .. } = Verdict::of(&job.name, Some(&last));
+                let is_obstacle = matches!(kind, StepKind::NoQuota | StepKind::NoRoom);
+                let kind = if is_obstacle { kind } else { StepKind::Wait };
+                Reason::Queued { kind, text: text.into(), detail: detail.into() }
+            }
             (.., StepKind::NoQuota | StepKind::NoRoom | StepKind::Wait) => {
                 Reason::Queued { kind: last.kind, text: last.text.into(), detail: last.detail.into() }
             }

@@ -11,11 +11,12 @@ use switchyard_queues::kai::{Portion, SharedGpus};
 use switchyard_queues::kueue::TopologyRequest;
 use switchyard_queues::{Admission, Binding, Job, Kind, Pod, QueueScheduler, Queues};
 
-use super::nodes;
+use super::{dump, nodes};
 use crate::cluster::{NamedNeeds, Rules};
 use crate::pass::Pass;
+use crate::pass::explain::PassOutcome;
 use crate::queue::BoundPod;
-use crate::queue::kubernetes::pods;
+use crate::queue::kubernetes::{self, pods};
 use crate::{Cluster, Pending, Running};
 
 /// What it takes to turn jobs into gangs for one scheduler and its queues.
@@ -40,6 +41,9 @@ impl Translator {
 
     /// The value of the priority class that has the name of the job's QOS. A QOS such as `p100` stands for its number.
     pub(super) fn priority(&self, job: &JobSpec, cluster: &Cluster) -> i32 {
+        if let Some(gang) = dump::of(cluster).and_then(|dump| dump.gangs.get(&job.id)) {
+            return gang.job.priority;
+        }
         let name = job.terms.qos.as_deref().unwrap_or_default();
         let numbered =
             || name.strip_prefix('p')?.parse().ok().filter(|_| cluster.qos_table().get(name).is_none());
@@ -51,6 +55,9 @@ impl Translator {
     }
 
     pub(super) fn pending(&self, job: &Pending, pass: &Pass<'_>) -> Job {
+        if let Some(dumped) = dump::pending(self.kind, pass.cluster, job.spec.id) {
+            return dumped;
+        }
         let only_nodes = usable_nodes(job, pass);
         let mut pods = Vec::new();
         for equal in pods::sizes(job).chunk_by(|one, next| one == next) {
@@ -63,6 +70,9 @@ impl Translator {
 
     /// A job that was started before the scheduler was built.
     pub(super) fn running(&self, job: &Running, cluster: &Cluster) -> Job {
+        if let Some(dumped) = dump::restarted(self.kind, cluster, job) {
+            return dumped;
+        }
         let (needs, mut pods) = (Rules::named(&job.rules), Vec::new());
         for share in &job.placement.0 {
             let held = share.resources();
@@ -140,6 +150,13 @@ impl Translator {
         spec.node_selector
             .0
             .extend(labels.filter(is_label).map(|(key, value)| Requirement::equal(key, value)));
+        // GPU nodes are often tainted, so a job that is added to a dump tolerates what the others in its queue do.
+        let gangs = dump::of(cluster).into_iter().flat_map(|dump| dump.gangs.values());
+        if let Some(pod) =
+            gangs.filter(|gang| gang.job.queue == job.account).find_map(|gang| gang.job.pods.first())
+        {
+            spec.tolerations.clone_from(&pod.spec.tolerations);
+        }
         spec
     }
 
@@ -148,26 +165,53 @@ impl Translator {
     }
 }
 
-/// Puts the pods of a running job with a GPU fraction on shared GPUs. The cluster only counts shards per node, so each pod
-/// goes to the first GPU with room. `in_use` has the thousandths that are taken of each node's shared GPUs.
-pub(super) fn share_gpus(job: &mut Job, scheduler: &QueueScheduler, in_use: &mut BTreeMap<u32, Vec<u32>>) {
-    let Some(Portion::Fraction(fraction)) = job.kai.shared_gpus.as_ref().map(|shared| shared.portion) else {
-        return;
-    };
-    let milli = (fraction * 1000.0) as u32;
-    for binding in job.pods.iter_mut().filter_map(|pod| pod.bound.as_mut()) {
-        let Some(node) = scheduler.node(binding.node) else { continue };
-        let gpus = in_use.entry(binding.node).or_default();
-        let gpu = gpus.iter().position(|used| used + milli <= 1000).unwrap_or(gpus.len());
-        gpus.resize(gpus.len().max(gpu + 1), 0);
-        gpus[gpu] += milli;
-        *binding = job.kai.binding(binding.node, node, binding.since, vec![gpu as u32]);
+/// The thousandths that are in use of each shared GPU, by node and GPU.
+#[derive(Default)]
+pub(super) struct SharedGpuUse(BTreeMap<u32, BTreeMap<u32, u32>>);
+
+impl SharedGpuUse {
+    /// Counts a job whose bindings already say which GPUs it shares.
+    pub(super) fn count(&mut self, job: &Job) {
+        for binding in job.bindings() {
+            for gpu in &binding.shared_gpus {
+                let used = self.0.entry(binding.node).or_default().entry(*gpu).or_default();
+                *used = used.saturating_add(binding.shared_gpu_milli / binding.shared_gpus.len() as u32);
+            }
+        }
+    }
+
+    /// Puts the pods of a running job with a GPU fraction on shared GPUs. The cluster only counts shards per node, so each pod
+    /// goes to the first GPU with room.
+    pub(super) fn assign(&mut self, job: &mut Job, scheduler: &QueueScheduler) {
+        let Some(Portion::Fraction(fraction)) = job.kai.shared_gpus.as_ref().map(|shared| shared.portion)
+        else {
+            return;
+        };
+        let milli = (fraction * 1000.0) as u32;
+        for binding in job.pods.iter_mut().filter_map(|pod| pod.bound.as_mut()) {
+            let Some(node) = scheduler.node(binding.node) else { continue };
+            let gpus = self.0.entry(binding.node).or_default();
+            let with_room =
+                gpus.iter().find(|(_, used)| used.saturating_add(milli) <= 1000).map(|(gpu, _)| *gpu);
+            let unused = || gpus.last_key_value().map_or(0, |(last, _)| last.saturating_add(1));
+            let gpu = with_room.unwrap_or_else(unused);
+            *gpus.entry(gpu).or_default() += milli;
+            *binding = job.kai.binding(binding.node, node, binding.since, vec![gpu]);
+        }
     }
 }
 
-/// Whether all its pods are bound and none is terminating.
-pub(super) fn is_bound(job: &Job) -> bool {
-    job.pods.iter().all(Pod::is_running)
+/// What keeps a job from reaching the scheduler. The size of a job in a dump is only approximate, so it is never a reason.
+pub(super) fn gate(job: &Pending, pass: &mut Pass<'_>) -> Option<PassOutcome> {
+    if dump::contains(pass.cluster, job.spec.id) && job.not_before <= pass.now {
+        return None;
+    }
+    kubernetes::gate(job, pass)
+}
+
+/// What each pod of a job takes in the cluster.
+pub(super) fn sizes(job: &Pending, cluster: &Cluster) -> Vec<Resources> {
+    dump::sizes(job, cluster).unwrap_or_else(|| pods::sizes(job))
 }
 
 /// Whether a running job has been told to leave its nodes before its time limit.
@@ -177,7 +221,7 @@ pub(super) fn is_leaving(job: &Running) -> bool {
 
 /// The admission of a running job, for the pods that it has now.
 pub(super) fn fitted(mut admission: Admission, job: &Job) -> Admission {
-    admission.pods = job.pods.len() as u32;
+    admission.pods = job.bindings().count() as u32;
     if !admission.nodes.is_empty() {
         admission.nodes = job.bindings().map(|binding| binding.node).collect();
     }
@@ -191,7 +235,7 @@ pub(super) fn rebind(
     mut held: Vec<BoundPod>,
     cluster: &Cluster,
 ) -> Vec<BoundPod> {
-    let sizes = pods::sizes(pending);
+    let sizes = sizes(pending, cluster);
     let assigned = job.admission.as_ref().map_or(&[][..], |admission| &admission.nodes);
     held.retain(|bound| {
         let BoundPod { share, since } = *bound;
@@ -248,11 +292,16 @@ fn usable_nodes(job: &Pending, pass: &Pass<'_>) -> Option<Arc<[u32]>> {
 /// Whether the nodes that a job may use have changed since it was added.
 pub(super) fn has_other_nodes(known: &Job, job: &Pending, pass: &Pass<'_>) -> bool {
     needs_devices(job.named())
+        && !dump::contains(pass.cluster, job.spec.id)
         && known.pods.first().is_some_and(|pod| pod.spec.only_nodes != usable_nodes(job, pass))
 }
 
 /// Whether a job whose pods are all bound has got its GPU models and other devices.
 pub(super) fn has_named_room(job: &Pending, placement: &Placement, pass: &Pass<'_>) -> bool {
+    if let Some(gpus) = dump::of(pass.cluster).and_then(|dump| dump.min_gpus(job.spec.id)) {
+        return u64::from(placement.total().gpus) >= gpus
+            && pass.cluster.check(job.spec.id, placement).is_ok();
+    }
     let has_room = |share: &NodeShare| has_devices(job, share.node, pass);
     placement.total().gpus == job.spec.shape.total().gpus
         && (!needs_devices(job.named()) || placement.0.iter().all(has_room))

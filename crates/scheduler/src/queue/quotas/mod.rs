@@ -4,6 +4,7 @@
 //! one pod requeues the whole job. Cycles take no simulated time, so a pass repeats them until nothing more is decided.
 
 mod cycle;
+mod dump;
 mod explain;
 mod jobs;
 mod loops;
@@ -13,13 +14,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, GpuSet, JobId, NodeId, SimDuration, SimTime, Stream, stream};
-use switchyard_queues::{Admission, Decision, Kind, PodKey, QueueError, QueueScheduler, Queues};
+use switchyard_queues::{Admission, Decision, Job, Kind, PodKey, QueueError, QueueScheduler, Queues};
 
 use super::BoundPod;
-use super::kubernetes::{gate, pods};
+use super::kubernetes::pods;
 use crate::pass::Pass;
-use crate::{Pending, Reason};
-use jobs::Translator;
+use crate::{Cluster, Pending, Reason};
+use jobs::{SharedGpuUse, Translator, gate};
 use loops::LoopDetector;
 
 /// When a pass has to leave work for the next one, that one comes this much later. It is Volcano's and KAI's default period.
@@ -30,6 +31,10 @@ const CYCLE_PERIOD: SimDuration = SimDuration::from_secs(1);
 /// # Errors
 /// If the queues are invalid.
 pub fn check_queues(kind: Kind, queues: &Queues, fleet: &Fleet) -> Result<QueueScheduler, QueueError> {
+    if let Some(dump) = queues.dump.as_ref().filter(|dump| dump.nodes.len() != fleet.nodes().len()) {
+        let (dumped, own) = (dump.nodes.len(), fleet.nodes().len());
+        return Err(QueueError::new(format!("the dump has {dumped} nodes, but the cluster has {own}")));
+    }
     QueueScheduler::new(kind, queues, nodes::labeled(fleet, queues), SimTime::ZERO)
 }
 
@@ -60,6 +65,8 @@ struct State {
     draws: Stream,
     /// The bound pods of jobs that haven't started, in the order in which they were bound.
     bound: BTreeMap<JobId, Vec<BoundPod>>,
+    /// The nodes of the bound pods that no queue manages. Only a dump has any.
+    lone_pods: BTreeMap<JobId, NodeId>,
     /// The jobs that the last pass decided to start.
     starting: BTreeSet<JobId>,
     /// Running jobs that were evicted, and whose pods are terminating.
@@ -162,11 +169,14 @@ impl State {
         let (cluster, now) = (pass.cluster, pass.now);
         let mut nodes = nodes::labeled(cluster.fleet(), cluster.queues());
         (0..).map(NodeId).zip(&mut nodes).for_each(|(id, node)| nodes::update(node, id, cluster));
+        // A dump's scene makes the same random choices as its forecast, whatever its own seed is.
+        let seed = if dump::of(cluster).is_some() { 0 } else { cluster.seed() };
         let mut state = State {
             scheduler: QueueScheduler::new(kind, cluster.queues(), nodes, now)?,
             translator: Translator::new(kind, cluster.queues()),
-            draws: stream(cluster.seed(), "queue scheduler"),
+            draws: stream(seed, "queue scheduler"),
             bound: BTreeMap::new(),
+            lone_pods: BTreeMap::new(),
             starting: BTreeSet::new(),
             evicted: BTreeSet::new(),
             watched: cluster.pending().map(|job| job.spec.id).collect(),
@@ -176,33 +186,69 @@ impl State {
             decisions: Vec::new(),
             reasons: None,
         };
-        let mut shared_gpus = BTreeMap::new();
-        for running in cluster.running() {
-            let id = running.spec.id;
-            let mut job = state.translator.running(running, cluster);
-            jobs::share_gpus(&mut job, &state.scheduler, &mut shared_gpus);
-            job.admission = held.admissions.remove(&id).map(|admission| jobs::fitted(admission, &job));
-            if jobs::is_leaving(running) {
-                job.pods.iter_mut().for_each(|pod| pod.is_terminating = true);
-                state.evicted.insert(id);
-            }
-            if !state.scheduler.has_queue(&job.queue) {
-                state.adopt(&mut job);
-            }
-            state.scheduler.add_job(job, now)?;
+        if dump::of(cluster).is_some() {
+            let lone = cluster.running().filter(|job| dump::lone_pod(cluster, job.spec.id).is_some());
+            state.lone_pods =
+                lone.filter_map(|job| Some((job.spec.id, job.placement.nodes().next()?))).collect();
+            cluster.fleet().nodes().iter().for_each(|node| state.update_other_pods(node.id, cluster, now));
         }
-        for pending in cluster.pending() {
+        state.add_running(&mut held, cluster, now)?;
+        let is_first_pass = dump::of(cluster).is_some_and(|dump| now <= dump.at + CYCLE_PERIOD);
+        for pending in cluster.pending().filter(|job| dump::lone_pod(cluster, job.spec.id).is_none()) {
             let id = pending.spec.id;
             let (admission, pods) = (held.admissions.remove(&id), held.pods.remove(&id));
-            if (admission.is_some() || pods.is_some()) && gate(pending, pass).is_none() {
-                state.add(pending, admission, pods.unwrap_or_default(), pass);
+            let dumped = (is_first_pass && pending.attempt == 1).then(|| dump::as_dumped(kind, cluster, id));
+            match dumped.flatten() {
+                None if admission.is_none() && pods.is_none() => {}
+                _ if gate(pending, pass).is_some() => {}
+                Some(job) => state.add_as_dumped(job, pass),
+                None => state.add(pending, admission, pods.unwrap_or_default(), pass),
             }
         }
         Ok(state)
     }
 
+    fn add_running(
+        &mut self,
+        held: &mut Holdings,
+        cluster: &Cluster,
+        now: SimTime,
+    ) -> Result<(), QueueError> {
+        let mut all: Vec<_> =
+            cluster.running().filter(|job| !self.lone_pods.contains_key(&job.spec.id)).collect();
+        // A dump says which GPUs its jobs share, so the other jobs have to fit around those.
+        all.sort_by_key(|running| !dump::is_first_run(running, cluster));
+        let mut shared_gpus = SharedGpuUse::default();
+        for running in all {
+            let id = running.spec.id;
+            let dumped = dump::is_first_run(running, cluster)
+                .then(|| dump::as_dumped(self.scheduler.kind(), cluster, id));
+            let mut job = if let Some(job) = dumped.flatten() {
+                shared_gpus.count(&job);
+                job
+            } else {
+                let mut job = self.translator.running(running, cluster);
+                shared_gpus.assign(&mut job, &self.scheduler);
+                job.admission = held.admissions.remove(&id).map(|admission| jobs::fitted(admission, &job));
+                job
+            };
+            if jobs::is_leaving(running) {
+                job.pods.iter_mut().for_each(|pod| pod.is_terminating = pod.bound.is_some());
+                self.evicted.insert(id);
+            }
+            if !self.scheduler.has_queue(&job.queue) {
+                self.adopt(&mut job);
+            }
+            self.scheduler.add_job(job, now)?;
+            if !self.evicted.contains(&id) {
+                self.replace_terminating_pods(id, now);
+            }
+        }
+        Ok(())
+    }
+
     /// A running job whose queue is gone still occupies its nodes, so it is counted toward the last queue.
-    fn adopt(&self, job: &mut switchyard_queues::Job) {
+    fn adopt(&self, job: &mut Job) {
         let mut queues = self.scheduler.status().into_iter();
         if let Some(queue) = queues.rfind(|queue| queue.is_leaf && self.scheduler.has_queue(&queue.name)) {
             (job.queue, job.admission) = (queue.name, None);
@@ -219,7 +265,7 @@ impl State {
             self.watched.remove(job);
         }
         for &id in changes.ended.iter().chain(&changes.withdrawn) {
-            let has_run = self.starting.remove(&id) || self.scheduler.job(id).is_some_and(jobs::is_bound);
+            let has_run = self.starting.remove(&id) || self.is_complete(id);
             let pending = cluster.pending_job(id);
             if let (true, Some(job)) = (self.evicted.remove(&id), pending) {
                 // The pods of a job that was running when the scheduler was built are only inferred from its placement.
@@ -227,10 +273,10 @@ impl State {
                 {
                     self.recreate_pods(id, now);
                 } else {
-                    self.remove(id, now);
+                    self.remove(id, pass);
                 }
             } else if has_run || pending.is_none() {
-                self.remove(id, now);
+                self.remove(id, pass);
                 self.watched.remove(&id);
                 self.loops.reset();
             }
@@ -278,10 +324,14 @@ impl State {
         self.decisions.clear();
         self.starting.clear();
         self.check_watched(pass);
-        if self.has_news || self.next_cycle.is_some_and(|at| at <= pass.now) {
-            self.run_cycles(pass);
+        // A pass at the moment of a dump only explains it, so that the cluster can be seen as it was.
+        if dump::of(pass.cluster).is_none_or(|dump| pass.now > dump.at) {
+            self.bind_lone_pods(pass);
+            if self.has_news || self.next_cycle.is_some_and(|at| at <= pass.now) {
+                self.run_cycles(pass);
+            }
+            self.start_complete(pass);
         }
-        self.start_complete(pass);
         if pass.explains {
             self.explain(pass);
         }
@@ -291,13 +341,14 @@ impl State {
     fn check_watched(&mut self, pass: &mut Pass<'_>) {
         let cluster = pass.cluster;
         let mut jobs: Vec<&Pending> = self.watched.iter().filter_map(|&id| cluster.pending_job(id)).collect();
+        jobs.retain(|job| dump::lone_pod(cluster, job.spec.id).is_none());
         jobs.sort_by_key(|job| (job.submitted, job.spec.id));
         self.watched.clear();
         for job in jobs {
             let id = job.spec.id;
             let is_held = gate(job, pass).is_some() || !self.scheduler.has_queue(&job.spec.account);
             match self.scheduler.job(id) {
-                Some(_) if is_held => self.remove(id, pass.now),
+                Some(_) if is_held => self.remove(id, pass),
                 None if !is_held => self.add(job, None, Vec::new(), pass),
                 Some(known) if !self.bound.contains_key(&id) && jobs::has_other_nodes(known, job, pass) => {
                     self.add(job, known.admission.clone(), Vec::new(), pass);
@@ -318,7 +369,7 @@ impl State {
             job.kueue = known.kueue.clone();
         }
         let is_usable = |admission: &Admission| {
-            admission.pods as usize == job.pods.len()
+            (job.min_pods..=job.pods.len() as u32).contains(&admission.pods)
                 && admission.nodes.iter().all(|&node| cluster.is_available(NodeId(node)))
         };
         job.admission = admission.filter(is_usable);
@@ -331,10 +382,19 @@ impl State {
         self.has_news = true;
     }
 
-    fn remove(&mut self, job: JobId, now: SimTime) {
+    fn remove(&mut self, job: JobId, pass: &Pass<'_>) {
         self.has_news |= self.scheduler.job(job).is_some();
-        self.scheduler.remove_job(job, now);
+        self.scheduler.remove_job(job, pass.now);
         self.bound.remove(&job);
+        if let Some(node) = self.lone_pods.remove(&job) {
+            self.update_other_pods(node, pass.cluster, pass.now);
+            self.has_news = true;
+        }
+    }
+
+    /// Whether a job has all the pods that it needs to run.
+    fn is_complete(&self, job: JobId) -> bool {
+        self.lone_pods.contains_key(&job) || self.scheduler.job(job).is_some_and(Job::has_enough_pods)
     }
 
     /// The pods of an evicted job are gone, and its controller creates new ones.
@@ -347,8 +407,8 @@ impl State {
 
     /// Starts the jobs whose pods are all bound, in the order in which they got their last one.
     fn start_complete(&mut self, pass: &mut Pass<'_>) {
-        let is_complete = |id: &JobId| self.scheduler.job(*id).is_some_and(jobs::is_bound);
-        let mut complete: Vec<JobId> = self.bound.keys().copied().filter(is_complete).collect();
+        let mut complete: Vec<JobId> =
+            self.bound.keys().copied().filter(|id| self.is_complete(*id)).collect();
         complete.sort_by_cached_key(|id| self.decisions.iter().rposition(|decision| decision.job == *id));
         for id in complete {
             let (Some(job), Some(bound)) = (pass.cluster.pending_job(id), self.bound.get(&id)) else {
@@ -360,7 +420,7 @@ impl State {
                 pass.start(job, placement, false);
             } else {
                 // A job that starts before it has taken a license, a limit or a named resource that it needs.
-                self.remove(id, pass.now);
+                self.remove(id, pass);
                 self.watched.insert(id);
                 if !pass.starts.is_empty() {
                     self.next_cycle = self.next_cycle.into_iter().chain([pass.now + CYCLE_PERIOD]).min();

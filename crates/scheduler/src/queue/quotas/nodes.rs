@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_kube::{GPU_PRODUCT, HOSTNAME, Node};
+use switchyard_kube::{Amounts, GPU_PRODUCT, HOSTNAME, Node};
 use switchyard_model::{Fleet, NodeId};
 use switchyard_queues::Queues;
 
@@ -15,6 +15,9 @@ const RACK: &str = "cloud.provider.com/topology-rack";
 
 /// All nodes, in service and with all their GPUs.
 pub(super) fn labeled(fleet: &Fleet, queues: &Queues) -> Vec<Node> {
+    if let Some(dump) = &queues.dump {
+        return dump.nodes.clone();
+    }
     let mut nodes: Vec<Node> = fleet.nodes().iter().map(own_labels).collect();
     for levels in topologies(queues).into_iter().chain([vec![BLOCK, RACK]]) {
         for (node, machine) in nodes.iter_mut().zip(fleet.nodes()) {
@@ -45,7 +48,13 @@ pub(super) fn labeled(fleet: &Fleet, queues: &Queues) -> Vec<Node> {
 /// A node that is out of service counts as cordoned, and broken GPUs are not allocatable.
 pub(super) fn update(node: &mut Node, id: NodeId, cluster: &Cluster) {
     node.unschedulable = !cluster.is_available(id);
-    node.allocatable = cluster.capacity_of(id).into();
+    node.allocatable = match super::dump::of(cluster).and_then(|dump| dump.nodes.get(id.index())) {
+        Some(dumped) => {
+            let gpus = dumped.allocatable.gpus.saturating_sub(cluster.broken(id).len().into());
+            Amounts { gpus, ..dumped.allocatable }
+        }
+        None => cluster.capacity_of(id).into(),
+    };
 }
 
 /// A node with its GPU model, and with those of its features that have the form `KEY=VALUE`.

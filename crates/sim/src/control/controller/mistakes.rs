@@ -24,7 +24,7 @@ pub(super) fn told(spec: &Arc<JobSpec>, context: &SimContext) -> Arc<JobSpec> {
 
 /// The queues that the scheduler is given.
 pub(super) fn told_queues(cluster_state: &ClusterState, context: &SimContext) -> Arc<Queues> {
-    let mut queues = Arc::clone(cluster_state.queues());
+    let mut queues = context.with_dump(cluster_state.queues());
     if context.broken.has(Sabotage::BorrowingLimitsHold) {
         Arc::make_mut(&mut queues).teams.iter_mut().for_each(|team| team.borrow = None);
     }

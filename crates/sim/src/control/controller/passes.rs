@@ -60,12 +60,19 @@ impl LeaderController {
 
     /// Goes on with the scheduler of the replay that led up to this moment.
     pub(crate) fn take_over(&mut self, replay: &StepwiseReplay<'_>, context: &mut SimContext) {
-        let (scheduler, cluster) = replay.hand_over();
+        let (mut scheduler, cluster) = replay.hand_over();
         let has_passed = !context.environment.is_past(replay.now());
         let due = if has_passed { scheduler.wake_at(&cluster, replay.now()) } else { Some(context.now) };
-        self.planner = Planner { scheduler, cluster: Some(cluster) };
         // Onlookers want reasons before the next pass. Jobs that it could start still wait.
-        let Plan { starts, reservations, waiting, .. } = replay.explain();
+        let is_at_dump = cluster.queues().dump.as_ref().is_some_and(|dump| context.now <= dump.at);
+        let Plan { starts, reservations, waiting, .. } =
+            if is_at_dump && scheduler.policy().discipline.queue_kind().is_some() {
+                // This pass decides nothing, but it fills the queues.
+                scheduler.plan(&cluster, context.now)
+            } else {
+                replay.explain()
+            };
+        self.planner = Planner { scheduler, cluster: Some(cluster) };
         let reason = || Reason::NotReached { passing: PassingBy::Cycle };
         let ready = starts.iter().map(|start| Waiting { job: start.job, reason: reason(), expected: None });
         self.plan =

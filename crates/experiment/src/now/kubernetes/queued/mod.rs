@@ -7,6 +7,7 @@ mod evidence;
 mod prerequisites;
 mod report;
 mod run;
+mod scene;
 mod sentences;
 
 use std::cmp::Reverse;

@@ -133,7 +133,7 @@ impl<'a> Run<'a> {
                 job.priority = highest.saturating_add(1);
             }
             if kind.project() != state.kind.project() {
-                translate(&mut job);
+                job.prepare_for_other_scheduler();
             }
             let id = job.id;
             // A job whose queue is missing stays pending, and the reader has said why.
@@ -187,10 +187,7 @@ impl<'a> Run<'a> {
     }
 
     fn has_enough_pods(&self, id: JobId) -> bool {
-        self.scheduler.job(id).is_some_and(|job| {
-            let needed = job.admission.as_ref().map_or(job.min_pods, |admission| admission.pods);
-            job.pods.iter().filter(|pod| pod.is_running()).count() >= needed as usize
-        })
+        self.scheduler.job(id).is_some_and(switchyard_queues::Job::has_enough_pods)
     }
 
     fn start(&mut self, id: JobId, since: SimTime) {
@@ -399,18 +396,5 @@ impl Simulation for Run<'_> {
             self.pause_loop();
         }
         Some((at, 1 + self.awaited.len() as u64 / JOBS_PER_ATTEMPT))
-    }
-}
-
-/// Prepares a job for a scheduler other than its own, which has other flavors and doesn't share GPUs.
-fn translate(job: &mut switchyard_queues::Job) {
-    job.admission = None;
-    job.kueue.topology = None;
-    let Some(shared) = job.kai.shared_gpus.take() else { return };
-    for pod in job.pods.iter_mut().filter(|pod| pod.bound.is_none()) {
-        pod.spec.update(|spec| {
-            spec.requests.gpus = shared.devices.into();
-            spec.scored_requests.gpus = shared.devices.into();
-        });
     }
 }

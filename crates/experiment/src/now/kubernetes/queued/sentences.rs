@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use switchyard_model::{JobId, JobSpec};
-use switchyard_queues::StepKind;
 use switchyard_queues::kai::Portion;
+use switchyard_queues::{StepKind, Verdict};
 use switchyard_workload::kubernetes::QueuedJob;
 
 use super::QueuedCluster;
@@ -24,23 +24,20 @@ impl QueuedCluster<'_> {
         listed(jobs.into_iter().map(|job| self.live.label(*job)).collect(), conjunction)
     }
 
-    /// Why a job is pending, from the last step of the scheduler's reasoning.
-    pub(super) fn obstacle(self, queued: &QueuedJob) -> String {
-        match (&queued.blocked, self.steps(queued.job.id).last()) {
-            (Some(reason), _) => reason.clone(),
-            (None, Some(step)) if step.kind == StepKind::Start => "It can start now.".to_owned(),
-            (None, Some(step)) if step.kind == StepKind::Evict => {
-                "It can preempt other jobs to make room.".to_owned()
-            }
-            (None, Some(step)) => {
-                // The job has just been named.
-                let predicate =
-                    step.text.strip_prefix(&*queued.job.name).filter(|rest| rest.starts_with(' '));
-                let text = predicate.map_or_else(|| step.text.clone(), |rest| format!("It{rest}"));
-                format!("{text} {}", step.detail).trim_end().to_owned()
-            }
-            (None, None) => "It is waiting for pods to terminate.".to_owned(),
+    /// Why a job is pending, and the numbers behind that. `None` if no queue manages it.
+    pub(in crate::now) fn pending_reason(self, job: JobId) -> Option<(String, String)> {
+        let queued = self.job(job)?;
+        if let Some(blocked) = &queued.blocked {
+            return Some((blocked.clone(), String::new()));
         }
+        let Verdict { text, detail, .. } = Verdict::of(&queued.job.name, self.steps(job).last());
+        Some((text, detail))
+    }
+
+    /// The same as one text.
+    pub(super) fn obstacle(self, queued: &QueuedJob) -> String {
+        let (reason, evidence) = self.pending_reason(queued.job.id).unwrap_or_default();
+        format!("{reason} {evidence}").trim_end().to_owned()
     }
 
     pub(in crate::now) fn blocked_reason(self, job: JobId) -> Option<String> {

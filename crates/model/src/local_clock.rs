@@ -1,12 +1,16 @@
 //! Simulated moments as the clocks at the site show them.
 
-use switchyard_model::SimTime;
-use switchyard_model::calendar::{date_of, month_name_of, weekday_of};
+use serde::{Deserialize, Serialize};
+
+use crate::SimTime;
+use crate::calendar::{date_of, month_name_of, weekday_of};
 
 const DAY: i64 = 86_400;
 
 /// The site's time zone as it was at the snapshot.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
 pub struct LocalClock {
     /// The Unix time of simulated zero, which is a local midnight.
     pub unix_start: u64,
@@ -15,6 +19,11 @@ pub struct LocalClock {
 }
 
 impl LocalClock {
+    /// A clock that showed a local midnight at the Unix time `unix_start`.
+    pub const fn new(unix_start: u64, utc_offset: i32) -> Self {
+        LocalClock { unix_start, utc_offset }
+    }
+
     /// Local days since 1970, and seconds of that day.
     fn local(self, at: SimTime) -> (i64, i64) {
         let unix = self.unix_start.min(1 << 50) + at.as_micros() / 1_000_000;
@@ -45,7 +54,7 @@ impl LocalClock {
         format!("{} {}, {}", self.date(at), date_of(self.local(at).0).0, self.short(at, at))
     }
 
-    /// As one says it at `now`: `14:35`, `Tue 14:35` or `19 Jan 14:35`.
+    /// The shortest form that is unambiguous at `now`: `14:35`, `Tue 14:35` or `19 Jan 14:35`.
     pub fn short(self, at: SimTime, now: SimTime) -> String {
         let (days, secs) = self.local(at);
         let time = format!("{:02}:{:02}", secs / 3_600, secs / 60 % 60);

@@ -1,0 +1,71 @@
+//! What a simulated world needs in order to start from a snapshot and agree with its forecast.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use switchyard_model::{Assessment, JobId, SimTime};
+use switchyard_queues::Queues;
+use switchyard_scheduler::{Policy, Reason};
+
+use super::budget::Budget;
+use super::change::Case;
+use super::forecaster::pending_jobs;
+use super::kubernetes::QueuedCluster;
+use super::play::play;
+use super::words::pending_reason;
+use super::{LiveCluster, NowError, Start, UnknownKind, evidence};
+
+impl LiveCluster {
+    /// The policy that the cluster runs: its queue manager if it has one, and otherwise [`policy`](Self::policy).
+    pub fn scene_policy(&self) -> Policy {
+        let named = self.queue_manager().and_then(|kind| Policy::named(kind.policy_name()).ok());
+        named.unwrap_or_else(|| self.policy.clone())
+    }
+
+    /// The [queue manager's](Self::queue_manager) queues, together with the dump's nodes and pods.
+    pub fn scene_queues(&self) -> Option<Queues> {
+        let cluster = QueuedCluster::of(self)?;
+        let mut queues = cluster.queues().clone();
+        queues.dump = Some(Arc::new(cluster.for_scene()));
+        Some(queues)
+    }
+
+    /// Writes the forecast's reason and limit-based start into the initial state, for each pending job that a world would
+    /// describe differently.
+    ///
+    /// A world runs the same Slurm scheduler as a forecast, so that is only needed for what Slurm itself reported. Pods are
+    /// forecast with their grace periods and kube-scheduler's timing, so all of them get one.
+    pub fn assess_pending_jobs(&mut self) -> Result<(), NowError> {
+        let (starts, held) = (self.early_starts()?, self.initial.held.iter().collect::<BTreeSet<_>>());
+        let mut assessments = BTreeMap::new();
+        for queued in pending_jobs(self)? {
+            let job = queued.spec.id;
+            let start = starts.get(&job).copied();
+            let unknowns = evidence::unknowns(self, &queued, start.map_or(Start::Never, Start::At));
+            let is_unexplained = unknowns.iter().any(|unknown| unknown.kind == UnknownKind::Reason);
+            if self.pods.is_some() || is_unexplained || matches!(queued.reason, None | Some(Reason::Held)) {
+                let (reason, evidence) = pending_reason(self, &queued, &unknowns);
+                let mut assessment = Assessment::default();
+                assessment.reason = reason.into();
+                assessment.evidence = evidence.into();
+                assessment.start = start.filter(|_| !is_unexplained);
+                assessment.is_held = held.contains(&job);
+                assessments.insert(job, assessment);
+            }
+        }
+        Arc::make_mut(&mut self.initial).assessments = Arc::new(assessments);
+        Ok(())
+    }
+
+    /// The starts if every job runs to its time limit: all of them for pods, and otherwise those of the first passes.
+    fn early_starts(&self) -> Result<BTreeMap<JobId, SimTime>, NowError> {
+        let case = Case::of(self, &[])?;
+        if self.pods.is_some() {
+            return Ok(play(self, (&case, &BTreeSet::new()), (0, 0), Budget::new(self, 1), None)?.starts);
+        }
+        let mut replay = self.resume(&case.jobs(self, 0, 0), &case.policy, &case.initial)?;
+        let running = replay.spans().len();
+        while replay.advance(evidence::end_of_first_passes(self)).map_err(NowError::of)? {}
+        Ok(replay.spans().iter().skip(running).map(|span| (span.job, span.start)).collect())
+    }
+}

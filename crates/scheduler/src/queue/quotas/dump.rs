@@ -1,0 +1,170 @@
+//! Runs the real pods of a [`DumpedCluster`] in place of those that a job's size implies.
+//!
+//! The scheduler counts exact millicores and bytes, and alone decides what fits. The [`Cluster`] gets each pod's request rounded
+//! down, so it always has room for what the scheduler binds.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use switchyard_kube::{Amounts, PodSpec};
+use switchyard_model::{JobId, NodeId, Resources, SimDuration, SimTime};
+use switchyard_queues::{Binding, DumpedCluster, Job, Kind, Pod, PodKey};
+
+use super::State;
+use super::jobs::gate;
+use crate::pass::Pass;
+use crate::{Cluster, Pending, Running};
+
+/// The dump that the cluster started from, if any.
+pub(super) fn of(cluster: &Cluster) -> Option<&DumpedCluster> {
+    cluster.queues().dump.as_deref()
+}
+
+/// Whether a job was in the dump.
+pub(super) fn contains(cluster: &Cluster, job: JobId) -> bool {
+    of(cluster).is_some_and(|dump| dump.contains(job))
+}
+
+/// The pod of a job that no queue manages.
+pub(super) fn lone_pod(cluster: &Cluster, job: JobId) -> Option<&Arc<PodSpec>> {
+    of(cluster)?.lone_pods.get(&job)
+}
+
+/// How long an evicted job holds its nodes. Only a dump has grace periods.
+pub(super) fn grace(cluster: &Cluster, job: JobId) -> SimDuration {
+    of(cluster).and_then(|dump| dump.gangs.get(&job)).map_or(SimDuration::ZERO, |gang| gang.grace)
+}
+
+/// A job with the admission and bindings that it had in the dump.
+pub(super) fn as_dumped(kind: Kind, cluster: &Cluster, id: JobId) -> Option<Job> {
+    let dump = of(cluster)?;
+    let mut job = dump.gangs.get(&id)?.job.clone();
+    job.id = id;
+    if kind.project() != dump.kind.project() {
+        job.prepare_for_other_scheduler();
+    }
+    Some(job)
+}
+
+/// A job of the dump that holds nothing.
+pub(super) fn pending(kind: Kind, cluster: &Cluster, id: JobId) -> Option<Job> {
+    let mut job = as_dumped(kind, cluster, id)?;
+    job.admission = None;
+    for pod in &mut job.pods {
+        *pod = Pod::new(pod.spec.clone());
+    }
+    Some(job)
+}
+
+/// Whether a job has been running since before the dump.
+pub(super) fn is_first_run(running: &Running, cluster: &Cluster) -> bool {
+    of(cluster).is_some_and(|dump| running.start <= dump.at && dump.gangs.contains_key(&running.spec.id))
+}
+
+/// A job of the dump that has started since. Its placement doesn't say which pod is where, so the largest are assigned first.
+pub(super) fn restarted(kind: Kind, cluster: &Cluster, running: &Running) -> Option<Job> {
+    let mut job = pending(kind, cluster, running.spec.id)?;
+    let mut room: Vec<_> = running.placement.0.iter().map(|share| (share.node, share.resources())).collect();
+    let needed = job.min_pods as usize;
+    let mut pods: Vec<&mut Pod> = job.pods.iter_mut().collect();
+    pods.sort_by_key(|pod| Reverse((pod.spec.requests.gpus, pod.spec.requests.cpu_milli)));
+    for (assigned, pod) in pods.into_iter().enumerate() {
+        let size = rounded_down(pod.spec.requests);
+        let exact = room.iter().position(|(_, left)| left.covers(&size));
+        let by_gpus = || room.iter().position(|(_, left)| assigned < needed && left.gpus >= size.gpus);
+        if let Some(place) = exact.or_else(by_gpus) {
+            let (node, left) = &mut room[place];
+            *left = left.minus(&at_most(size, *left));
+            pod.bound = Some(Binding::new(node.0, running.start));
+        }
+    }
+    Some(job)
+}
+
+/// What each pod of a job in the dump takes in the [`Cluster`].
+pub(super) fn sizes(job: &Pending, cluster: &Cluster) -> Option<Vec<Resources>> {
+    let (dump, id) = (of(cluster)?, job.spec.id);
+    if dump.lone_pods.contains_key(&id) {
+        return Some(vec![job.spec.shape.total()]);
+    }
+    let gang = &dump.gangs.get(&id)?.job;
+    let mut sizes: Vec<Resources> = gang.pods.iter().map(|pod| rounded_down(pod.spec.requests)).collect();
+    // The scheduler counts MIG slices and other accelerators by name, but the cluster counts them as GPUs.
+    if gang.kai.shared_gpus.is_none() && sizes.iter().all(|size| size.gpus == 0) {
+        let (workers, each) = job.spec.shape.parts();
+        sizes.iter_mut().rev().take(workers as usize).for_each(|size| size.gpus = each.gpus);
+    }
+    Some(sizes)
+}
+
+fn rounded_down(requests: Amounts) -> Resources {
+    let narrow = |count: u64| u32::try_from(count).unwrap_or(u32::MAX);
+    Resources {
+        cpus: narrow(requests.cpu_milli / 1000),
+        gpus: narrow(requests.gpus),
+        memory_mib: requests.memory_bytes >> 20,
+    }
+}
+
+/// `size`, with no more of anything than `free` has.
+pub(super) fn at_most(size: Resources, free: Resources) -> Resources {
+    Resources {
+        cpus: size.cpus.min(free.cpus),
+        gpus: size.gpus.min(free.gpus),
+        memory_mib: size.memory_mib.min(free.memory_mib),
+    }
+}
+
+impl State {
+    /// Adds a pending job with the quota and nodes that it held in the dump.
+    pub(super) fn add_as_dumped(&mut self, job: Job, pass: &Pass<'_>) {
+        let id = job.id;
+        let running = job.keyed_pods().filter(|(_, pod)| pod.is_running());
+        let bindings: Vec<(PodKey, Binding)> =
+            running.filter_map(|(key, pod)| Some((key, pod.bound.clone()?))).collect();
+        // A job whose queue is missing stays outside the scheduler, and gets that as its reason.
+        if self.scheduler.add_job(job, pass.now).is_ok() {
+            self.replace_terminating_pods(id, pass.now);
+            self.bind(id, &bindings, pass.cluster);
+        }
+    }
+
+    /// The cluster doesn't count the pods that were terminating in the dump, so they are gone at once.
+    pub(super) fn replace_terminating_pods(&mut self, job: JobId, now: SimTime) {
+        let pods = self.scheduler.job(job).into_iter().flat_map(Job::keyed_pods);
+        let terminating: Vec<PodKey> =
+            pods.filter(|(_, pod)| pod.is_terminating).map(|(key, _)| key).collect();
+        for pod in terminating {
+            self.scheduler.replace_pod(pod, now);
+        }
+    }
+
+    /// Tells the scheduler which pods are on a node without belonging to a queue.
+    pub(super) fn update_other_pods(&mut self, node: NodeId, cluster: &Cluster, now: SimTime) {
+        let Some(dump) = of(cluster) else { return };
+        let here = self.lone_pods.iter().filter(|(_, own)| **own == node);
+        let lone = here.filter_map(|(job, _)| dump.lone_pods.get(job));
+        let fixed = dump.fixed_pods.get(&node.0).into_iter().flatten();
+        self.scheduler.set_other_pods(node.0, fixed.chain(lone).cloned().collect(), now);
+    }
+
+    /// Binds each pending pod that no queue manages to the first node with room for it, as a forecast does.
+    pub(super) fn bind_lone_pods(&mut self, pass: &mut Pass<'_>) {
+        let cluster = pass.cluster;
+        let Some(dump) = of(cluster) else { return };
+        let mut pending: Vec<(&Pending, &Arc<PodSpec>)> =
+            cluster.pending().filter_map(|job| Some((job, dump.lone_pods.get(&job.spec.id)?))).collect();
+        pending.sort_by_key(|(_, pod)| Reverse(pod.priority));
+        for (job, pod) in pending {
+            let id = job.spec.id;
+            if self.lone_pods.contains_key(&id) || gate(job, pass).is_some() {
+                continue;
+            }
+            if let Some(node) = self.scheduler.first_fit(pod) {
+                self.bind(id, &[(PodKey { job: id, index: 0 }, Binding::new(node, pass.now))], cluster);
+                self.lone_pods.insert(id, NodeId(node));
+                self.update_other_pods(NodeId(node), cluster, pass.now);
+            }
+        }
+    }
+}
