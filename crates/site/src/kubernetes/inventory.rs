@@ -23,7 +23,7 @@ type Key = (String, String);
 
 /// Collects these objects, and applies them to nodes and pods.
 #[derive(Debug, Default)]
-pub struct Inventory {
+pub(crate) struct Inventory {
     devices: Devices,
     /// The volume that each claim is bound to; empty if there is none.
     volume_claims: BTreeMap<Key, String>,
@@ -42,12 +42,12 @@ pub struct Inventory {
     /// Whether Kueue holds a suspended Job, which has no pods yet.
     pub(super) has_kueue_jobs: bool,
     /// The time of the latest event.
-    pub latest: Option<SimTime>,
+    pub(super) latest: Option<SimTime>,
 }
 
 impl Inventory {
     /// Takes note of an object, and returns whether it was of a kind that matters here.
-    pub fn add(&mut self, object: &Value) -> bool {
+    pub(crate) fn add(&mut self, object: &Value) -> bool {
         let key = (namespace(object), text(object, "metadata.name"));
         match object["kind"].as_str() {
             Some("PersistentVolumeClaim") => {
@@ -98,8 +98,8 @@ impl Inventory {
         }
     }
 
-    /// Applies what is known so far to all pods of a dump. It can be called again after more objects were added.
-    pub fn resolve<'a>(&self, pods: impl Iterator<Item = &'a mut ListedPod>) {
+    /// Applies these objects to all pods of one dump.
+    pub(crate) fn resolve<'a>(&self, pods: impl Iterator<Item = &'a mut ListedPod>) {
         let mut pods: Vec<&mut ListedPod> = pods.collect();
         let mut users: BTreeMap<Key, usize> = BTreeMap::new();
         for pod in &pods {
@@ -186,7 +186,7 @@ impl Inventory {
 
     /// Gives nodes what these pods request and `allocatable` doesn't list: host ports and claimed devices. Shares of a
     /// GPU that no node lists are counted outside kube-scheduler, so they are unlimited here.
-    pub fn complete<'a>(
+    pub(crate) fn complete<'a>(
         &self,
         nodes: &mut BTreeMap<Arc<str>, ListedNode>,
         pods: impl Iterator<Item = &'a ListedPod>,

@@ -2,6 +2,7 @@
 
 mod configuration;
 mod devices;
+mod dump;
 mod groups;
 mod inventory;
 mod object;
@@ -11,14 +12,17 @@ mod spec;
 mod state;
 pub mod yaml;
 
-pub(crate) use configuration::find_configuration;
 pub use configuration::read_scheduler_configuration;
-pub(crate) use groups::{Assembly, Group};
-pub use groups::{Groups, QueueState, QueuedJob, dump_command};
-pub use inventory::Inventory;
-pub use object::{Caveat, ListedNode, ListedPod, Object, last_condition};
+pub use dump::{Dump, History, PastJob, PastPod, PastQueues};
+pub(crate) use dump::{Source, State};
+use groups::Assembly;
+pub(crate) use groups::Group;
+pub use groups::{QueueState, QueuedJob, dump_command};
+use inventory::Inventory;
+use object::Object;
+pub use object::{Caveat, ListedNode, ListedPod};
 pub(crate) use queue_objects::has_tiers;
-pub use queue_objects::{find_queues, has_queues, read_queues};
+pub use queue_objects::{has_queues, read_queues};
 pub use resources::{Scarce, add_to_class, add_to_job};
 pub use spec::{gpu_model, node, pod_spec};
 pub use state::{ClusterState, NodeState, PodState};

@@ -9,7 +9,7 @@ use switchyard_model::{NamedResources, SimTime};
 
 use super::KubernetesError;
 use super::devices::{Claim, claims_of};
-use super::groups::Membership;
+use super::groups::{JobName, Membership};
 use super::resources::{allocatable, is_gpu_share, requests};
 use super::spec::{self, equal_to, namespace, selector};
 use crate::parse::json::{at, list, text};
@@ -63,9 +63,7 @@ impl Caveat {
 
 /// An entry of a dump. Objects in a namespace come with that and their name.
 #[derive(Debug)]
-#[non_exhaustive]
-#[allow(missing_docs, reason = "the names are the API's")]
-pub enum Object {
+pub(crate) enum Object {
     Node(ListedNode),
     Pod(Box<ListedPod>),
     Service((String, String), Selector),
@@ -118,9 +116,13 @@ pub struct ListedPod {
     pub container_problem: String,
     /// The Kueue, Volcano or KAI that admits or schedules it.
     pub queue_manager: Option<&'static str>,
-    /// Its queue, once [`Groups::enqueue`](super::Groups::enqueue) has found one.
+    /// Its queue, in a [history by queue](super::Dump::history_by_queue).
     pub queue: Option<String>,
-    /// Its resource claims and volume claims that an [`Inventory`](super::Inventory) hasn't resolved yet.
+    /// Its Workload or PodGroup, in a history.
+    pub(super) job: Option<JobName>,
+    /// Whether it asks KAI for part of a GPU.
+    pub(super) has_gpu_fraction: bool,
+    /// Its resource claims and volume claims that the dump's other objects haven't resolved yet.
     pub(super) claims: Vec<Claim>,
     pub(super) volumes: Vec<String>,
     pub(super) caveats: Vec<Caveat>,
@@ -149,7 +151,7 @@ impl Object {
     ///
     /// # Errors
     /// When a quantity or a time is malformed.
-    pub fn read(object: &Value) -> Result<Object, KubernetesError> {
+    pub(crate) fn read(object: &Value) -> Result<Object, KubernetesError> {
         let key = (namespace(object), text(object, "metadata.name"));
         let within = |mut selector: Selector| {
             selector.0.push(Requirement::equal(NAMESPACE, &namespace(object)));
@@ -186,7 +188,7 @@ impl Object {
 
 impl ListedNode {
     /// Permanently takes what a pod requests out of what the node has.
-    pub fn reserve(&mut self, pod: &ListedPod) {
+    pub(crate) fn reserve(&mut self, pod: &ListedPod) {
         self.node.allocatable = self.node.allocatable.minus(pod.spec.requests);
         self.node.max_pods = self.node.max_pods.saturating_sub(1);
         self.named.remove_all(&pod.named);
@@ -197,6 +199,17 @@ impl ListedPod {
     /// `namespace/name`.
     pub fn label(&self) -> String {
         format!("{}/{}", self.namespace, self.name)
+    }
+
+    /// Lets a pod that shares a GPU under KAI request a whole one. Returns whether it did.
+    pub(super) fn round_up_gpu_fraction(&mut self) -> bool {
+        if self.has_gpu_fraction {
+            for amounts in [&mut self.spec.requests, &mut self.spec.scored_requests] {
+                amounts.gpus = amounts.gpus.saturating_add(1);
+            }
+            self.named.add("nvidia.com/gpu", 1);
+        }
+        self.has_gpu_fraction
     }
 
     /// What a simulation leaves out about it, besides its scheduler and its gang.
@@ -216,7 +229,7 @@ impl ListedPod {
 }
 
 /// The latest time in an object's conditions. The dump was written after it.
-pub fn last_condition(object: &Value) -> Option<SimTime> {
+pub(super) fn last_condition(object: &Value) -> Option<SimTime> {
     latest(object, "status.conditions", "lastHeartbeatTime").max(latest(
         object,
         "status.conditions",
@@ -288,6 +301,10 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
         container_problem: waiting.unwrap_or_default(),
         queue_manager: queue_manager(pod),
         queue: None,
+        job: None,
+        has_gpu_fraction: ["gpu-fraction", "gpu-memory"]
+            .iter()
+            .any(|key| at(pod, "metadata.annotations").get(key).is_some()),
         claims: claims_of(pod),
         volumes,
         caveats,

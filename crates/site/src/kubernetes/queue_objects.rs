@@ -10,6 +10,8 @@ use super::{KubernetesError, yaml};
 use crate::parse::json::{at, is_json, list, text};
 use crate::parse::{entries, shown};
 
+/// The last one wins a tie.
+pub(super) const SCHEDULERS: [Kind; 3] = [Kind::Kai, Kind::Volcano, Kind::Kueue];
 const CONFIGURATION: &str = "SchedulerConfiguration";
 /// Actions and plugins that only KAI has. Volcano's configuration has the same layout.
 const KAI_WORDS: [&str; 8] = [
@@ -42,15 +44,6 @@ pub fn read_queues(files: &[(&str, &str)]) -> Result<Queues, KubernetesError> {
     })
 }
 
-/// Like [`read_queues`], for files that need not have any.
-///
-/// # Errors
-/// When a file is malformed.
-pub fn find_queues(files: &[(&str, &str)]) -> Result<Option<Queues>, KubernetesError> {
-    let objects = QueueObjects::read(files)?;
-    Ok(objects.scheduler().map(|kind| objects.queues(kind)))
-}
-
 /// Whether a text has queues or a configuration for [`read_queues`]. This only looks for keywords.
 pub fn has_queues(content: &str) -> bool {
     let groups =
@@ -70,7 +63,7 @@ pub(super) fn scheduler_of(object: &Value) -> Option<Kind> {
 }
 
 /// Collects the objects. One that is given twice counts as it was given last, as with `kubectl apply`.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct QueueObjects {
     objects: Vec<Value>,
     /// The index of each object, by its project, kind, namespace and name.
@@ -164,6 +157,11 @@ impl QueueObjects {
 
     /// The scheduler with the most queues, or else the one whose configuration is here.
     pub(crate) fn scheduler(&self) -> Option<Kind> {
+        SCHEDULERS.into_iter().filter(|kind| self.weight(*kind) > 0).max_by_key(|kind| self.weight(*kind))
+    }
+
+    /// How much the objects suggest that a scheduler is in use; zero if none do.
+    pub(crate) fn weight(&self, kind: Kind) -> usize {
         let weight = |object: &Value| match object["kind"].as_str() {
             // Volcano creates these two when it is installed, whether or not anybody uses it.
             Some("Queue") if matches!(&*text(object, "metadata.name"), "root" | "default") => 1,
@@ -171,10 +169,7 @@ impl QueueObjects {
             Some("Topology") => 0,
             _ => 1,
         };
-        let total = |kind: &Kind| -> usize {
-            self.objects.iter().filter(|object| scheduler_of(object) == Some(*kind)).map(weight).sum()
-        };
-        [Kind::Kai, Kind::Volcano, Kind::Kueue].into_iter().filter(|kind| total(kind) > 0).max_by_key(total)
+        self.objects.iter().filter(|object| scheduler_of(object) == Some(kind)).map(weight).sum()
     }
 
     /// Whether there is a queue of this scheduler.

@@ -1,27 +1,22 @@
 //! `kubectl get nodes,pods -o json` as a trace: each pod comes when it was created, and runs as long as it did.
 
-mod queued;
-
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io::BufRead;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use serde_json::Value;
-use switchyard_kube::{DisruptionBudget, Node, Selector};
-use switchyard_model::{NamedResources, SimDuration, SimTime};
+use switchyard_kube::{Node, Operator, Requirement};
+use switchyard_model::{JobId, NamedResources, Names, SimDuration, SimTime};
+use switchyard_queues::Queues;
 use switchyard_site::kubernetes::{
-    Caveat, Inventory, ListedNode, ListedPod, Object, Scarce, last_condition, yaml,
+    self as site, Caveat, History, PastJob, PastPod, PastQueues, Scarce, yaml,
 };
 use switchyard_site::parse::{entries, shown};
 
 use super::trace::Group;
-use super::{DumpSummary, KubernetesError, PodTrace};
+use super::{DumpSummary, KubernetesError, PodJob, PodTrace};
 use crate::ReadError;
 use crate::source::Source;
-use queued::Queued;
-
-/// A pod that is created so much later than the first of its group belongs to a later run of it.
-const GROUP_WINDOW: SimDuration = SimDuration::from_secs(60);
 
 /// How the notes begin that belong next to the results of a comparison.
 pub(super) const NOT_MODELED: &str = "not modeled: ";
@@ -44,38 +39,12 @@ pub fn is_dump(head: &[u8]) -> bool {
     })
 }
 
-/// A pod that is part of a job.
-#[derive(Clone, Copy)]
-struct JobPod<'a> {
-    pod: &'a ListedPod,
-    created: SimTime,
-    /// How long it has run, if it has started.
-    ran: Option<SimDuration>,
-}
-
-/// The objects of one or several files. An object that is in several counts once, as the newest one has it.
+/// The nodes and pods in one or more files of `kubectl get`. An object that is in several counts once, as the newest has it.
 #[derive(Debug, Default)]
 pub struct Dump {
-    files: Vec<File>,
-    inventory: Inventory,
-    /// Set if it was read [with its queues](Self::with_queues).
-    queued: Option<Queued>,
-}
-
-#[derive(Debug, Default)]
-struct File {
-    name: String,
-    nodes: BTreeMap<Arc<str>, ListedNode>,
-    /// By namespace, name and time of creation.
-    pods: BTreeMap<(String, String, SimTime), ListedPod>,
-    /// Pods that run indefinitely, by namespace and name.
-    services: BTreeMap<(String, String), ListedPod>,
-    /// Those of which it has any pod.
-    namespaces: BTreeSet<String>,
-    selectors: BTreeMap<(String, String), Selector>,
-    budgets: BTreeMap<(String, String), DisruptionBudget>,
-    /// The latest moment that it names.
-    latest: SimTime,
+    objects: site::Dump,
+    /// Worked out when it is first needed.
+    history: OnceLock<History>,
 }
 
 impl Dump {
@@ -84,104 +53,84 @@ impl Dump {
     /// # Errors
     /// When it is neither JSON nor YAML, or an object lacks what it needs.
     pub fn add<'a>(&mut self, name: &str, input: Box<dyn BufRead + 'a>) -> Result<(), KubernetesError> {
-        let mut file = File { name: name.to_owned(), ..File::default() };
-        each_object(name, input, &mut |object| {
-            self.inventory.add(object);
-            file.add(Object::read(object)?, object)
-        })?;
-        self.insert(file);
+        self.history.take();
+        let mut source = Source::open(name, input)?;
+        self.objects.begin_file(name);
+        let mut add =
+            |object: &Value, line| self.objects.add_recorded(object, line).map_err(|error| error.to_string());
+        if yaml::is_yaml(source.head()) {
+            yaml::each(name, &source.whole()?, &mut add)?;
+        } else {
+            entries::each(name, source.reader(), &mut add).map_err(ReadError::from)?;
+        }
         Ok(())
     }
 
-    fn insert(&mut self, file: File) {
-        self.files.insert(self.files.partition_point(|other| other.latest <= file.latest), file);
-        // File by file, since a pod that is in two dumps doesn't share its claims with itself.
-        for file in &mut self.files {
-            self.inventory.resolve(file.pods.values_mut().chain(file.services.values_mut()));
-        }
+    /// Reads files, each a name and a text, together with the queues that they define. Each job's account is then its queue, and
+    /// jobs that have no pods yet are included. Without any queues, this is the same as [adding](Self::add) each file.
+    ///
+    /// # Errors
+    /// As for `add`, and when a queue is malformed.
+    pub fn with_queues(files: &[(&str, &str)]) -> Result<(Dump, Queues), KubernetesError> {
+        let mut dump = Dump::default();
+        files.iter().try_for_each(|(name, text)| dump.add(name, Box::new(text.as_bytes())))?;
+        let history = dump.objects.history_by_queue()?;
+        let queues = history.queues.as_ref().map(|found| found.queues.clone()).unwrap_or_default();
+        dump.history = history.into();
+        Ok((dump, queues))
+    }
+
+    fn history(&self) -> &History {
+        self.history.get_or_init(|| self.objects.history())
+    }
+
+    fn pods(&self) -> impl Iterator<Item = &PastPod> + Clone {
+        self.history().jobs.iter().flat_map(|job| &job.pods)
     }
 
     /// Whether any file had nodes.
     pub fn has_nodes(&self) -> bool {
-        self.files.iter().any(|file| !file.nodes.is_empty())
+        self.objects.has_nodes()
     }
 
-    /// Whether any file had pods.
+    /// Whether any file had pods, or jobs that will get some.
     pub fn has_pods(&self) -> bool {
-        self.files.iter().any(|file| !file.namespaces.is_empty())
-    }
-
-    /// Whether a file with pods of this namespace is newer than `file`, so that what only `file` has is gone.
-    fn is_outdated(&self, file: &File, namespace: &str) -> bool {
-        self.files.iter().any(|other| other.latest > file.latest && other.namespaces.contains(namespace))
-    }
-
-    fn services(&self) -> BTreeMap<&(String, String), &ListedPod> {
-        let current =
-            |file| move |((namespace, _), _): &(&(String, String), _)| !self.is_outdated(file, namespace);
-        self.files.iter().flat_map(|file| file.services.iter().filter(current(file))).collect()
+        self.objects.has_pods() || self.pods().next().is_some()
     }
 
     /// The nodes by name, without what their services take.
     pub fn nodes(&self) -> Vec<Node> {
-        self.nodes_and_scarce().0
+        self.history().nodes.clone()
     }
 
-    fn nodes_and_scarce(&self) -> (Vec<Node>, Scarce) {
-        let mut nodes: BTreeMap<_, _> = self.files.iter().flat_map(|file| file.nodes.clone()).collect();
-        let jobs = self.pods();
-        self.inventory
-            .complete(&mut nodes, jobs.iter().map(|one| one.pod).chain(self.services().into_values()));
-        for service in self.services().into_values().filter(|service| service.ended.is_none()) {
-            if let Some(node) = nodes.get_mut(&*service.node) {
-                node.reserve(service);
-            }
-        }
-        let offered: Vec<_> = nodes.values().map(|node| &node.named).collect();
-        let scarce = Scarce::among(&offered, jobs.iter().map(|one| &one.pod.named));
-        let with_extended = |ListedNode { mut node, named, .. }| {
-            node.add_extended(&scarce.of(&named));
-            node
-        };
-        (nodes.into_values().map(with_extended).collect(), scarce)
-    }
-
-    /// The pods of jobs, by creation.
-    fn pods(&self) -> Vec<JobPod<'_>> {
-        let (mut pods, latest) =
-            (BTreeMap::new(), self.files.last().map_or(SimTime::ZERO, |file| file.latest));
-        for file in &self.files {
-            for ((namespace, name, created), pod) in &file.pods {
-                let seen = || if self.is_outdated(file, namespace) { file.latest } else { latest };
-                let ran = pod.started.map(|started| pod.ended.unwrap_or_else(seen).since(started));
-                pods.insert((created, namespace, name), JobPod { pod, created: *created, ran });
-            }
-        }
-        pods.into_values().collect()
+    /// What users call the jobs of the [trace](Self::trace), such as `training/j09`. A forecast uses the same names.
+    pub fn names(&self) -> Names {
+        let jobs = (1..).map(JobId).zip(&self.history().jobs);
+        Names::new(jobs.map(|(id, job)| (id, job.name.as_str().into())), None)
     }
 
     /// What a comparison on this dump leaves out, a sentence each.
     pub fn cautions(&self) -> Vec<String> {
-        let pods = self.pods();
         let (mut caveats, mut managers) = (BTreeMap::<Caveat, usize>::new(), BTreeMap::<&str, usize>::new());
-        for JobPod { pod, .. } in &pods {
+        for PastPod { pod, .. } in self.pods() {
             pod.caveats().into_iter().for_each(|caveat| *caveats.entry(caveat).or_default() += 1);
             pod.queue_manager.into_iter().for_each(|name| *managers.entry(name).or_default() += 1);
         }
-        let managed = managers.into_iter().filter(|_| self.queued.is_none()).map(|(name, count)| {
-            format!("{NOT_MODELED}the queues and quotas of {name} (pods affected: {count}).")
-        });
+        let managed =
+            managers.into_iter().filter(|_| self.history().queues.is_none()).map(|(name, count)| {
+                format!("{NOT_MODELED}the queues and quotas of {name} (pods affected: {count}).")
+            });
         let left_out = caveats.into_iter().map(|(Caveat { what, command, .. }, count)| {
             let remedy =
                 command.map(|command| format!(" Add the output of `{command}`.")).unwrap_or_default();
             format!("{NOT_MODELED}{what} (pods affected: {count}).{remedy}")
         });
-        let has_pod_rules = |one: &&JobPod<'_>| {
+        let has_pod_rules = |one: &&PastPod| {
             let spec = &one.pod.spec;
             spec.affinity.iter().any(|term| term.weight.is_none())
                 || spec.spread.iter().any(|rule| rule.required)
         };
-        let ruled = Some(pods.iter().filter(has_pod_rules).count()).filter(|count| *count > 0).map(|count| {
+        let ruled = Some(self.pods().filter(has_pod_rules).count()).filter(|count| *count > 0).map(|count| {
             format!("{NOT_MODELED}pod affinity and topology spread, except under kube-scheduler (pods affected: {count}).")
         });
         managed.chain(left_out).chain(ruled).collect()
@@ -189,9 +138,8 @@ impl Dump {
 
     /// How many nodes and pods of each sort it has.
     pub fn summary(&self) -> DumpSummary {
-        let nodes: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.nodes).collect();
-        let (jobs, services) = (self.pods(), self.services());
-        DumpSummary::of(nodes.into_values(), jobs.iter().map(|one| one.pod).chain(services.into_values()))
+        let History { listed_nodes, services, .. } = self.history();
+        DumpSummary::of(listed_nodes.iter(), self.pods().map(|one| &one.pod).chain(services))
     }
 
     /// The pods as jobs on these nodes. If they aren't the dump's own, requests for resources that none of them has are ignored.
@@ -199,169 +147,122 @@ impl Dump {
     /// # Errors
     /// When no pod is a job that has started, there are too many, or the nodes make no fleet.
     pub fn trace(self, nodes: Vec<Node>) -> Result<PodTrace, KubernetesError> {
-        let (name, pods) =
-            (self.files.iter().map(|file| &*file.name).collect::<Vec<_>>().join(", "), self.pods());
-        let mut known: Vec<SimDuration> = pods.iter().filter_map(|one| one.ran).collect();
+        let history = self.history();
+        let name = history.files.join(", ");
+        let mut known: Vec<SimDuration> = self.pods().filter_map(|one| one.ran).collect();
         known.sort_unstable();
-        let assumed = (self.queued.is_some() && !pods.is_empty()).then_some(ASSUMED_RUNTIME);
+        let assumed = (history.queues.is_some() && !history.jobs.is_empty()).then_some(ASSUMED_RUNTIME);
         let median = known.get(known.len() / 2).copied().or(assumed).ok_or_else(|| {
             KubernetesError::new(format!(
                 "{name}: no job has a pod that started, so there is nothing to replay; provide the output of \
                  kubectl get nodes,pods -A -o json, including finished pods"
             ))
         })?;
-        let mut notes = Vec::new();
-        let mut note = |count: usize, what: &str| {
-            notes.extend((count > 0).then(|| format!("{name}: {what} ({count}).")));
-        };
-        note(
-            self.services().len(),
-            "long-running pods (such as Deployments and DaemonSets) keep the resources that they request on their nodes",
-        );
-        let running = pods.iter().filter(|one| one.ran.is_some() && one.pod.ended.is_none());
-        note(running.count(), "pods that were still running are replayed with their runtime so far");
-        note(
-            pods.len() - known.len(),
-            &match known.len() {
-                0 => format!("no pod has a start time, so all are assumed to run for {median}"),
-                _ => format!("pods that never started are given the median runtime of {median}"),
-            },
-        );
-        let (own_nodes, mut counted) = self.nodes_and_scarce();
-        if nodes != own_nodes {
-            counted = Scarce::offered_by(&nodes);
-            let requests = pods.iter().flat_map(|one| one.pod.named.iter().map(|(name, _)| (name, 1)));
-            for (resource, count) in counted.ignored(&requests.collect::<NamedResources>()) {
-                note(
-                    count as usize,
-                    &format!(
-                        "requests for {} are ignored, because no node has that resource",
-                        shown(resource)
-                    ),
-                );
-            }
-        }
-        notes.extend(self.cautions().iter().map(|words| format!("{name}: {words}")));
-        let selectors: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.selectors).collect();
-        let spec = |JobPod { pod, .. }: &JobPod<'_>| {
-            let mut spec = pod.spec.clone();
-            for selector in selectors.values().filter(|one| one.matches(&pod.spec.labels)) {
-                spec.selected_by_service(selector);
-            }
-            spec.add_extended(&counted.of(&pod.named));
-            Arc::new(spec)
-        };
-        let group = |mut gang: Vec<JobPod<'_>>| {
-            let JobPod { pod: first, created: submit, .. } = gang[0];
-            let account = first.queue.as_deref().unwrap_or(&first.namespace).into();
-            // A pod that failed early was replaced.
-            if gang.iter().any(|one| !one.pod.has_failed) {
-                gang.retain(|JobPod { pod, .. }| {
-                    pod.ended.is_none_or(|ended| !pod.has_failed || ended.since(submit) > GROUP_WINDOW)
-                });
-            }
-            // The pod that started last did not wait for the others.
-            let duration = gang.iter().filter_map(|one| one.ran).min().unwrap_or(median);
-            Group { account, submit, duration, pods: gang.iter().map(spec).collect() }
-        };
-        let (mut gangs, mut open): (Vec<Vec<JobPod<'_>>>, BTreeMap<&str, usize>) = Default::default();
+        let of_other_nodes = (nodes != history.nodes).then(|| Scarce::offered_by(&nodes));
+        let mut notes = self.assumptions(median, of_other_nodes.as_ref());
+        notes.extend(self.cautions());
+        notes.extend(recorded(&history.jobs).filter(|_| !known.is_empty()));
+
         let mut schedulers: BTreeMap<&str, usize> = BTreeMap::new();
-        for one in pods {
-            *schedulers.entry(&one.pod.scheduler).or_default() += 1;
-            match one.pod.group.as_deref().and_then(|group| open.get(group)) {
-                Some(&place) if one.created.since(gangs[place][0].created) <= GROUP_WINDOW => {
-                    gangs[place].push(one);
-                }
-                _ => {
-                    open.extend(one.pod.group.as_deref().map(|group| (group, gangs.len())));
-                    gangs.push(vec![one]);
-                }
-            }
-        }
-        notes.extend(recorded(&gangs).filter(|_| !known.is_empty()).map(|words| format!("{name}: {words}")));
+        self.pods().for_each(|one| *schedulers.entry(&one.pod.scheduler).or_default() += 1);
         let others = schedulers
             .iter()
-            .filter(|(other, _)| **other != super::DEFAULT_SCHEDULER && self.queued.is_none());
+            .filter(|(other, _)| **other != super::DEFAULT_SCHEDULER && history.queues.is_none());
         for (other, count) in others.take(SCHEDULERS_NAMED) {
             let other = shown(other);
             notes.push(format!(
-                "{name}: pods that specify the scheduler \"{other}\" are scheduled like all other pods ({count})."
+                "pods that specify the scheduler \"{other}\" are scheduled like all other pods ({count})."
             ));
         }
         let most_named = schedulers.into_iter().max_by_key(|(_, count)| *count);
-        let budgets: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.budgets).collect();
-        let label_keys = self.queued.as_ref().map(|queued| queued.label_keys.clone()).unwrap_or_default();
-        let mut trace =
-            PodTrace::of_groups(&name, gangs.into_iter().map(group).collect(), nodes, &label_keys)?;
-        if let Some(queued) = &self.queued {
-            notes.extend(queued.notes.iter().map(|note| format!("{name}: {note}")));
-            trace.jobs.iter_mut().for_each(|job| queued.complete(job));
+
+        let counted = of_other_nodes.as_ref().unwrap_or(&history.scarce);
+        let groups = history.jobs.iter().map(|job| group(job, history, counted, median)).collect();
+        let label_keys = history.queues.as_ref().map(|queues| queues.label_keys.clone()).unwrap_or_default();
+        let mut trace = PodTrace::of_groups(&name, groups, nodes, &label_keys)?;
+        if let Some(queues) = &history.queues {
+            notes.extend(queues.unmodeled.iter().map(|what| format!("{NOT_MODELED}{what}.")));
+            trace.jobs.iter_mut().for_each(|job| keep_priority_and_flavor(job, queues));
         }
         Ok(PodTrace {
-            notes,
+            notes: notes.iter().map(|note| format!("{name}: {note}")).collect(),
             scheduler: most_named.map_or(super::DEFAULT_SCHEDULER, |(name, _)| name).to_owned(),
-            budgets: budgets.into_values().cloned().collect(),
+            budgets: history.budgets.clone(),
             ..trace
         })
     }
-}
 
-fn each_object<'a>(
-    name: &str,
-    input: Box<dyn BufRead + 'a>,
-    take: &mut dyn FnMut(&Value) -> Result<(), KubernetesError>,
-) -> Result<(), KubernetesError> {
-    let mut source = Source::open(name, input)?;
-    let mut take = |object: &Value, _| take(object).map_err(|error| error.to_string());
-    if yaml::is_yaml(source.head()) {
-        yaml::each(name, &source.whole()?, &mut take)?;
-    } else {
-        entries::each(name, source.reader(), &mut take).map_err(ReadError::from)?;
-    }
-    Ok(())
-}
-
-impl File {
-    fn add(&mut self, parsed: Object, object: &Value) -> Result<(), KubernetesError> {
-        self.latest = self.latest.max(last_condition(object).unwrap_or_default());
-        match parsed {
-            Object::Pod(pod) => self.pod(*pod)?,
-            Object::Node(node) => _ = self.nodes.insert(Arc::clone(&node.node.name), node),
-            Object::Service(key, selector) => _ = self.selectors.insert(key, selector),
-            Object::Budget(key, budget) => _ = self.budgets.insert(key, budget),
-            _ => {}
+    /// What a replay assumes about the pods. `offered` has the resources of the nodes, if those aren't the dump's own.
+    fn assumptions(&self, median: SimDuration, offered: Option<&Scarce>) -> Vec<String> {
+        let mut notes = Vec::new();
+        let mut note =
+            |count: usize, what: &str| notes.extend((count > 0).then(|| format!("{what} ({count}).")));
+        note(
+            self.history().services.len(),
+            "long-running pods (such as Deployments and DaemonSets) keep the resources that they request on their nodes",
+        );
+        let running = self.pods().filter(|one| one.ran.is_some() && one.pod.ended.is_none());
+        note(running.count(), "pods that were still running are replayed with their runtime so far");
+        let never_started = if self.pods().all(|one| one.ran.is_none()) {
+            format!("no pod has a start time, so all are assumed to run for {median}")
+        } else {
+            format!("pods that never started are given the median runtime of {median}")
+        };
+        note(self.pods().filter(|one| one.ran.is_none()).count(), &never_started);
+        if let Some(offered) = offered {
+            let requests = self.pods().flat_map(|one| one.pod.named.iter().map(|(name, _)| (name, 1)));
+            for (resource, count) in offered.ignored(&requests.collect::<NamedResources>()) {
+                let resource = shown(resource);
+                note(
+                    count as usize,
+                    &format!("requests for {resource} are ignored, because no node has that resource"),
+                );
+            }
         }
-        Ok(())
-    }
-
-    fn pod(&mut self, pod: ListedPod) -> Result<(), KubernetesError> {
-        let (namespace, name) = (pod.namespace.clone(), pod.name.clone());
-        self.namespaces.insert(namespace.clone());
-        if pod.is_service {
-            self.services.insert((namespace, name), pod);
-            return Ok(());
-        }
-        let created = pod.created.ok_or_else(|| {
-            KubernetesError::new(format!(
-                "pod {} has no creationTimestamp; use the output of kubectl get, not a manifest",
-                shown(&pod.label())
-            ))
-        })?;
-        self.latest =
-            [pod.created, pod.started, pod.ended].into_iter().flatten().fold(self.latest, SimTime::max);
-        self.pods.insert((namespace, name, created), pod);
-        Ok(())
+        notes
     }
 }
 
-/// What really happened, to hold the configurations against.
-fn recorded(gangs: &[Vec<JobPod<'_>>]) -> Option<String> {
-    let wait = |gang: &Vec<JobPod<'_>>| {
-        let last = gang.iter().try_fold(SimTime::ZERO, |last, one| Some(last.max(one.pod.started?)))?;
-        Some(last.since(gang[0].created).as_secs_f64())
+/// A job that never started runs for the `median` time. Only the extended resources in `counted` are kept.
+fn group(job: &PastJob, history: &History, counted: &Scarce, median: SimDuration) -> Group {
+    let spec = |PastPod { pod, .. }: &PastPod| {
+        let mut spec = pod.spec.clone();
+        for selector in history.selectors.iter().filter(|one| one.matches(&pod.spec.labels)) {
+            spec.selected_by_service(selector);
+        }
+        spec.add_extended(&counted.of(&pod.named));
+        Arc::new(spec)
     };
-    let waits: Vec<f64> = gangs.iter().filter_map(wait).collect();
-    let hours = gangs.last()?[0].created.since(gangs.first()?[0].created).as_secs_f64() / 3600.0;
+    let first = &job.pods[0];
+    Group {
+        account: first.pod.queue.as_deref().unwrap_or(&first.pod.namespace).into(),
+        submit: first.created,
+        // The pod that started last did not wait for the others.
+        duration: job.workers().filter_map(|one| one.ran).min().unwrap_or(median),
+        pods: job.workers().map(spec).collect(),
+    }
+}
+
+/// Keeps a job's real priority as the name of its QOS, and its choice of flavor as a feature.
+fn keep_priority_and_flavor(job: &mut PodJob, queues: &PastQueues) {
+    let Some(pod) = job.pods.first() else { return };
+    let spec = Arc::make_mut(&mut job.job.spec);
+    spec.terms.qos = Some(format!("p{}", pod.priority).into());
+    for Requirement { key, operator, values } in &pod.node_selector.0 {
+        if let (Operator::In, [value], true) = (operator, &values[..], queues.label_keys.contains(&**key)) {
+            spec.terms.features.push(format!("{key}={value}").into());
+        }
+    }
+}
+
+/// What really happened, to compare the policies with.
+fn recorded(jobs: &[PastJob]) -> Option<String> {
+    let wait = |job: &PastJob| {
+        let last = job.pods.iter().try_fold(SimTime::ZERO, |last, one| Some(last.max(one.pod.started?)))?;
+        Some(last.since(job.pods[0].created).as_secs_f64())
+    };
+    let waits: Vec<f64> = jobs.iter().filter_map(wait).collect();
+    let hours = jobs.last()?.pods[0].created.since(jobs.first()?.pods[0].created).as_secs_f64() / 3600.0;
     let minutes = waits.iter().sum::<f64>() / waits.len().max(1) as f64 / 60.0;
     Some(format!(
         "the jobs were submitted over {hours:.1} h, and those that ran on the real cluster waited \

@@ -16,12 +16,13 @@ use serde_json::{Value, json};
 use switchyard_model::{JobId, SimTime};
 use switchyard_queues::{Job, Kind, QueueError, Queues};
 
-use super::queue_objects::{QueueObjects, scheduler_of};
+use super::queue_objects::{QueueObjects, SCHEDULERS, scheduler_of};
 use super::spec::namespace;
 use super::{Caveat, KubernetesError, ListedPod, Object};
 use crate::parse::json::{at, list, text};
 use crate::parse::{shown, stamp};
 
+pub(super) use history::JobName;
 pub(super) use membership::Membership;
 pub use state::{QueueState, QueuedJob};
 
@@ -49,18 +50,27 @@ pub const fn dump_command(kind: Kind) -> &'static str {
 }
 
 /// Collects queues, and the objects that describe their jobs.
-#[derive(Debug, Default)]
-pub struct Groups {
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Groups {
     queues: QueueObjects,
     /// Workloads and PodGroups, by the name of their project.
     groups: BTreeMap<(&'static str, Key), Value>,
     /// Kubernetes Jobs that are meant for one of the schedulers.
     batch_jobs: BTreeMap<Key, Value>,
     volcano_jobs: BTreeMap<Key, Value>,
+    /// The objects in `groups` and `volcano_jobs` that an earlier file had as pending, by their kind and project.
+    once_pending: BTreeMap<(String, &'static str, Key), Value>,
     /// One pod of each group, for the settings that are on pods. A pod without a group has its own name.
     samples: BTreeMap<Key, Value>,
     /// The value of each priority class, also where only a pod shows it.
     priorities: BTreeMap<String, i32>,
+}
+
+/// Whether the files have a scheduler's current jobs as well as its queues.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Jobs {
+    Listed,
+    Missing,
 }
 
 /// The jobs of one scheduler. Their pods are in the list that [`Groups::assemble`] was given.
@@ -102,9 +112,13 @@ impl Groups {
         let key = || (namespace(object), text(object, "metadata.name"));
         match (object["kind"].as_str(), scheduler_of(object)) {
             (Some("Workload" | "PodGroup"), Some(kind)) => {
-                self.groups.insert((kind.project(), key()), object.clone());
+                let earlier = self.groups.insert((kind.project(), key()), object.clone());
+                self.remember_if_pending(earlier, kind, key());
             }
-            (Some("Job"), Some(Kind::Volcano)) => _ = self.volcano_jobs.insert(key(), object.clone()),
+            (Some("Job"), Some(Kind::Volcano)) => {
+                let earlier = self.volcano_jobs.insert(key(), object.clone());
+                self.remember_if_pending(earlier, Kind::Volcano, key());
+            }
             (Some("Job"), None) => {
                 let is_managed = workloads::queue_name(object).is_some()
                     || super::object::queue_manager(at(object, "spec.template")).is_some();
@@ -122,7 +136,7 @@ impl Groups {
     }
 
     /// Takes note of a pod and the object that it was read from.
-    pub fn add_pod(&mut self, pod: &ListedPod, object: &Value) {
+    pub(crate) fn add_pod(&mut self, pod: &ListedPod, object: &Value) {
         let class = at(object, "spec.priorityClassName").as_str();
         if let Some((class, value)) = class.zip(priority(at(object, "spec.priority"))) {
             self.priorities.entry(class.to_owned()).or_insert(value);
@@ -139,7 +153,7 @@ impl Groups {
         &mut self,
         pods: &mut Vec<ListedPod>,
     ) -> Result<Option<Assembly>, KubernetesError> {
-        let Some(kind) = self.scheduler(pods) else { return Ok(None) };
+        let Some((kind, Jobs::Listed)) = self.scheduler(pods.iter()) else { return Ok(None) };
         let mut queues = self.queues.queues(kind);
         let mut builder = Builder::new(kind, &queues, self, pods);
         let objects = builder.take_groups();
@@ -162,28 +176,39 @@ impl Groups {
         Ok(Some(Assembly { kind, queues, groups }))
     }
 
-    /// Of the schedulers that have queues here, the one with the most jobs and pods.
-    fn scheduler(&self, pods: &[ListedPod]) -> Option<Kind> {
-        let uses = |kind: Kind| {
-            let groups = self.groups.keys().filter(|(project, _)| *project == kind.project()).count();
-            let own =
-                || pods.iter().filter(|pod| pod.ended.is_none() && pod.queue_manager == Some(kind.project()));
-            let is_for_it = |job: &&Value| match kind {
-                Kind::Kueue => workloads::queue_name(job).is_some(),
-                _ => super::object::queue_manager(at(job, "spec.template")) == Some(kind.project()),
-            };
-            let volcano_jobs = if kind == Kind::Volcano { self.volcano_jobs.len() } else { 0 };
-            let jobs = self.batch_jobs.values().filter(is_for_it).count() + volcano_jobs;
-            // Nothing else says which queue and flavor a running pod counts against.
-            let lacks_groups = groups == 0 && own().any(|pod| !pod.node.is_empty());
-            if lacks_groups || !self.queues.has_queues_of(kind) { 0 } else { groups + jobs + own().count() }
+    /// Of the schedulers that have queues or a configuration here, the one with the most jobs. If none has any, it is the one
+    /// whose pods have run the most, and then the one with the most queues.
+    pub(crate) fn scheduler<'a>(
+        &self,
+        pods: impl Iterator<Item = &'a ListedPod> + Clone,
+    ) -> Option<(Kind, Jobs)> {
+        let rank = |kind: Kind| {
+            let own = pods.clone().filter(move |pod| pod.queue_manager == Some(kind.project()));
+            let jobs = self.count_jobs(kind, own.clone().filter(|pod| pod.ended.is_none()));
+            ((jobs, own.count(), self.queues.weight(kind)), kind)
         };
-        let counted = [Kind::Kai, Kind::Volcano, Kind::Kueue].map(|kind| (uses(kind), kind));
-        counted
-            .into_iter()
-            .filter(|(count, _)| *count > 0)
-            .max_by_key(|(count, _)| *count)
-            .map(|(_, kind)| kind)
+        let installed = SCHEDULERS.into_iter().filter(|kind| self.queues.weight(*kind) > 0);
+        let ((jobs, ..), kind) = installed.map(rank).max_by_key(|(rank, _)| *rank)?;
+        Some((kind, if jobs > 0 { Jobs::Listed } else { Jobs::Missing }))
+    }
+
+    /// The jobs and live pods of a scheduler, or zero if the files lack what it takes to simulate them.
+    fn count_jobs<'a>(&self, kind: Kind, pods: impl Iterator<Item = &'a ListedPod> + Clone) -> usize {
+        let groups = self.groups.keys().filter(|(project, _)| *project == kind.project()).count();
+        let is_for_it = |job: &&Value| match kind {
+            Kind::Kueue => workloads::queue_name(job).is_some(),
+            _ => super::object::queue_manager(at(job, "spec.template")) == Some(kind.project()),
+        };
+        let volcano_jobs = if kind == Kind::Volcano { self.volcano_jobs.len() } else { 0 };
+        let jobs = self.batch_jobs.values().filter(is_for_it).count() + volcano_jobs;
+        // Nothing else says which queue and flavor a running pod counts against.
+        let lacks_groups = groups == 0 && pods.clone().any(|pod| !pod.node.is_empty());
+        if lacks_groups || !self.queues.has_queues_of(kind) { 0 } else { groups + jobs + pods.count() }
+    }
+
+    /// The queues and configuration of one scheduler.
+    pub(crate) fn queues(&self, kind: Kind) -> Queues {
+        self.queues.queues(kind)
     }
 
     /// Whether there are queues or jobs, which are of no use without nodes.

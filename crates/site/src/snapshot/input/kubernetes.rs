@@ -3,17 +3,13 @@
 //! Under Kueue, Volcano or KAI, a Workload or PodGroup is one job instead, and its queue is the user.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use serde_json::Value;
-use switchyard_kube::{Amounts, DisruptionBudget};
+use switchyard_kube::Amounts;
 use switchyard_model::SimTime;
 
 use super::{Input, Kind};
-use crate::kubernetes::{
-    ClusterState, Group, Groups, Inventory, KubernetesError, ListedNode, ListedPod, Object,
-    find_configuration, gpu_model, last_condition,
-};
+use crate::kubernetes::{Dump, Group, KubernetesError, ListedNode, ListedPod, Source, State, gpu_model};
 use crate::parse::json::text;
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::exact::Exact;
@@ -23,56 +19,38 @@ use crate::snapshot::{Result, SnapshotError};
 
 const CPUS_MAX: u64 = u32::MAX as u64;
 
-/// What can become records only when all nodes and pods are known.
+/// The objects of a dump can become records only when all of them are known.
 #[derive(Default)]
 pub(super) struct Objects {
-    nodes: Vec<(Record, ListedNode)>,
-    pods: Vec<(Record, ListedPod)>,
-    groups: Groups,
-    /// The first object that `groups` took, to which the records of its jobs point.
-    first_of_groups: Option<Record>,
-    budgets: Vec<DisruptionBudget>,
-    inventory: Inventory,
-    /// A `KubeSchedulerConfiguration`, with the name of its file.
-    configuration: Option<(Arc<str>, Value)>,
+    dump: Dump,
+}
+
+fn record_at(source: &Source) -> Record {
+    Record::new(&source.file, source.line)
 }
 
 impl Objects {
+    pub(super) fn begin_file(&mut self, name: &str) {
+        self.dump.begin_file(name);
+    }
+
     pub(super) fn add(
         &mut self,
         entry: &Value,
-        record: Record,
+        mut record: Record,
         input: &mut Input,
         assumptions: &mut Assumptions,
     ) -> std::result::Result<(), KubernetesError> {
         input.kubernetes = true;
-        let is_of_groups = self.groups.add(entry)?;
-        if is_of_groups && self.first_of_groups.is_none() {
-            self.first_of_groups = Some(record.clone());
+        if !self.dump.add(entry, record.line)? {
+            assumptions.about("Some kinds of objects are ignored", &text(entry, "kind"));
         }
-        let is_noted = self.inventory.add(entry) || is_of_groups;
-        let mut moment = record.clone();
-        moment.add("NotBefore", &unix_secs(last_condition(entry).max(self.inventory.latest)));
-        input.add(Kind::Moment, moment);
-        if let Some(configuration) = find_configuration(entry)? {
-            self.configuration = Some((Arc::clone(&record.file), configuration));
-            return Ok(());
-        }
-        match Object::read(entry)? {
-            Object::Node(node) => self.nodes.push((record, node)),
-            Object::Budget(_, budget) => self.budgets.push(budget),
-            Object::Pod(pod) => {
-                self.groups.add_pod(&pod, entry);
-                self.pods.push((record, *pod));
-            }
-            Object::List => {}
-            _ if is_noted => {}
-            _ => assumptions.about("Some kinds of objects are ignored", &text(entry, "kind")),
-        }
+        record.add("NotBefore", &unix_secs(self.dump.latest()));
+        input.add(Kind::Moment, record);
         Ok(())
     }
 
-    pub(super) fn finish(mut self, input: &mut Input, assumptions: &mut Assumptions) -> Result<()> {
+    pub(super) fn finish(self, input: &mut Input, assumptions: &mut Assumptions) -> Result<()> {
         if !input.kubernetes {
             return Ok(());
         }
@@ -80,44 +58,31 @@ impl Objects {
             return Err(other.error("this file is from Slurm, but another is from Kubernetes; provide files from a single cluster"));
         }
         assumptions.say("ResourceQuota objects and autoscaling are not modeled");
-        let (pod_records, mut pods): (Vec<Record>, Vec<ListedPod>) =
-            std::mem::take(&mut self.pods).into_iter().unzip();
-        let origin = self.first_of_groups.take().unwrap_or_default();
-        if self.nodes.is_empty() && pods.is_empty() && self.groups.has_objects() {
-            return Err(SnapshotError(format!(
-                "{}: there are queues or jobs, but no nodes; add the output of kubectl get nodes -o yaml",
-                origin.file
-            )));
-        }
-        let refuse = |error: KubernetesError| SnapshotError(error.to_string());
-        let assembly =
-            if self.nodes.is_empty() { None } else { self.groups.assemble(&mut pods).map_err(refuse)? };
-        if assembly.is_none() && self.groups.has_objects() {
+        let State {
+            cluster,
+            nodes,
+            node_sources,
+            pods,
+            pod_sources,
+            groups,
+            groups_source,
+            has_unused_queues,
+        } = self.dump.state().map_err(|error| SnapshotError(error.to_string()))?;
+        input.pods = Some(cluster);
+        if has_unused_queues {
             assumptions.say("Queues are only simulated if the files have both the queues and their jobs");
         }
-        self.inventory.resolve(pods.iter_mut().filter(|pod| !pod.is_superseded));
         let mut namespaces = pods.iter().map(|pod| &pod.namespace);
         if namespaces.next().is_some_and(|first| namespaces.all(|other| other == first)) {
             assumptions.say(
                 "All pods are in one namespace, so resources used by other namespaces appear free. Add -A to include them",
             );
         }
-        let (mut nodes, mut records) = (BTreeMap::new(), BTreeMap::new());
-        for (record, node) in self.nodes {
-            records.entry(Arc::clone(&node.node.name)).or_insert(record);
-            nodes.entry(Arc::clone(&node.node.name)).or_insert(node);
-        }
-        self.inventory.complete(&mut nodes, pods.iter());
-        let (inventory, configuration) = (&self.inventory, self.configuration.as_ref());
-        let state =
-            ClusterState::of(&nodes, &pods, assembly.as_ref(), self.budgets, inventory, configuration);
-        input.pods = Some(state.map_err(refuse)?);
 
-        let groups = assembly.map(|assembly| assembly.groups).unwrap_or_default();
         let (mut rounded_cpus, mut shared_gpus) = (BTreeMap::<String, u64>::new(), BTreeSet::new());
         let mut gangs = BTreeMap::new();
         for group in &groups {
-            let mut record = origin.clone();
+            let mut record = record_at(&groups_source);
             let shares = describe_group(group, &pods, &mut shared_gpus, &mut record);
             for (node, share) in &shares {
                 *rounded_cpus.entry(node.clone()).or_default() += whole_cpus(*share).min(CPUS_MAX);
@@ -126,22 +91,19 @@ impl Objects {
             input.add(Kind::Job, record);
         }
         let grouped: BTreeSet<usize> = groups.iter().flat_map(|group| &group.pods).copied().collect();
-        let own = pod_records.into_iter().zip(pods).enumerate();
-        self.pods = own
+        let own = pod_sources.iter().map(record_at).zip(pods).enumerate();
+        let mut pods: Vec<(Record, ListedPod)> = own
             .filter(|(index, (_, pod))| !grouped.contains(index) && !pod.is_superseded)
             .map(|(_, one)| one)
             .collect();
 
         let mut nodes: BTreeMap<String, _> = nodes
             .into_iter()
-            .zip(records.into_values())
+            .zip(node_sources.iter().map(record_at))
             .map(|((name, node), record)| (name.to_string(), (record, node)))
             .collect();
-        let small: BTreeMap<String, _> = self
-            .pods
-            .extract_if(.., |(_, pod)| is_small_service(pod))
-            .map(|one| (one.1.label(), one))
-            .collect();
+        let small: BTreeMap<String, _> =
+            pods.extract_if(.., |(_, pod)| is_small_service(pod)).map(|one| (one.1.label(), one)).collect();
         input.has_queue |= !small.is_empty();
         let mut unlisted = BTreeMap::new();
         for (record, service) in small.into_values() {
@@ -159,14 +121,14 @@ impl Objects {
                 *total = total.plus(service.spec.requests);
             }
         }
-        let live = self.pods.iter().map(|(_, pod)| pod).filter(|pod| !has_ended(pod));
+        let live = pods.iter().map(|(_, pod)| pod).filter(|pod| !has_ended(pod));
         input.exact = Exact::of(nodes.values().map(|(_, node)| node), live, gangs);
-        let lowest = self.pods.iter().map(|(_, pod)| i64::from(pod.spec.priority)).min().unwrap_or(0).min(0);
+        let lowest = pods.iter().map(|(_, pod)| i64::from(pod.spec.priority)).min().unwrap_or(0).min(0);
         if lowest < 0 {
             assumptions.say("Priorities are shifted so that the lowest is 0");
         }
         let mut selectors = BTreeMap::new();
-        for (mut record, pod) in self.pods {
+        for (mut record, pod) in pods {
             let (spec, cpus) = (&pod.spec, add_size(pod.spec.requests, &mut record));
             *rounded_cpus.entry(pod.node.clone()).or_default() +=
                 if has_ended(&pod) { 0 } else { cpus.min(CPUS_MAX) };

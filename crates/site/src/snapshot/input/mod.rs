@@ -88,6 +88,9 @@ impl Input {
                 );
             };
             input.has_queue |= matches!(part, Part::Queue | Part::Bundle);
+            if part == Part::Kubernetes {
+                objects.begin_file(name);
+            }
             if part == Part::Kubernetes && (yaml::is_yaml(text) || !is_json(text)) {
                 let read = yaml::each(name, text, &mut |entry, line| {
                     objects
