@@ -2,7 +2,7 @@
 
 use switchyard_experiment::settings::duration;
 use switchyard_kube::Node;
-use switchyard_model::{FleetSpec, PodRecord, Progress, SimDuration};
+use switchyard_model::{FleetSpec, Names, PodRecord, Progress, SimDuration};
 use switchyard_queues::Queues;
 use switchyard_workload::generate::Generator;
 use switchyard_workload::kubernetes::{Dump, PodJob, PodTrace, is_dump};
@@ -60,8 +60,8 @@ pub(crate) fn has_pods(file: &Opened) -> bool {
     is_dump(&file.head) || matches!(kind_of(&file.name, &file.head), Ok(FileKind::Pods))
 }
 
-/// The trace without the jobs that fit on no node. Its notes say what was assumed.
-pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<PodTrace, Failure> {
+/// The trace without the jobs that fit on no node, and the names of a dump's jobs. Its notes say what was assumed.
+pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<(PodTrace, Names), Failure> {
     let (mut dump, mut work, mut machines) = (Dump::default(), Vec::new(), Vec::new());
     let mut with_queues: Vec<(String, String)> = Vec::new();
     let first = files.first().map(|file| file.name.clone());
@@ -129,12 +129,13 @@ pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<PodTr
         Some(fleet) => Some(Machines::Fleet(Box::new(fleet))),
         None => one(machines, "nodes")?,
     };
+    let names = if matches!(work, Work::Dump) { dump.names() } else { Names::default() };
     let mut trace = trace(&request, work, machines, dump)?;
     if let Some(days) = request.args.last_days {
         trace.keep_last(SimDuration::from_secs(u64::from(days) * 86_400));
     }
     trace.leave_out_unschedulable();
-    Ok(trace)
+    Ok((trace, names))
 }
 
 /// A note for a trace whose jobs themselves keep utilization low.

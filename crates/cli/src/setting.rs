@@ -7,7 +7,7 @@ use switchyard_experiment::replay::{has_teams, jobs_of};
 use switchyard_experiment::settings::{Group, RunSpec, Unused};
 use switchyard_experiment::site_files::{Fitted, OF_CONF, fit, give_rights};
 use switchyard_experiment::what_if::Pool;
-use switchyard_model::{Fleet, FleetSpec, Site};
+use switchyard_model::{Fleet, FleetSpec, Names, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::{Conditions, Policy, Progress, ReplayOptions};
 use switchyard_workload::kubernetes::PodTrace;
@@ -29,6 +29,8 @@ pub(crate) struct Setting {
     pub(crate) workload: Workload,
     /// The pods that the jobs came from.
     pub(crate) pods: Option<PodTrace>,
+    /// What the jobs of a dump are called.
+    pub(crate) names: Names,
     pub(crate) fleet: Arc<Fleet>,
     pub(crate) site: Arc<Site>,
     pub(crate) policy: Policy,
@@ -105,6 +107,7 @@ pub(crate) fn prepare(input: &InputArgs, settings: &SettingArgs) -> Result<Setti
     Ok(Setting {
         workload,
         pods: machine_options.pods,
+        names: machine_options.names,
         fleet: Arc::new(fleet),
         site: Arc::new(site),
         policy,
@@ -124,6 +127,8 @@ pub(crate) struct MachineOptions {
     fleet_spec: Option<FleetSpec>,
     /// Set by [`load`](Self::load) if the input is a trace of pods. Its nodes are then the cluster.
     pub(crate) pods: Option<PodTrace>,
+    /// What the jobs of a dump are called.
+    pub(crate) names: Names,
     /// Set by [`load`](Self::load).
     pub(crate) priorities: PriorityColumn,
     /// Set by [`use_queues`](Self::use_queues).
@@ -158,6 +163,7 @@ impl MachineOptions {
             conf,
             fleet_spec,
             pods: None,
+            names: Names::default(),
             priorities: PriorityColumn::Absent,
             has_teams: false,
             queues: Arc::default(),
@@ -222,7 +228,9 @@ impl MachineOptions {
             let (args, format, fleet) = (&input.pods, &input.format, self.fleet_spec.clone());
             let queues = self.has_teams().then_some(&mut own_queues);
             let request = Request { args, format, generate: None, fleet, seed: 0, queues };
-            let trace = self.pods.insert(pod_input::read(files, request)?);
+            let (trace, names) = pod_input::read(files, request)?;
+            self.names = names;
+            let trace = self.pods.insert(trace);
             trace.notes.iter().cloned().chain(pod_input::light_load(trace)).for_each(|note| said.say(note));
             jobs_of(trace)
         } else if let Some(file) = files.pop() {

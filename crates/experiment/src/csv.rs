@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use switchyard_model::SimTime;
+use switchyard_model::{Names, SimTime};
 use switchyard_scheduler::Run;
 use switchyard_workload::text_cell;
 
@@ -13,17 +13,23 @@ use crate::trial::Trial;
 /// The schedule, in the order of submission.
 ///
 /// Times are in the trace's own seconds, with decimals only where there are some; nodes are numbers from 0, as `0-3 7`.
-/// An attempt that still runs ends at [`SimTime::MAX`], which is left empty.
-pub fn starts(out: &mut dyn Write, origin: SimTime, run: &Run) -> io::Result<()> {
+/// An attempt that still runs ends at [`SimTime::MAX`], which is left empty. If jobs have names, they are in a last column.
+pub fn starts(out: &mut dyn Write, origin: SimTime, run: &Run, names: &Names) -> io::Result<()> {
     let mut table = csv::Writer::from_writer(out);
-    table.write_record(["job_id", "submit", "start", "end", "nodes"])?;
+    let has_names = names.jobs().next().is_some();
+    table.write_record(
+        ["job_id", "submit", "start", "end", "nodes"].into_iter().chain(has_names.then_some("name")),
+    )?;
     let mut spans: Vec<_> = run.spans.iter().collect();
     spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
     for span in spans {
         let [submit, start, end] =
             [span.submit, span.start, span.end].map(|at| seconds(at + origin.since(SimTime::ZERO)));
         let end = if span.end == SimTime::MAX { String::new() } else { end };
-        table.write_record([span.job.to_string(), submit, start, end, span.placement.to_string()])?;
+        let name = has_names.then(|| text_cell(&names.job(span.job)).into_owned());
+        table.write_record(
+            [span.job.to_string(), submit, start, end, span.placement.to_string()].into_iter().chain(name),
+        )?;
     }
     table.flush()
 }

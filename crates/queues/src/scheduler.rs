@@ -103,7 +103,7 @@ impl QueueScheduler {
     }
 
     /// The first node in service that accepts a pod outside all queues and has room for it.
-    pub fn first_fit(&self, pod: &PodSpec) -> Option<u32> {
+    pub fn first_fit(&self, pod: &DecodedPod) -> Option<u32> {
         let requests =
             |pods: &[DecodedPod]| pods.iter().fold(pod.requests, |sum, other| sum.plus(other.requests));
         let mut needed: Vec<_> = self.cluster.nodes.iter().map(|state| requests(&state.other_pods)).collect();
@@ -113,13 +113,13 @@ impl QueueScheduler {
                 *sum = sum.plus(own.spec.requests);
             }
         }
-        let extended = pod.extended();
+
         let nodes = (0..).zip(self.cluster.nodes.iter().map(|state| &state.node));
         let mut fitting = nodes.zip(needed).filter(|((index, node), needed)| {
             !node.unschedulable
                 && node.allocatable.covers(needed)
                 && pod.accepts(*index, node)
-                && node.extended_resources().covers(&extended)
+                && node.extended_resources().covers(pod.extended_resources())
         });
         fitting.next().map(|((index, _), _)| index)
     }

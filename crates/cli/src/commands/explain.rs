@@ -1,7 +1,12 @@
-//! `switchyard explain`: a workload up to one moment, and why a job waits, runs or has ended then.
+//! `switchyard explain`: why a job is pending, running or finished, at one moment of a replay or in a snapshot.
 
+mod snapshot;
+
+use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::Arc;
 
+use clap::{Arg, ArgGroup};
 use switchyard_experiment::settings::duration;
 use switchyard_model::{Job, JobId, SimTime};
 use switchyard_scheduler::{Snapshot, StepwiseReplay};
@@ -9,7 +14,7 @@ use switchyard_workload::Workload;
 
 use crate::date;
 use crate::exit::Exit;
-use crate::failure::Failure;
+use crate::failure::{Failure, refuse};
 use crate::options::input::InputArgs;
 use crate::options::settings::SettingArgs;
 use crate::setting::{Setting, prepare};
@@ -17,18 +22,18 @@ use crate::show::{self, explanation, explanation_json};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("policy", |arg| arg.required_unless_present("slurm_conf")))]
+#[command(mut_args = only_for_replays, group = ArgGroup::new("scheduler").args(["policy", "slurm_conf"]).multiple(true))]
 pub(crate) struct ExplainArgs {
-    /// Job ID, or an array task such as 100_2
-    #[arg(value_parser = job_number)]
-    pub(crate) job: JobNumber,
+    /// Job ID, an array task such as 100_2, or a Kubernetes name such as ml/train
+    pub(crate) job: String,
 
     /// Point in time to explain, such as 2026-03-01T14:30 or +1h
     ///
     /// Accepts a date in UTC, a time on the trace's own clock (as written by `replay --starts`), or +DURATION after the
-    /// first submission. A bare number means seconds.
-    #[arg(long, value_name = "TIME", value_parser = point, allow_hyphen_values = true)]
-    pub(crate) at: Point,
+    /// first submission. A bare number means seconds. Leave it out to explain a snapshot or a kubectl dump
+    /// at the time when it was taken.
+    #[arg(long, value_name = "TIME", value_parser = point, allow_hyphen_values = true, requires = "scheduler")]
+    pub(crate) at: Option<Point>,
 
     /// Print the results as JSON
     #[arg(long)]
@@ -41,13 +46,12 @@ pub(crate) struct ExplainArgs {
     pub(crate) settings: SettingArgs,
 }
 
-/// How a job is named.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct JobNumber {
-    /// The job, or the array.
-    pub(crate) id: JobId,
-    /// The task of the array.
-    pub(crate) task: Option<u32>,
+/// A snapshot has its own time, jobs, nodes and policy, so most options need `--at`.
+fn only_for_replays(arg: Arg) -> Arg {
+    match arg.get_id().as_str() {
+        "job" | "at" | "json" | "trace" | "slurm_conf" | "topology_conf" | "gres_conf" => arg,
+        _ => arg.requires("at"),
+    }
 }
 
 /// A moment of a trace.
@@ -61,15 +65,12 @@ pub(crate) enum Point {
     Date(i64),
 }
 
-fn job_number(text: &str) -> Result<JobNumber, String> {
-    let number = match text.split_once('_') {
-        Some((id, task)) => id.parse().ok().zip(task.parse().ok().map(Some)),
-        None => text.parse().ok().zip(Some(None)),
-    };
-    number.map(|(id, task)| JobNumber { id: JobId(id), task }).ok_or_else(|| {
-        "expected the job ID first, then the trace: switchyard explain JOB FILE --at TIME --policy NAME"
-            .to_owned()
-    })
+/// Reads `100` or `100_2` as a job or an array, and its task.
+fn job_number(text: &str) -> Option<(JobId, Option<u32>)> {
+    match text.split_once('_') {
+        Some((id, task)) => Some((JobId(id.parse().ok()?), Some(task.parse().ok()?))),
+        None => Some((JobId(text.parse().ok()?), None)),
+    }
 }
 
 fn point(text: &str) -> Result<Point, String> {
@@ -92,14 +93,23 @@ pub(crate) struct Explanation<'a> {
 }
 
 pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
+    if job_number(&args.job).is_none() && Path::new(&args.job).is_file() {
+        return refuse!(
+            "expected the job ID first, then the trace: switchyard explain JOB FILE --at TIME --policy NAME"
+        );
+    }
+    let Some(point) = args.at else {
+        show::result(&snapshot::page(args)?)?;
+        return Ok(Exit::Ok);
+    };
     let setting = prepare(&args.input, &args.settings)?;
     if setting.pods.is_some() && setting.policy.discipline.is_kubernetes() {
         show::say(
             "explain treats each gang as a job with whole CPUs and no pod affinity, so its results may differ from those of replay.",
         );
     }
-    let at = moment(args.at, &setting.workload)?;
-    let job = find(&setting, args.job)?;
+    let at = moment(point, &setting.workload)?;
+    let job = find(&setting, &args.job)?;
     let Setting { fleet, workload, policy, .. } = &setting;
     let snapshot = setting.with_options(&args.input, |options| match &setting.conditions {
         Some(conditions) => {
@@ -140,7 +150,10 @@ fn moment(point: Point, workload: &Workload) -> Result<SimTime, Failure> {
     }
 }
 
-fn find(setting: &Setting, JobNumber { id, task }: JobNumber) -> Result<&Job, Failure> {
+fn find<'a>(setting: &'a Setting, name: &str) -> Result<&'a Job, Failure> {
+    let Some((id, task)) = job_number(name) else {
+        return find_by_name(setting, name);
+    };
     let jobs = &setting.workload.jobs;
     let named = |job: &&Job| match task {
         None => job.spec.id == id,
@@ -153,4 +166,15 @@ fn find(setting: &Setting, JobNumber { id, task }: JobNumber) -> Result<&Job, Fa
     let (first, last) = (ids().min().unwrap_or(id), ids().max().unwrap_or(id));
     let job = task.map_or_else(|| id.to_string(), |index| format!("{id}_{index}"));
     Err(Failure::NoJob { job, workload: setting.workload.name.to_string(), first, last })
+}
+
+/// The job of a dump that is called `name`, with or without its namespace. If several are, it is the newest.
+fn find_by_name<'a>(setting: &'a Setting, name: &str) -> Result<&'a Job, Failure> {
+    let is_named = |full: &str| full == name || full.split_once('/').is_some_and(|(_, own)| own == name);
+    let named: BTreeSet<JobId> =
+        setting.names.jobs().filter(|(_, full)| is_named(full)).map(|(id, _)| id).collect();
+    match setting.workload.jobs.iter().rfind(|job| named.contains(&job.spec.id)) {
+        Some(job) => Ok(job),
+        None => refuse!("job {name} is not among the replayed jobs of {}", setting.workload.name),
+    }
 }

@@ -31,7 +31,7 @@ pub(crate) struct Args {
 
 /// In the order in which people say it: which job, of which workload, when.
 const EXPLAIN_USAGE: &str =
-    "switchyard explain <JOB> <TRACE|--generate <SPEC>|--mix <NAME>> --at <TIME> [OPTIONS]";
+    "switchyard explain <JOB> <TRACE|--generate <SPEC>|--mix <NAME>> [--at <TIME>] [OPTIONS]";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
@@ -39,7 +39,7 @@ pub(crate) enum Command {
     ///
     /// Only the scheduler is simulated: there is no network, no consensus and no faults.
     Replay(replay::ReplayArgs),
-    /// Explain why a job is pending, running or finished at a given time
+    /// Explain why a job is pending, running or finished, in a replay or a snapshot
     #[command(override_usage = EXPLAIN_USAGE)]
     Explain(explain::ExplainArgs),
     /// Forecast job start times from a snapshot of a real cluster

@@ -9,6 +9,7 @@ use std::time::SystemTime;
 
 use switchyard_experiment::now::{Change, ChangeKind, Forecaster, LiveCluster, Question, Step};
 use switchyard_experiment::site_files::{SiteFiles, is_site_file, policy_of};
+use switchyard_model::JobId;
 use switchyard_workload::snapshot::{SCRIPT, SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, kind_of, text_of};
 
@@ -179,6 +180,8 @@ fn offset(text: &str) -> Result<i32, String> {
 
 /// So many jobs are listed without `--all`.
 const LISTED: usize = 20;
+/// A file is recognized by this much of its beginning.
+const HEAD_BYTES: usize = 1 << 18;
 
 pub(crate) fn run(args: &NowArgs) -> Result<Exit, Failure> {
     if args.script {
@@ -217,33 +220,51 @@ fn read(args: &NowArgs) -> Result<LiveCluster, Failure> {
         let remedy = "no snapshot given; use --example to try the built-in one, or --script to print a script that takes one";
         return Err(Failure::Question(remedy.to_owned()));
     }
-    let piped = [PathBuf::from("-")];
-    let mut files = Vec::new();
-    if args.example {
-        files.push((builtin::SNAPSHOT.name.to_owned(), builtin::SNAPSHOT.text.into()));
-    } else {
-        for path in if args.files.is_empty() { &piped[..] } else { &args.files } {
-            files.push((open::name_of(path), open::bytes_of(path)?));
-        }
-    }
-    let given = given_conf(args, &mut files)?;
+    let files = match &args.files[..] {
+        [] if args.example => vec![(builtin::SNAPSHOT.name.to_owned(), builtin::SNAPSHOT.text.into())],
+        [] => files_at(&[PathBuf::from("-")])?,
+        paths => files_at(paths)?,
+    };
+    read_files(&args.files, files, &args.slurm, args.utc_offset)
+}
+
+/// The name and content of each file.
+pub(super) fn files_at(paths: &[PathBuf]) -> Result<Vec<(String, Vec<u8>)>, Failure> {
+    paths.iter().map(|path| Ok((open::name_of(path), open::bytes_of(path)?))).collect()
+}
+
+/// Whether a file is a snapshot, a dump, or part of one.
+pub(super) fn is_snapshot(name: &str, bytes: &[u8]) -> bool {
+    let head = text_of(name, bytes.get(..HEAD_BYTES).unwrap_or(bytes)).or_else(|_| text_of(name, bytes));
+    head.is_ok_and(|head| part_of(&head).is_some())
+}
+
+/// Reads a cluster from `files`, which were found at `paths` unless they are built in or piped.
+pub(super) fn read_files(
+    paths: &[PathBuf],
+    mut files: Vec<(String, Vec<u8>)>,
+    slurm: &SlurmArgs,
+    utc_offset: Option<i32>,
+) -> Result<LiveCluster, Failure> {
+    let given = given_conf(slurm, paths, &mut files)?;
     let mut options = SnapshotOptions::default();
-    let written = args
-        .files
-        .first()
-        .and_then(|path| path.metadata().ok()?.modified().ok())
-        .unwrap_or_else(SystemTime::now);
+    let written =
+        paths.first().and_then(|path| path.metadata().ok()?.modified().ok()).unwrap_or_else(SystemTime::now);
     options.written = written.duration_since(SystemTime::UNIX_EPOCH).ok().map(|since| since.as_secs());
-    options.utc_offset = args.utc_offset;
+    options.utc_offset = utc_offset;
     let files: Vec<(&str, &[u8])> = files.iter().map(|(name, bytes)| (name.as_str(), &bytes[..])).collect();
     Ok(LiveCluster::read_with(&files, given, options)?)
 }
 
 /// The `slurm.conf` of `--slurm-conf`, or else the one among the files.
-fn given_conf(args: &NowArgs, files: &mut Vec<(String, Vec<u8>)>) -> Result<SiteFiles, Failure> {
+fn given_conf(
+    slurm: &SlurmArgs,
+    paths: &[PathBuf],
+    files: &mut Vec<(String, Vec<u8>)>,
+) -> Result<SiteFiles, Failure> {
     let mut given = SiteFiles::default();
-    if let Some(path) = args.slurm.slurm_conf.as_ref().or_else(|| take_conf(&args.files, files)) {
-        let conf = conf::of_text(path, &open::text_of(path)?, &args.slurm)?;
+    if let Some(path) = slurm.slurm_conf.as_ref().or_else(|| take_conf(paths, files)) {
+        let conf = conf::of_text(path, &open::text_of(path)?, slurm)?;
         let (policy, mut notes) = policy_of(&conf)?;
         notes.extend(conf.notes().iter().map(ToString::to_string));
         given = SiteFiles { fleet: conf.fleet(), conf: Some(conf), policy: Some(policy), notes, ..given };
@@ -256,7 +277,7 @@ fn given_conf(args: &NowArgs, files: &mut Vec<(String, Vec<u8>)>) -> Result<Site
 fn take_conf<'a>(paths: &'a [PathBuf], files: &mut Vec<(String, Vec<u8>)>) -> Option<&'a PathBuf> {
     let is_conf = |place: &usize| {
         let (name, bytes) = &files[*place];
-        text_of(name, bytes.get(..1 << 18).unwrap_or(bytes)).is_ok_and(|head| {
+        text_of(name, bytes.get(..HEAD_BYTES).unwrap_or(bytes)).is_ok_and(|head| {
             part_of(&head).is_none() && !head.trim_start().starts_with('{') && is_site_file(name, &head)
         })
     };
@@ -275,14 +296,21 @@ fn take_conf<'a>(paths: &'a [PathBuf], files: &mut Vec<(String, Vec<u8>)>) -> Op
     Some(path)
 }
 
-fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {
-    if let Some(id) = args.job.as_ref().filter(|id| live.find(id).is_empty()) {
+/// The jobs that an ID or a name stands for. There is at least one.
+pub(super) fn find_job(live: &LiveCluster, id: &str) -> Result<Vec<JobId>, String> {
+    let found = live.find(id);
+    if found.is_empty() {
         return Err(format!(
             "job {id} not found in {}; use the ID that {} shows",
             live.name,
             live.list_command()
         ));
     }
+    Ok(found)
+}
+
+fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {
+    let asked = args.job.as_ref().map(|id| find_job(live, id)).transpose()?.unwrap_or_default();
     if let Some(user) =
         args.user.as_ref().filter(|user| live.jobs.iter().all(|job| *job.spec.user != ***user))
     {
@@ -295,7 +323,7 @@ fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {
     for change in what_ifs.iter().flatten() {
         change.check(live).map_err(|error| format!("{}: {error}", change.0.flag()))?;
     }
-    let asked = args.job.as_ref().map(|id| live.find(id)).unwrap_or_default();
+
     Ok(Question {
         find: args.job.clone().or_else(|| args.user.clone()).unwrap_or_default(),
         job: None,

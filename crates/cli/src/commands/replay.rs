@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use switchyard_experiment::csv;
 use switchyard_experiment::replay::{Replayed, caveat, has_teams, replay_on_queues, replay_under};
 use switchyard_experiment::trial::Trial;
+use switchyard_model::Names;
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
 
@@ -77,7 +78,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     if let Some(why) = &given_up {
         show::say(why);
     } else if replayed.stopped.is_none() {
-        say_never_started(run, pods.is_some());
+        say_never_started(run, &setting.names, pods.is_some());
         let has_spares =
             setting.conditions.as_ref().is_some_and(|conditions| conditions.reliability.spares > 0);
         if !run.never_started.is_empty() && has_spares {
@@ -92,7 +93,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     }
     if !run.spans.is_empty() {
         if let Some(path) = &args.starts {
-            output::write(path, |out| csv::starts(out, workload.origin, run))?;
+            output::write(path, |out| csv::starts(out, workload.origin, run, &setting.names))?;
         }
         pictures::write(args, &setting, &replayed)?;
     } else if outputs.iter().any(|(_, path)| path.is_some()) {
@@ -132,7 +133,7 @@ fn say_faults_ran_out(setting: &Setting, run: &Run) {
     }
 }
 
-fn say_never_started(run: &Run, is_of_pods: bool) {
+fn say_never_started(run: &Run, names: &Names, is_of_pods: bool) {
     let Some((job, reason)) = run.never_started.first() else { return };
     let count = run.never_started.len();
     let jobs = if count == 1 {
@@ -140,5 +141,5 @@ fn say_never_started(run: &Run, is_of_pods: bool) {
     } else {
         format!("{count} jobs never started, including")
     };
-    show::say(&format!("{jobs} {}", never::sentence(*job, reason, is_of_pods)));
+    show::say(&format!("{jobs} {}", never::sentence(&names.job(*job), reason, is_of_pods)));
 }

@@ -86,7 +86,7 @@ impl Experiment<'_> {
             MetricsOptions { slowdown: self.slowdown, size: Some(self.size), ..MetricsOptions::default() };
         let first_never = replayed.run.never_started.first();
         Ok(Trial {
-            never: first_never.map(|(job, reason)| never::sentence(*job, reason, pods.is_some())),
+            never: first_never.map(|(job, reason)| never::sentence(&job.to_string(), reason, pods.is_some())),
             ..wanted.trial(&replayed, &self.fleet, &workload.jobs, options)
         })
     }

@@ -40,6 +40,8 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
     ("explain", &[
         ("Why was job 4711 still pending at 14:30?",
          "switchyard explain 4711 jobs.txt --at 2026-03-01T14:30 \\\n    --slurm-conf /etc/slurm/slurm.conf"),
+        ("Explain why a job in a kubectl dump is pending",
+         "switchyard explain ml/train cluster.json"),
         ("Explain a job's state one day into an SWF trace",
          "switchyard explain 4711 jobs.swf --at 86400 --policy easy"),
         ("Use a generated workload",

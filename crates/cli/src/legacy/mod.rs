@@ -116,7 +116,7 @@ pub(crate) fn run(args: &ComparisonArgs, mut files: Vec<Opened>) -> Result<Exit,
             fleet,
             seed: args.seed,
         };
-        let mut trace = pod_input::read(files, request)?;
+        let (mut trace, _) = pod_input::read(files, request)?;
         let (configurations, notes) = configurations(args, &trace.scheduler)?;
         trace.notes.extend(notes.into_iter().chain(pod_input::light_load(&trace)));
         trace.notes.iter().for_each(|note| show::say(note));

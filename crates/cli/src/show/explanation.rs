@@ -18,6 +18,10 @@ pub(crate) fn page(explanation: &Explanation<'_>) -> String {
         ("policy", explanation.setting.policy.name.to_string()),
         ("asks for", asks_for(spec)),
     ];
+    let name = explanation.setting.names.job(spec.id);
+    if name != spec.id.to_string() {
+        rows.insert(1, ("name", name));
+    }
     if !spec.terms.gpu_models.is_empty() {
         rows.push(("GPU model", spec.terms.gpu_models.join(" or ")));
     }

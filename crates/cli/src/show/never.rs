@@ -1,11 +1,11 @@
 //! Jobs that never started: why, and what to add to the command.
 
 use switchyard_experiment::text::quoted;
-use switchyard_model::JobId;
+
 use switchyard_scheduler::Reason;
 
 /// The job, its reason with the evidence, and an option that helps, if there is one.
-pub(crate) fn sentence(job: JobId, reason: &Reason, is_of_pods: bool) -> String {
+pub(crate) fn sentence(job: &str, reason: &Reason, is_of_pods: bool) -> String {
     let hint = match reason {
         // The option can't name such a partition.
         Reason::UnknownPartition { partition }

@@ -84,7 +84,7 @@ fn add_queues(live: &LiveCluster, answer: &Answer, page: &mut Value) {
     }
 }
 
-fn job(live: &LiveCluster, row: &Row) -> Value {
+pub(crate) fn job(live: &LiveCluster, row: &Row) -> Value {
     let said = live.reported(row.job);
     let beside =
         row.beside.iter().map(|(start, secs)| json!({ "start": range(live, start), "shift_secs": secs }));

@@ -59,7 +59,7 @@ fn section(title: &str, items: &[String]) -> String {
 }
 
 /// The queue manager's reasoning about the job in focus.
-fn steps(answer: &Answer) -> Option<String> {
+pub(crate) fn steps(answer: &Answer) -> Option<String> {
     let chart = &answer.queues.as_ref()?.now;
     let steps = chart.steps.get(&answer.job?)?.iter().map(|step| format!("{} {}", step.text, step.detail));
     Some(section(&format!("How {} decided", chart.scheduler.project()), &steps.collect::<Vec<_>>()))

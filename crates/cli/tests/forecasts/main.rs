@@ -10,3 +10,4 @@ mod gpu_traces;
 mod kubernetes;
 mod queues;
 mod simulated;
+mod views;

@@ -15,7 +15,7 @@ use switchyard_experiment::site_files::{Fitted, fit};
 use switchyard_experiment::trial::Trial;
 use switchyard_experiment::waits::{GroupWaits, JobSize};
 use switchyard_experiment::{chart, csv, report};
-use switchyard_model::{FleetSpec, SimTime};
+use switchyard_model::{FleetSpec, Names, SimTime};
 use switchyard_scheduler::metrics::{Curves, CutOff, Series};
 use switchyard_scheduler::queues::Queues;
 use switchyard_scheduler::{Conditions, Overrun, ReplayOptions, Run, StepwiseReplay};
@@ -280,7 +280,7 @@ impl Work {
             Download::Fleet => serde_json::to_string(&self.fleet_spec)?,
             Download::Starts(variant) => {
                 let (jobs, Replayed { run, .. }) = self.replay(variant, 0)?;
-                csv::starts(&mut bytes, jobs.origin, &run)?;
+                csv::starts(&mut bytes, jobs.origin, &run, &Names::default())?;
                 String::from_utf8(bytes)?
             }
             Download::Jobs => {

@@ -12,7 +12,7 @@ use switchyard_workload::Recipe;
 /// As `replay --starts` writes it; `origin` is where the trace's own clock stood at the start.
 pub(super) fn starts(world: &World, origin: SimTime) -> std::io::Result<Vec<u8>> {
     let mut table = Vec::new();
-    csv::starts(&mut table, origin, &schedule(world, SimTime::MAX))?;
+    csv::starts(&mut table, origin, &schedule(world, SimTime::MAX), world.names())?;
     Ok(table)
 }
 

@@ -56,7 +56,7 @@ fn site_files(args: &NowArgs) -> Result<SiteFiles, Failure> {
     for path in &args.files {
         files.push((open::name_of(path), open::bytes_of(path)?));
     }
-    let given = given_conf(args, &mut files)?;
+    let given = given_conf(&args.slurm, &args.files, &mut files)?;
     let texts = files.iter().map(|(name, bytes)| text_of(name, bytes)).collect::<Result<Vec<_>, _>>()?;
     let named: Vec<(&str, &str)> =
         files.iter().zip(&texts).map(|((name, _), text)| (&**name, &**text)).collect();

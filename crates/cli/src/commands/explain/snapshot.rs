@@ -1,0 +1,66 @@
+//! `switchyard explain` without `--at`: a job at the time of a snapshot or dump, as `switchyard now` sees it.
+
+use std::sync::Arc;
+
+use serde_json::json;
+use switchyard_experiment::now::{Answer, Forecaster, LIMIT_BASED_START, LiveCluster, Question, Row};
+
+use super::ExplainArgs;
+use crate::commands::now;
+use crate::failure::{Failure, refuse};
+use crate::show::{self, now_json};
+
+pub(super) fn page(args: &ExplainArgs) -> Result<String, Failure> {
+    let files = now::files_at(&args.input.trace)?;
+    if !files.iter().any(|(name, bytes)| now::is_snapshot(name, bytes)) {
+        return refuse!(
+            "a trace needs --at TIME and --policy NAME; only a snapshot or a kubectl dump can be explained without them"
+        );
+    }
+    let live = Arc::new(now::read_files(&args.input.trace, files, &args.input.slurm, None)?);
+    let found = now::find_job(&live, &args.job).map_err(Failure::Question)?[0];
+    let question = Question { find: args.job.clone(), rows: usize::MAX, ..Question::default() };
+    let answer = Forecaster::new(Arc::clone(&live))?.answer(&question)?;
+    // Of the tasks of an array, this is the first to start.
+    let row = answer.rows.iter().find(|row| Some(row.job) == answer.job);
+    let name = live.label(row.map_or(found, |row| row.job));
+    Ok(if args.json { as_json(&live, &name, &answer, row) } else { as_text(&live, name, &answer, row) })
+}
+
+const fn state(pending: Option<&Row>) -> &'static str {
+    if pending.is_some() { "pending" } else { "running" }
+}
+
+fn as_text(live: &LiveCluster, name: String, answer: &Answer, pending: Option<&Row>) -> String {
+    let by_limits = LIMIT_BASED_START.to_lowercase();
+    let mut rows = vec![
+        ("job", name),
+        ("at", live.clock.long(live.initial.at)),
+        ("policy", live.policy_name().to_owned()),
+        ("state", state(pending).to_owned()),
+    ];
+    if let Some(Row { asks, why, start, .. }) = pending {
+        rows.extend([
+            ("asks for", asks.clone()),
+            ("reason", why.clone()),
+            ("expected start", start.about.words(live)),
+            ("latest start", start.latest_words(live)),
+            (&*by_limits, start.by_limits.words(live)),
+        ]);
+    }
+    rows.retain(|(_, value)| !value.is_empty());
+    let mut parts = vec![show::table(&rows), show::wrapped(&answer.headline), show::wrapped(&answer.why)];
+    parts.extend(show::now_page::steps(answer));
+    parts.retain(|part| !part.is_empty());
+    parts.join("\n\n")
+}
+
+/// A pending job also has the keys that it has in the JSON of `now`.
+fn as_json(live: &LiveCluster, name: &str, answer: &Answer, pending: Option<&Row>) -> String {
+    let mut page = pending.map_or_else(|| json!({ "id": name }), |row| now_json::job(live, row));
+    page["at"] = json!(live.clock.iso(live.initial.at));
+    page["policy"] = json!(live.policy_name());
+    page["state"] = json!(state(pending));
+    page["sentence"] = json!(answer.headline);
+    show::json(&page)
+}
