@@ -1,14 +1,6 @@
 //! The app's plugins and the order of systems in a frame.
 
-use bevy::a11y::AccessibilityPlugin;
-use bevy::app::{PanicHandlerPlugin, TaskPoolPlugin};
-use bevy::input::InputPlugin;
-use bevy::log::Level;
 use bevy::prelude::*;
-use bevy::time::TimePlugin;
-use bevy::window::WindowResolution;
-use bevy::winit::WinitPlugin;
-use tracing_wasm::WASMLayerConfigBuilder;
 
 use crate::{
     access, baseline, camera, captions, compare, driver, export, host, input, labs, link, panels, redraw,
@@ -36,21 +28,8 @@ pub(crate) enum AppSystems {
 #[derive(Resource, PartialEq)]
 pub(crate) struct InSight(pub(crate) bool);
 
-/// Builds the app and runs it.
-pub(crate) fn run() {
-    let warnings = WASMLayerConfigBuilder::new().set_max_level(Level::WARN).build();
-    tracing_wasm::set_as_global_default_with_config(warnings);
-    let mut app = App::new();
-    // What of Bevy the page needs, one by one: its own renderer and assets are most of Bevy's weight.
-    app.add_plugins((
-        PanicHandlerPlugin,
-        TaskPoolPlugin::default(),
-        TimePlugin,
-        InputPlugin,
-        WindowPlugin { primary_window: Some(window()), ..default() },
-        AccessibilityPlugin,
-        WinitPlugin::default(),
-    ));
+/// The whole app. It needs a [`Browser`](crate::browser::Browser), a window, and Bevy's time and input plugins.
+pub(crate) fn plugin(app: &mut App) {
     app.insert_resource(InSight(true));
     app.configure_sets(
         Update,
@@ -69,18 +48,4 @@ pub(crate) fn run() {
     app.add_plugins((baseline::plugin, compare::plugin, crate::now::plugin, labs::plugin, captions::plugin));
     app.add_plugins((export::plugin, access::plugin, link::plugin, host::plugin, crate::planner::plugin));
     app.add_plugins((crate::present::plugin, crate::classroom::plugin));
-    app.run();
-}
-
-fn window() -> Window {
-    Window {
-        title: "Switchyard".into(),
-        canvas: Some("#switchyard-canvas".into()),
-        fit_canvas_to_parent: true,
-        // A canvas that takes the focus would scroll the page that embeds it.
-        focused: false,
-        // The parent sets the size; a big start size can exceed a phone's largest texture.
-        resolution: WindowResolution::new(640, 360),
-        ..default()
-    }
 }

@@ -9,10 +9,11 @@ use switchyard_run::run_source::RunSource;
 use switchyard_sim::Intervention;
 
 use crate::app::AppSystems;
+use crate::browser::Browser;
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
-use crate::worker::{Service, Worker};
+use crate::worker::{Post, Service, Worker};
 
 /// Seconds between two requests while time passes: nobody reads figures faster.
 const EVERY: f64 = 0.25;
@@ -26,7 +27,7 @@ impl Service for Replayer {
         source.world().map(Replayer::new)
     }
 
-    fn reply(&mut self, request: Request) -> Result<Reply, String> {
+    fn reply(&mut self, request: Request, _: Post<'_>) -> Result<Reply, String> {
         Ok(self.step(&request))
     }
 }
@@ -62,7 +63,7 @@ impl Baseline {
     }
 
     /// Takes the worker's reply and sends the next request. Tells whether there was a reply.
-    fn follow(&mut self, simulation: &Simulation, now: f64) -> Result<bool, String> {
+    fn follow(&mut self, browser: &Browser, simulation: &Simulation, now: f64) -> Result<bool, String> {
         if self.run != simulation.run {
             *self = Baseline { run: simulation.run, ..default() };
         }
@@ -74,7 +75,7 @@ impl Baseline {
         if self.closed.starts_with(&self.acts) {
             return Ok(false);
         }
-        let worker = self.worker.get_or_insert_with(|| Worker::start(&simulation.source));
+        let worker = self.worker.get_or_insert_with(|| Worker::start(browser, &simulation.source));
         let reply = worker.receive().transpose()?;
         let replied = reply.is_some();
         let answered = self.asked.take_if(|_| replied).filter(|asked| asked.acts == self.acts);
@@ -113,12 +114,12 @@ pub(crate) fn plugin(app: &mut App) {
 fn follow(
     mut baseline: ResMut<Baseline>,
     simulation: Res<Simulation>,
-    time: Res<Time<Real>>,
+    (time, browser): (Res<Time<Real>>, Res<Browser>),
     mut intents: MessageReader<IntentMessage>,
     mut notices: MessageWriter<Notice>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    match baseline.follow(&simulation, time.elapsed_secs_f64()) {
+    match baseline.follow(&browser, &simulation, time.elapsed_secs_f64()) {
         Ok(true) => redraw.wake(),
         Ok(false) => {}
         Err(why) => {

@@ -5,20 +5,21 @@ use std::collections::VecDeque;
 use bevy::ecs::message::MessageCursor;
 use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
-use bevy::window::WindowFocused;
-use bevy_egui::EguiContext;
+use bevy_window::WindowFocused;
 use switchyard_actions::intent::{Intent, MenuPlace};
 use switchyard_actions::keymap::{Key, intent_of};
 use switchyard_view::embed::Controls;
 use switchyard_view::page::PageState;
 
 use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
 use crate::camera::InputCapture;
 use crate::camera::pointer::Clicked;
 use crate::driver::IntentMessage;
+use crate::gui::EguiContext;
 use crate::panels::Page;
 use crate::scene::Selected;
-use crate::web::guest::{CurrentSurroundings, leave};
+use crate::web::guest::CurrentSurroundings;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);
@@ -74,7 +75,7 @@ const OTHERS: [KeyCode; 5] =
 
 fn read_keys(
     mut keyboard: MessageReader<KeyboardInput>,
-    held: Res<ButtonInput<KeyCode>>,
+    (held, browser): (Res<ButtonInput<KeyCode>>, Res<Browser>),
     (captured, page): (Res<InputCapture>, Res<Page>),
     (around, selected): (Res<CurrentSurroundings>, Res<Selected>),
     mut context: Single<&mut EguiContext>,
@@ -99,7 +100,7 @@ fn read_keys(
         if key == Some(Key::Escape) {
             let has_selection = !is_driven && !selected.0.is_empty();
             if around.0.framed && !has_selection && !has_overlay(context.get_mut(), &page.0) {
-                leave();
+                browser.run(Command::ReleaseKeyboard);
                 continue;
             }
         } else if is_driven {

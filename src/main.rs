@@ -5,22 +5,33 @@
     reason = "Bevy hands a system its parameters by value, and they are what it touches"
 )]
 
-#[cfg(target_arch = "wasm32")]
-use browser::*;
+#[cfg(any(target_arch = "wasm32", all(test, feature = "headless")))]
+use modules::*;
 
 /// All modules of the app. Their files are next to this one.
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(target_arch = "wasm32", all(test, feature = "headless")))]
+#[cfg_attr(
+    not(target_arch = "wasm32"),
+    allow(
+        dead_code,
+        unused_imports,
+        reason = "the renderer and the JavaScript callers exist only in the browser"
+    )
+)]
 #[path = ""]
-mod browser {
+mod modules {
     pub(crate) mod access;
     pub(crate) mod app;
     pub(crate) mod baseline;
+    pub(crate) mod browser;
     pub(crate) mod camera;
     pub(crate) mod captions;
     pub(crate) mod classroom;
     pub(crate) mod compare;
     pub(crate) mod driver;
     pub(crate) mod export;
+    #[cfg_attr(not(target_arch = "wasm32"), path = "tests/gui.rs")]
+    pub(crate) mod gui;
     pub(crate) mod host;
     pub(crate) mod input;
     pub(crate) mod labs;
@@ -32,25 +43,23 @@ mod browser {
     pub(crate) mod redraw;
     pub(crate) mod render;
     pub(crate) mod scene;
+    #[cfg(not(target_arch = "wasm32"))]
+    mod tests;
     pub(crate) mod theme;
     pub(crate) mod web;
     pub(crate) mod worker;
 
     /// The simulation allocates a lot, and the allocator that comes with Rust for browsers is a slow one.
+    #[cfg(target_arch = "wasm32")]
     #[global_allocator]
     static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 }
-
-/// The app is built for the browser only; what of it needs none is tested natively.
-#[cfg(all(test, not(target_arch = "wasm32")))]
-#[path = "render/arena.rs"]
-mod arena;
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
     // A web worker runs this module too, and only answers requests.
     if web_sys::window().is_some() {
-        app::run();
+        browser::wasm::run();
     }
 }
 

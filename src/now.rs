@@ -1,7 +1,9 @@
-//! Connects the Now tab with its web worker, the scene and the example.
+//! Connects the Forecast view with its web worker, the scene and the example.
 
 use std::sync::Arc;
+use std::time::Duration;
 
+use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::intent::{Intent, NowIntent, Tab};
@@ -12,15 +14,16 @@ use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, Question, SCR
 
 use crate::access::Announce;
 use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
 use crate::driver::{IntentMessage, Notice, Simulation, open_snapshot};
 use crate::labs::fetch;
 use crate::redraw::RedrawState;
 use crate::scene::Selected;
 use crate::web::StateExtras;
-use crate::worker::{Service, Worker};
+use crate::worker::{Post, Service, Worker};
 
-/// After so many milliseconds the worker reports, and hears whether the question still stands.
-const TURN: f64 = 200.0;
+/// After this long the worker reports, and hears whether the question still stands.
+const TURN: Duration = Duration::from_millis(200);
 
 impl Service for Forecaster {
     const NAME: &str = "now";
@@ -32,11 +35,11 @@ impl Service for Forecaster {
         Forecaster::new(Arc::clone(live)).map_err(|error| error.0)
     }
 
-    fn reply(&mut self, question: Question) -> Result<Step, String> {
-        let until = js_sys::Date::now() + TURN;
+    fn reply(&mut self, question: Question, _: Post<'_>) -> Result<Step, String> {
+        let until = Instant::now() + TURN;
         loop {
             let step = self.step(&question).map_err(|error| error.0)?;
-            if matches!(step, Step::Done(_)) || js_sys::Date::now() >= until {
+            if matches!(step, Step::Done(_)) || Instant::now() >= until {
                 return Ok(step);
             }
         }
@@ -65,7 +68,7 @@ pub(crate) fn plugin(app: &mut App) {
 
 fn update(
     mut now: ResMut<Now>,
-    (simulation, selected): (Res<Simulation>, Res<Selected>),
+    (simulation, selected, browser): (Res<Simulation>, Res<Selected>, Res<Browser>),
     mut intents: MessageReader<IntentMessage>,
     mut commands: Commands,
     (mut notices, mut announcements): (MessageWriter<Notice>, MessageWriter<Announce>),
@@ -79,7 +82,7 @@ fn update(
     }
     let (now, live, world) = (&mut *now, simulation.source.live(), simulation.world());
     if now.state.live().map(Arc::as_ptr) != live.map(Arc::as_ptr) {
-        let worker = live.map(|_| Worker::start(&simulation.source));
+        let worker = live.map(|_| Worker::start(&browser, &simulation.source));
         *now = Now { state: NowState::new(live.cloned()), worker, ..default() };
         if live.is_some() {
             commands.write_message(IntentMessage(Intent::OpenTab(Tab::Now)));
@@ -97,9 +100,13 @@ fn update(
     let mut news = None;
     for IntentMessage(intent) in intents.read() {
         match intent {
-            Intent::Now(NowIntent::OpenExample) => fetch::request(EXAMPLE.to_owned()),
+            Intent::Now(NowIntent::OpenExample) => fetch::request(&browser, EXAMPLE),
             Intent::Now(NowIntent::SaveScript) => {
-                crate::export::save(SCRIPT_NAME, "text/x-shellscript", SCRIPT.as_bytes());
+                browser.run(Command::Save {
+                    name: SCRIPT_NAME,
+                    mime: "text/x-shellscript",
+                    bytes: SCRIPT.as_bytes(),
+                });
             }
             Intent::Now(intent) => (news, changed) = (now.state.apply(intent), true),
             Intent::Select(_) => selects = true,

@@ -2,7 +2,6 @@
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
-use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
 use serde_json::{Value, json};
 use switchyard_actions::intent::{File, Intent, PlannerIntent};
 use switchyard_actions::sizes::FIRST_MOMENT;
@@ -15,13 +14,14 @@ use switchyard_view::export::Export;
 
 use crate::access::Announce;
 use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
 use crate::camera::{FreeRect, LookAt};
 use crate::driver::{IntentMessage, Notice, Simulation, StartRun};
-use crate::export::{copy, save};
+use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
-use crate::worker::{Service, Worker, post};
+use crate::worker::{Interim, Post, Service, Worker};
 
 /// A worker starts once the form has been left alone for this long, so that typing or dragging doesn't start dozens.
 const SETTLE_SECS: f64 = 0.3;
@@ -38,8 +38,8 @@ impl Service for WhatIf {
         Ok(WhatIf(source))
     }
 
-    fn reply(&mut self, question: String) -> Result<Answer, String> {
-        answer(&self.0, &question.parse()?, &mut |share| post(share.into()))
+    fn reply(&mut self, question: String, post: Post<'_>) -> Result<Answer, String> {
+        answer(&self.0, &question.parse()?, &mut |share| post(Interim::Progress(share)))
     }
 }
 
@@ -74,6 +74,7 @@ impl Planning {
 
 #[derive(SystemParam)]
 struct Outputs<'w> {
+    browser: Res<'w, Browser>,
     page: ResMut<'w, Page>,
     runs: MessageWriter<'w, StartRun>,
     look: MessageWriter<'w, LookAt>,
@@ -137,7 +138,7 @@ fn update(
     if planning.due.take_if(|due| *due <= now).is_some()
         && let Some((source, question)) = planner.work()
     {
-        planning.worker.insert(Worker::start(&source)).send(&question.to_string());
+        planning.worker.insert(Worker::start(&out.browser, &source)).send(&question.to_string());
     }
     if let Some(share) = planning.worker.as_ref().and_then(Worker::progress) {
         planner.progress(share);
@@ -191,11 +192,12 @@ fn carry_out(intent: &PlannerIntent, planner: &mut Planner, out: &mut Outputs) -
         }
         PlannerIntent::CopyLink => {
             if let Some(planned) = source(planner)?.plan() {
-                crate::link::share_plan(planned, planner.question().ok(), &planner.report());
+                crate::link::share_plan(&out.browser, planned, planner.question().ok(), &planner.report());
             }
         }
         PlannerIntent::CopyCommand => {
-            copy(&planner.command().ok_or("Fix the errors in your settings and question first.")?);
+            let command = planner.command().ok_or("Fix the errors in your settings and question first.")?;
+            out.browser.run(Command::Copy(&command));
         }
         PlannerIntent::Save => {
             let source = source(planner)?;
@@ -207,10 +209,11 @@ fn carry_out(intent: &PlannerIntent, planner: &mut Planner, out: &mut Outputs) -
             let export = Export::of(&source, &source.world()?);
             let offered = export.rows(false).into_iter().flat_map(|row| row.files);
             for file in offered.filter(|file| matches!(file, File::Scenario | File::Jobs)) {
-                save(&export.name(*file), file.format().1, &export.bytes(*file, None)?);
+                let bytes = &export.bytes(*file, None)?;
+                out.browser.run(Command::Save { name: &export.name(*file), mime: file.format().1, bytes });
             }
             for (name, text) in planner.command_files() {
-                save(name, "application/json", text.as_bytes());
+                out.browser.run(Command::Save { name, mime: "application/json", bytes: text.as_bytes() });
             }
         }
     }

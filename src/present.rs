@@ -2,7 +2,6 @@
 
 use bevy::input::keyboard::{Key, KeyboardInput};
 use bevy::prelude::*;
-use bevy_egui::EguiContext;
 use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
 use switchyard_actions::pace;
 use switchyard_lessons::lab::LabView;
@@ -15,6 +14,7 @@ use switchyard_view::present::{DEMONSTRATIONS, PresentView, Slides};
 use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::gui::EguiContext;
 use crate::labs::Labs;
 use crate::panels::Page;
 

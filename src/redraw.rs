@@ -1,13 +1,13 @@
 //! Skips redraws when nothing changed.
 
 use bevy::prelude::*;
-use bevy::window::WindowEvent;
-use bevy_egui::egui::Event;
-use bevy_egui::{EguiInput, EguiPostUpdateSet};
+use bevy_window::WindowEvent;
+use egui::Event;
 
 use crate::app::AppSystems;
 use crate::camera::{InputCapture, Sight};
 use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::gui::{EguiInput, EguiPostUpdateSet};
 use crate::scene::CurrentScene;
 use crate::web::guest::CurrentSurroundings;
 

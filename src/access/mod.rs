@@ -6,16 +6,17 @@ mod tab_stops;
 use std::collections::BTreeMap;
 
 use bevy::prelude::*;
-use bevy_egui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet};
+use bevy_window::Window;
 use egui::Event;
 use serde_json::{Value, json};
 use switchyard_panels::access::{Item, regions};
 use switchyard_view::announce::{Topic, describe_scene};
-use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
 use crate::camera::FreeRect;
 use crate::driver::{IntentMessage, Simulation};
+use crate::gui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet};
 
 /// Without input the tree is built once in this many seconds.
 const EVERY_SECS: f64 = 1.0;
@@ -31,12 +32,6 @@ struct Mirrored {
     at_secs: f64,
     passes_due: u8,
     tab_stops: tab_stops::TabStops,
-}
-
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(js_namespace = switchyardShell, js_name = showControls)]
-    fn show_controls(json: &str);
 }
 
 pub(crate) fn plugin(app: &mut App) {
@@ -77,7 +72,7 @@ fn prepare(
 fn publish(
     context: Single<(&mut EguiContext, &mut EguiOutput)>,
     window: Single<&Window>,
-    (simulation, free): (Res<Simulation>, Res<FreeRect>),
+    (simulation, free, browser): (Res<Simulation>, Res<FreeRect>, Res<Browser>),
     time: Res<Time<Real>>,
     mut mirrored: ResMut<Mirrored>,
 ) {
@@ -94,9 +89,8 @@ fn publish(
     let mut regions = regions(ctx, &update);
     regions.push(scene(&simulation, free, ctx.memory(|memory| memory.top_modal_layer().is_some())));
     let scale = window.scale_factor() / window.resolution.base_scale_factor();
-    show_controls(
-        &json!({ "focus": update.focus.0.to_string(), "regions": to_json(&regions, scale) }).to_string(),
-    );
+    let controls = json!({ "focus": update.focus.0.to_string(), "regions": to_json(&regions, scale) });
+    browser.run(Command::ShowControls(&controls.to_string()));
 }
 
 fn scene(simulation: &Simulation, free: Rect, behind_dialog: bool) -> Item {

@@ -4,14 +4,13 @@ use std::cell::RefCell;
 
 use egui::accesskit::{Action, ActionData, ActionRequest, NodeId, TreeId};
 use egui::{Event, Key, Modifiers};
-use wasm_bindgen::prelude::*;
 
 thread_local! {
     static EVENTS: RefCell<Vec<Event>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Acts on the control with this id; for `web/shell/controls.mjs`. Any call has the controls updated with the next frame.
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 #[allow(unreachable_pub, reason = "exported to JavaScript")]
 pub fn switchyard_control(action: &str, id: &str, value: &str) {
     let target_node = NodeId(id.parse().unwrap_or(0));

@@ -4,6 +4,7 @@
 use bevy::input::mouse::{MouseScrollUnit, MouseWheel};
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
+use bevy_window::{CursorMoved, Window};
 use switchyard_view::layout::home::FOV_DEG;
 
 use super::orbit::{Orbit, free_rect};

@@ -2,6 +2,7 @@
 //! the visitor first touches it.
 
 use bevy::prelude::*;
+use bevy_window::Window;
 use switchyard_actions::camera::{DISTANCE, View};
 use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, Thing};
 use switchyard_link::Camera;

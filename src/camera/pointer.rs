@@ -2,6 +2,7 @@
 
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
+use bevy_window::Window;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_view::layout::pick::pick;

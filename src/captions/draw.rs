@@ -1,7 +1,6 @@
 //! Paints the scene's labels and what the caption points at, and tells scripts what was drawn.
 
 use bevy::prelude::*;
-use bevy_egui::{EguiContexts, EguiPrimaryContextPass, egui};
 use serde_json::json;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::{
@@ -18,6 +17,7 @@ use super::Captions;
 use super::explain::Explanation;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, Sight};
+use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::labs::Labs;
 use crate::panels::{Drawing, Page};
 use crate::scene::{CurrentScene, Flights, Ringed, Sliding, Spotlight};

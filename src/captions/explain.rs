@@ -1,6 +1,7 @@
 //! "What is this?", asked by hovering, by a click or tap, or by key.
 
 use bevy::prelude::*;
+use bevy_window::Window;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
 use switchyard_panels::HoverTag;

@@ -4,6 +4,7 @@ mod draw;
 mod explain;
 
 use bevy::prelude::*;
+use bevy_window::Window;
 use switchyard_actions::intent::{ImportIntent, Intent};
 use switchyard_lessons::lab::LabView;
 use switchyard_model::SimTime;

@@ -1,6 +1,5 @@
 //! The worker behind the classroom's dialogs. Replaying labs can take seconds, so it stays out of the frame.
 
-use js_sys::Uint8Array;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use switchyard_classroom::{Assignment, COLUMNS, DISCLAIMER, Gradebook, HandIn, Row, Stop, lab_link, record};
@@ -25,10 +24,9 @@ enum Request {
 }
 
 /// Answers a request with `{"Ok": …}` or `{"Err": "…"}`.
-pub(crate) fn reply(book: &mut Gradebook, request: &str, files: &[Uint8Array]) -> String {
-    let file = files.first().map(Uint8Array::to_vec);
+pub(crate) fn reply(book: &mut Gradebook, request: &str, file: Option<&[u8]>) -> String {
     let request = serde_json::from_str(request).map_err(|error| error.to_string());
-    match request.and_then(|request| answer(book, request, file.as_deref())) {
+    match request.and_then(|request| answer(book, request, file)) {
         Ok(value) => json!({ "Ok": value }),
         Err(problem) => json!({ "Err": problem }),
     }

@@ -15,10 +15,11 @@ use switchyard_view::announce::Topic;
 
 use crate::access::Announce;
 use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
 use crate::driver::{IntentMessage, Notice, Simulation, StartRun};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
-use crate::worker::{Service, Worker};
+use crate::worker::{Post, Service, Worker};
 
 impl Service for Runner {
     const NAME: &str = "compare";
@@ -29,7 +30,7 @@ impl Service for Runner {
         Ok(Runner::new(Subject::of(&source)))
     }
 
-    fn reply(&mut self, request: Request) -> Result<Reply, String> {
+    fn reply(&mut self, request: Request, _: Post<'_>) -> Result<Reply, String> {
         self.handle(&request)
     }
 }
@@ -49,6 +50,7 @@ pub(crate) struct Comparison {
 
 #[derive(SystemParam)]
 struct Outputs<'w> {
+    browser: Res<'w, Browser>,
     runs: MessageWriter<'w, StartRun>,
     notices: MessageWriter<'w, Notice>,
     announcements: MessageWriter<'w, Announce>,
@@ -70,7 +72,7 @@ impl Comparison {
     fn carry_out(&mut self, effect: Option<Effect>, out: &mut Outputs) {
         match effect {
             Some(Effect::Start(source, plan)) => {
-                let worker = self.worker.insert(Worker::start(&source));
+                let worker = self.worker.insert(Worker::start(&out.browser, &source));
                 // All at once, so that the worker never waits for a frame.
                 let (runs, request) = (plan.runs(), Request::Next(plan));
                 (0..runs).for_each(|_| worker.send(&request));
@@ -78,7 +80,9 @@ impl Comparison {
             Some(Effect::Fetch(download)) => {
                 self.worker.iter().for_each(|worker| worker.send(&Request::Save(download)));
             }
-            Some(Effect::Save { name, mime, text }) => crate::export::save(&name, mime, text.as_bytes()),
+            Some(Effect::Save { name, mime, text }) => {
+                out.browser.run(Command::Save { name: &name, mime, bytes: text.as_bytes() });
+            }
             Some(Effect::Open { source, at, job, notice }) => {
                 out.runs.write(StartRun { source, at, paused: true });
                 out.notices.write(Notice(notice));

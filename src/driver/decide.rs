@@ -13,11 +13,11 @@ use switchyard_sim::{Command, Intervention, World as SimWorld};
 use super::new_run::{self, Start};
 use super::playback::run_to;
 use super::{IntentMessage, Notice, Simulation};
+use crate::browser::{self, Browser};
 use crate::camera::LookAt;
 use crate::labs::Labs;
 use crate::link::Opener;
 use crate::scene::Selected;
-use crate::web;
 
 /// Carries out this frame's intents, in their order.
 pub(super) fn decide(
@@ -26,12 +26,12 @@ pub(super) fn decide(
     mut selected: ResMut<Selected>,
     mut look: MessageWriter<LookAt>,
     mut notices: MessageWriter<Notice>,
-    labs: Res<Labs>,
+    (labs, browser): (Res<Labs>, Res<Browser>),
     mut opener: NonSendMut<Opener>,
 ) {
     for IntentMessage(intent) in intents.read() {
         if *intent == Intent::SameStartAgain {
-            let reopens = crate::link::figure_start().is_some_and(|link| opener.open(&link).is_ok());
+            let reopens = crate::link::figure_start(&browser).is_some_and(|link| opener.open(&link).is_ok());
             // A lab starts again by itself.
             if reopens || labs.view().is_some() {
                 continue;
@@ -41,7 +41,9 @@ pub(super) fn decide(
             notices.write(Notice("Undo isn't available in a lab. Use Back or Restart instead.".to_owned()));
             continue;
         }
-        if let Err(error) = carry_out(intent, &mut simulation, &mut selected, &mut look, &mut notices) {
+        if let Err(error) =
+            carry_out(intent, &browser, &mut simulation, &mut selected, &mut look, &mut notices)
+        {
             notices.write(Notice(error.to_string()));
         }
     }
@@ -49,6 +51,7 @@ pub(super) fn decide(
 
 fn carry_out(
     intent: &Intent,
+    browser: &Browser,
     simulation: &mut Simulation,
     selected: &mut ResMut<Selected>,
     look: &mut MessageWriter<LookAt>,
@@ -87,8 +90,8 @@ fn carry_out(
         }
         Intent::Home => drop(look.write(LookAt::Home)),
         Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),
-        Intent::OpenFilePicker => web::pick_file(),
-        Intent::OpenManual => crate::link::open_manual(),
+        Intent::OpenFilePicker => browser.run(browser::Command::PickFile),
+        Intent::OpenManual => browser.run(browser::Command::OpenManual),
         Intent::SwapBaseline => simulation.swap_baseline()?,
         Intent::Undo => {
             if !undo(&mut simulation.time, &simulation.source.scenario) {
@@ -115,7 +118,7 @@ fn carry_out(
             )?;
         }
         Intent::GoToBusiest => simulation.go_to_busiest(),
-        Intent::Import(intent) => simulation.intake.apply(intent),
+        Intent::Import(intent) => simulation.intake.apply(browser, intent),
         _ => {
             let (playing, speed) = (simulation.playback.playing, simulation.playback.speed);
             if let Some(action) =

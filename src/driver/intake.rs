@@ -11,19 +11,18 @@ use switchyard_actions::intent::{CompareIntent, ImportIntent, Intent, Tab};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::sizes::FIRST_SEED;
 use switchyard_run::import::{Answer, Dialog, Import, Play, Request, Task};
-use switchyard_run::input_file::{InputFile, MOST_BYTES, MOST_IN_PAGE};
+use switchyard_run::input_file::InputFile;
 use switchyard_run::run_source::RunSource;
 use switchyard_run::scenario_file;
 use switchyard_sim::{LateStart, World as SimWorld};
-use wasm_bindgen::prelude::*;
 
 use super::new_run::{self, Start};
 use super::reading::Reading;
 use super::{IntentMessage, Notice, Simulation};
+use crate::browser::{Browser, Command};
 use crate::labs::DroppedLab;
 use crate::redraw::RedrawState;
 use crate::scene::Selected;
-use crate::web;
 
 /// The work of one frame, in seconds: half of what the last one took, within these bounds.
 const BUDGET_SECS: (f64, f64) = (0.012, 0.05);
@@ -37,21 +36,9 @@ thread_local! {
     static STORED: RefCell<Vec<Arc<u32>>> = const { RefCell::new(Vec::new()) };
 }
 
-#[wasm_bindgen(js_namespace = ["switchyardShell", "stored"])]
-extern "C" {
-    fn store(bytes: &JsValue) -> u32;
-    fn release(id: u32);
-}
-
-/// Takes a file from the page. A large one is not copied into the app's memory.
-pub(crate) fn offer_file(name: &str, bytes: &js_sys::Uint8Array) {
-    match bytes.length() as usize {
-        ..=MOST_IN_PAGE => {
-            let file = InputFile::unexamined(name, bytes.to_vec().into());
-            OFFERED.with_borrow_mut(|offered| offered.push(file));
-        }
-        size => offer_stored(name, size as u64, if size > MOST_BYTES { 0 } else { store(bytes) }),
-    }
+/// Takes a file that is small enough for the app's memory.
+pub(crate) fn offer_file(name: &str, bytes: Vec<u8>) {
+    OFFERED.with_borrow_mut(|offered| offered.push(InputFile::unexamined(name, bytes.into())));
 }
 
 /// Takes a file that the shell stores under this number.
@@ -134,9 +121,9 @@ impl Intake {
     }
 
     /// [`ImportIntent::Run`] is `new_run`'s.
-    pub(super) fn apply(&mut self, intent: &ImportIntent) {
+    pub(super) fn apply(&mut self, browser: &Browser, intent: &ImportIntent) {
         match intent {
-            ImportIntent::PickFolder => web::pick_folder(),
+            ImportIntent::PickFolder => browser.run(Command::PickFolder),
             ImportIntent::Cancel => self.cancel(),
             _ => {
                 self.interrupt();
@@ -145,12 +132,11 @@ impl Intake {
         }
     }
 
-    fn next_request(&mut self) -> Option<Request> {
+    fn next_request(&mut self, browser: &Browser) -> Option<Request> {
         let Some((source, purpose)) = &self.wanted else {
-            let (files, now) = (OFFERED.take(), js_sys::Date::new_0());
+            let files = OFFERED.take();
             if !files.is_empty() {
-                self.import.clock =
-                    Some(((now.get_time() / 1e3) as u64, now.get_timezone_offset() as i32 * -60));
+                self.import.clock = Some(browser.clock());
             }
             self.import.add(files);
             return self.import.request();
@@ -160,13 +146,13 @@ impl Intake {
     }
 
     /// Reads until there is something to wait for. Returns what came of `wanted`.
-    fn read(&mut self, deadline: Instant) -> Option<Result<Answer, String>> {
+    fn read(&mut self, browser: &Browser, deadline: Instant) -> Option<Result<Answer, String>> {
         while Instant::now() < deadline + SMALL_FILES {
             let answer = if self.reading.is_under_way() {
                 self.reading.poll(deadline)?
             } else {
-                let request = self.next_request()?;
-                self.reading.begin(request)?
+                let request = self.next_request(browser)?;
+                self.reading.begin(browser, request)?
             };
             if self.wanted.is_some() {
                 return Some(answer);
@@ -195,6 +181,7 @@ impl Intake {
 
 #[derive(SystemParam)]
 pub(crate) struct Outputs<'w> {
+    browser: Res<'w, Browser>,
     selected: ResMut<'w, Selected>,
     notices: MessageWriter<'w, Notice>,
     intents: MessageWriter<'w, IntentMessage>,
@@ -228,7 +215,7 @@ pub(crate) fn take_files(
         late.0 = None;
     }
     if !intake.is_busy() {
-        return free_memory(intake);
+        return free_memory(intake, &out.browser);
     }
     redraw.wake();
     let budget = (time.delta_secs_f64() / 2.0).clamp(BUDGET_SECS.0, BUDGET_SECS.1);
@@ -236,7 +223,7 @@ pub(crate) fn take_files(
     let can_build =
         |intake: &Intake| matches!(&intake.wanted, Some((source, Purpose::Run(_))) if source.is_at_hand());
     if !can_build(intake) {
-        if let Some(answer) = intake.read(deadline) {
+        if let Some(answer) = intake.read(&out.browser, deadline) {
             return hand_on(intake, answer, &mut out);
         }
         announce(intake, &mut out);
@@ -252,13 +239,14 @@ pub(crate) fn take_files(
     }
 }
 
-fn free_memory(intake: &mut Intake) {
+fn free_memory(intake: &mut Intake, browser: &Browser) {
     intake.reading.words.clear();
     if intake.import.view().is_none() {
         intake.reading = Reading::default();
     }
     STORED.with_borrow_mut(|all| {
-        all.extract_if(.., |id| Arc::strong_count(id) == 1).for_each(|id| release(*id));
+        all.extract_if(.., |id| Arc::strong_count(id) == 1)
+            .for_each(|id| browser.run(Command::ReleaseFile(*id)));
     });
 }
 
@@ -268,7 +256,7 @@ fn hand_on(intake: &mut Intake, answer: Result<Answer, String>, out: &mut Output
         (Purpose::Link, Ok(Answer::Prepared(source))) => intake.for_link = Some(Ok(*source)),
         (Purpose::Link, Err(why)) => intake.for_link = Some(Err(why)),
         (Purpose::Export(name), Ok(Answer::Exported(bytes))) => {
-            crate::export::save(&name, "application/json", &bytes);
+            out.browser.run(Command::Save { name: &name, mime: "application/json", bytes: &bytes });
         }
         (Purpose::Export(name), Err(why)) => out.tell(format!("Can't export {name}: {why}.")),
         (purpose, Ok(Answer::Prepared(source))) => intake.wanted = Some((*source, purpose)),

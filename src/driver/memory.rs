@@ -8,10 +8,21 @@ pub(crate) struct MemoryWatch(usize);
 
 impl MemoryWatch {
     pub(crate) fn new() -> Self {
-        MemoryWatch(std::arch::wasm32::memory_size::<0>().max(MOST_PAGES))
+        MemoryWatch(pages_in_use().max(MOST_PAGES))
     }
 
     pub(crate) fn is_exceeded(&self) -> bool {
-        std::arch::wasm32::memory_size::<0>() > self.0
+        pages_in_use() > self.0
     }
+}
+
+#[cfg(target_arch = "wasm32")]
+fn pages_in_use() -> usize {
+    std::arch::wasm32::memory_size::<0>()
+}
+
+/// Native tests have no memory limit.
+#[cfg(not(target_arch = "wasm32"))]
+const fn pages_in_use() -> usize {
+    0
 }

@@ -24,6 +24,7 @@ use switchyard_view::scene_builder::{SceneBuilder, Subject};
 use switchyard_view::summary::RunSummary;
 
 use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
 use crate::captions::Captions;
 use crate::panels::Page;
 use crate::scene::{CurrentScene, Selected};
@@ -119,14 +120,18 @@ impl Simulation {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    let opener = crate::link::Opener::at_start();
+    let browser = app.world().resource::<Browser>().clone();
+    let opener = crate::link::Opener::at_start(&browser);
     let has_link = opener.is_opening();
     app.insert_non_send(opener);
     // The first screen's scenario is the project's own, and a test runs it: if it can't be built there is no page.
     match new_run::first(has_link) {
         Ok(simulation) => app.insert_resource(simulation),
         Err(error) => {
-            error!("the startup scenario can't be run: {error}");
+            browser.run(Command::Fail {
+                kind: "start",
+                detail: &format!("the startup scenario can't be run: {error}"),
+            });
             return;
         }
     };

@@ -1,11 +1,11 @@
 //! Carries out one request to read files: at once if they are small, else in a worker, whose jobs are taken over a few in each frame.
 
 use bevy::platform::time::Instant;
-use js_sys::Uint8Array;
 use switchyard_run::import::{Answer, Output, Reader, Receiver, Reply, Request};
 use switchyard_run::run_source::RunSource;
 
-use crate::worker::{Service, Worker, post};
+use crate::browser::Browser;
+use crate::worker::{Interim, Post, Service, Worker};
 
 impl Service for Reader {
     const NAME: &str = "reader";
@@ -16,10 +16,10 @@ impl Service for Reader {
         Ok(Reader::default())
     }
 
-    fn reply(&mut self, request: Request) -> Result<Reply, String> {
+    fn reply(&mut self, request: Request, post: Post<'_>) -> Result<Reply, String> {
         self.handle(&request, &mut |output| match output {
-            Output::Progress(share) => post(share.into()),
-            Output::Chunk(bytes) => post(Uint8Array::from(bytes).into()),
+            Output::Progress(share) => post(Interim::Progress(share)),
+            Output::Chunk(bytes) => post(Interim::Chunk(bytes)),
         })
     }
 
@@ -45,12 +45,12 @@ impl Reading {
     }
 
     /// The answer, if it is there at once.
-    pub(super) fn begin(&mut self, request: Request) -> Option<Result<Answer, String>> {
+    pub(super) fn begin(&mut self, browser: &Browser, request: Request) -> Option<Result<Answer, String>> {
         (self.words, self.share) = (request.words(), 0.0);
         if !request.source.is_large() {
             return Some(Reader::default().answer(&request));
         }
-        let worker = self.worker.get_or_insert_with(|| Worker::start(&RunSource::yard(None, 0)));
+        let worker = self.worker.get_or_insert_with(|| Worker::start(browser, &RunSource::yard(None, 0)));
         worker.send_with(&request, &request.source);
         self.receiver = Some(Receiver::new(request));
         None

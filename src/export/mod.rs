@@ -1,9 +1,7 @@
 //! The export dialog: stops time while it is open, and hands its files to the browser.
 
-mod shell;
-
 use bevy::prelude::*;
-use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
+use bevy_window::Window;
 use switchyard_actions::intent::{ExportIntent, File, Intent};
 use switchyard_model::SimTime;
 use switchyard_panels::export::export_ui;
@@ -11,13 +9,13 @@ use switchyard_view::export::Export;
 
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
+use crate::browser::{Browser, Command};
 use crate::camera::FreeRect;
 use crate::driver::{IntentMessage, Notice, Purpose, Simulation};
+use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::panels::{Drawing, PanelIntents};
 use crate::redraw::is_awake;
 use crate::render::Painting;
-
-pub(crate) use shell::{copy, save, save_as_png};
 
 #[derive(Resource, Default)]
 struct Dialog {
@@ -40,7 +38,7 @@ pub(crate) fn plugin(app: &mut App) {
 fn carry_out(
     dialog: ResMut<Dialog>,
     mut simulation: ResMut<Simulation>,
-    baseline: Res<Baseline>,
+    (baseline, browser): (Res<Baseline>, Res<Browser>),
     mut intents: MessageReader<IntentMessage>,
     mut notices: MessageWriter<Notice>,
 ) {
@@ -62,7 +60,9 @@ fn carry_out(
                 dialog.export = None;
                 simulation.playback.playing |= dialog.was_playing;
             }
-            (Intent::Export(ExportIntent::CopyCommand), Some(export)) => copy(&export.command()),
+            (Intent::Export(ExportIntent::CopyCommand), Some(export)) => {
+                browser.run(Command::Copy(&export.command()));
+            }
             (Intent::Export(ExportIntent::Save(File::Jobs)), Some(export))
                 if simulation.source.is_large() =>
             {
@@ -74,8 +74,13 @@ fn carry_out(
                 match (file, export.bytes(file, baseline.view())) {
                     (_, Err(why)) => drop(notices.write(Notice(format!("Can't export {name}: {why}.")))),
                     (File::Scene, _) => dialog.picture = Some(name),
-                    (File::ChartsPng, Ok(svg)) => save_as_png(&name, &String::from_utf8_lossy(&svg)),
-                    (_, Ok(bytes)) => save(&name, file.format().1, &bytes),
+                    (File::ChartsPng, Ok(svg)) => {
+                        browser
+                            .run(Command::SaveSvgAsPng { name: &name, svg: &String::from_utf8_lossy(&svg) });
+                    }
+                    (_, Ok(bytes)) => {
+                        browser.run(Command::Save { name: &name, mime: file.format().1, bytes: &bytes });
+                    }
                 }
             }
             _ => {}
@@ -101,8 +106,13 @@ fn draw(
 }
 
 /// Everything down to the bottom of the scene, so that the picture has its caption and its metrics.
-fn save_scene(mut dialog: ResMut<Dialog>, free: Res<FreeRect>, window: Single<&Window>) {
+fn save_scene(
+    mut dialog: ResMut<Dialog>,
+    free: Res<FreeRect>,
+    window: Single<&Window>,
+    browser: Res<Browser>,
+) {
     if let (Some(name), Some(free)) = (dialog.picture.take(), free.0) {
-        shell::save_canvas(&name, &[0.0, 0.0, 1.0, free.max.y / window.height()]);
+        browser.run(Command::SaveCanvas { name: &name, part: [0.0, 0.0, 1.0, free.max.y / window.height()] });
     }
 }

@@ -4,26 +4,13 @@ use bevy::prelude::*;
 use switchyard_actions::intent::Intent;
 use switchyard_sim::World as SimWorld;
 use switchyard_view::host::{EventCursor, Refusal, Request, Shown, State};
-use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
 use crate::driver::{IntentMessage, Simulation};
 use crate::link::{self, Opener};
 use crate::panels::Page;
 use crate::scene::Selected;
-
-#[wasm_bindgen(js_namespace = ["switchyardShell", "messages"])]
-extern "C" {
-    #[wasm_bindgen(js_name = takeRequest)]
-    fn take_request() -> Option<String>;
-
-    #[wasm_bindgen(js_name = isReportDue)]
-    fn is_report_due() -> bool;
-
-    fn report(state: &str, events: &str, is_answer: bool);
-
-    fn refuse(code: &str, message: &str);
-}
 
 /// When the open request has taken effect.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,13 +39,14 @@ fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
 }
 
 fn take(
+    browser: Res<Browser>,
     mut host: ResMut<Host>,
     mut opener: NonSendMut<Opener>,
     mut simulation: ResMut<Simulation>,
     page: Res<Page>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
-    let Some(line) = take_request() else { return };
+    let Some(line) = browser.take_host_request() else { return };
     // This request replaces the one under way, even if it is refused.
     if host.answer == Some(Due::OnArrival) {
         simulation.playback.goal = None;
@@ -85,10 +73,15 @@ fn take(
             .map(|()| Due::OnArrival)
             .map_err(|message| Refusal { code: "link", message }),
     });
-    host.answer = due.inspect_err(|refusal| refuse(refusal.code, &refusal.message)).ok();
+    host.answer = due
+        .inspect_err(|refusal| {
+            browser.run(Command::RefuseHostRequest { code: refusal.code, message: &refusal.message });
+        })
+        .ok();
 }
 
 fn tell(
+    browser: Res<Browser>,
     mut host: ResMut<Host>,
     mut opener: NonSendMut<Opener>,
     simulation: Res<Simulation>,
@@ -113,17 +106,17 @@ fn tell(
     if let Some(message) = opener.take_failure() {
         host.answer = None;
         // A link can name a file that was dropped, and its failure may then quote that.
-        refuse(
-            "link",
-            if simulation.intake.import.revision() == 0 { &message } else { "The link can't be opened." },
-        );
+        let message =
+            if simulation.intake.import.revision() == 0 { &message } else { "The link can't be opened." };
+        browser.run(Command::RefuseHostRequest { code: "link", message });
     }
     let is_answer = host.answer.take_if(|due| *due == Due::ThisFrame || !seeking).is_some();
-    if is_answer || is_report_due() {
+    if is_answer || browser.is_host_report_due() {
         let (playing, speed) = (playback.playing, playback.speed);
         let shown = Shown { playing, speed, seeking, link: &link::fragment(), selected: selected.thing() };
         let events = world.map(|world| host.events.take(world)).unwrap_or_default();
         let state = serde_json::to_string(&State::of(world, &shown)).unwrap_or_default();
-        report(&state, &serde_json::to_string(&events).unwrap_or_default(), is_answer);
+        let events = serde_json::to_string(&events).unwrap_or_default();
+        browser.run(Command::ReportToHost { state: &state, events: &events, is_answer });
     }
 }

@@ -2,9 +2,9 @@
 
 use std::cell::RefCell;
 
-use js_sys::{Promise, Uint8Array};
 use switchyard_view::now::EXAMPLE;
-use wasm_bindgen::prelude::*;
+
+use crate::browser::Browser;
 
 /// A path, and its bytes or why there are none.
 type Fetched = (String, Result<Vec<u8>, String>);
@@ -13,41 +13,10 @@ thread_local! {
     static ARRIVED: RefCell<Vec<Fetched>> = const { RefCell::new(Vec::new()) };
 }
 
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(js_namespace = ["switchyardShell", "loading"], js_name = fetchFile)]
-    fn fetch(path: &str) -> Thenable;
-
-    type Thenable;
-    #[wasm_bindgen(method)]
-    fn then(this: &Thenable, fulfilled: &JsValue, rejected: &JsValue) -> Thenable;
-
-    type Reply;
-    #[wasm_bindgen(method, getter)]
-    fn status(this: &Reply) -> u16;
-    #[wasm_bindgen(method, js_name = arrayBuffer)]
-    fn array_buffer(this: &Reply) -> Promise;
-}
-
-/// Asks for a file; it comes out of [`arrived`] or [`take`].
-pub(crate) fn request(path: String) {
-    let body = Closure::once_into_js(|reply: JsValue| -> JsValue {
-        let reply: Reply = reply.unchecked_into();
-        if reply.status() == 200 { reply.array_buffer().into() } else { reply.status().into() }
-    });
-    let answer = fetch(&path).then(&body, &JsValue::UNDEFINED);
-    let settled = Closure::once_into_js(move |outcome: JsValue| {
-        let bytes = match outcome.as_f64() {
-            Some(status) => Err(format!(
-                "the server responded with status {status}. The {}/ folder must be published next to the page",
-                path.split('/').next().unwrap_or_default()
-            )),
-            None if outcome.is_instance_of::<js_sys::ArrayBuffer>() => Ok(Uint8Array::new(&outcome).to_vec()),
-            None => Err("the download failed. Check your connection and try again".to_owned()),
-        };
-        ARRIVED.with_borrow_mut(|arrived| arrived.push((path, bytes)));
-    });
-    answer.then(&settled, &settled);
+/// Requests a file, which later comes out of [`arrived`] or [`take`].
+pub(crate) fn request(browser: &Browser, path: &str) {
+    let key = path.to_owned();
+    browser.fetch(path, Box::new(|bytes| ARRIVED.with_borrow_mut(|arrived| arrived.push((key, bytes)))));
 }
 
 /// The labs that have come since the last call.

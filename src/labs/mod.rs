@@ -1,12 +1,10 @@
 //! Plays labs and incidents: fetches their files, and has the driver do what their sessions ask for.
 
 pub(crate) mod fetch;
-mod shell;
 
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
 use serde_json::json;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::sizes::FIRST_MOMENT;
@@ -22,8 +20,10 @@ use switchyard_view::embed::Controls;
 
 use crate::access::Announce;
 use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
 use crate::camera::{FreeRect, LookAt};
 use crate::driver::{IntentMessage, Notice, Playback, Simulation, StartRun};
+use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::link::Opener;
 use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
@@ -37,8 +37,9 @@ const GLOSSARY: &str = "labs/glossary.json";
 pub(crate) struct DroppedLab(pub(crate) InputFile);
 
 /// The lab that is played, and the list of all.
-#[derive(Resource, Default)]
+#[derive(Resource)]
 pub(crate) struct Labs {
+    browser: Browser,
     current: Option<Current>,
     /// In place of a lab, with the number of its run.
     investigation: Option<(Investigation, u64)>,
@@ -67,7 +68,32 @@ struct Current {
     run: Option<u64>,
 }
 
+impl FromWorld for Labs {
+    fn from_world(world: &mut World) -> Self {
+        Labs {
+            browser: world.resource::<Browser>().clone(),
+            current: None,
+            investigation: None,
+            incidents: default(),
+            view: None,
+            list: default(),
+            glossary: default(),
+            shows_list: false,
+            wanted: None,
+            problem: None,
+            is_problem_told: false,
+            last: None,
+            link_path: None,
+            for_link: None,
+        }
+    }
+}
+
 impl Labs {
+    pub(crate) fn fetch(&self, paths: impl IntoIterator<Item = impl AsRef<str>>) {
+        paths.into_iter().for_each(|path| fetch::request(&self.browser, path.as_ref()));
+    }
+
     /// The card of the lab that is played.
     pub(crate) fn view(&self) -> Option<&LabView> {
         self.view.as_ref()
@@ -86,7 +112,7 @@ impl Labs {
     /// Fetches a lab without showing anything; it comes out of [`Labs::take_for_link`].
     pub(crate) fn fetch_for_link(&mut self, name: &str) {
         (self.link_path, self.for_link) = (LabList::path_of(name).ok(), None);
-        self.link_path.iter().cloned().for_each(fetch::request);
+        self.fetch(&self.link_path);
     }
 
     pub(crate) const fn take_for_link(&mut self) -> Option<Result<Arc<Lab>, String>> {
@@ -100,7 +126,7 @@ impl Labs {
         self.investigation = None;
         (self.last, self.shows_list, self.wanted) = (lab.or(self.last.take()), false, None);
         if self.current.is_some() && self.list.0.is_empty() {
-            fetch::request(LIST.to_owned());
+            self.fetch([LIST]);
         }
     }
 
@@ -132,12 +158,12 @@ impl Labs {
 
     fn show_list(&mut self) {
         (self.shows_list, self.problem, self.is_problem_told) = (true, None, false);
-        self.list.set_done(&shell::finished_labs());
+        self.list.set_done(&self.browser.finished_labs());
         if self.list.0.is_empty() {
-            fetch::request(LIST.to_owned());
+            self.fetch([LIST]);
         }
         if self.glossary.0.is_empty() {
-            fetch::request(GLOSSARY.to_owned());
+            self.fetch([GLOSSARY]);
         }
     }
 
@@ -155,7 +181,7 @@ impl Labs {
                     self.show_list();
                 }
                 self.wanted = Some(name.to_owned());
-                fetch::request(path);
+                self.fetch([path]);
             }
             Err(problem) => self.refuse("with that name", &problem),
         }
@@ -163,7 +189,8 @@ impl Labs {
 
     fn receive(&mut self, path: &str, bytes: Result<Vec<u8>, String>) {
         if self.incidents.awaits(path) {
-            self.incidents.receive(path, bytes).into_iter().for_each(fetch::request);
+            let missing = self.incidents.receive(path, bytes);
+            self.fetch(missing);
         } else if self.link_path.take_if(|wanted| wanted == path).is_some() {
             self.for_link = Some(bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new));
         } else if path == LIST {
@@ -171,7 +198,7 @@ impl Labs {
                 Ok(list) => self.list = list,
                 Err(problem) => drop(self.problem.get_or_insert(format!("{LIST}: {problem}."))),
             }
-            self.list.set_done(&shell::finished_labs());
+            self.list.set_done(&self.browser.finished_labs());
         } else if path == GLOSSARY {
             match bytes.and_then(|bytes| Glossary::read(&bytes)) {
                 Ok(glossary) => self.glossary = glossary,
@@ -205,11 +232,12 @@ fn open_incident(opener: &mut Opener, ticket: Ticket) {
 }
 
 /// Short enough to be read out to a class.
-fn fresh_number() -> u64 {
-    (js_sys::Math::random() * 9_000.0) as u64 + 1_000
+fn fresh_number(browser: &Browser) -> u64 {
+    (browser.random() * 9_000.0) as u64 + 1_000
 }
 
 fn take_input(
+    browser: Res<Browser>,
     mut dropped: MessageReader<DroppedLab>,
     mut intents: MessageReader<IntentMessage>,
     mut labs: ResMut<Labs>,
@@ -234,7 +262,9 @@ fn take_input(
             continue;
         }
         match Incident::read(bytes) {
-            Ok(incident) => open_incident(&mut opener, labs.incidents.drop_file(incident, fresh_number())),
+            Ok(incident) => {
+                open_incident(&mut opener, labs.incidents.drop_file(incident, fresh_number(&browser)));
+            }
             Err(problem) => {
                 labs.show_list();
                 labs.problem = Some(format!("The incident {name} can't be opened: {problem}."));
@@ -251,12 +281,12 @@ fn take_input(
             }
             (Intent::Lab(LabIntent::Open(name)), _) => labs.open(name),
             (Intent::Lab(LabIntent::ResetProgress), _) => {
-                shell::reset_progress();
+                browser.run(Command::ResetProgress);
                 labs.list.set_done("");
             }
             (Intent::Lab(LabIntent::Read(number)), _) => {
                 if let Some((_, address)) = labs.view.as_ref().and_then(|view| view.reading.get(*number)) {
-                    shell::open(address, "_blank", "noopener,noreferrer");
+                    browser.run(Command::OpenInNewTab(address));
                 }
             }
             (Intent::Enter(line), None) if let Some((investigation, _)) = &mut labs.investigation => {
@@ -264,7 +294,7 @@ fn take_input(
             }
             (Intent::Lab(LabIntent::Incident), _) => {
                 labs.shows_list = false;
-                open_incident(&mut opener, labs.incidents.unplayed(fresh_number()));
+                open_incident(&mut opener, labs.incidents.unplayed(fresh_number(&browser)));
             }
             (Intent::Lab(LabIntent::Leave), current) if current.is_some() || labs.investigation.is_some() => {
                 (labs.current, labs.investigation) = (None, None);
@@ -272,7 +302,7 @@ fn take_input(
                 simulation.playback.set_speed(Playback::default().speed);
                 runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
             }
-            (Intent::SameStartAgain, Some(current)) if crate::link::figure_start().is_none() => {
+            (Intent::SameStartAgain, Some(current)) if crate::link::figure_start(&browser).is_none() => {
                 let (name, session) = (current.name.clone(), current.session.again());
                 labs.play(name, session);
             }
@@ -341,6 +371,7 @@ fn direct(
 }
 
 fn show(
+    browser: Res<Browser>,
     mut labs: ResMut<Labs>,
     simulation: Res<Simulation>,
     mut extras: ResMut<StateExtras>,
@@ -359,7 +390,7 @@ fn show(
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
         list.place(&current.name, wanted.is_some(), &mut view);
         // An assignment's bar leads to its own next lab, which is rarely the next one in the course.
-        if view.is_last && crate::classroom::is_assigned(&current.session.lab().text) {
+        if view.is_last && browser.is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| !matches!(button.intent, Intent::Lab(LabIntent::Open(_))));
         }
         // The position may only be known after the last step has begun, when a link leads there.
@@ -367,7 +398,7 @@ fn show(
         if is_finished(&view)
             && !shown.as_ref().is_some_and(|old| is_finished(old) && old.title == view.title)
         {
-            shell::finish_lab(&current.name);
+            browser.run(Command::FinishLab(&current.name));
         }
         view
     });

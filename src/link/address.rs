@@ -2,10 +2,10 @@
 
 use std::cell::RefCell;
 
-use gloo_timers::callback::Timeout;
 use switchyard_link::{Link, Moment};
 
-use super::{current, shell};
+use super::current;
+use crate::browser::{Browser, Command, Timeout};
 
 const SETTLED_MS: u32 = 400;
 /// Seldom, since browsers note even a replaced address among the pages that were visited.
@@ -36,28 +36,33 @@ pub(super) fn mark_stale() {
 }
 
 /// A link has not come to the screen: the address is again that of the run that stays.
-pub(super) fn restore() {
+pub(super) fn restore(browser: &Browser) {
     mark_stale();
-    write();
+    write(browser);
 }
 
 /// Takes this frame's link. `touched` tells a change by the visitor from one that the page made by itself.
-pub(super) fn follow(link: &Link, playing: bool, touched: bool) {
+pub(super) fn follow(browser: &Browser, link: &Link, playing: bool, touched: bool) {
     let now = Link { moment: if playing { Moment::default() } else { link.moment }, ..link.clone() };
     ADDRESS.with_borrow_mut(|address| {
         let changed = address.seen.as_ref().is_some_and(|seen| *seen != now);
         address.seen = Some(now);
         address.follows |= changed && touched;
         if address.follows && changed {
-            address.settled = Some(Timeout::new(SETTLED_MS, write));
+            address.settled = Some(write_after(browser, SETTLED_MS));
         }
         if address.follows && (changed || playing) {
-            address.latest.get_or_insert_with(|| Timeout::new(LATEST_MS, write));
+            address.latest.get_or_insert_with(|| write_after(browser, LATEST_MS));
         }
     });
 }
 
-fn write() {
+fn write_after(browser: &Browser, millis: u32) -> Timeout {
+    let handle = browser.clone();
+    browser.set_timeout(millis, Box::new(move || write(&handle)))
+}
+
+fn write(browser: &Browser) {
     ADDRESS.with_borrow_mut(|address| (address.settled, address.latest) = (None, None));
-    shell::set_address(&current::for_address());
+    browser.run(Command::SetAddress(&current::for_address()));
 }

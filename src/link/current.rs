@@ -8,7 +8,8 @@ use switchyard_actions::intent::{Intent, Tab};
 use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
 use switchyard_run::planner::{Planned, Question};
 
-use super::{Opener, address, shell};
+use super::{Opener, address};
+use crate::browser::{Browser, Command};
 use crate::camera::Orbit;
 use crate::compare::Comparison;
 use crate::driver::{IntentMessage, Simulation};
@@ -54,7 +55,7 @@ pub(super) fn for_address() -> String {
 }
 
 /// Opens the Share dialog with a link to a cluster that hasn't been started.
-pub(crate) fn share_plan(planned: Planned, what_if: Option<Question>, report: &str) {
+pub(crate) fn share_plan(browser: &Browser, planned: Planned, what_if: Option<Question>, report: &str) {
     let origin = Origin { base: Base::Plan(Arc::new(planned)), ..default() };
     let about = if origin.base.needs_files() {
         origin.about()
@@ -62,8 +63,8 @@ pub(crate) fn share_plan(planned: Planned, what_if: Option<Question>, report: &s
         "The link opens this form with your settings and your question."
     };
     match Writer::default().write(&Link { origin, what_if, ..default() }) {
-        Ok(fragment) => shell::share(&fragment, about, report),
-        Err(why) => shell::share("", &why.to_string(), report),
+        Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report }),
+        Err(why) => browser.run(Command::Share { fragment: "", about: &why.to_string(), report }),
     }
 }
 
@@ -84,7 +85,7 @@ pub(super) struct Cache {
 }
 
 pub(super) fn follow(
-    simulation: Res<Simulation>,
+    (simulation, browser): (Res<Simulation>, Res<Browser>),
     (labs, comparison, orbit, selected): (Res<Labs>, Res<Comparison>, Res<Orbit>, Res<Selected>),
     (mut page, mut opener, mut extras): (ResMut<Page>, NonSendMut<Opener>, ResMut<StateExtras>),
     mut intents: MessageReader<IntentMessage>,
@@ -135,15 +136,16 @@ pub(super) fn follow(
         link.finish(time, labs.session(simulation.run), playback.speed, playback.playing);
     }
     if !opener.is_opening() {
-        address::follow(link.as_ref().unwrap_or(&Link::default()), playback.playing, touched);
+        address::follow(&browser, link.as_ref().unwrap_or(&Link::default()), playback.playing, touched);
     }
     set(link);
     if shares {
         let origin = cache.link.as_ref().map(|link| &link.origin);
-        let report = report(origin, time.world());
+        let report = &report(origin, time.world());
+        let about = origin.map_or("", Origin::about);
         match written() {
-            Ok(fragment) => shell::share(&fragment, origin.map_or("", Origin::about), &report),
-            Err(why) => shell::share("", &why, &report),
+            Ok(fragment) => browser.run(Command::Share { fragment: &fragment, about, report }),
+            Err(why) => browser.run(Command::Share { fragment: "", about: &why, report }),
         }
     }
 }

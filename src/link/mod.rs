@@ -5,18 +5,16 @@ mod address;
 mod current;
 mod open;
 mod pending;
-mod shell;
 
 use std::cell::RefCell;
 
 use bevy::prelude::*;
-use wasm_bindgen::prelude::*;
 
 pub(crate) use current::{fragment, is_private, share_plan};
 pub(crate) use open::Opener;
-pub(crate) use shell::{has_manual, open_manual};
 
 use crate::app::AppSystems;
+use crate::browser::Browser;
 
 thread_local! {
     /// The link that a script has asked for since the last frame.
@@ -36,18 +34,18 @@ fn receive(mut opener: NonSendMut<Opener>) {
 }
 
 /// Where "Start again" leads in a figure: the link that its author gave, unless the visitor's own file runs.
-pub(crate) fn figure_start() -> Option<String> {
-    shell::figure_start().filter(|_| !is_private())
+pub(crate) fn figure_start(browser: &Browser) -> Option<String> {
+    browser.figure_start().filter(|_| !is_private())
 }
 
 /// The fragment that restores what is shown, without `#`; empty if the run fits into no link.
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_link() -> String {
     fragment()
 }
 
 /// Begins to open a link. Returns what is wrong with it, or nothing.
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_open_link(fragment: &str) -> Option<String> {
     open::Request::read(fragment).map(|request| INBOX.set(Some(request))).err()
 }

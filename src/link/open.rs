@@ -9,7 +9,8 @@ use switchyard_lessons::lab::Lab;
 use switchyard_link::{Base, Camera, Display, Link, Opening};
 
 use super::pending::{Outcome, PendingLink};
-use super::{address, current, shell};
+use super::{address, current};
+use crate::browser::{Browser, Command};
 use crate::camera::LookAt;
 use crate::compare::Comparison;
 use crate::driver::Simulation;
@@ -28,8 +29,7 @@ pub(super) struct Request {
 
 impl Request {
     pub(super) fn read(fragment: &str) -> Result<Request, String> {
-        let mut link = Box::new(Link::read(fragment).map_err(|error| error.to_string())?);
-        link.questions &= shell::has_controls();
+        let link = Box::new(Link::read(fragment).map_err(|error| error.to_string())?);
         address::leave();
         Ok(Request { link, text: fragment.split_once('#').map_or(fragment, |(_, after)| after).to_owned() })
     }
@@ -46,8 +46,8 @@ enum State {
 }
 
 /// The resource that opens links, one at a time. It is not `Send`, because a replay that it runs may hold a callback.
-#[derive(Default)]
 pub(crate) struct Opener {
+    browser: Browser,
     state: State,
     /// The address to show once the link is open. None if the link only restores a visitor's file after a crash.
     text: Option<String>,
@@ -61,9 +61,17 @@ pub(crate) struct Opener {
 
 impl Opener {
     /// An opener that is working on the link with which the page starts, if there is a valid one.
-    pub(crate) fn at_start() -> Opener {
-        let mut opener = Opener::default();
-        let fragment = shell::first();
+    pub(crate) fn at_start(browser: &Browser) -> Opener {
+        let mut opener = Opener {
+            browser: browser.clone(),
+            state: State::Idle,
+            text: None,
+            holds_first_picture: false,
+            failure: None,
+            linked_base: default(),
+            tab: None,
+        };
+        let fragment = browser.first_link();
         if !fragment.is_empty()
             && let Err(problem) = opener.open(&fragment)
         {
@@ -73,7 +81,7 @@ impl Opener {
             opener.holds_first_picture = true;
             let base = &link.origin.base;
             let is_in_address = |given: Link| base.is_variant_of(&given.origin.base);
-            if base.is_file() && !Link::read(&shell::in_address()).is_ok_and(is_in_address) {
+            if base.is_file() && !Link::read(&browser.link_in_address()).is_ok_and(is_in_address) {
                 opener.text = None;
             }
             current::set(Some(Link::clone(link)));
@@ -86,7 +94,8 @@ impl Opener {
         Request::read(fragment).map(|request| self.start(request))
     }
 
-    pub(super) fn start(&mut self, request: Request) {
+    pub(super) fn start(&mut self, mut request: Request) {
+        request.link.questions &= self.browser.has_controls();
         self.state = State::Requested(request.link);
         self.text = Some(request.text);
         self.failure = None;
@@ -115,7 +124,7 @@ impl Opener {
     }
 
     fn fail(&mut self, sentence: String) {
-        shell::notify(&sentence);
+        self.browser.run(Command::ShowLinkError(&sentence));
         self.failure = Some(sentence);
     }
 
@@ -126,13 +135,13 @@ impl Opener {
         self.tab = opening.link.display.tab;
         if let Some(text) = self.text.take() {
             self.linked_base = opening.link.origin.base.clone();
-            shell::set_address(&text);
+            self.browser.run(Command::SetAddress(&text));
         }
         shown.take(opening, pending.lab);
         if let Some(case) = pending.case {
             shown.labs.investigate(case, shown.simulation.run);
         }
-        shell::notify("");
+        self.browser.run(Command::ShowLinkError(""));
     }
 }
 
@@ -172,7 +181,12 @@ impl Shown<'_> {
     }
 }
 
-pub(super) fn work(mut opener: NonSendMut<Opener>, mut shown: Shown, mut redraw: ResMut<RedrawState>) {
+pub(super) fn work(
+    mut opener: NonSendMut<Opener>,
+    browser: Res<Browser>,
+    mut shown: Shown,
+    mut redraw: ResMut<RedrawState>,
+) {
     let pending = match std::mem::take(&mut opener.state) {
         State::Idle => return,
         State::Requested(link) => {
@@ -182,7 +196,12 @@ pub(super) fn work(mut opener: NonSendMut<Opener>, mut shown: Shown, mut redraw:
         State::Dropped => None,
     };
     if let Some(mut pending) = pending {
-        match pending.advance(&mut shown.simulation, &mut shown.labs, &mut opener.holds_first_picture) {
+        match pending.advance(
+            &browser,
+            &mut shown.simulation,
+            &mut shown.labs,
+            &mut opener.holds_first_picture,
+        ) {
             Ok(Outcome::Pending) => {
                 opener.state = State::Working(pending);
                 return;
@@ -190,32 +209,32 @@ pub(super) fn work(mut opener: NonSendMut<Opener>, mut shown: Shown, mut redraw:
             Ok(Outcome::Ready) => opener.show(*pending, &mut shown),
             Ok(Outcome::Cancelled) => {
                 opener.failure = Some("The user canceled loading the link.".to_owned());
-                forget_address(&shown.simulation);
+                forget_address(&browser, &shown.simulation);
             }
             Err(error) => {
                 opener.fail(error.to_string());
                 // The first link stays in the address so that it can be corrected: there is no run to lose.
                 if !shown.simulation.is_placeholder {
-                    address::restore();
+                    address::restore(&browser);
                 }
             }
         }
     } else {
-        forget_address(&shown.simulation);
+        forget_address(&browser, &shown.simulation);
     }
     if shown.simulation.is_placeholder {
         shown.simulation.become_first_screen();
     }
     opener.holds_first_picture = false;
-    shell::hide_opening();
+    browser.run(Command::HideOpening);
     redraw.wake();
 }
 
 /// Takes a canceled link out of the address bar.
-fn forget_address(simulation: &Simulation) {
+fn forget_address(browser: &Browser, simulation: &Simulation) {
     if simulation.is_placeholder {
-        shell::set_address("");
+        browser.run(Command::SetAddress(""));
     } else {
-        address::restore();
+        address::restore(browser);
     }
 }

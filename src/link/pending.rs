@@ -10,7 +10,8 @@ use switchyard_link::{Base, Files, Link, LinkError, Opening};
 use switchyard_run::import::ImportView;
 use switchyard_run::run_source::RunSource;
 
-use super::{address, shell};
+use super::address;
+use crate::browser::Browser;
 use crate::driver::{MemoryWatch, Purpose, Simulation};
 use crate::labs::Labs;
 
@@ -56,7 +57,8 @@ impl PendingLink {
             labs.fetch_for_link(name);
         }
         if let Base::Incident(_) = base {
-            labs.incidents.want().into_iter().for_each(crate::labs::fetch::request);
+            let missing = labs.incidents.want();
+            labs.fetch(missing);
         }
         let now = Instant::now();
         PendingLink {
@@ -126,6 +128,7 @@ impl PendingLink {
 
     pub(super) fn advance(
         &mut self,
+        browser: &Browser,
         simulation: &mut Simulation,
         labs: &mut Labs,
         holds_picture: &mut bool,
@@ -154,7 +157,8 @@ impl PendingLink {
         }
         self.worked = Instant::now();
         match (
-            self.show_card(simulation.is_placeholder, simulation.intake.progress(), holds_picture).as_str(),
+            self.show_card(browser, simulation.is_placeholder, simulation.intake.progress(), holds_picture)
+                .as_str(),
             &mut self.opening,
         ) {
             ("cancel", _) => {
@@ -171,9 +175,15 @@ impl PendingLink {
     }
 
     /// Returns the button that was pressed. Once the card appears, it replaces the loading picture.
-    fn show_card(&self, covers: bool, reading: Option<(f32, &str)>, holds_picture: &mut bool) -> String {
+    fn show_card(
+        &self,
+        browser: &Browser,
+        covers: bool,
+        reading: Option<(f32, &str)>,
+        holds_picture: &mut bool,
+    ) -> String {
         if let (Some((share, words)), None) = (reading, &self.opening) {
-            return shell::show_opening("reading", words, share.into(), true);
+            return browser.show_opening("reading", words, share.into(), true);
         }
         let missing = || (0.0, self.missing.map_or("", |missing| missing.0).to_owned());
         let (share, words) = self.opening.as_ref().map_or_else(missing, Opening::progress);
@@ -186,6 +196,6 @@ impl PendingLink {
             (Some(_), _) => "replay",
         };
         *holds_picture = false;
-        shell::show_opening(kind, &words, share, covers || kind == "trace")
+        browser.show_opening(kind, &words, share, covers || kind == "trace")
     }
 }

@@ -24,6 +24,7 @@ use switchyard_view::tape::TapeView;
 use super::forecast::ForecastSteps;
 use super::{Page, Terminal};
 use crate::baseline::Baseline;
+use crate::browser::Browser;
 use crate::captions::Captions;
 use crate::compare::Comparison;
 use crate::driver::{CheckCost, Simulation};
@@ -67,7 +68,7 @@ pub(super) fn refresh(
     page: Res<Page>,
     terminal: Res<Terminal>,
     selected: Res<Selected>,
-    time: Res<Time<Real>>,
+    (time, browser): (Res<Time<Real>>, Res<Browser>),
     (cost, scene, forecast): (Res<CheckCost>, Res<CurrentScene>, Res<ForecastSteps>),
     (baseline, labs, comparison): (Res<Baseline>, Res<Labs>, Res<Comparison>),
     (now_tab, captions): (Res<crate::now::Now>, Res<Captions>),
@@ -121,7 +122,7 @@ pub(super) fn refresh(
                 baseline_progress: None,
                 ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults())
                     .then(|| LedgerView::of(world)),
-                has_manual: crate::link::has_manual(),
+                has_manual: browser.has_manual(),
                 tape: TapeView::of(&simulation.time),
                 lab: None,
                 diagram: None,

@@ -9,10 +9,9 @@ mod mirror;
 
 use std::collections::BTreeSet;
 
-use bevy::camera::RenderTargetInfo;
 use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
-use bevy_egui::{EguiContexts, EguiPlugin, EguiPrimaryContextPass, egui};
+use bevy_window::Window;
 use switchyard_actions::intent::{Intent, MenuPlace, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::side_name;
@@ -25,9 +24,11 @@ use switchyard_view::layout::stroke::hosts;
 use switchyard_view::page::PageState;
 
 use crate::app::AppSystems;
+use crate::browser::Browser;
 use crate::camera::{FreeRect, InputCapture, Orbit, Sight};
 use crate::captions::{Captions, Drawn};
 use crate::driver::{IntentMessage, Simulation};
+use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::labs::Labs;
 use crate::present::Presenter;
 use crate::scene::{CurrentScene, Selected};
@@ -64,7 +65,7 @@ struct Terminal(Session);
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<forecast::ForecastSteps>();
-    app.add_plugins(EguiPlugin::default());
+    app.add_plugins(crate::gui::plugin);
     app.init_resource::<Page>()
         .init_resource::<PanelIntents>()
         .init_resource::<Terminal>()
@@ -76,20 +77,6 @@ pub(crate) fn plugin(app: &mut App) {
     );
     app.add_systems(Update, capture_input.before(AppSystems::Input));
     app.add_systems(EguiPrimaryContextPass, draw.in_set(Drawing));
-    app.add_systems(PreStartup, spawn_camera);
-    app.add_systems(First, fit_camera);
-}
-
-/// bevy_egui hangs its context on a camera. Nothing looks through this one.
-fn spawn_camera(mut commands: Commands) {
-    commands.spawn(Camera::default());
-}
-
-/// The panels have the whole window.
-fn fit_camera(window: Single<&Window>, mut camera: Single<&mut Camera>) {
-    let info =
-        RenderTargetInfo { physical_size: window.physical_size(), scale_factor: window.scale_factor() };
-    camera.computed.target_info = Some(info);
 }
 
 fn send_intents(mut intents: ResMut<PanelIntents>, mut out: MessageWriter<IntentMessage>) {
@@ -197,7 +184,7 @@ fn draw(
     (mut captions, mut drawn_caption): (ResMut<Captions>, ResMut<Drawn>),
     mut intents: ResMut<PanelIntents>,
     mut free_rect: ResMut<FreeRect>,
-    presenter: Res<Presenter>,
+    (presenter, browser): (Res<Presenter>, Res<Browser>),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     if !set.follow(ctx, look.0, around.0) {
@@ -220,7 +207,7 @@ fn draw(
     (captions.is_hovered, drawn_caption.band) = (drawn.is_caption_hovered, drawn.caption);
     drawn_caption.breadcrumb = drawn.breadcrumb;
     if let Some(how) = drawn.enlarge {
-        enlarge(how);
+        enlarge(&browser, how);
     }
     if let Some(direction) = page.0.pen {
         let hosts: Vec<_> =

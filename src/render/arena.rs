@@ -143,7 +143,7 @@ mod tests {
         let mut spans: Vec<Span> = (0..4).map(|_| Span::default()).collect();
         spans.iter_mut().for_each(|span| arena.write(span, &[1; 256]));
         assert_eq!(arena.take_changes(), [0..1024]);
-        assert_eq!(arena.take_changes(), []);
+        assert_eq!(arena.take_changes().len(), 0);
         arena.write(&mut spans[3], &[2; 10]);
         arena.write(&mut spans[0], &[2; 256]);
         assert_eq!(arena.take_changes(), [0..256, 768..1024]);

@@ -1,78 +1,27 @@
-//! How the lists of the [`Picture`] become a picture: shadows, matte surfaces, what one sees through, then the panels.
+//! The [`Picture`], which holds the scene as draw lists, and the renderer that paints it.
 //!
-//! Bevy brings entities, the window, its input, and the order of a frame. Its renderer would draw the same picture with a
-//! hundred times the draw calls, and be more than half of what a visitor loads; so WebGL is spoken to directly.
+//! Bevy provides the window, input and the order of a frame, but it doesn't draw. Its renderer would add 1.7 MB to the
+//! download, and on WebGL2 it batches only about 23 instances per draw call.
 
 mod arena;
-mod cube;
-mod first_picture;
-mod gl;
-mod list;
-mod panels;
 mod picture;
 mod record;
-mod scene;
 mod uniforms;
+#[cfg(target_arch = "wasm32")]
+mod webgl;
 
 use bevy::prelude::*;
-use bevy_egui::{EguiOutput, EguiRenderOutput};
 
-use self::first_picture::{Painted, is_due};
-use self::gl::Gl;
-use self::panels::PanelPainter;
 pub(crate) use self::picture::{DrawList, FrameEnvironment, Picture, Zone};
 pub(crate) use self::record::{Block, Curtain, Halo, Pen, Segment, Triangle};
-use self::scene::ScenePainter;
 pub(crate) use self::uniforms::{Dimming, MOST_SPOTS, Materials};
-use crate::camera::Sight;
-use crate::redraw::is_awake;
-use crate::web::fail;
 
 /// The end of a frame: the picture and the panels are drawn.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Painting;
 
-/// Everything that draws.
-struct Painters {
-    gl: Gl,
-    scene: ScenePainter,
-    panels: PanelPainter,
-}
-
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Picture>().init_resource::<Painted>();
-    match open() {
-        Ok(painters) => {
-            app.insert_non_send(painters);
-            let systems = (paint.run_if(is_awake.or_else(is_due)), first_picture::count.run_if(is_due));
-            app.add_systems(Last, systems.chain().in_set(Painting));
-        }
-        Err((kind, why)) => fail(kind, &why),
-    }
-}
-
-/// If that can't be, which failure page fits, and why.
-fn open() -> Result<Painters, (&'static str, String)> {
-    let gl = Gl::open("switchyard-canvas").map_err(|why| ("no-webgl2", why))?;
-    let painters = || Ok((ScenePainter::new(&gl)?, PanelPainter::new(&gl)?));
-    let (scene, panels) = painters().map_err(|why| ("start", why))?;
-    Ok(Painters { gl, scene, panels })
-}
-
-fn paint(
-    painters: NonSendMut<Painters>,
-    mut picture: ResMut<Picture>,
-    sight: Res<Sight>,
-    painted: Res<Painted>,
-    window: Single<&Window>,
-    mut panels: Query<(&mut EguiRenderOutput, &EguiOutput)>,
-) {
-    let Painters { gl, scene, panels: panel_painter } = painters.into_inner();
-    let size = gl.fit(window.physical_size());
-    if painted.is_shown() {
-        scene.paint(gl, &mut picture, &sight, size);
-    }
-    for (mut output, settings) in &mut panels {
-        panel_painter.paint(gl, &mut output, settings.pixels_per_point, window.physical_size(), size);
-    }
+    app.init_resource::<Picture>();
+    #[cfg(target_arch = "wasm32")]
+    app.add_plugins(webgl::plugin);
 }

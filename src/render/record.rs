@@ -6,8 +6,20 @@
 use bevy::prelude::*;
 use bytemuck::{Pod, Zeroable};
 
-use super::gl::Field;
 use crate::theme::palette::MaterialId;
+
+/// A field of a record in a buffer.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Field {
+    /// So many numbers.
+    Floats(i32),
+    /// Four shares from 0 to 1, a byte each.
+    Unorm8x4,
+    /// Four shares from -1 to 1, a byte each.
+    Snorm8x4,
+    /// Four shares from -1 to 1, two bytes each.
+    Snorm16x4,
+}
 
 /// Something that can lie in a buffer.
 pub(crate) trait Record: Pod {

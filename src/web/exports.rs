@@ -1,4 +1,4 @@
-//! What the page may call: hand over a file, act as a visitor would, and look at the state.
+//! What the page may call: act as a visitor would, and look at the state.
 #![expect(unreachable_pub, reason = "wasm-bindgen exports public functions only")]
 
 use std::cell::{Cell, RefCell};
@@ -15,10 +15,9 @@ use switchyard_model::SimTime;
 use switchyard_raft::Role;
 use switchyard_run::import::{FileRow, ImportView};
 use switchyard_sim::Agent;
-use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
-use crate::driver::{IntentMessage, Notice, Simulation, offer_file, offer_stored, take_files};
+use crate::driver::{IntentMessage, Notice, Simulation, take_files};
 use crate::scene::Selected;
 
 thread_local! {
@@ -45,21 +44,9 @@ impl StateExtras {
     }
 }
 
-/// Hands over a file that was dropped or picked.
-#[wasm_bindgen]
-pub fn switchyard_open_file(name: &str, bytes: &js_sys::Uint8Array) {
-    offer_file(name, bytes);
-}
-
-/// Hands over a file that the shell stores under this number.
-#[wasm_bindgen]
-pub fn switchyard_open_stored(name: &str, size: f64, id: u32) {
-    offer_stored(name, size as u64, id);
-}
-
 /// Acts as a visitor would: an intent as JSON, `"kill_leader"` or `{"set_speed":60}`. Returns what is wrong with it, or
 /// nothing.
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_act(intent: &str) -> Option<String> {
     match serde_json::from_str(intent) {
         Ok(intent) => {
@@ -71,19 +58,19 @@ pub fn switchyard_act(intent: &str) -> Option<String> {
 }
 
 /// Lets time stop at this moment, in microseconds since the start.
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_stop_at(micros: f64) {
     STOP_AT.set(Some(micros));
 }
 
 /// Lets time pass as fast as the machine can until this moment, in microseconds since the start.
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_seek(micros: f64) {
     SEEK.set(Some(micros));
 }
 
 /// The state as JSON, as of the last frame; empty if nobody has asked for it lately: then it is there with the next frame.
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_state() -> String {
     WATCHED.set(FRAMES_WATCHED);
     STATE.with_borrow(String::clone)

@@ -1,66 +1,47 @@
 //! The page in its surroundings (`web/shell/guest.mjs`): follows options and preferences, and leaves a host what is the host's.
 
 use bevy::prelude::*;
-use bevy::winit::WinitSettings;
-use bevy_egui::{EguiContext, EguiPostUpdateSet};
+use bevy_window::Window;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap::key_for;
 use switchyard_panels::{Enlarge, Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
-use wasm_bindgen::prelude::*;
 
 use crate::app::{AppSystems, InSight};
+use crate::browser::{Browser, Command};
 use crate::driver::{IntentMessage, Simulation};
+use crate::gui::{EguiContext, EguiPostUpdateSet};
 use crate::labs::Labs;
 use crate::panels::Page;
 use crate::scene::ReducedMotion;
 use crate::theme::Look;
-
-#[wasm_bindgen(js_namespace = ["switchyardShell", "guest"])]
-extern "C" {
-    fn surroundings() -> u8;
-
-    fn claim(lists: &[f32], has_pen: bool);
-
-    /// Gives the keys back to the host.
-    pub(crate) fn leave();
-
-    #[wasm_bindgen(js_name = toggleFullScreen)]
-    fn toggle_full_screen();
-
-    #[wasm_bindgen(js_name = openFullPage)]
-    fn open_full_page();
-}
 
 /// The surroundings in this frame.
 #[derive(Resource, Default, PartialEq)]
 pub(crate) struct CurrentSurroundings(pub(crate) Surroundings);
 
 pub(super) fn plugin(app: &mut App) {
-    if Surroundings::from_bits(surroundings()).framed {
-        // Without the focus Bevy would go by a timer, which does not stop out of view.
-        app.insert_resource(WinitSettings::continuous());
-    }
     app.init_resource::<CurrentSurroundings>().add_systems(PreStartup, follow).add_systems(First, follow);
     app.add_systems(Update, hold_autoplay.after(AppSystems::Decide).before(AppSystems::Simulate));
     app.add_systems(PostUpdate, tell_claims.in_set(EguiPostUpdateSet::PostProcessOutput));
 }
 
-pub(crate) fn enlarge(how: Enlarge) {
-    match how {
-        Enlarge::ToggleFullScreen => toggle_full_screen(),
-        Enlarge::OpenFullPage => open_full_page(),
-    }
+pub(crate) fn enlarge(browser: &Browser, how: Enlarge) {
+    browser.run(match how {
+        Enlarge::ToggleFullScreen => Command::ToggleFullScreen,
+        Enlarge::OpenFullPage => Command::OpenFullPage,
+    });
 }
 
 fn follow(
+    browser: Res<Browser>,
     mut around: ResMut<CurrentSurroundings>,
     mut look: ResMut<Look>,
     mut reduced: ResMut<ReducedMotion>,
     mut seen: ResMut<InSight>,
     mut page: ResMut<Page>,
 ) {
-    let now = Surroundings::from_bits(surroundings());
+    let now = browser.surroundings();
     let Some(CurrentSurroundings(before)) = around.replace_if_neq(CurrentSurroundings(now)) else { return };
     // The visitor's own choice of a theme stands until the surroundings change theirs.
     if now.light != before.light {
@@ -95,6 +76,7 @@ fn hold_autoplay(
 }
 
 fn tell_claims(
+    browser: Res<Browser>,
     mut context: Single<&mut EguiContext>,
     window: Single<&Window>,
     page: Res<Page>,
@@ -105,6 +87,6 @@ fn tell_claims(
     let claims = (lists.collect(), page.0.pen.is_some());
     if *told != claims {
         *told = claims;
-        claim(&told.0, told.1);
+        browser.run(Command::ClaimInput { lists: &told.0, has_pen: told.1 });
     }
 }

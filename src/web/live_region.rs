@@ -9,10 +9,10 @@ use switchyard_run::scenario_file::attribute;
 use switchyard_view::announce::{Announcer, Seen, Topic};
 use switchyard_view::inspector::InspectorView;
 
-use super::element;
 use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
+use crate::browser::{Browser, Command};
 use crate::captions::Jumping;
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::labs::Labs;
@@ -36,7 +36,7 @@ pub(crate) fn plugin(app: &mut App) {
 fn tell(
     mut told: Local<Told>,
     (simulation, page, baseline, labs): (Res<Simulation>, Res<Page>, Res<Baseline>, Res<Labs>),
-    (time, to_goal): (Res<Time<Real>>, Res<Jumping>),
+    (time, to_goal, browser): (Res<Time<Real>>, Res<Jumping>, Res<Browser>),
     mut intents: MessageReader<IntentMessage>,
     mut notices: MessageReader<Notice>,
     mut announced: MessageReader<Announce>,
@@ -84,10 +84,8 @@ fn tell(
         *compared = Some(view.since);
         announcer.offer(Topic::Baseline, &view.sentence, now);
     }
-    if let Some(text) = announcer.take(now)
-        && let Some(region) = element("live")
-    {
-        region.set_text_content(Some(&text));
+    if let Some(text) = announcer.take(now) {
+        browser.run(Command::Announce(&text));
     }
 }
 

@@ -1,10 +1,12 @@
 //! The size of the visitor's text, which projector mode and a figure in full screen raise too.
 
 use bevy::prelude::*;
+use bevy_window::Window;
 use switchyard_view::embed::Controls;
 use switchyard_view::page_scale::page_scale;
 
 use super::guest::CurrentSurroundings;
+use crate::browser::Browser;
 use crate::panels::Page;
 
 /// The text size that browsers begin with, in pixels.
@@ -13,7 +15,8 @@ const USUAL_PX: f32 = 16.0;
 const SIZES: (f32, f32) = (0.75, 2.0);
 
 pub(super) fn plugin(app: &mut App) {
-    let size = text_size().unwrap_or(1.0).clamp(SIZES.0, SIZES.1);
+    let font_size = app.world().resource::<Browser>().font_size();
+    let size = font_size.map_or(1.0, |px| px / USUAL_PX).clamp(SIZES.0, SIZES.1);
     app.add_systems(
         Last,
         move |window: Single<&mut Window>, page: Res<Page>, around: Res<CurrentSurroundings>| {
@@ -31,12 +34,4 @@ fn grow(mut window: Mut<Window>, size: f32, projector: bool) {
     if (window.scale_factor() - wished).abs() > 0.001 {
         window.resolution.set_scale_factor_override(((scale - 1.0).abs() > f32::EPSILON).then_some(wished));
     }
-}
-
-/// The size of the visitor's text, as a share of what browsers begin with.
-fn text_size() -> Option<f32> {
-    let window = web_sys::window()?;
-    let root = window.document()?.document_element()?;
-    let size = window.get_computed_style(&root).ok()??.get_property_value("font-size").ok()?;
-    Some(size.strip_suffix("px")?.parse::<f32>().ok()? / USUAL_PX)
 }

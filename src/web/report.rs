@@ -7,7 +7,6 @@ use bevy::prelude::*;
 use switchyard_actions::events::sentence;
 use switchyard_actions::kept_run::KeptRun;
 use switchyard_run::run_source::JobSource;
-use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
@@ -23,13 +22,13 @@ thread_local! {
 }
 
 /// The run as it last was: scenario, seed, interventions, the last events.
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_report() -> String {
     REPORT.with_borrow(String::clone)
 }
 
 /// What it takes to take the run up again, as JSON; empty if it is of somebody's trace.
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn switchyard_run() -> String {
     RUN.with_borrow(String::clone)
 }

@@ -1,33 +1,31 @@
-//! The worker's end: what `web/shell/worker.mjs` calls.
+//! The worker's end: starts a service by its name, and passes requests to it.
 
-use js_sys::Uint8Array;
 use switchyard_classroom::Gradebook;
 use switchyard_run::baseline::Replayer;
 use switchyard_run::compare::Runner;
 use switchyard_run::import::Reader;
 use switchyard_run::run_source::RunSource;
 use switchyard_view::now::Forecaster;
-use wasm_bindgen::prelude::*;
 
-use super::{Service, json, parse};
+use super::{Post, Service, json, parse};
 use crate::classroom::service as classroom;
 use crate::planner::WhatIf;
 
-type Handler = dyn FnMut(&str, Vec<Uint8Array>) -> String;
+/// The contents of the files that are attached to a message. They are copied one at a time, because they can be large.
+type Files<'a> = &'a mut dyn Iterator<Item = Vec<u8>>;
+
+type Handler = dyn FnMut(&str, Files<'_>, Post<'_>) -> String;
 
 /// A running service, from JSON to JSON.
-#[wasm_bindgen]
-pub struct WorkerService(Box<Handler>);
+pub(crate) struct Server(Box<Handler>);
 
-#[wasm_bindgen]
-impl WorkerService {
+impl Server {
     /// Starts the service of this name for a run.
-    #[wasm_bindgen(constructor)]
-    pub fn new(name: &str, source: &str, files: Vec<Uint8Array>) -> Result<WorkerService, String> {
+    pub(crate) fn start(name: &str, source: &str, files: Files<'_>) -> Result<Server, String> {
         if name == classroom::NAME {
             let mut book = Gradebook::default();
-            return Ok(WorkerService(Box::new(move |request, files| {
-                classroom::reply(&mut book, request, &files)
+            return Ok(Server(Box::new(move |request, files, _| {
+                classroom::reply(&mut book, request, files.next().as_deref())
             })));
         }
         let mut source: RunSource = parse(source)?;
@@ -46,25 +44,25 @@ impl WorkerService {
     }
 
     /// Answers one request.
-    pub fn handle(&mut self, request: &str, files: Vec<Uint8Array>) -> String {
-        self.0(request, files)
+    pub(crate) fn handle(&mut self, request: &str, files: Files<'_>, post: Post<'_>) -> String {
+        self.0(request, files, post)
     }
 }
 
-fn start<S: Service>(source: RunSource) -> Result<WorkerService, String> {
+fn start<S: Service>(source: RunSource) -> Result<Server, String> {
     let mut service = S::for_run(source)?;
-    Ok(WorkerService(Box::new(move |request, files| {
+    Ok(Server(Box::new(move |request, files, post| {
         json(&parse(request).and_then(|mut request| {
             if let Some(source) = S::source_in(&mut request) {
                 fill(source, files);
             }
-            service.reply(request)
+            service.reply(request, post)
         }))
     })))
 }
 
-fn fill(source: &mut RunSource, contents: Vec<Uint8Array>) {
+fn fill(source: &mut RunSource, contents: Files<'_>) {
     for (file, content) in source.files_mut().zip(contents) {
-        file.bytes = content.to_vec().into();
+        file.bytes = content.into();
     }
 }

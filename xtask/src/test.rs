@@ -22,6 +22,9 @@ pub(crate) fn test() -> Outcome {
     Ok(())
 }
 
+/// Includes the app's native tests.
+const HEADLESS: &str = "--features=switchyard-app/headless";
+
 /// Returns how many Rust tests and browser tests passed.
 fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     step("Formatting", "a few seconds", || run(&mut cargo(&["fmt", "--all", "--check"])))?;
@@ -29,14 +32,14 @@ fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     node::ensure_packages()?;
     step("Linting JavaScript", "a few seconds", || run(command("npm").args(["run", "lint"])))?;
     step("Linting native code", "about two minutes the first time", || {
-        lint(&["--workspace", "--all-targets"])
+        lint(&["--workspace", "--all-targets", HEADLESS])
     })?;
     tools::ensure_wasm_target()?;
     step("Linting the app", "about two minutes the first time", lint_page)?;
     // Much of the app's build uses only one core, so it runs alongside. Its errors are shown when `build` repeats it.
     let app = Background::start(build::app_build(true).stderr(Stdio::null()))?;
     step("Compiling the Rust tests", "about ten minutes the first time", || {
-        run(&mut cargo(&["test", "--workspace", "--locked", "--no-run"]))
+        run(&mut cargo(&["test", "--workspace", "--locked", HEADLESS, "--no-run"]))
     })?;
     // The same goes for the install, since cargo runs only one test executable at a time.
     let install = Background::start(package::install().stderr(Stdio::null()))?;
@@ -64,7 +67,7 @@ fn lint_page() -> Outcome {
 
 /// Runs the ordinary tests, then those ignored tests whose third-party traces are present.
 fn test_crates(skipped: &mut Vec<Skipped>) -> Outcome<u32> {
-    let test = || cargo(&["test", "--workspace", "--locked"]);
+    let test = || cargo(&["test", "--workspace", "--locked", HEADLESS]);
     let (mut passed, mut ignored) = (0, Vec::new());
     run_reading(&mut test(), |line| {
         passed += passed_crate_tests(line).unwrap_or(0);

@@ -3,10 +3,10 @@
 use bytemuck::Zeroable;
 use web_sys::{WebGl2RenderingContext as Context, WebGlBuffer, WebGlVertexArrayObject};
 
-use super::arena::Arena;
 use super::cube::{CubeCorner, cube};
 use super::gl::Gl;
-use super::record::Record;
+use crate::render::arena::Arena;
+use crate::render::record::Record;
 
 /// Corners of a strip that makes a rectangle.
 const STRIP: i32 = 4;

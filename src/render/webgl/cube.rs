@@ -3,7 +3,7 @@
 use bevy::prelude::*;
 use bytemuck::{Pod, Zeroable};
 
-use super::gl::Field;
+use crate::render::record::Field;
 
 /// A corner of the shared box.
 #[repr(C)]

@@ -7,10 +7,10 @@ use web_sys::{WebGl2RenderingContext as Context, WebGlBuffer, WebGlFramebuffer, 
 
 use super::gl::Gl;
 use super::list::{List, Shape};
-use super::picture::Picture;
-use super::record::{Block, Curtain, Halo, Segment, Triangle};
-use super::uniforms::{Dimming, Eye, MOST_SPOTS, Materials, SHADOW_MAP};
 use crate::camera::Sight;
+use crate::render::picture::Picture;
+use crate::render::record::{Block, Curtain, Halo, Segment, Triangle};
+use crate::render::uniforms::{Dimming, Eye, MOST_SPOTS, Materials, SHADOW_MAP};
 use crate::theme::palette::{MATERIAL_COUNT, MaterialId};
 
 /// Where the shaders find eye and paints.
@@ -49,7 +49,7 @@ struct Programs {
 /// The text of a shader: what all share, and its own parts.
 macro_rules! shader {
     ($($part:literal),*) => {
-        &[include_str!("../../assets/shaders/common.glsl") $(, include_str!(concat!("../../assets/shaders/", $part)))*]
+        &[include_str!("../../../assets/shaders/common.glsl") $(, include_str!(concat!("../../../assets/shaders/", $part)))*]
     };
 }
 

@@ -7,6 +7,8 @@ use web_sys::{
     WebGlPowerPreference, WebGlProgram, WebGlShader,
 };
 
+use crate::render::record::Field;
+
 /// The largest screens have more pixels than a notebook's graphics can fill: along an edge no more than this are drawn.
 const MOST_PIXELS: u32 = 3_840;
 
@@ -14,19 +16,6 @@ const MOST_PIXELS: u32 = 3_840;
 pub(super) struct Gl {
     pub(super) context: Context,
     canvas: HtmlCanvasElement,
-}
-
-/// A field of a record in a buffer.
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Field {
-    /// So many numbers.
-    Floats(i32),
-    /// Four shares from 0 to 1, a byte each.
-    Unorm8x4,
-    /// Four shares from -1 to 1, a byte each.
-    Snorm8x4,
-    /// Four shares from -1 to 1, two bytes each.
-    Snorm16x4,
 }
 
 impl Field {

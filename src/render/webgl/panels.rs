@@ -11,7 +11,8 @@ use web_sys::{
     WebGlVertexArrayObject,
 };
 
-use super::gl::{Field, Gl};
+use super::gl::Gl;
+use crate::render::record::Field;
 
 pub(super) struct PanelPainter {
     program: WebGlProgram,
@@ -37,8 +38,8 @@ impl PanelPainter {
     pub(super) fn new(gl: &Gl) -> Result<Self, String> {
         const HEAD: &str = "#version 300 es\n";
         let program = gl.program(
-            &(HEAD.to_owned() + include_str!("../../assets/shaders/panel.vert")),
-            &(HEAD.to_owned() + include_str!("../../assets/shaders/panel.frag")),
+            &(HEAD.to_owned() + include_str!("../../../assets/shaders/panel.vert")),
+            &(HEAD.to_owned() + include_str!("../../../assets/shaders/panel.frag")),
         )?;
         gl.check(&program)?;
         let context = &gl.context;

@@ -1,0 +1,150 @@
+//! The browser as the app's systems see it. `wasm` implements it with `web/shell/`, and the tests use a fake.
+//!
+//! Calls in the other direction are the `switchyard_*` functions. JavaScript may call those at any time, so they only fill
+//! or read thread-local mailboxes, which systems empty or refresh.
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod wasm;
+
+use std::any::Any;
+use std::sync::Arc;
+
+use bevy::prelude::*;
+use switchyard_run::run_source::RunSource;
+use switchyard_view::embed::Surroundings;
+
+/// A handle to the browser.
+#[derive(Resource, Clone, Deref)]
+pub(crate) struct Browser(pub(crate) Arc<dyn Platform>);
+
+/// Dropping it cancels a timeout.
+pub(crate) type Timeout = Box<dyn Any>;
+
+/// A downloaded file, or the reason that the download failed.
+pub(crate) type Download = Result<Vec<u8>, String>;
+
+/// What the app needs from a browser. Everything that returns no result is a [`Command`].
+pub(crate) trait Platform: Send + Sync {
+    fn run(&self, command: Command<'_>);
+
+    fn surroundings(&self) -> Surroundings;
+    /// The root font size, in CSS pixels.
+    fn font_size(&self) -> Option<f32>;
+    fn has_manual(&self) -> bool;
+    /// Whether the page has room for a lab's questions.
+    fn has_controls(&self) -> bool;
+    /// Unix time and the local offset from UTC, both in seconds.
+    fn clock(&self) -> (u64, i32);
+    /// A number from 0 up to, but not including, 1.
+    fn random(&self) -> f64;
+
+    /// The link that the page starts with, or an empty string.
+    fn first_link(&self) -> String;
+    fn link_in_address(&self) -> String;
+    /// The link that the author of an embedded figure gave it.
+    fn figure_start(&self) -> Option<String>;
+    /// Shows the card of a link that is being opened. Returns the button pressed since the last call, or an empty string.
+    fn show_opening(&self, kind: &str, text: &str, progress: f64, covers: bool) -> String;
+
+    /// The names of the finished labs, separated by spaces.
+    fn finished_labs(&self) -> String;
+    /// Whether the lab with this file is part of the open assignment.
+    fn is_assigned(&self, lab_file: &str) -> bool;
+
+    /// The host page's next request.
+    fn take_host_request(&self) -> Option<String>;
+    fn is_host_report_due(&self) -> bool;
+
+    fn set_timeout(&self, millis: u32, callback: Box<dyn FnOnce() + Send>) -> Timeout;
+    /// Downloads a file of the site.
+    fn fetch(&self, path: &str, done: Box<dyn FnOnce(Download)>);
+    /// A failure to start arrives as a reply.
+    fn start_worker(&self, service: &str, source: &RunSource) -> Box<dyn WorkerPort>;
+}
+
+/// The page's connection to a worker, which exchanges JSON. Dropping it stops the worker.
+pub(crate) trait WorkerPort: Send + Sync {
+    /// Sends a request, with the files of `source` attached.
+    fn send(&self, request: &str, source: Option<&RunSource>);
+    fn chunk(&self) -> Option<Vec<u8>>;
+    fn progress(&self) -> Option<f32>;
+    fn receive(&self) -> Option<String>;
+}
+
+/// Something that the app tells the browser to do.
+#[derive(Debug)]
+pub(crate) enum Command<'a> {
+    /// Replaces the app with a failure page.
+    Fail {
+        kind: &'a str,
+        detail: &'a str,
+    },
+    /// Sets the text of the live region, which screen readers read aloud.
+    Announce(&'a str),
+    /// Mirrors the panels as HTML for screen readers, given as JSON.
+    ShowControls(&'a str),
+
+    PickFile,
+    PickFolder,
+    /// Frees a large file that the shell stores under this ID.
+    ReleaseFile(u32),
+    Save {
+        name: &'a str,
+        mime: &'a str,
+        bytes: &'a [u8],
+    },
+    SaveSvgAsPng {
+        name: &'a str,
+        svg: &'a str,
+    },
+    /// Saves part of the frame that was just drawn: left, top, width and height, as fractions of the canvas.
+    SaveCanvas {
+        name: &'a str,
+        part: [f32; 4],
+    },
+    Copy(&'a str),
+
+    /// Sets the fragment in the address bar.
+    SetAddress(&'a str),
+    HideOpening,
+    /// Says why a link failed. An empty string removes the message.
+    ShowLinkError(&'a str),
+    /// Opens the Share dialog. Without a fragment, `about` says why there is none.
+    Share {
+        fragment: &'a str,
+        about: &'a str,
+        report: &'a str,
+    },
+    OpenManual,
+    OpenInNewTab(&'a str),
+
+    FinishLab(&'a str),
+    ResetProgress,
+    OpenAssignDialog,
+    OpenRecorder,
+    /// Stores the moves that a student has made in the lab with this file.
+    RecordMoves {
+        lab_file: &'a str,
+        moves: Vec<String>,
+        is_finished: bool,
+    },
+
+    /// Claims scrolling over these lists, and dragging while the pen is in use, from the host page.
+    ClaimInput {
+        lists: &'a [f32],
+        has_pen: bool,
+    },
+    /// Gives the keyboard back to the host page.
+    ReleaseKeyboard,
+    ToggleFullScreen,
+    OpenFullPage,
+    ReportToHost {
+        state: &'a str,
+        events: &'a str,
+        is_answer: bool,
+    },
+    RefuseHostRequest {
+        code: &'a str,
+        message: &'a str,
+    },
+}

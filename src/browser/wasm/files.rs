@@ -1,0 +1,23 @@
+//! Receives the files that the visitor drops or picks.
+#![expect(unreachable_pub, reason = "wasm-bindgen exports public functions only")]
+
+use switchyard_run::input_file::{MOST_BYTES, MOST_IN_PAGE};
+use wasm_bindgen::prelude::*;
+
+use super::shell;
+use crate::driver::{offer_file, offer_stored};
+
+/// Hands over a file that was dropped or picked. A large one is not copied into the app's memory.
+#[wasm_bindgen]
+pub fn switchyard_open_file(name: &str, bytes: &js_sys::Uint8Array) {
+    match bytes.length() as usize {
+        ..=MOST_IN_PAGE => offer_file(name, bytes.to_vec()),
+        size => offer_stored(name, size as u64, if size > MOST_BYTES { 0 } else { shell::store(bytes) }),
+    }
+}
+
+/// Hands over a file that the shell stores under this number.
+#[wasm_bindgen]
+pub fn switchyard_open_stored(name: &str, size: f64, id: u32) {
+    offer_stored(name, size as u64, id);
+}

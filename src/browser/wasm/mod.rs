@@ -1,0 +1,178 @@
+//! Runs the app in a real browser.
+
+mod fetch;
+mod files;
+mod shell;
+mod worker;
+
+use std::sync::Arc;
+
+use bevy::a11y::AccessibilityPlugin;
+use bevy::app::{PanicHandlerPlugin, TaskPoolPlugin};
+use bevy::input::InputPlugin;
+use bevy::log::Level;
+use bevy::prelude::*;
+use bevy::time::TimePlugin;
+use bevy::window::WindowResolution;
+use bevy::winit::{WinitPlugin, WinitSettings};
+use switchyard_run::run_source::RunSource;
+use switchyard_view::embed::Surroundings;
+use tracing_wasm::WASMLayerConfigBuilder;
+
+use super::{Browser, Command, Download, Platform, Timeout, WorkerPort};
+
+/// Builds the app and runs it.
+pub(crate) fn run() {
+    let warnings = WASMLayerConfigBuilder::new().set_max_level(Level::WARN).build();
+    tracing_wasm::set_as_global_default_with_config(warnings);
+    let mut app = App::new();
+    // Only the plugins that the page needs: Bevy's renderer and assets are most of its size.
+    app.add_plugins((
+        PanicHandlerPlugin,
+        TaskPoolPlugin::default(),
+        TimePlugin,
+        InputPlugin,
+        WindowPlugin { primary_window: Some(window()), ..default() },
+        AccessibilityPlugin,
+        WinitPlugin::default(),
+    ));
+    if Shell.surroundings().framed {
+        // Without the focus, Bevy would update on a timer, which doesn't stop when the frame is out of view.
+        app.insert_resource(WinitSettings::continuous());
+    }
+    app.insert_resource(Browser(Arc::new(Shell)));
+    app.add_plugins(crate::app::plugin);
+    app.run();
+}
+
+fn window() -> Window {
+    Window {
+        title: "Switchyard".into(),
+        canvas: Some("#switchyard-canvas".into()),
+        fit_canvas_to_parent: true,
+        // A canvas that takes the focus would scroll the page that embeds it.
+        focused: false,
+        // The parent sets the size; a big start size can exceed a phone's largest texture.
+        resolution: WindowResolution::new(640, 360),
+        ..default()
+    }
+}
+
+fn document() -> Option<web_sys::Document> {
+    web_sys::window()?.document()
+}
+
+/// The JavaScript around the canvas.
+struct Shell;
+
+impl Platform for Shell {
+    fn run(&self, command: Command<'_>) {
+        match command {
+            Command::Fail { kind, detail } => shell::fail(kind, detail),
+            Command::Announce(text) => {
+                if let Some(region) = document().and_then(|document| document.get_element_by_id("live")) {
+                    region.set_text_content(Some(text));
+                }
+            }
+            Command::ShowControls(json) => shell::show_controls(json),
+            Command::PickFile => shell::pick_file(),
+            Command::PickFolder => shell::pick_folder(),
+            Command::ReleaseFile(id) => shell::release(id),
+            Command::Save { name, mime, bytes } => shell::save(name, mime, bytes),
+            Command::SaveSvgAsPng { name, svg } => shell::save_as_png(name, svg),
+            Command::SaveCanvas { name, part } => shell::save_canvas(name, &part),
+            Command::Copy(text) => shell::copy(text),
+            Command::SetAddress(fragment) => shell::set_address(fragment),
+            Command::HideOpening => shell::hide_opening(),
+            Command::ShowLinkError(message) => shell::notify(message),
+            Command::Share { fragment, about, report } => shell::share(fragment, about, report),
+            Command::OpenManual => shell::open_manual(),
+            Command::OpenInNewTab(url) => shell::open(url, "_blank", "noopener,noreferrer"),
+            Command::FinishLab(name) => shell::finish_lab(name),
+            Command::ResetProgress => shell::reset_progress(),
+            Command::OpenAssignDialog => shell::assign(),
+            Command::OpenRecorder => shell::record(),
+            Command::RecordMoves { lab_file, moves, is_finished } => {
+                shell::played(lab_file, moves, is_finished);
+            }
+            Command::ClaimInput { lists, has_pen } => shell::claim(lists, has_pen),
+            Command::ReleaseKeyboard => shell::leave(),
+            Command::ToggleFullScreen => shell::toggle_full_screen(),
+            Command::OpenFullPage => shell::open_full_page(),
+            Command::ReportToHost { state, events, is_answer } => shell::report(state, events, is_answer),
+            Command::RefuseHostRequest { code, message } => shell::refuse(code, message),
+        }
+    }
+
+    fn surroundings(&self) -> Surroundings {
+        Surroundings::from_bits(shell::surroundings())
+    }
+
+    fn font_size(&self) -> Option<f32> {
+        let root = document()?.document_element()?;
+        let size =
+            web_sys::window()?.get_computed_style(&root).ok()??.get_property_value("font-size").ok()?;
+        size.strip_suffix("px")?.parse().ok()
+    }
+
+    fn clock(&self) -> (u64, i32) {
+        let now = js_sys::Date::new_0();
+        ((now.get_time() / 1e3) as u64, now.get_timezone_offset() as i32 * -60)
+    }
+
+    fn has_manual(&self) -> bool {
+        shell::has_manual()
+    }
+
+    fn has_controls(&self) -> bool {
+        shell::has_controls()
+    }
+
+    fn random(&self) -> f64 {
+        js_sys::Math::random()
+    }
+
+    fn first_link(&self) -> String {
+        shell::first()
+    }
+
+    fn link_in_address(&self) -> String {
+        shell::in_address()
+    }
+
+    fn figure_start(&self) -> Option<String> {
+        shell::figure_start()
+    }
+
+    fn show_opening(&self, kind: &str, text: &str, progress: f64, covers: bool) -> String {
+        shell::show_opening(kind, text, progress, covers)
+    }
+
+    fn finished_labs(&self) -> String {
+        shell::finished_labs()
+    }
+
+    fn is_assigned(&self, lab_file: &str) -> bool {
+        shell::is_assigned(lab_file)
+    }
+
+    fn take_host_request(&self) -> Option<String> {
+        shell::take_request()
+    }
+
+    fn is_host_report_due(&self) -> bool {
+        shell::is_report_due()
+    }
+
+    fn set_timeout(&self, millis: u32, callback: Box<dyn FnOnce() + Send>) -> Timeout {
+        Box::new(gloo_timers::callback::Timeout::new(millis, callback))
+    }
+
+    fn start_worker(&self, service: &str, source: &RunSource) -> Box<dyn WorkerPort> {
+        Box::new(worker::Port::start(service, source))
+    }
+
+    fn fetch(&self, path: &str, done: Box<dyn FnOnce(Download)>) {
+        fetch::request(path.to_owned(), done);
+    }
+}

@@ -1,0 +1,120 @@
+//! The functions of `web/shell/` that the app calls.
+
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen(js_namespace = switchyardShell)]
+extern "C" {
+    #[wasm_bindgen(js_name = pickFile)]
+    pub(super) fn pick_file();
+    #[wasm_bindgen(js_name = pickFolder)]
+    pub(super) fn pick_folder();
+    pub(super) fn fail(kind: &str, detail: &str);
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "guest"])]
+extern "C" {
+    pub(super) fn surroundings() -> u8;
+    pub(super) fn claim(lists: &[f32], has_pen: bool);
+    pub(super) fn leave();
+    #[wasm_bindgen(js_name = toggleFullScreen)]
+    pub(super) fn toggle_full_screen();
+    #[wasm_bindgen(js_name = openFullPage)]
+    pub(super) fn open_full_page();
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "link"])]
+extern "C" {
+    pub(super) fn first() -> String;
+    #[wasm_bindgen(js_name = inAddress)]
+    pub(super) fn in_address() -> String;
+    #[wasm_bindgen(js_name = figureStart)]
+    pub(super) fn figure_start() -> Option<String>;
+    #[wasm_bindgen(js_name = setAddress)]
+    pub(super) fn set_address(fragment: &str);
+    #[wasm_bindgen(js_name = hasControls)]
+    pub(super) fn has_controls() -> bool;
+    #[wasm_bindgen(js_name = showOpening)]
+    pub(super) fn show_opening(kind: &str, words: &str, share: f64, covers: bool) -> String;
+    #[wasm_bindgen(js_name = hideOpening)]
+    pub(super) fn hide_opening();
+    #[wasm_bindgen(js_name = hasManual)]
+    pub(super) fn has_manual() -> bool;
+    #[wasm_bindgen(js_name = openManual)]
+    pub(super) fn open_manual();
+    pub(super) fn notify(sentence: &str);
+    pub(super) fn share(fragment: &str, about: &str, report: &str);
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "progress"])]
+extern "C" {
+    #[wasm_bindgen(js_name = finishedLabs)]
+    pub(super) fn finished_labs() -> String;
+    #[wasm_bindgen(js_name = finishLab)]
+    pub(super) fn finish_lab(name: &str);
+    #[wasm_bindgen(js_name = resetProgress)]
+    pub(super) fn reset_progress();
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "save"])]
+extern "C" {
+    #[wasm_bindgen(js_name = file)]
+    pub(super) fn save(name: &str, mime: &str, bytes: &[u8]);
+    #[wasm_bindgen(js_name = svgAsPng)]
+    pub(super) fn save_as_png(name: &str, svg: &str);
+    #[wasm_bindgen(js_name = scene)]
+    pub(super) fn save_canvas(name: &str, part: &[f32]);
+    pub(super) fn copy(text: &str);
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "classroom"])]
+extern "C" {
+    pub(super) fn assign();
+    pub(super) fn record();
+    #[wasm_bindgen(js_name = isAssigned)]
+    pub(super) fn is_assigned(file: &str) -> bool;
+    pub(super) fn played(file: &str, moves: Vec<String>, is_finished: bool);
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "messages"])]
+extern "C" {
+    #[wasm_bindgen(js_name = takeRequest)]
+    pub(super) fn take_request() -> Option<String>;
+    #[wasm_bindgen(js_name = isReportDue)]
+    pub(super) fn is_report_due() -> bool;
+    pub(super) fn report(state: &str, events: &str, is_answer: bool);
+    pub(super) fn refuse(code: &str, message: &str);
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "stored"])]
+extern "C" {
+    pub(super) fn store(bytes: &JsValue) -> u32;
+    pub(super) fn release(id: u32);
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "workers"])]
+extern "C" {
+    pub(super) fn start(module: JsValue, service: &str, source: &str, files: Vec<JsValue>) -> u32;
+    pub(super) fn send(id: u32, request: &str, files: Vec<JsValue>);
+    pub(super) fn chunk(id: u32) -> Option<Vec<u8>>;
+    pub(super) fn progress(id: u32) -> Option<f32>;
+    pub(super) fn receive(id: u32) -> Option<String>;
+    pub(super) fn stop(id: u32);
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = switchyardShell, js_name = showControls)]
+    pub(super) fn show_controls(json: &str);
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = window)]
+    pub(super) fn open(address: &str, target: &str, features: &str);
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_name = postMessage)]
+    pub(super) fn post(message: JsValue);
+}

@@ -1,0 +1,197 @@
+//! A browser that serves the site's files from the repository, runs workers synchronously, and records what it is told.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, VecDeque};
+use std::path::Path;
+use std::sync::{Arc, Mutex, MutexGuard, Weak};
+
+use switchyard_run::run_source::RunSource;
+use switchyard_view::embed::Surroundings;
+
+use crate::browser::{Command, Download, Platform, Timeout, WorkerPort};
+use crate::worker::{Interim, Server, json};
+
+type Callback = Mutex<Option<Box<dyn FnOnce() + Send>>>;
+
+#[derive(Default)]
+pub(super) struct FakeBrowser(Mutex<Contents>);
+
+#[derive(Default)]
+pub(super) struct Contents {
+    /// The fragment in the address bar.
+    pub(super) address: String,
+    pub(super) link_error: String,
+    pub(super) shared_links: Vec<String>,
+    pub(super) saved_files: Vec<String>,
+    pub(super) host_requests: VecDeque<String>,
+    pub(super) host_answers: Vec<String>,
+    /// Whether this is a figure in a host page, for a visitor who prefers reduced motion.
+    pub(super) is_still_figure: bool,
+    timeouts: Vec<Weak<Callback>>,
+}
+
+impl FakeBrowser {
+    pub(super) fn contents(&self) -> MutexGuard<'_, Contents> {
+        self.0.lock().unwrap()
+    }
+
+    /// Runs every timeout that hasn't been canceled.
+    pub(super) fn fire_timeouts(&self) {
+        let timeouts = std::mem::take(&mut self.contents().timeouts);
+        for callback in timeouts.iter().filter_map(|timeout| timeout.upgrade()?.lock().unwrap().take()) {
+            callback();
+        }
+    }
+}
+
+impl Platform for FakeBrowser {
+    fn run(&self, command: Command<'_>) {
+        let mut contents = self.contents();
+        match command {
+            Command::Fail { kind, detail } => panic!("the app failed ({kind}): {detail}"),
+            Command::SetAddress(fragment) => contents.address = fragment.to_owned(),
+            Command::ShowLinkError(message) => contents.link_error = message.to_owned(),
+            Command::Share { fragment, .. } => contents.shared_links.push(fragment.to_owned()),
+            Command::Save { name, .. } => contents.saved_files.push(name.to_owned()),
+            Command::ReportToHost { state, is_answer: true, .. } => {
+                contents.host_answers.push(state.to_owned())
+            }
+            _ => {}
+        }
+    }
+
+    fn surroundings(&self) -> Surroundings {
+        let is_still = self.contents().is_still_figure;
+        Surroundings { in_sight: true, framed: is_still, reduced_motion: is_still, ..Surroundings::default() }
+    }
+
+    fn font_size(&self) -> Option<f32> {
+        None
+    }
+
+    fn has_manual(&self) -> bool {
+        true
+    }
+
+    fn has_controls(&self) -> bool {
+        true
+    }
+
+    fn clock(&self) -> (u64, i32) {
+        (1_800_000_000, 0)
+    }
+
+    fn random(&self) -> f64 {
+        0.5
+    }
+
+    fn first_link(&self) -> String {
+        self.link_in_address()
+    }
+
+    fn link_in_address(&self) -> String {
+        self.contents().address.clone()
+    }
+
+    fn figure_start(&self) -> Option<String> {
+        None
+    }
+
+    fn show_opening(&self, _: &str, _: &str, _: f64, _: bool) -> String {
+        String::new()
+    }
+
+    fn finished_labs(&self) -> String {
+        String::new()
+    }
+
+    fn is_assigned(&self, _: &str) -> bool {
+        false
+    }
+
+    fn take_host_request(&self) -> Option<String> {
+        self.contents().host_requests.pop_front()
+    }
+
+    fn is_host_report_due(&self) -> bool {
+        false
+    }
+
+    fn set_timeout(&self, _: u32, callback: Box<dyn FnOnce() + Send>) -> Timeout {
+        let timeout = Arc::new(Mutex::new(Some(callback)));
+        self.contents().timeouts.push(Arc::downgrade(&timeout));
+        Box::new(timeout)
+    }
+
+    fn fetch(&self, path: &str, done: Box<dyn FnOnce(Download)>) {
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces").join(path);
+        done(std::fs::read(file).map_err(|_| "the server responded with status 404".to_owned()));
+    }
+
+    fn start_worker(&self, service: &str, source: &RunSource) -> Box<dyn WorkerPort> {
+        let server = Server::start(service, &json(source), &mut contents_of(Some(source))).unwrap();
+        WORKERS.with_borrow_mut(|workers| {
+            let id = workers.last_key_value().map_or(0, |(last, _)| last + 1);
+            workers.insert(id, FakeWorker { server, chunks: VecDeque::new(), replies: VecDeque::new() });
+            Box::new(Port(id))
+        })
+    }
+}
+
+thread_local! {
+    /// A `Server` is not `Send`, so a port holds only its ID.
+    static WORKERS: RefCell<BTreeMap<u32, FakeWorker>> = RefCell::default();
+}
+
+/// The number of workers that this test's app has started and not stopped.
+pub(super) fn running_workers() -> usize {
+    WORKERS.with_borrow(BTreeMap::len)
+}
+
+struct FakeWorker {
+    server: Server,
+    chunks: VecDeque<Vec<u8>>,
+    replies: VecDeque<String>,
+}
+
+struct Port(u32);
+
+impl Port {
+    fn with<T>(&self, action: impl FnOnce(&mut FakeWorker) -> T) -> T {
+        WORKERS.with_borrow_mut(|workers| action(workers.get_mut(&self.0).unwrap()))
+    }
+}
+
+impl WorkerPort for Port {
+    fn send(&self, request: &str, source: Option<&RunSource>) {
+        self.with(|FakeWorker { server, chunks, replies }| {
+            replies.push_back(server.handle(request, &mut contents_of(source), &mut |interim| {
+                if let Interim::Chunk(bytes) = interim {
+                    chunks.push_back(bytes.to_vec());
+                }
+            }));
+        });
+    }
+
+    fn chunk(&self) -> Option<Vec<u8>> {
+        self.with(|worker| worker.chunks.pop_front())
+    }
+
+    fn progress(&self) -> Option<f32> {
+        None
+    }
+
+    fn receive(&self) -> Option<String> {
+        self.with(|worker| worker.replies.pop_front())
+    }
+}
+
+impl Drop for Port {
+    fn drop(&mut self) {
+        WORKERS.with_borrow_mut(|workers| workers.remove(&self.0));
+    }
+}
+
+fn contents_of(source: Option<&RunSource>) -> impl Iterator<Item = Vec<u8>> {
+    source.into_iter().flat_map(RunSource::files).map(|file| file.bytes.to_vec())
+}

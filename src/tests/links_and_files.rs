@@ -1,0 +1,56 @@
+//! Runs that come from a link or a dropped file.
+
+use switchyard_actions::intent::{FleetChoice, Intent, Tab};
+
+use super::TestApp;
+use super::fake_browser::FakeBrowser;
+use crate::driver::offer_file;
+use crate::link::switchyard_open_link;
+
+const TWO_JOBS: &str = "\
+; MaxProcs: 8
+1 0 0 600 4 -1 -1 4 900 -1 1 1 1 1 1 1 -1 -1
+2 5 0 600 8 -1 -1 8 900 -1 1 1 1 1 1 1 -1 -1
+";
+
+#[test]
+fn a_dropped_trace_runs_and_is_private() {
+    let mut app = TestApp::paused();
+    offer_file("two.swf", TWO_JOBS.into());
+    app.run_until(|state| state["import"].is_object());
+
+    app.act([Intent::RunImported { fleet: FleetChoice::Derived }]);
+    app.run_until(|state| state["jobs"] == 2);
+    assert!(crate::link::is_private());
+}
+
+#[test]
+fn a_shared_link_restores_the_run() {
+    let mut app = TestApp::paused();
+    app.act([Intent::KillLeader, Intent::OpenTab(Tab::Raft), Intent::Share]);
+    let digest = app.state()["digest"].clone();
+    let link = app.browser.contents().shared_links[0].clone();
+    app.browser.fire_timeouts();
+    assert_eq!(app.browser.contents().address, link);
+
+    app.act([Intent::NewRun { seed: 7, nodes: Some(4) }, Intent::Pause, Intent::CloseDetails]);
+    assert_ne!(app.state()["digest"], digest);
+
+    assert_eq!(switchyard_open_link(&link), None);
+    app.run_until(|state| state["opening"] == false);
+    assert_eq!(app.state()["digest"], digest);
+    assert_eq!(app.page().open_tab(), Some(Tab::Raft));
+}
+
+#[test]
+fn a_first_link_that_fails_leaves_the_default_cluster_running() {
+    let browser = FakeBrowser::default();
+    browser.contents().address = "v=1&lab=no-such-lab".to_owned();
+    let mut app = TestApp::in_browser(browser);
+    assert_eq!(app.state()["opening"], true);
+
+    app.run_until(|state| state["opening"] == false);
+    assert_ne!(app.browser.contents().link_error, "");
+    assert!(!app.simulation().is_placeholder);
+    assert_eq!(app.state()["playing"], true);
+}

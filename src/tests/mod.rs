@@ -1,0 +1,102 @@
+//! Runs the whole app natively, one `App::update()` at a time, and drives it as the page's scripts do.
+#![allow(clippy::unwrap_used, clippy::panic)]
+
+mod fake_browser;
+mod intents;
+mod links_and_files;
+mod modes;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bevy::input::InputPlugin;
+use bevy::prelude::*;
+use bevy::time::{TimePlugin, TimeUpdateStrategy};
+use bevy_window::WindowPlugin;
+use serde_json::Value;
+use switchyard_actions::intent::Intent;
+use switchyard_view::page::PageState;
+
+use self::fake_browser::FakeBrowser;
+use crate::browser::Browser;
+use crate::driver::Simulation;
+use crate::panels::Page;
+use crate::web::exports::{switchyard_act, switchyard_state};
+
+const FRAME: Duration = Duration::from_millis(20);
+/// Some work has a wall-clock budget per frame, so the number of frames that it takes depends on the machine.
+const MAX_FRAMES: u32 = 2_000;
+
+/// The app in a fake browser. Its mailboxes are thread-local, so a thread can have only one at a time.
+struct TestApp {
+    app: App,
+    browser: Arc<FakeBrowser>,
+}
+
+impl TestApp {
+    /// The default cluster, paused.
+    fn paused() -> Self {
+        let mut app = Self::in_browser(FakeBrowser::default());
+        app.act([Intent::Pause]);
+        app
+    }
+
+    /// The app after its first frame.
+    fn in_browser(browser: FakeBrowser) -> Self {
+        let browser = Arc::new(browser);
+        let mut app = App::new();
+        app.add_plugins((TimePlugin, InputPlugin, WindowPlugin::default()));
+        app.insert_resource(TimeUpdateStrategy::ManualDuration(FRAME));
+        app.insert_resource(Browser(browser.clone()));
+        app.add_plugins(crate::app::plugin);
+        let mut app = TestApp { app, browser };
+        app.frame();
+        app
+    }
+
+    fn frame(&mut self) {
+        // The app publishes its state only while a script keeps asking for it.
+        switchyard_state();
+        self.app.update();
+    }
+
+    /// Sends these intents and runs one frame.
+    fn act(&mut self, intents: impl IntoIterator<Item = Intent>) {
+        for intent in intents {
+            assert_eq!(switchyard_act(&serde_json::to_string(&intent).unwrap()), None);
+        }
+        self.frame();
+    }
+
+    #[track_caller]
+    fn run_until(&mut self, condition: impl Fn(&Value) -> bool) {
+        for _ in 0..MAX_FRAMES {
+            self.frame();
+            if condition(&self.state()) {
+                return;
+            }
+        }
+        panic!("the condition never held; the last state was {}", self.state());
+    }
+
+    fn state(&self) -> Value {
+        serde_json::from_str(&switchyard_state()).unwrap()
+    }
+
+    fn simulation(&self) -> &Simulation {
+        self.app.world().resource()
+    }
+
+    fn page(&self) -> PageState {
+        self.app.world().resource::<Page>().0
+    }
+}
+
+#[test]
+fn zz_order() {
+    let app = TestApp::paused();
+    let schedules = app.app.world().resource::<Schedules>();
+    for (_, s) in schedules.get(Update).unwrap().systems().unwrap() {
+        println!("ORDER {}", s.name());
+    }
+}

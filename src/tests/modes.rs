@@ -1,0 +1,112 @@
+//! Entering and leaving each mode.
+
+use switchyard_actions::intent::{Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent, Tab};
+use switchyard_actions::thing::Thing;
+use switchyard_model::NodeId;
+use switchyard_view::present::PresentView;
+
+use super::TestApp;
+use super::fake_browser::{FakeBrowser, running_workers};
+use crate::present::Presenter;
+
+fn in_lab() -> TestApp {
+    let mut app = TestApp::paused();
+    app.act([Intent::Lab(LabIntent::Open("backfill".to_owned()))]);
+    app.run_until(|state| state["lab"]["ready"] == true);
+    app
+}
+
+#[test]
+fn a_lab_restarts_itself_and_returns_to_the_default_cluster() {
+    let default_scenario = TestApp::paused().state()["scenario"].clone();
+    let mut app = in_lab();
+    let run = app.simulation().run;
+    assert_ne!(app.state()["scenario"], default_scenario);
+
+    app.act([Intent::SameStartAgain]);
+    app.run_until(|state| state["lab"]["ready"] == true);
+    assert_eq!(app.simulation().run, run + 1);
+
+    app.act([Intent::Lab(LabIntent::Leave)]);
+    assert!(app.state()["lab"].is_null());
+    assert_eq!(app.state()["scenario"], default_scenario);
+}
+
+#[test]
+fn a_selection_in_a_lab_opens_details_unless_another_tab_follows() {
+    let mut app = in_lab();
+    let select = Intent::Select(Some(Thing::Node(NodeId(0))));
+    app.act([select.clone(), Intent::OpenTab(Tab::Raft)]);
+    assert_eq!(app.page().open_tab(), Some(Tab::Raft));
+
+    app.act([Intent::OpenTab(Tab::Raft), select]);
+    assert_eq!(app.page().open_tab(), Some(Tab::Selected));
+}
+
+#[test]
+fn an_incident_ends_when_another_run_starts() {
+    let mut app = TestApp::paused();
+    app.act([Intent::Lab(LabIntent::Incident)]);
+    app.run_until(|state| state["incident"].is_object());
+
+    app.act([Intent::NewRun { seed: 1, nodes: Some(4) }]);
+    app.frame();
+    assert!(app.state()["incident"].is_null());
+}
+
+fn has_slides(app: &TestApp) -> bool {
+    !matches!(app.app.world().resource::<Presenter>().view(), PresentView::Choice { .. })
+}
+
+#[test]
+fn presenting_closes_details_and_turns_an_action_into_slides() {
+    let mut app = TestApp::paused();
+    // Next arrives before the mode is on, so it must not start a demonstration later.
+    app.act([Intent::OpenTab(Tab::Raft), Intent::Present(PresentIntent::Next), Intent::ToggleProjector]);
+    app.frame();
+    assert_eq!(app.page().open_tab(), None);
+    assert!(!has_slides(&app));
+
+    app.act([Intent::KillLeader]);
+    assert!(has_slides(&app));
+
+    app.act([Intent::ToggleProjector]);
+    app.frame();
+    assert!(!has_slides(&app));
+}
+
+#[test]
+fn a_demonstration_acts_in_the_frame_that_starts_it() {
+    let mut app = TestApp::paused();
+    app.act([Intent::ToggleProjector]);
+    app.act([Intent::Present(PresentIntent::Next)]);
+    assert_eq!(app.simulation().world().interventions().len(), 1);
+    assert!(has_slides(&app));
+}
+
+#[test]
+fn a_snapshot_opens_the_forecast_and_another_run_stops_its_worker() {
+    let mut app = TestApp::paused();
+    app.act([Intent::Now(NowIntent::OpenExample)]);
+    app.run_until(|state| state["now"].is_object());
+    assert_eq!(app.page().open_tab(), Some(Tab::Now));
+    assert_eq!(running_workers(), 1);
+
+    app.act([Intent::NewRun { seed: 1, nodes: Some(4) }]);
+    assert!(app.state()["now"].is_null());
+    assert_eq!(running_workers(), 0);
+}
+
+#[test]
+fn the_new_cluster_form_pauses_the_run_while_it_is_open() {
+    let mut app = TestApp::in_browser(FakeBrowser::default());
+    // Start arrives while the form is closed, so it must not start a run later.
+    app.act([Intent::Planner(PlannerIntent::Start)]);
+    app.act([Intent::ShowNewCluster(true)]);
+    assert!(app.state()["planner"].is_object());
+    assert_eq!(app.state()["playing"], false);
+
+    app.act([Intent::Dismiss]);
+    assert!(app.state()["planner"].is_null());
+    assert_eq!((app.simulation().playback.playing, app.simulation().run), (true, 0));
+}
