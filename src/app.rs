@@ -3,8 +3,8 @@
 use bevy::prelude::*;
 
 use crate::{
-    access, baseline, camera, captions, compare, driver, export, host, input, labs, link, panels, redraw,
-    render, scene, theme, web,
+    access, baseline, camera, captions, compare, driver, export, host, input, intents, labs, link, modes,
+    panels, redraw, render, scene, theme, web,
 };
 
 /// The order of a frame.
@@ -12,16 +12,43 @@ use crate::{
 pub(crate) enum AppSystems {
     /// Devices become intents.
     Input,
+    /// Labs and slides send intents of their own.
+    Direct,
     /// Intents become actions.
     Decide,
     /// Actions are applied, and the world advances within its budget.
     Simulate,
     /// Views and the picture follow the world.
     Mirror,
+    /// The caption is chosen.
+    Narrate,
     /// Camera, labels, panels.
     Present,
     /// Link, host page, live region.
     Publish,
+}
+
+/// The senders of intents in [`AppSystems::Input`], in their order. A key that follows a click within one slow frame must
+/// apply to what was clicked.
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum InputSource {
+    Pointer,
+    Files,
+    Clicks,
+    Compare,
+    Clicker,
+    Panels,
+    Keys,
+    Scripts,
+}
+
+/// The steps between [`AppSystems::Decide`] and [`AppSystems::Simulate`], in their order. Each depends on playback.
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum BeforeSimulate {
+    HoldAutoplay,
+    FollowSlides,
+    NoteGoal,
+    OpenLink,
 }
 
 /// Whether anybody could see the page since the last frame: not in a hidden tab, nor scrolled away.
@@ -35,14 +62,44 @@ pub(crate) fn plugin(app: &mut App) {
         Update,
         (
             AppSystems::Input,
+            AppSystems::Direct,
             AppSystems::Decide,
             AppSystems::Simulate,
             AppSystems::Mirror,
+            AppSystems::Narrate,
             AppSystems::Present,
             AppSystems::Publish,
         )
             .chain(),
     );
+    app.configure_sets(
+        Update,
+        (
+            BeforeSimulate::HoldAutoplay,
+            BeforeSimulate::FollowSlides,
+            BeforeSimulate::NoteGoal,
+            BeforeSimulate::OpenLink,
+        )
+            .chain()
+            .after(AppSystems::Decide)
+            .before(AppSystems::Simulate),
+    );
+    app.configure_sets(
+        Update,
+        (
+            InputSource::Pointer,
+            InputSource::Files,
+            InputSource::Clicks,
+            InputSource::Compare,
+            InputSource::Clicker,
+            InputSource::Panels,
+            InputSource::Keys,
+            InputSource::Scripts,
+        )
+            .chain()
+            .in_set(AppSystems::Input),
+    );
+    app.add_plugins((modes::plugin, intents::plugin));
     app.add_plugins((theme::plugin, render::plugin, scene::plugin, camera::plugin, driver::plugin));
     app.add_plugins((input::plugin, panels::plugin, web::plugin, redraw::plugin));
     app.add_plugins((baseline::plugin, compare::plugin, crate::now::plugin, labs::plugin, captions::plugin));

@@ -3,14 +3,13 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Intent;
 use switchyard_run::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::Intervention;
 
 use crate::app::AppSystems;
 use crate::browser::Browser;
-use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::driver::{Notice, Simulation};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 use crate::worker::{Post, Service, Worker};
@@ -30,6 +29,13 @@ impl Service for Replayer {
     fn reply(&mut self, request: Request, _: Post<'_>) -> Result<Reply, String> {
         Ok(self.step(&request))
     }
+}
+
+#[derive(Message)]
+pub(crate) enum BaselineMessage {
+    Close,
+    /// The scene and the baseline changed places, which reopens a closed comparison.
+    Swapped,
 }
 
 #[derive(Resource, Default)]
@@ -106,7 +112,7 @@ impl Baseline {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Baseline>();
+    app.init_resource::<Baseline>().add_message::<BaselineMessage>();
     app.add_systems(Update, follow.after(AppSystems::Simulate).before(AppSystems::Mirror));
     app.add_systems(Update, publish.in_set(AppSystems::Publish));
 }
@@ -115,7 +121,7 @@ fn follow(
     mut baseline: ResMut<Baseline>,
     simulation: Res<Simulation>,
     (time, browser): (Res<Time<Real>>, Res<Browser>),
-    mut intents: MessageReader<IntentMessage>,
+    mut messages: MessageReader<BaselineMessage>,
     mut notices: MessageWriter<Notice>,
     mut redraw: ResMut<RedrawState>,
 ) {
@@ -127,11 +133,10 @@ fn follow(
             notices.write(Notice(format!("The baseline can't be computed: {why}.")));
         }
     }
-    for IntentMessage(intent) in intents.read() {
-        match intent {
-            Intent::CloseBaseline => baseline.close(),
-            Intent::SwapBaseline => baseline.closed.clear(),
-            _ => {}
+    for message in messages.read() {
+        match message {
+            BaselineMessage::Close => baseline.close(),
+            BaselineMessage::Swapped => baseline.closed.clear(),
         }
     }
 }

@@ -11,19 +11,20 @@ use switchyard_actions::keymap::{Key, intent_of};
 use switchyard_view::embed::Controls;
 use switchyard_view::page::PageState;
 
-use crate::app::AppSystems;
+use crate::app::InputSource;
 use crate::browser::{Browser, Command};
 use crate::camera::InputCapture;
 use crate::camera::pointer::Clicked;
-use crate::driver::IntentMessage;
 use crate::gui::EguiContext;
+use crate::intents::IntentMessage;
 use crate::panels::Page;
 use crate::scene::Selected;
 use crate::web::guest::CurrentSurroundings;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);
-    app.add_systems(Update, (release_keys_without_focus, read_keys, read_clicks).in_set(AppSystems::Input));
+    app.add_systems(Update, read_clicks.in_set(InputSource::Clicks));
+    app.add_systems(Update, (read_keys, release_keys_without_focus).chain().in_set(InputSource::Keys));
 }
 
 /// A key may move the focus, and where it went is known only when the frame is drawn. So the keys after it wait for the next

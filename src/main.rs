@@ -34,8 +34,10 @@ mod modules {
     pub(crate) mod gui;
     pub(crate) mod host;
     pub(crate) mod input;
+    pub(crate) mod intents;
     pub(crate) mod labs;
     pub(crate) mod link;
+    pub(crate) mod modes;
     pub(crate) mod now;
     pub(crate) mod panels;
     pub(crate) mod planner;

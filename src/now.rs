@@ -15,8 +15,11 @@ use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, Question, SCR
 use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
-use crate::driver::{IntentMessage, Notice, Simulation, open_snapshot};
+use crate::driver::{Notice, Simulation, open_snapshot};
+use crate::intents::reactions::Picked;
+use crate::intents::{IntentMessage, Routed};
 use crate::labs::fetch;
+use crate::modes::{Forecasting, SwitchState};
 use crate::redraw::RedrawState;
 use crate::scene::Selected;
 use crate::web::StateExtras;
@@ -62,58 +65,101 @@ impl Now {
     }
 }
 
-pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Now>().add_systems(Update, update.in_set(AppSystems::Simulate));
+/// The forecast's intents that work without a snapshot.
+#[derive(Message)]
+pub(crate) enum ForecastFile {
+    OpenExample,
+    SaveScript,
 }
 
-fn update(
-    mut now: ResMut<Now>,
-    (simulation, selected, browser): (Res<Simulation>, Res<Selected>, Res<Browser>),
-    mut intents: MessageReader<IntentMessage>,
-    mut commands: Commands,
-    (mut notices, mut announcements): (MessageWriter<Notice>, MessageWriter<Announce>),
-    mut redraw: ResMut<RedrawState>,
-    mut extras: ResMut<StateExtras>,
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<Now>().add_message::<ForecastFile>();
+    app.add_systems(OnExit(Forecasting::On), |mut now: ResMut<Now>| *now = Now::default());
+    let systems = (
+        handle_files,
+        follow_snapshot,
+        update.run_if(in_state(Forecasting::On)),
+        idle.run_if(in_state(Forecasting::Off)),
+    );
+    app.add_systems(Update, systems.chain().in_set(AppSystems::Simulate));
+}
+
+fn handle_files(
+    mut requests: MessageReader<ForecastFile>,
+    browser: Res<Browser>,
+    mut notices: MessageWriter<Notice>,
 ) {
     match fetch::take(EXAMPLE) {
         Some(Ok(bytes)) => open_snapshot("example.txt", &bytes),
         Some(Err(why)) => drop(notices.write(Notice(format!("The example can't be opened: {why}.")))),
         None => {}
     }
-    let (now, live, world) = (&mut *now, simulation.source.live(), simulation.world());
-    if now.state.live().map(Arc::as_ptr) != live.map(Arc::as_ptr) {
-        let worker = live.map(|_| Worker::start(&browser, &simulation.source));
-        *now = Now { state: NowState::new(live.cloned()), worker, ..default() };
-        if live.is_some() {
-            commands.write_message(IntentMessage(Intent::OpenTab(Tab::Now)));
-        }
-    }
-    let has_moved = live.is_some_and(|live| world.now() > live.initial.at);
-    let scene = live.map(|_| {
-        (simulation.run, simulation.time.history().current(), world.interventions().len(), has_moved)
-    });
-    let mut changed = std::mem::replace(&mut now.followed, scene) != scene;
-    if changed {
-        now.state.follow_scene(world.interventions(), has_moved);
-    }
-    let mut selects = std::mem::replace(&mut now.selected, selected.thing()) != selected.thing();
-    let mut news = None;
-    for IntentMessage(intent) in intents.read() {
-        match intent {
-            Intent::Now(NowIntent::OpenExample) => fetch::request(&browser, EXAMPLE),
-            Intent::Now(NowIntent::SaveScript) => {
+    for request in requests.read() {
+        match request {
+            ForecastFile::OpenExample => fetch::request(&browser, EXAMPLE),
+            ForecastFile::SaveScript => {
                 browser.run(Command::Save {
                     name: SCRIPT_NAME,
                     mime: "text/x-shellscript",
                     bytes: SCRIPT.as_bytes(),
                 });
             }
-            Intent::Now(intent) => (news, changed) = (now.state.apply(intent), true),
-            Intent::Select(_) => selects = true,
-            _ => {}
         }
     }
-    let Some(worker) = &now.worker else { return extras.set("now", || Value::Null) };
+}
+
+/// Starts a new forecast whenever the run has a different snapshot.
+fn follow_snapshot(
+    mut now: ResMut<Now>,
+    (simulation, browser): (Res<Simulation>, Res<Browser>),
+    mut intents: MessageWriter<IntentMessage>,
+    mut commands: Commands,
+) {
+    let Some(live) = simulation.source.live() else {
+        commands.switch_to(Forecasting::Off);
+        return;
+    };
+    if now.state.live().is_none_or(|known| !Arc::ptr_eq(known, live)) {
+        let worker = Some(Worker::start(&browser, &simulation.source));
+        *now = Now { state: NowState::new(Some(Arc::clone(live))), worker, ..default() };
+        intents.write(IntentMessage(Intent::OpenTab(Tab::Now)));
+        commands.switch_to(Forecasting::On);
+    }
+}
+
+/// Discards intents, which would otherwise apply to a snapshot that is opened later.
+fn idle(mut intents: ResMut<Messages<Routed<NowIntent>>>, mut extras: ResMut<StateExtras>) {
+    intents.clear();
+    extras.set("now", || Value::Null);
+}
+
+fn update(
+    now: ResMut<Now>,
+    (simulation, selected): (Res<Simulation>, Res<Selected>),
+    (mut intents, mut picks): (MessageReader<Routed<NowIntent>>, MessageReader<Picked>),
+    mut announcements: MessageWriter<Announce>,
+    mut redraw: ResMut<RedrawState>,
+    mut extras: ResMut<StateExtras>,
+) {
+    let (now, world) = (now.into_inner(), simulation.world());
+    let (Some(live), Some(worker)) = (simulation.source.live(), &now.worker) else {
+        debug_assert!(false, "a forecast needs a snapshot and a worker");
+        return;
+    };
+    let has_moved = world.now() > live.initial.at;
+    let scene =
+        (simulation.run, simulation.time().history().current(), world.interventions().len(), has_moved);
+    let mut changed = now.followed.replace(scene) != Some(scene);
+    if changed {
+        now.state.follow_scene(world.interventions(), has_moved);
+    }
+    let mut selects = std::mem::replace(&mut now.selected, selected.thing()) != selected.thing();
+    selects |= picks.read().filter(|pick| **pick == Picked::Only).count() > 0;
+    let mut news = None;
+    for Routed(intent) in intents.read() {
+        news = now.state.apply(intent);
+        changed = true;
+    }
     match now.selected {
         Some(Thing::Job(job)) if selects => now.state.select(Some(job)),
         None if selects => now.state.select(None),

@@ -15,9 +15,11 @@ use switchyard_view::export::Export;
 use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
-use crate::camera::{FreeRect, LookAt};
-use crate::driver::{IntentMessage, Notice, Simulation, StartRun};
+use crate::camera::{Aiming, FreeRect, LookAt};
+use crate::driver::{Notice, Simulation, StartRun};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
+use crate::intents::Routed;
+use crate::modes::{NewClusterForm, SwitchState};
 use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
@@ -84,23 +86,35 @@ struct Outputs<'w> {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Planning>();
-    app.add_systems(Update, update.in_set(AppSystems::Present));
+    app.add_systems(OnExit(NewClusterForm::Open), close);
+    let systems = (
+        update_mode,
+        update.run_if(in_state(NewClusterForm::Open)),
+        idle.run_if(in_state(NewClusterForm::Closed)),
+    );
+    // After the camera, which must get `LookAt::Home` in the frame that starts the new run.
+    app.add_systems(Update, systems.chain().in_set(AppSystems::Present).after(Aiming));
     app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
+}
+
+fn update_mode(page: Res<Page>, mut commands: Commands) {
+    commands.switch_to(if page.0.new_cluster { NewClusterForm::Open } else { NewClusterForm::Closed });
+}
+
+/// Discards intents, which would otherwise apply to a form that is opened later.
+fn idle(mut intents: ResMut<Messages<Routed<PlannerIntent>>>, mut extras: ResMut<StateExtras>) {
+    intents.clear();
+    extras.set("planner", || Value::Null);
 }
 
 fn update(
     planning: ResMut<Planning>,
     mut simulation: ResMut<Simulation>,
-    mut intents: MessageReader<IntentMessage>,
+    mut intents: MessageReader<Routed<PlannerIntent>>,
     mut out: Outputs,
     (time, mut redraw, mut extras): (Res<Time<Real>>, ResMut<RedrawState>, ResMut<StateExtras>),
 ) {
     let planning = planning.into_inner();
-    if !out.page.0.new_cluster {
-        intents.clear();
-        close(planning, &mut simulation);
-        return extras.set("planner", || Value::Null);
-    }
     if simulation.playback.playing {
         (planning.paused, simulation.playback.playing) = (Some(simulation.run), false);
     }
@@ -122,13 +136,11 @@ fn update(
     if let Some(question) = planning.linked.take() {
         form.planner.ask(&question.to_string());
     }
-    for IntentMessage(intent) in intents.read() {
-        if let Intent::Planner(intent) = intent {
-            if let Err(why) = carry_out(intent, &mut form.planner, &mut out) {
-                out.notices.write(Notice(why));
-            }
-            changed = true;
+    for Routed(intent) in intents.read() {
+        if let Err(why) = carry_out(intent, &mut form.planner, &mut out) {
+            out.notices.write(Notice(why));
         }
+        changed = true;
     }
 
     let (planner, now) = (&mut form.planner, time.elapsed_secs_f64());
@@ -164,8 +176,10 @@ fn update(
     extras.set("planner", || exported(planner, planning.view.as_ref()));
 }
 
-fn close(planning: &mut Planning, simulation: &mut Simulation) {
-    (planning.view, planning.worker, planning.due) = (None, None, None);
+fn close(mut planning: ResMut<Planning>, mut simulation: ResMut<Simulation>) {
+    planning.view = None;
+    planning.worker = None;
+    planning.due = None;
     if let Some(form) = &mut planning.form {
         form.answering = None;
     }

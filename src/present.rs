@@ -6,16 +6,17 @@ use switchyard_actions::intent::{Intent, LabIntent, PresentIntent};
 use switchyard_actions::pace;
 use switchyard_lessons::lab::LabView;
 use switchyard_model::SimTime;
-use switchyard_run::baseline::undo;
 use switchyard_view::announce::Topic;
 use switchyard_view::captions::Caption;
 use switchyard_view::present::{DEMONSTRATIONS, PresentView, Slides};
 
 use crate::access::Announce;
-use crate::app::AppSystems;
-use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::app::{AppSystems, BeforeSimulate, InputSource};
+use crate::driver::{Notice, Simulation};
 use crate::gui::EguiContext;
+use crate::intents::{IntentMessage, Routed};
 use crate::labs::Labs;
+use crate::modes::{Lesson, Presenting, SwitchState};
 use crate::panels::Page;
 
 /// How long the way to the next slide takes on the wall clock, in seconds.
@@ -32,7 +33,8 @@ pub(crate) struct Presenter {
     actions_before: usize,
     /// Whether this frame's action, if there is one, belongs to a demonstration.
     is_demonstrating: bool,
-    was_on: bool,
+    /// The title of the last slide that screen readers were told.
+    announced: String,
 }
 
 struct Talk {
@@ -74,7 +76,7 @@ impl Presenter {
         let Some(talk) = &mut self.talk else { return };
         if !talk.slides.turn(by) {
             if self.end(simulation).is_some_and(|talk| talk.undoes) {
-                undo(&mut simulation.time, &simulation.source.scenario);
+                simulation.undo();
             }
             (simulation.playback.playing, simulation.playback.goal) = (true, None);
             return;
@@ -94,9 +96,34 @@ impl Presenter {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Presenter>();
-    app.add_systems(Update, read_clicker.in_set(AppSystems::Input));
-    app.add_systems(Update, steer.after(AppSystems::Input).before(AppSystems::Decide));
-    app.add_systems(Update, follow.after(AppSystems::Decide).before(AppSystems::Simulate));
+    app.add_systems(Update, read_clicker.in_set(InputSource::Clicker));
+    app.add_systems(PreUpdate, update_mode);
+    app.add_systems(OnEnter(Presenting::On), close_details);
+    app.add_systems(OnExit(Presenting::On), end_talk);
+    app.add_systems(
+        Update,
+        (steer.in_set(AppSystems::Direct), follow.in_set(BeforeSimulate::FollowSlides))
+            .run_if(in_state(Presenting::On)),
+    );
+}
+
+fn update_mode(page: Res<Page>, lesson: Res<State<Lesson>>, mut commands: Commands) {
+    commands.switch_to(if page.0.projector && !lesson.is_active() {
+        Presenting::On
+    } else {
+        Presenting::Off
+    });
+}
+
+fn close_details(mut page: ResMut<Page>) {
+    if page.0.open_tab().is_some() {
+        page.0.set_dock(Some(None));
+    }
+}
+
+fn end_talk(mut presenter: ResMut<Presenter>, mut simulation: ResMut<Simulation>) {
+    presenter.end(&mut simulation);
+    presenter.announced.clear();
 }
 
 /// Clickers send Page Down and Page Up, or arrow keys.
@@ -134,31 +161,29 @@ fn next_in_lab(lab: &LabView) -> Option<Intent> {
 }
 
 fn steer(
-    mut intents: MessageReader<IntentMessage>,
+    mut requests: MessageReader<Routed<PresentIntent>>,
     mut presenter: ResMut<Presenter>,
     mut simulation: ResMut<Simulation>,
-    (page, labs): (Res<Page>, Res<Labs>),
     mut notices: MessageWriter<Notice>,
-    mut commands: Commands,
+    mut intents: MessageWriter<IntentMessage>,
 ) {
     presenter.is_demonstrating = false;
-    for IntentMessage(intent) in intents.read().filter(|_| page.0.projector && labs.view().is_none()) {
+    for Routed(intent) in requests.read() {
         let index = match intent {
-            Intent::Present(PresentIntent::Start(index)) => *index,
-            Intent::Present(PresentIntent::Next) if presenter.talk.is_none() => presenter.next,
-            Intent::Present(direction) => {
+            PresentIntent::Start(index) => *index,
+            PresentIntent::Next if presenter.talk.is_none() => presenter.next,
+            direction => {
                 presenter.turn(if *direction == PresentIntent::Next { 1 } else { -1 }, &mut simulation);
                 continue;
             }
-            _ => continue,
         };
         let Some((_, action)) = DEMONSTRATIONS.get(index) else { continue };
         presenter.end(&mut simulation);
         (presenter.next, presenter.is_demonstrating) = ((index + 1) % DEMONSTRATIONS.len(), true);
         if let Some(action) = action {
             // These actions would apply to the selection, if there were one.
-            commands.write_message(IntentMessage(Intent::Select(None)));
-            commands.write_message(IntentMessage(action.clone()));
+            intents.write(IntentMessage(Intent::Select(None)));
+            intents.write(IntentMessage(action.clone()));
         } else if let Some(slides) = Slides::of_next_backfill(simulation.world()) {
             presenter.begin(slides, &mut simulation, false);
         } else {
@@ -172,15 +197,8 @@ fn steer(
 fn follow(
     mut presenter: ResMut<Presenter>,
     mut simulation: ResMut<Simulation>,
-    (mut page, labs): (ResMut<Page>, Res<Labs>),
     (mut announce, mut notices): (MessageWriter<Announce>, MessageWriter<Notice>),
-    mut announced: Local<String>,
 ) {
-    let is_on = page.0.projector && labs.view().is_none();
-    if is_on && !presenter.was_on && page.0.open_tab().is_some() {
-        page.0.set_dock(Some(None));
-    }
-    presenter.was_on = is_on;
     let (world, playback) = (simulation.world(), &simulation.playback);
     let actions = world.interventions();
     let has_acted =
@@ -191,24 +209,24 @@ fn follow(
             if playback.playing { playback.stop_at == at } else { playback.goal.or(Some(world.now())) == at };
         !is_there || talk.run != simulation.run || actions.len() < presenter.actions_before
     });
-    if !is_on || has_acted || has_left {
+    if has_acted || has_left {
         presenter.end(&mut simulation);
     }
-    if is_on && has_acted {
+    if has_acted {
         let undoes = presenter.is_demonstrating;
         match Slides::of_last_action(simulation.world(), &simulation.source.scenario) {
             Some(slides) => presenter.begin(slides, &mut simulation, undoes),
             None if undoes => {
-                let simulation = &mut *simulation;
-                undo(&mut simulation.time, &simulation.source.scenario);
+                simulation.undo();
                 notices.write(Notice(NO_PHASES.to_owned()));
             }
             None => {}
         }
     }
-    let sentence = presenter.talk.as_ref().map_or("", |talk| &talk.slides.current().caption.title);
+    let Presenter { talk, announced, .. } = &mut *presenter;
+    let sentence = talk.as_ref().map_or("", |talk| &talk.slides.current().caption.title);
     if *announced != sentence {
-        sentence.clone_into(&mut announced);
+        sentence.clone_into(announced);
         announce.write_batch((!sentence.is_empty()).then(|| Announce(Topic::Caption, sentence.to_owned())));
     }
 }

@@ -6,8 +6,9 @@ use egui::Event;
 
 use crate::app::AppSystems;
 use crate::camera::{InputCapture, Sight};
-use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::driver::{Notice, Simulation};
 use crate::gui::{EguiInput, EguiPostUpdateSet};
+use crate::intents::reactions::Interacted;
 use crate::scene::CurrentScene;
 use crate::web::guest::CurrentSurroundings;
 
@@ -65,7 +66,7 @@ pub(crate) fn is_awake(redraw: Res<RedrawState>) -> bool {
 fn decide_redraw(
     time: Res<Time<Real>>,
     mut window: MessageReader<WindowEvent>,
-    mut intents: MessageReader<IntentMessage>,
+    mut interactions: MessageReader<Interacted>,
     mut notices: MessageReader<Notice>,
     mut input: Query<&mut EguiInput>,
     (sight, captured, around): (Res<Sight>, Res<InputCapture>, Res<CurrentSurroundings>),
@@ -74,7 +75,7 @@ fn decide_redraw(
     mut redraw: ResMut<RedrawState>,
 ) {
     let now = time.elapsed_secs_f64();
-    let touched = window.read().count() + intents.read().count() + notices.read().count();
+    let touched = window.read().count() + interactions.read().count() + notices.read().count();
     // bevy_egui tells the keys that are held with every frame.
     let is_new = |event: &Event| !matches!(event, Event::ModifiersChanged(_));
     if touched > 0 || around.is_changed() || input.iter().flat_map(|input| &input.events).any(is_new) {

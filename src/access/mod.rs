@@ -15,8 +15,9 @@ use switchyard_view::announce::{Topic, describe_scene};
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
 use crate::camera::FreeRect;
-use crate::driver::{IntentMessage, Simulation};
+use crate::driver::Simulation;
 use crate::gui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet};
+use crate::intents::reactions::Interacted;
 
 /// Without input the tree is built once in this many seconds.
 const EVERY_SECS: f64 = 1.0;
@@ -43,7 +44,7 @@ pub(crate) fn plugin(app: &mut App) {
 /// Decides whether this frame's pass builds the tree.
 fn prepare(
     context: Single<(&mut EguiContext, &mut EguiInput)>,
-    mut intents: MessageReader<IntentMessage>,
+    mut interactions: MessageReader<Interacted>,
     time: Res<Time<Real>>,
     mut mirrored: ResMut<Mirrored>,
 ) {
@@ -61,7 +62,7 @@ fn prepare(
         )
     };
     // A drag sends an intent with every frame.
-    if (intents.read().count() > 0 && !ctx.egui_is_using_pointer()) || input.events.iter().any(acts) {
+    if (interactions.read().count() > 0 && !ctx.egui_is_using_pointer()) || input.events.iter().any(acts) {
         mirrored.passes_due = PASSES_AFTER_INPUT;
     }
     if mirrored.passes_due > 0 || time.elapsed_secs_f64() - mirrored.at_secs >= EVERY_SECS {

@@ -34,6 +34,10 @@ pub(crate) struct InputCapture {
     pub keyboard: bool,
 }
 
+/// The systems that move the camera and update [`Sight`].
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Aiming;
+
 /// Asks the camera to go somewhere.
 #[derive(Message, Clone, Copy, Debug, PartialEq)]
 pub(crate) enum LookAt {

@@ -15,10 +15,10 @@ use switchyard_view::layout::racks::{rack_places, row_radius};
 use switchyard_view::layout::{home, sight};
 use switchyard_view::scene_state::SceneState;
 
-use super::{FreeRect, LookAt, Sight};
+use super::{Aiming, FreeRect, LookAt, Sight};
 use crate::app::AppSystems;
 use crate::captions::Captions;
-use crate::driver::IntentMessage;
+use crate::intents::reactions::Interacted;
 use crate::render::{FrameEnvironment, Picture};
 use crate::scene::{CurrentScene, ReducedMotion};
 use crate::theme::Look;
@@ -42,7 +42,7 @@ pub(super) fn plugin(app: &mut App) {
     let orbit = Orbit::default();
     app.insert_resource(Sight(sight::Sight::new(&orbit.now, Vec2::ONE, Vec2::ZERO)));
     app.insert_resource(orbit);
-    app.add_systems(Update, (steer, advance, aim).chain().in_set(AppSystems::Present));
+    app.add_systems(Update, (steer, advance, aim).chain().in_set(Aiming).in_set(AppSystems::Present));
 }
 
 /// Where the camera is and where it wants to be.
@@ -201,7 +201,7 @@ pub(super) fn free_rect(free: &FreeRect, canvas: Vec2) -> Rect {
 fn steer(
     mut orbit: ResMut<Orbit>,
     mut requests: MessageReader<LookAt>,
-    mut intents: MessageReader<IntentMessage>,
+    mut interactions: MessageReader<Interacted>,
     (captions, reduced): (Res<Captions>, Res<ReducedMotion>),
     scene: Res<CurrentScene>,
     free: Res<FreeRect>,
@@ -267,7 +267,7 @@ fn steer(
         orbit.goal = view;
         orbit.fitted = Some(fitted);
     }
-    if intents.read().count() > 0 && std::mem::take(&mut orbit.untouched) {
+    if interactions.read().count() > 0 && std::mem::take(&mut orbit.untouched) {
         // Only the swing stops: a view that is still on its way arrives.
         orbit.goal.yaw_deg = orbit.now.yaw_deg;
     }

@@ -8,8 +8,8 @@ use switchyard_actions::thing::Thing;
 use switchyard_view::layout::pick::pick;
 
 use super::{InputCapture, LookAt, Sight};
-use crate::app::AppSystems;
-use crate::driver::IntentMessage;
+use crate::app::InputSource;
+use crate::intents::IntentMessage;
 use crate::scene::{CurrentScene, Hovered};
 
 /// How far the pointer may move between press and release of a click, in pixels.
@@ -34,7 +34,7 @@ pub(crate) struct Clicked {
 
 pub(super) fn plugin(app: &mut App) {
     app.add_message::<Clicked>();
-    app.add_systems(Update, (hover, click, touch, double_click).chain().in_set(AppSystems::Input));
+    app.add_systems(Update, (hover, click, touch, double_click).chain().in_set(InputSource::Pointer));
 }
 
 /// What lies under a point of the canvas.

@@ -16,8 +16,15 @@ use super::EVERY;
 use crate::access::Announce;
 use crate::camera::pointer::Clicked;
 use crate::camera::{InputCapture, Sight};
-use crate::driver::{IntentMessage, Simulation};
+use crate::driver::Simulation;
 use crate::scene::{CurrentScene, Hovered, Selected};
+
+/// Steers the tour that explains the scene.
+#[derive(Message)]
+pub(crate) enum TourMessage {
+    Next,
+    End,
+}
 
 #[derive(Resource, Default)]
 pub(super) struct Explanation {
@@ -38,7 +45,7 @@ impl Explanation {
 pub(super) fn answer(
     (simulation, scene, sight): (Res<Simulation>, Res<CurrentScene>, Res<Sight>),
     time: Res<Time<Real>>,
-    mut intents: MessageReader<IntentMessage>,
+    mut messages: MessageReader<TourMessage>,
     mut clicks: MessageReader<Clicked>,
     mut explanation: ResMut<Explanation>,
     mut spoken: MessageWriter<Announce>,
@@ -48,9 +55,9 @@ pub(super) fn answer(
         *left -= time.delta_secs_f64();
     }
     clicked.take_if(|(_, left)| *left < 0.0);
-    for IntentMessage(intent) in intents.read() {
-        match intent {
-            Intent::ExplainNext => {
+    for message in messages.read() {
+        match message {
+            TourMessage::Next => {
                 *clicked = None;
                 tour.advance(&scene.0);
                 let text = tour.current(&scene.0).map(|stop| stop.text());
@@ -59,13 +66,10 @@ pub(super) fn answer(
                     text.unwrap_or_else(|| "That's the end of the tour.".to_owned()),
                 ));
             }
-            // These come with the question itself, or help to look at the answer.
-            Intent::Select(_)
-            | Intent::ShowMenu(_)
-            | Intent::OpenMenu
-            | Intent::PlayPause
-            | Intent::Pause => {}
-            _ => (*tour, *clicked) = (Tour::default(), None),
+            TourMessage::End => {
+                *tour = Tour::default();
+                *clicked = None;
+            }
         }
     }
     if let Some(click) = clicks.read().filter(|click| click.button == MouseButton::Left).last() {

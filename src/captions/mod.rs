@@ -5,7 +5,7 @@ mod explain;
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::{ImportIntent, Intent};
+use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::LabView;
 use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
@@ -18,9 +18,10 @@ use switchyard_view::embed::Controls;
 
 use self::explain::Explanation;
 use crate::access::Announce;
-use crate::app::AppSystems;
+use crate::app::{AppSystems, BeforeSimulate};
 use crate::baseline::Baseline;
-use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::driver::{Notice, Simulation};
+use crate::intents::reactions::{Interacted, MovedOn, Picked, TimeJump};
 use crate::labs::Labs;
 use crate::panels::{Page, Shown};
 use crate::present::Presenter;
@@ -28,6 +29,7 @@ use crate::redraw::RedrawState;
 use crate::scene::{CurrentScene, Ringed, Selected};
 
 pub(crate) use self::draw::Drawn;
+pub(crate) use self::explain::TourMessage;
 
 /// The world is looked at this often, in seconds.
 const EVERY: f64 = 0.1;
@@ -82,10 +84,10 @@ struct Position {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Captions>().init_resource::<Explanation>().init_resource::<Jumping>();
-    app.add_plugins(draw::plugin);
-    app.add_systems(Update, note_goal.after(AppSystems::Decide).before(AppSystems::Simulate));
+    app.add_message::<TourMessage>().add_plugins(draw::plugin);
+    app.add_systems(Update, note_goal.in_set(BeforeSimulate::NoteGoal));
     let systems = (notice_interruptions, explain::answer, explain::hover, narrate).chain();
-    app.add_systems(Update, systems.after(AppSystems::Mirror).before(AppSystems::Present));
+    app.add_systems(Update, systems.in_set(AppSystems::Narrate));
 }
 
 fn note_goal(simulation: Res<Simulation>, mut jumping: ResMut<Jumping>) {
@@ -95,25 +97,21 @@ fn note_goal(simulation: Res<Simulation>, mut jumping: ResMut<Jumping>) {
 /// A caption doesn't outlive a jump in time, and makes way for whatever the visitor does.
 fn notice_interruptions(
     (simulation, jumping, selected, page): (Res<Simulation>, Res<Jumping>, Res<Selected>, Res<Page>),
-    mut intents: MessageReader<IntentMessage>,
+    (mut interactions, mut moved_on): (MessageReader<Interacted>, MessageReader<MovedOn>),
+    (mut jumps, mut picks): (MessageReader<TimeJump>, MessageReader<Picked>),
     mut notices: MessageReader<Notice>,
     mut before: Local<Option<Position>>,
     mut captions: ResMut<Captions>,
 ) {
     let (world, playback) = (simulation.world(), &simulation.playback);
-    let (mut asked, mut seeks, mut selects, mut dismisses) = (false, jumping.0, false, false);
-    for IntentMessage(intent) in intents.read() {
-        asked = true;
-        seeks |=
-            matches!(intent, Intent::Seek { .. } | Intent::GoLive | Intent::RunTo(_) | Intent::SwapBaseline);
-        selects |= matches!(intent, Intent::Select(_) | Intent::SelectAlso(_) | Intent::OpenNode(_));
-        dismisses |=
-            matches!(intent, Intent::Dismiss | Intent::Lab(_) | Intent::ExplainNext | Intent::ToggleCaptions);
-        // What was said about the dropped files is out of date once they run.
-        dismisses |= matches!(intent, Intent::Import(ImportIntent::Run(_) | ImportIntent::ToEnd(_)));
-    }
+    let asked = interactions.read().count() > 0;
+    let is_seek =
+        |jump: &&TimeJump| matches!(jump, TimeJump::Seek | TimeJump::RunTo | TimeJump::SwapBaseline);
+    let seeks = jumps.read().filter(is_seek).count() > 0 || jumping.0;
+    let selects = picks.read().count() > 0;
+    let dismisses = moved_on.read().count() > 0;
     let now = Position {
-        course: (simulation.run, simulation.time.history().current()),
+        course: (simulation.run, simulation.time().history().current()),
         now: world.now(),
         interventions: world.interventions().len(),
         is_placeholder: simulation.is_placeholder,
@@ -168,7 +166,7 @@ fn narrate(
     // Summing up a long run takes a while, so the story is told again only when something has changed.
     let source = (
         world.now(),
-        simulation.time.position(),
+        simulation.time().position(),
         baseline.view().map(|view| (view.difference.at, view.swapped)),
     );
     if captions.told_of.replace(source) != Some(source)
@@ -198,7 +196,7 @@ fn narrate(
         .unwrap_or_else(|| if page.0.captions() { captions.story.clone() } else { headline });
     if controls == Controls::None {
         wanted.offers.clear();
-    } else if !simulation.time.is_live()
+    } else if !simulation.time().is_live()
         && wanted.offers.len() < 3
         && labs.view().is_none()
         && wanted.topic != Topic::Baseline

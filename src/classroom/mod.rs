@@ -3,13 +3,12 @@
 pub(crate) mod service;
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{Intent, TeachIntent};
 use switchyard_lessons::lab::Move;
 use switchyard_link::write_moves;
 
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
-use crate::driver::{IntentMessage, Simulation};
+use crate::driver::Simulation;
 use crate::labs::Labs;
 
 pub(crate) fn plugin(app: &mut App) {
@@ -17,18 +16,10 @@ pub(crate) fn plugin(app: &mut App) {
 }
 
 fn tell_shell(
-    mut intents: MessageReader<IntentMessage>,
     (labs, simulation): (Res<Labs>, Res<Simulation>),
     browser: Res<Browser>,
     mut told: Local<Vec<Move>>,
 ) {
-    for IntentMessage(intent) in intents.read() {
-        match intent {
-            Intent::Teach(TeachIntent::Assign) => browser.run(Command::OpenAssignDialog),
-            Intent::Teach(TeachIntent::Record) => browser.run(Command::OpenRecorder),
-            _ => {}
-        }
-    }
     let Some(session) =
         labs.session(simulation.run).filter(|session| session.is_ready() && *told != session.path())
     else {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::{FleetChoice, Intent};
+use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent};
 use switchyard_actions::thing::Thing;
 use switchyard_run::compare::{
     CompareState, CompareView, Compared, Effect, Reply, Request, Runner, Stage, Subject,
@@ -14,9 +14,10 @@ use switchyard_run::run_source::RunSource;
 use switchyard_view::announce::Topic;
 
 use crate::access::Announce;
-use crate::app::AppSystems;
+use crate::app::{AppSystems, InputSource};
 use crate::browser::{Browser, Command};
-use crate::driver::{IntentMessage, Notice, Simulation, StartRun};
+use crate::driver::{Notice, Simulation, StartRun};
+use crate::intents::{IntentMessage, Routed};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 use crate::worker::{Post, Service, Worker};
@@ -97,7 +98,7 @@ impl Comparison {
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Comparison>();
     // After the driver has decided: "To the end" in the import report means the run that the same click starts.
-    app.add_systems(Update, (select_job.in_set(AppSystems::Input), update.in_set(AppSystems::Simulate)));
+    app.add_systems(Update, (select_job.in_set(InputSource::Compare), update.in_set(AppSystems::Simulate)));
 }
 
 fn select_job(
@@ -113,7 +114,7 @@ fn select_job(
 fn update(
     mut comparison: ResMut<Comparison>,
     simulation: Res<Simulation>,
-    mut intents: MessageReader<IntentMessage>,
+    mut intents: MessageReader<Routed<CompareIntent>>,
     mut out: Outputs,
     mut redraw: ResMut<RedrawState>,
     mut extras: ResMut<StateExtras>,
@@ -127,8 +128,7 @@ fn update(
         let effect = comparison.linked.take().and_then(|linked| comparison.state.restore(linked));
         comparison.carry_out(effect, &mut out);
     }
-    for IntentMessage(intent) in intents.read() {
-        let Intent::Compare(intent) = intent else { continue };
+    for Routed(intent) in intents.read() {
         match comparison.state.apply(intent, &simulation.world().policy().name, simulation.world().limits()) {
             Ok(effect) => comparison.carry_out(effect, &mut out),
             Err(why) => drop(out.notices.write(Notice(why))),

@@ -1,4 +1,4 @@
-//! Carries out the intents that concern world, playback, selection and camera. `panels` applies those for the page.
+//! Carries out the intents that concern world, playback, selection and camera.
 
 use bevy::prelude::*;
 use switchyard_actions::intent::{ImportIntent, Intent};
@@ -7,37 +7,34 @@ use switchyard_actions::resolve::{Action, Situation, known, resolve};
 use switchyard_actions::selection;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
-use switchyard_run::baseline::{act_name, undo};
+use switchyard_run::baseline::act_name;
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 
 use super::new_run::{self, Start};
 use super::playback::run_to;
-use super::{IntentMessage, Notice, Simulation};
-use crate::browser::{self, Browser};
+use super::{DriverMessage, Notice, Simulation};
+use crate::browser::Browser;
 use crate::camera::LookAt;
-use crate::labs::Labs;
 use crate::link::Opener;
+use crate::modes::Lesson;
 use crate::scene::Selected;
 
 /// Carries out this frame's intents, in their order.
 pub(super) fn decide(
-    mut intents: MessageReader<IntentMessage>,
+    mut intents: MessageReader<DriverMessage>,
     mut simulation: ResMut<Simulation>,
     mut selected: ResMut<Selected>,
     mut look: MessageWriter<LookAt>,
     mut notices: MessageWriter<Notice>,
-    (labs, browser): (Res<Labs>, Res<Browser>),
+    (lesson, browser): (Res<State<Lesson>>, Res<Browser>),
     mut opener: NonSendMut<Opener>,
 ) {
-    for IntentMessage(intent) in intents.read() {
-        if *intent == Intent::SameStartAgain {
-            let reopens = crate::link::figure_start(&browser).is_some_and(|link| opener.open(&link).is_ok());
-            // A lab starts again by itself.
-            if reopens || labs.view().is_some() {
-                continue;
-            }
+    simulation.playback.searching_since = None;
+    for DriverMessage(intent) in intents.read() {
+        if *intent == Intent::SameStartAgain && opener.restart_figure() {
+            continue;
         }
-        if *intent == Intent::Undo && labs.view().is_some() {
+        if *intent == Intent::Undo && lesson.is_active() {
             notices.write(Notice("Undo isn't available in a lab. Use Back or Restart instead.".to_owned()));
             continue;
         }
@@ -88,13 +85,13 @@ fn carry_out(
                 _ => false,
             });
         }
+        // The page closes the node, and the selection stays.
+        Intent::OpenNode(None) => {}
         Intent::Home => drop(look.write(LookAt::Home)),
         Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),
-        Intent::OpenFilePicker => browser.run(browser::Command::PickFile),
-        Intent::OpenManual => browser.run(browser::Command::OpenManual),
         Intent::SwapBaseline => simulation.swap_baseline()?,
         Intent::Undo => {
-            if !undo(&mut simulation.time, &simulation.source.scenario) {
+            if !simulation.undo() {
                 return Err(IntentError::NothingToUndo);
             }
             simulation.playback.resume_normally();
@@ -121,9 +118,9 @@ fn carry_out(
         Intent::Import(intent) => simulation.intake.apply(browser, intent),
         _ => {
             let (playing, speed) = (simulation.playback.playing, simulation.playback.speed);
-            if let Some(action) =
-                resolve(intent, &Situation { world, selection: &selected.0, playing, speed })?
-            {
+            let action = resolve(intent, &Situation { world, selection: &selected.0, playing, speed })?;
+            debug_assert!(action.is_some(), "{intent:?} was routed to the driver, which doesn't handle it");
+            if let Some(action) = action {
                 act(simulation, action, notices);
             }
             let may_depose = matches!(
@@ -135,7 +132,7 @@ fn carry_out(
                     | Intent::CutSelected
                     | Intent::PartitionNetwork
             );
-            let is_slowed = may_depose && simulation.playback.slow_down(simulation.time.world());
+            let is_slowed = may_depose && simulation.slow_down();
             if !is_slowed && matches!(intent, Intent::KillNode | Intent::PartitionNetwork) {
                 simulation.playback.pace_the_lease(simulation.time.world());
             }

@@ -18,8 +18,9 @@ use switchyard_sim::{LateStart, World as SimWorld};
 
 use super::new_run::{self, Start};
 use super::reading::Reading;
-use super::{IntentMessage, Notice, Simulation};
+use super::{Notice, Simulation};
 use crate::browser::{Browser, Command};
+use crate::intents::IntentMessage;
 use crate::labs::DroppedLab;
 use crate::redraw::RedrawState;
 use crate::scene::Selected;

@@ -16,21 +16,22 @@ use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::timeline::Timeline;
 use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
-use switchyard_run::baseline::Swap;
+use switchyard_run::baseline::{Swap, undo};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::World as SimWorld;
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::scene_builder::{SceneBuilder, Subject};
 use switchyard_view::summary::RunSummary;
 
-use crate::app::AppSystems;
+use crate::app::{AppSystems, InputSource};
 use crate::browser::{Browser, Command};
 use crate::captions::Captions;
+use crate::modes::LinkState;
 use crate::panels::Page;
 use crate::scene::{CurrentScene, Selected};
 
 pub(crate) use check_cost::CheckCost;
-pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot, take_files};
+pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
 
@@ -44,9 +45,9 @@ pub(crate) struct StartRun {
     pub(crate) paused: bool,
 }
 
-/// A visitor's intent, from a key, a panel, the scene or the host page.
-#[derive(Message, Clone, Debug, PartialEq)]
-pub(crate) struct IntentMessage(pub(crate) Intent);
+/// An intent that concerns the world, playback, the selection, the camera or the visitor's files.
+#[derive(Message)]
+pub(crate) struct DriverMessage(pub(crate) Intent);
 
 /// A sentence for the visitor: why an intent can't be, or what came about.
 #[derive(Message, Clone, Debug, PartialEq)]
@@ -55,8 +56,8 @@ pub(crate) struct Notice(pub(crate) String);
 /// The run that is shown, and all that belongs to it.
 #[derive(Resource)]
 pub(crate) struct Simulation {
-    /// The world with its past, and which moment is shown.
-    pub(crate) time: Timeline,
+    /// The world with its past, and which moment is shown. Only this module may change it.
+    time: Timeline,
     /// Counts the runs of this visit.
     pub(crate) run: u64,
     /// What the run was made from.
@@ -113,6 +114,25 @@ impl Simulation {
         self.playback.go_to(at.min(LAST_MOMENT));
     }
 
+    /// Takes back the visitor's last action. Returns whether there was one.
+    pub(crate) fn undo(&mut self) -> bool {
+        undo(&mut self.time, &self.source.scenario)
+    }
+
+    /// Returns to the start of the run, and forgets what has been simulated.
+    pub(crate) fn rewind_to_start(&mut self) {
+        self.time = Timeline::new(self.time.history().at(SimTime::ZERO));
+    }
+
+    /// Slows time down until a leader is elected. Returns whether there is an election to wait for.
+    pub(crate) fn slow_down(&mut self) -> bool {
+        self.playback.slow_down(self.time.world())
+    }
+
+    pub(crate) const fn time(&self) -> &Timeline {
+        &self.time
+    }
+
     /// The world at the moment that is shown.
     pub(crate) fn world(&self) -> &SimWorld {
         self.time.world()
@@ -135,15 +155,17 @@ pub(crate) fn plugin(app: &mut App) {
             return;
         }
     };
-    app.add_message::<IntentMessage>().add_message::<Notice>().add_message::<StartRun>();
+    app.add_message::<DriverMessage>().add_message::<Notice>().add_message::<StartRun>();
     app.init_non_send::<intake::Late>();
-    app.add_systems(Update, take_files.in_set(AppSystems::Input));
+    app.add_systems(Update, intake::take_files.in_set(InputSource::Files));
     app.add_systems(Update, (new_run::start, decide::decide).chain().in_set(AppSystems::Decide));
     app.init_resource::<CheckCost>();
     app.add_plugins(frame::plugin);
     app.add_systems(
         Update,
-        (playback::advance, check_cost::measure, update_scene).chain().in_set(AppSystems::Simulate),
+        (playback::advance.run_if(in_state(LinkState::Idle)), check_cost::measure, update_scene)
+            .chain()
+            .in_set(AppSystems::Simulate),
     );
 }
 

@@ -13,8 +13,7 @@ use switchyard_view::slow_motion::{SlowMotion, next_fault};
 use super::frame::FrameCost;
 use super::{MemoryWatch, Notice, Simulation};
 use crate::app::InSight;
-use crate::labs::Labs;
-use crate::link::Opener;
+use crate::modes::Lesson;
 
 /// Events between two looks at the clock.
 const SLICE: u64 = 64;
@@ -63,7 +62,7 @@ pub(crate) struct Playback {
     /// What is left of a microsecond from the last frame.
     carry: f64,
     /// When this frame's first [`run_to`] began.
-    searching_since: Option<Instant>,
+    pub(super) searching_since: Option<Instant>,
 }
 
 impl Default for Playback {
@@ -168,14 +167,10 @@ impl Playback {
 pub(crate) fn advance(
     mut simulation: ResMut<Simulation>,
     time: Res<Time<Real>>,
-    (seen, labs, opener): (Res<InSight>, Res<Labs>, NonSend<Opener>),
+    (seen, lesson): (Res<InSight>, Res<State<Lesson>>),
     mut cost: ResMut<FrameCost>,
     mut notices: MessageWriter<Notice>,
 ) {
-    simulation.playback.searching_since = None;
-    if opener.is_opening() {
-        return;
-    }
     let (real_secs, memory) = (time.delta_secs_f64(), MemoryWatch::new());
     let is_guarded = simulation.is_linked || simulation.playback.goal.is_some();
     let is_too_much = |world: &World| is_guarded && (memory.is_exceeded() || is_flooded(world));
@@ -204,7 +199,7 @@ pub(crate) fn advance(
     let until = playback.target(line.world(), real_secs);
     // A link's acts get the slow motion that their sender saw. A lab asks for it by itself.
     let fault = next_fault(line)
-        .filter(|at| *at <= until && *is_linked && playback.seek.is_none() && labs.view().is_none());
+        .filter(|at| *at <= until && *is_linked && playback.seek.is_none() && !lesson.is_active());
     let until = fault.unwrap_or(until);
     let speed = playback.pace;
     let is_large = has_far_racks(line.world().fleet().racks().len());
@@ -243,7 +238,7 @@ pub(crate) fn advance(
     }
     playback.playing &= !(before < world.now() && playback.end == Some(world.now()));
     // A lab stops time by itself, and a scenario may plan more after its last job.
-    let has_goal = labs.view().is_some() || world.now() < source.scenario.last_moment();
+    let has_goal = lesson.is_active() || world.now() < source.scenario.last_moment();
     if !playback.ended && !has_goal && !world.jobs().is_empty() && world.is_done() {
         playback.ended = true;
         playback.playing = false;

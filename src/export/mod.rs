@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::{ExportIntent, File, Intent};
+use switchyard_actions::intent::{ExportIntent, File};
 use switchyard_model::SimTime;
 use switchyard_panels::export::export_ui;
 use switchyard_view::export::Export;
@@ -11,8 +11,9 @@ use crate::app::AppSystems;
 use crate::baseline::Baseline;
 use crate::browser::{Browser, Command};
 use crate::camera::FreeRect;
-use crate::driver::{IntentMessage, Notice, Purpose, Simulation};
+use crate::driver::{Notice, Purpose, Simulation};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
+use crate::intents::Routed;
 use crate::panels::{Drawing, PanelIntents};
 use crate::redraw::is_awake;
 use crate::render::Painting;
@@ -39,37 +40,35 @@ fn carry_out(
     dialog: ResMut<Dialog>,
     mut simulation: ResMut<Simulation>,
     (baseline, browser): (Res<Baseline>, Res<Browser>),
-    mut intents: MessageReader<IntentMessage>,
+    mut intents: MessageReader<Routed<ExportIntent>>,
     mut notices: MessageWriter<Notice>,
 ) {
     let (dialog, world) = (dialog.into_inner(), simulation.world());
     let shown =
-        (simulation.run, simulation.time.history().current(), world.now(), world.interventions().len());
+        (simulation.run, simulation.time().history().current(), world.now(), world.interventions().len());
     // Keys and the host page can change the run behind the dialog.
     if dialog.export.is_some() && dialog.made_of != shown && !simulation.playback.playing {
         (dialog.export, dialog.made_of) = (Some(Export::of(&simulation.source, world)), shown);
     }
-    for IntentMessage(intent) in intents.read() {
+    for Routed(intent) in intents.read() {
         match (intent, &dialog.export) {
-            (Intent::Export(ExportIntent::Open), None) => {
+            (ExportIntent::Open, None) => {
                 (dialog.export, dialog.made_of) =
                     (Some(Export::of(&simulation.source, simulation.world())), shown);
                 dialog.was_playing = std::mem::take(&mut simulation.playback.playing);
             }
-            (Intent::Export(ExportIntent::Close) | Intent::Dismiss, Some(_)) => {
+            (ExportIntent::Close, Some(_)) => {
                 dialog.export = None;
                 simulation.playback.playing |= dialog.was_playing;
             }
-            (Intent::Export(ExportIntent::CopyCommand), Some(export)) => {
+            (ExportIntent::CopyCommand, Some(export)) => {
                 browser.run(Command::Copy(&export.command()));
             }
-            (Intent::Export(ExportIntent::Save(File::Jobs)), Some(export))
-                if simulation.source.is_large() =>
-            {
+            (ExportIntent::Save(File::Jobs), Some(export)) if simulation.source.is_large() => {
                 let source = simulation.source.clone();
                 simulation.intake.request(source, Purpose::Export(export.name(File::Jobs)));
             }
-            (&Intent::Export(ExportIntent::Save(file)), Some(export)) => {
+            (&ExportIntent::Save(file), Some(export)) => {
                 let name = export.name(file);
                 match (file, export.bytes(file, baseline.view())) {
                     (_, Err(why)) => drop(notices.write(Notice(format!("Can't export {name}: {why}.")))),

@@ -3,12 +3,15 @@
 use bevy::prelude::*;
 use switchyard_actions::intent::Intent;
 use switchyard_sim::World as SimWorld;
-use switchyard_view::host::{EventCursor, Refusal, Request, Shown, State};
+use switchyard_view::host::{EventCursor, Refusal, Request, Shown, State as HostState};
 
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
-use crate::driver::{IntentMessage, Simulation};
+use crate::driver::Simulation;
+use crate::intents::IntentMessage;
+use crate::intents::reactions::TimeJump;
 use crate::link::{self, Opener};
+use crate::modes::LinkState;
 use crate::panels::Page;
 use crate::scene::Selected;
 
@@ -86,19 +89,15 @@ fn tell(
     mut opener: NonSendMut<Opener>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
-    mut intents: MessageReader<IntentMessage>,
+    mut jumps: MessageReader<TimeJump>,
+    link_state: Res<State<LinkState>>,
 ) {
     let (world, playback) = (public_world(&simulation), &simulation.playback);
-    let is_under_way = opener.is_opening() || playback.goal.is_some();
+    let is_under_way = *link_state == LinkState::Opening || playback.goal.is_some();
     let seeking = is_under_way || playback.playing && playback.seek.is_some();
     let mut jumped = host.steady_run != Some(simulation.run) || host.answer == Some(Due::OnArrival);
     // Unlike captions, a host follows `RunTo`: the event that it stops at is the point of it.
-    for IntentMessage(intent) in intents.read() {
-        jumped |= matches!(
-            intent,
-            Intent::Seek { .. } | Intent::GoLive | Intent::SwitchBranch(_) | Intent::SwapBaseline
-        );
-    }
+    jumped |= jumps.read().filter(|jump| !matches!(jump, TimeJump::RunTo | TimeJump::Undo)).count() > 0;
     host.steady_run = (!seeking).then_some(simulation.run);
     if jumped || seeking {
         host.events.skip(simulation.world());
@@ -115,7 +114,7 @@ fn tell(
         let (playing, speed) = (playback.playing, playback.speed);
         let shown = Shown { playing, speed, seeking, link: &link::fragment(), selected: selected.thing() };
         let events = world.map(|world| host.events.take(world)).unwrap_or_default();
-        let state = serde_json::to_string(&State::of(world, &shown)).unwrap_or_default();
+        let state = serde_json::to_string(&HostState::of(world, &shown)).unwrap_or_default();
         let events = serde_json::to_string(&events).unwrap_or_default();
         browser.run(Command::ReportToHost { state: &state, events: &events, is_answer });
     }

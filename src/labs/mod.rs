@@ -22,9 +22,11 @@ use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
 use crate::camera::{FreeRect, LookAt};
-use crate::driver::{IntentMessage, Notice, Playback, Simulation, StartRun};
+use crate::driver::{Notice, Playback, Simulation, StartRun};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
+use crate::intents::IntentMessage;
 use crate::link::Opener;
+use crate::modes::{Lesson, SwitchState};
 use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
@@ -35,6 +37,15 @@ const GLOSSARY: &str = "labs/glossary.json";
 /// A dropped file that is meant as a lab or an incident.
 #[derive(Message)]
 pub(crate) struct DroppedLab(pub(crate) InputFile);
+
+#[derive(Message)]
+pub(crate) enum LabMessage {
+    Intent(LabIntent),
+    /// Starts the lab or the incident again.
+    Restart,
+    /// The visitor entered this line in the terminal, which an incident keeps track of.
+    LineEntered(Arc<str>),
+}
 
 /// The lab that is played, and the list of all.
 #[derive(Resource)]
@@ -220,8 +231,8 @@ impl Labs {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Labs>().add_message::<DroppedLab>();
-    app.add_systems(Update, (take_input, direct).chain().after(AppSystems::Input).before(AppSystems::Decide));
+    app.init_resource::<Labs>().add_message::<DroppedLab>().add_message::<LabMessage>();
+    app.add_systems(Update, (take_input, direct).chain().in_set(AppSystems::Direct));
     app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::Mirror));
     app.add_systems(EguiPrimaryContextPass, draw_list.after(Drawing));
 }
@@ -239,7 +250,7 @@ fn fresh_number(browser: &Browser) -> u64 {
 fn take_input(
     browser: Res<Browser>,
     mut dropped: MessageReader<DroppedLab>,
-    mut intents: MessageReader<IntentMessage>,
+    mut messages: MessageReader<LabMessage>,
     mut labs: ResMut<Labs>,
     mut simulation: ResMut<Simulation>,
     (mut runs, mut look): (MessageWriter<StartRun>, MessageWriter<LookAt>),
@@ -273,48 +284,53 @@ fn take_input(
         }
     }
     let labs = &mut *labs;
-    for IntentMessage(intent) in intents.read() {
-        match (intent, &mut labs.current) {
-            (Intent::Lab(LabIntent::ShowList), _) => labs.show_list(),
-            (Intent::Lab(LabIntent::CloseList) | Intent::Dismiss, _) => {
+    for message in messages.read() {
+        match (message, &mut labs.current) {
+            (LabMessage::Intent(LabIntent::ShowList), _) => labs.show_list(),
+            (LabMessage::Intent(LabIntent::CloseList), _) => {
                 (labs.shows_list, labs.wanted) = (false, None);
             }
-            (Intent::Lab(LabIntent::Open(name)), _) => labs.open(name),
-            (Intent::Lab(LabIntent::ResetProgress), _) => {
+            (LabMessage::Intent(LabIntent::Open(name)), _) => labs.open(name),
+            (LabMessage::Intent(LabIntent::ResetProgress), _) => {
                 browser.run(Command::ResetProgress);
                 labs.list.set_done("");
             }
-            (Intent::Lab(LabIntent::Read(number)), _) => {
+            (LabMessage::Intent(LabIntent::Read(number)), _) => {
                 if let Some((_, address)) = labs.view.as_ref().and_then(|view| view.reading.get(*number)) {
                     browser.run(Command::OpenInNewTab(address));
                 }
             }
-            (Intent::Enter(line), None) if let Some((investigation, _)) = &mut labs.investigation => {
+            (LabMessage::LineEntered(line), None)
+                if let Some((investigation, _)) = &mut labs.investigation =>
+            {
                 investigation.note_entered(line);
             }
-            (Intent::Lab(LabIntent::Incident), _) => {
+            (LabMessage::Intent(LabIntent::Incident), _) => {
                 labs.shows_list = false;
                 open_incident(&mut opener, labs.incidents.unplayed(fresh_number(&browser)));
             }
-            (Intent::Lab(LabIntent::Leave), current) if current.is_some() || labs.investigation.is_some() => {
+            (LabMessage::Intent(LabIntent::Leave), current)
+                if current.is_some() || labs.investigation.is_some() =>
+            {
                 (labs.current, labs.investigation) = (None, None);
                 look.write(LookAt::Home);
                 simulation.playback.set_speed(Playback::default().speed);
                 runs.write(StartRun { source: RunSource::first(), at: FIRST_MOMENT, paused: false });
             }
-            (Intent::SameStartAgain, Some(current)) if crate::link::figure_start(&browser).is_none() => {
+            (LabMessage::Restart, _) if opener.restart_figure() => {}
+            (LabMessage::Restart, Some(current)) => {
                 let (name, session) = (current.name.clone(), current.session.again());
                 labs.play(name, session);
             }
-            (Intent::Lab(intent), Some(current)) => {
+            (LabMessage::Intent(intent), Some(current)) => {
                 if let Err(problem) = current.session.press(intent, simulation.world()) {
                     labs.fail(&problem);
                 }
             }
-            (Intent::Lab(intent), None) if let Some((investigation, _)) = &mut labs.investigation => {
+            (LabMessage::Intent(intent), None) if let Some((investigation, _)) = &mut labs.investigation => {
                 investigation.press(intent, &mut labs.incidents.score);
             }
-            (Intent::SameStartAgain, None) if let Some((investigation, _)) = &labs.investigation => {
+            (LabMessage::Restart, None) if let Some((investigation, _)) = &labs.investigation => {
                 open_incident(&mut opener, investigation.case.ticket);
             }
             _ => {}
@@ -344,14 +360,14 @@ fn direct(
         (None, Some((investigation, run))) => (investigation.update(world), investigation.is_ready(), run),
         (None, None) => return,
     };
-    let Simulation { playback, time, run, .. } = &mut *simulation;
     if !is_ready {
-        playback.goal = None;
+        simulation.playback.goal = None;
     }
     for effect in effects {
+        let playback = &mut simulation.playback;
         match effect {
             Effect::Start(source) => {
-                *own_run = *run + 1;
+                *own_run = simulation.run + 1;
                 runs.write(StartRun { source: *source, at: SimTime::ZERO, paused: true });
             }
             Effect::Hurry(at) => playback.hurry_to(at, true),
@@ -359,8 +375,8 @@ fn direct(
             Effect::Play { speed, until } => {
                 playback.set_speed(speed);
                 (playback.playing, playback.seek, playback.stop_at) = (true, None, Some(until));
-                if time.world().now() > SimTime::ZERO {
-                    playback.slow_down(time.world());
+                if simulation.world().now() > SimTime::ZERO {
+                    simulation.slow_down();
                 }
             }
             Effect::Notice(words) => drop(notices.write(Notice(words))),
@@ -371,6 +387,7 @@ fn direct(
 }
 
 fn show(
+    mut commands: Commands,
     browser: Res<Browser>,
     mut labs: ResMut<Labs>,
     simulation: Res<Simulation>,
@@ -403,6 +420,11 @@ fn show(
         view
     });
     let view = view.or_else(|| Some(investigation.as_ref()?.0.view(simulation.world(), incidents)));
+    commands.switch_to(match (&current, &investigation) {
+        (Some(_), _) => Lesson::Lab,
+        (None, Some(_)) => Lesson::Incident,
+        (None, None) => Lesson::None,
+    });
     extras.set("incident", || {
         let state = |((own, _), view): (&(Investigation, u64), &LabView)| {
             json!({ "number": own.case.ticket.to_string(), "step": view.step, "ready": own.is_ready() })

@@ -4,16 +4,18 @@ use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::intent::Tab;
 use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
 use switchyard_run::planner::{Planned, Question};
 
-use super::{Opener, address};
+use super::{Opener, Share, address};
 use crate::browser::{Browser, Command};
 use crate::camera::Orbit;
 use crate::compare::Comparison;
-use crate::driver::{IntentMessage, Simulation};
+use crate::driver::Simulation;
+use crate::intents::reactions::Interacted;
 use crate::labs::Labs;
+use crate::modes::LinkState;
 use crate::panels::Page;
 use crate::scene::Selected;
 use crate::web::StateExtras;
@@ -88,22 +90,22 @@ pub(super) fn follow(
     (simulation, browser): (Res<Simulation>, Res<Browser>),
     (labs, comparison, orbit, selected): (Res<Labs>, Res<Comparison>, Res<Orbit>, Res<Selected>),
     (mut page, mut opener, mut extras): (ResMut<Page>, NonSendMut<Opener>, ResMut<StateExtras>),
-    mut intents: MessageReader<IntentMessage>,
+    (mut interactions, mut share_requests): (MessageReader<Interacted>, MessageReader<Share>),
+    link_state: Res<State<LinkState>>,
     mut cache: Local<Cache>,
 ) {
-    extras.set("opening", || opener.is_opening().into());
+    let is_opening = *link_state == LinkState::Opening;
+    extras.set("opening", || is_opening.into());
     // Only now, since a new selection has just opened its own tab on a phone.
     if let Some(tab) = opener.tab.take() {
         page.0.set_dock(Some(tab));
     }
-    let (mut touched, mut shares) = (false, false);
-    for IntentMessage(intent) in intents.read() {
-        (touched, shares) = (true, shares || *intent == Intent::Share);
-    }
+    let mut touched = interactions.read().count() > 0;
+    let shares = share_requests.read().count() > 0;
     if simulation.is_placeholder {
         return;
     }
-    let Simulation { time, source, playback, .. } = &*simulation;
+    let (time, source, playback) = (simulation.time(), &simulation.source, &simulation.playback);
     if cache.run.replace(simulation.run) != Some(simulation.run) {
         let origin = Origin::of(source, Files::of(&simulation.intake.import, labs.last()));
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
@@ -135,7 +137,7 @@ pub(super) fn follow(
         link.compared = comparison.compared(page.0.dock() == Some(Some(Tab::Compare)));
         link.finish(time, labs.session(simulation.run), playback.speed, playback.playing);
     }
-    if !opener.is_opening() {
+    if !is_opening {
         address::follow(&browser, link.as_ref().unwrap_or(&Link::default()), playback.playing, touched);
     }
     set(link);

@@ -13,17 +13,24 @@ use bevy::prelude::*;
 pub(crate) use current::{fragment, is_private, share_plan};
 pub(crate) use open::Opener;
 
-use crate::app::AppSystems;
-use crate::browser::Browser;
+use crate::app::{AppSystems, BeforeSimulate};
+use crate::modes::LinkState;
 
 thread_local! {
     /// The link that a script has asked for since the last frame.
     static INBOX: RefCell<Option<open::Request>> = const { RefCell::new(None) };
 }
 
+/// Opens the Share dialog with the link of what is shown.
+#[derive(Message)]
+pub(crate) struct Share;
+
 pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<Share>();
     app.add_systems(PreUpdate, receive);
-    app.add_systems(Update, open::work.after(AppSystems::Decide).before(AppSystems::Simulate));
+    let opening = (open::begin, open::work.run_if(in_state(LinkState::Opening))).chain();
+    app.add_systems(OnExit(LinkState::Opening), open::finish);
+    app.add_systems(Update, opening.in_set(BeforeSimulate::OpenLink));
     app.add_systems(Update, current::follow.in_set(AppSystems::Publish));
 }
 
@@ -31,11 +38,6 @@ fn receive(mut opener: NonSendMut<Opener>) {
     if let Some(request) = INBOX.take() {
         opener.start(request);
     }
-}
-
-/// Where "Start again" leads in a figure: the link that its author gave, unless the visitor's own file runs.
-pub(crate) fn figure_start(browser: &Browser) -> Option<String> {
-    browser.figure_start().filter(|_| !is_private())
 }
 
 /// The fragment that restores what is shown, without `#`; empty if the run fits into no link.

@@ -15,6 +15,7 @@ use crate::camera::LookAt;
 use crate::compare::Comparison;
 use crate::driver::Simulation;
 use crate::labs::Labs;
+use crate::modes::{LinkState, SwitchState};
 use crate::panels::Page;
 use crate::planner::Planning;
 use crate::redraw::RedrawState;
@@ -92,6 +93,13 @@ impl Opener {
     /// Starts opening a link, in place of any that is under way.
     pub(crate) fn open(&mut self, fragment: &str) -> Result<(), String> {
         Request::read(fragment).map(|request| self.start(request))
+    }
+
+    /// Restarts an embedded figure from the link that its author gave it, unless the visitor's own file is running.
+    /// Returns whether it did.
+    pub(crate) fn restart_figure(&mut self) -> bool {
+        let link = self.browser.figure_start().filter(|_| !current::is_private());
+        link.is_some_and(|link| self.open(&link).is_ok())
     }
 
     pub(super) fn start(&mut self, mut request: Request) {
@@ -181,14 +189,23 @@ impl Shown<'_> {
     }
 }
 
+pub(super) fn begin(opener: NonSend<Opener>, mut commands: Commands) {
+    if !matches!(opener.state, State::Idle) {
+        commands.switch_to(LinkState::Opening);
+    }
+}
+
 pub(super) fn work(
     mut opener: NonSendMut<Opener>,
     browser: Res<Browser>,
     mut shown: Shown,
-    mut redraw: ResMut<RedrawState>,
+    mut commands: Commands,
 ) {
     let pending = match std::mem::take(&mut opener.state) {
-        State::Idle => return,
+        State::Idle => {
+            debug_assert!(false, "no link is being opened");
+            None
+        }
         State::Requested(link) => {
             Some(Box::new(PendingLink::new(*link, shown.simulation.run, &mut shown.labs)))
         }
@@ -222,8 +239,18 @@ pub(super) fn work(
     } else {
         forget_address(&browser, &shown.simulation);
     }
-    if shown.simulation.is_placeholder {
-        shown.simulation.become_first_screen();
+    commands.switch_to(LinkState::Idle);
+}
+
+/// Uncovers the page, whether the link was opened, failed or was canceled.
+pub(super) fn finish(
+    mut opener: NonSendMut<Opener>,
+    mut simulation: ResMut<Simulation>,
+    browser: Res<Browser>,
+    mut redraw: ResMut<RedrawState>,
+) {
+    if simulation.is_placeholder {
+        simulation.become_first_screen();
     }
     opener.holds_first_picture = false;
     browser.run(Command::HideOpening);

@@ -81,12 +81,12 @@ pub(super) fn refresh(
         baseline: baseline.view().map(|view| (view.difference.at, view.swapped)),
         steps: (world.steps(), forecast.0),
         interventions: world.interventions().len(),
-        branch: simulation.time.history().current(),
+        branch: simulation.time().history().current(),
         page: page.0,
         selected: selected.0.clone(),
         colours: simulation.scene_builder.job_colours().by,
         typed: terminal.0.changes(),
-        bound: simulation.time.bound(),
+        bound: simulation.time().bound(),
         at: time.elapsed_secs_f64(),
     };
     let due = shown.made.as_ref().is_none_or(|made| {
@@ -103,7 +103,7 @@ pub(super) fn refresh(
         // Time runs with every frame; that costs next to nothing.
         Some(view) if !due => {
             view.bar.follow(world, pace);
-            view.tape.follow(&simulation.time);
+            view.tape.follow(simulation.time());
             view.import = import;
         }
         _ => {
@@ -123,7 +123,7 @@ pub(super) fn refresh(
                 ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults())
                     .then(|| LedgerView::of(world)),
                 has_manual: browser.has_manual(),
-                tape: TapeView::of(&simulation.time),
+                tape: TapeView::of(simulation.time()),
                 lab: None,
                 diagram: None,
                 form: page.0.form.map(|kind| switchyard_view::forms::FormView::of(world, kind)),
@@ -141,7 +141,7 @@ pub(super) fn refresh(
                     }
                     let mut view = TabView::of(
                         tab,
-                        &simulation.time,
+                        simulation.time(),
                         accounts,
                         &page.0,
                         &terminal.0,

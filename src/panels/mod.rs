@@ -8,6 +8,7 @@ mod forecast;
 mod mirror;
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
@@ -15,6 +16,7 @@ use bevy_window::Window;
 use switchyard_actions::intent::{Intent, MenuPlace, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::side_name;
+use switchyard_model::NodeId;
 use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, Theme, draw_digits, pen_ui};
 use switchyard_run::run_source::JobSource;
 use switchyard_sim::Endpoint;
@@ -23,13 +25,14 @@ use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
 use switchyard_view::page::PageState;
 
-use crate::app::AppSystems;
+use crate::app::{AppSystems, InputSource};
 use crate::browser::Browser;
 use crate::camera::{FreeRect, InputCapture, Orbit, Sight};
 use crate::captions::{Captions, Drawn};
-use crate::driver::{IntentMessage, Simulation};
+use crate::driver::Simulation;
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
-use crate::labs::Labs;
+use crate::intents::IntentMessage;
+use crate::modes::Lesson;
 use crate::present::Presenter;
 use crate::scene::{CurrentScene, Selected};
 use crate::theme::Look;
@@ -51,6 +54,24 @@ impl Page {
     }
 }
 
+/// Changes the page. Requests and reactions share one queue, because the last one to open a tab wins.
+#[derive(Message)]
+pub(crate) enum PageMessage {
+    /// An intent that [`PageState::apply`] handles.
+    Apply(Intent),
+    ToggleTheme,
+    /// Runs a line in the terminal.
+    Enter(Arc<str>),
+    /// Completes a line in the terminal.
+    Complete(Arc<str>),
+    OpenMenu,
+    Dismiss,
+    /// The visitor selected this.
+    Selected(Thing),
+    /// The visitor opened a node, or closed the open one.
+    NodeOpened(Option<NodeId>),
+}
+
 /// The system that draws the page; what lies over it is drawn after.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Drawing;
@@ -64,13 +85,13 @@ pub(crate) struct PanelIntents(pub(crate) Outbox);
 struct Terminal(Session);
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<forecast::ForecastSteps>();
+    app.init_resource::<forecast::ForecastSteps>().add_message::<PageMessage>();
     app.add_plugins(crate::gui::plugin);
     app.init_resource::<Page>()
         .init_resource::<PanelIntents>()
         .init_resource::<Terminal>()
         .init_resource::<Shown>();
-    app.add_systems(Update, send_intents.in_set(AppSystems::Input));
+    app.add_systems(Update, send_intents.in_set(InputSource::Panels));
     app.add_systems(
         Update,
         (carry_out, forecast::advance, mirror::refresh).chain().in_set(AppSystems::Mirror),
@@ -85,57 +106,65 @@ fn send_intents(mut intents: ResMut<PanelIntents>, mut out: MessageWriter<Intent
 
 /// Carries out what concerns the page alone.
 fn carry_out(
-    mut intents: MessageReader<IntentMessage>,
+    mut messages: MessageReader<PageMessage>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
     (scene, sight): (Res<CurrentScene>, Res<Sight>),
-    labs: Res<Labs>,
+    lesson: Res<State<Lesson>>,
     mut look: ResMut<Look>,
     mut page: ResMut<Page>,
     mut terminal: ResMut<Terminal>,
-    mut commands: Commands,
+    mut intents: MessageWriter<IntentMessage>,
     mut had_selection: Local<bool>,
 ) {
     page.follow_run(simulation.run);
     terminal.0.set_snapshot(simulation.source.live());
     terminal.0.wait(simulation.world());
-    for IntentMessage(intent) in intents.read() {
-        match intent {
-            Intent::ToggleTheme => look.0 = if look.0 == Theme::Dark { Theme::Light } else { Theme::Dark },
-            Intent::Enter(line) => {
+    for message in messages.read() {
+        match message {
+            PageMessage::Apply(intent) => {
+                let is_handled = page.0.apply(intent);
+                debug_assert!(is_handled, "{intent:?} was routed to the page, which doesn't handle it");
+            }
+            PageMessage::ToggleTheme => {
+                look.0 = if look.0 == Theme::Dark { Theme::Light } else { Theme::Dark }
+            }
+            PageMessage::Enter(line) => {
                 // In an incident, buttons all over the page enter lines.
                 if matches!(simulation.source.jobs, JobSource::Incident(..)) {
                     page.0.apply(&Intent::OpenTab(Tab::Terminal));
                 }
                 for next in terminal.0.enter(simulation.world(), line) {
-                    commands.write_message(IntentMessage(next));
+                    intents.write(IntentMessage(next));
                 }
             }
-            Intent::OpenNode(Some(node)) if simulation.world().fleet().node(*node).is_none() => {}
+            PageMessage::NodeOpened(Some(node)) if simulation.world().fleet().node(*node).is_none() => {}
+            PageMessage::NodeOpened(node) => page.0.open_node = *node,
             // The cards beside the scene explain such a job, and need the room.
-            Intent::Select(Some(Thing::Job(_))) if has_cards(simulation.world()) => {}
+            PageMessage::Selected(Thing::Job(_)) if has_cards(simulation.world()) => {}
             // A lab has the caption, so its selection is explained in Details.
-            Intent::Select(Some(_)) if labs.view().is_some() => {
-                page.0.apply(&Intent::OpenTab(Tab::Selected));
+            PageMessage::Selected(_) => {
+                if lesson.is_active() {
+                    page.0.apply(&Intent::OpenTab(Tab::Selected));
+                }
             }
-            Intent::Complete(line) => terminal.0.complete(simulation.world(), line),
-            Intent::OpenMenu => {
+            PageMessage::Complete(line) => terminal.0.complete(simulation.world(), line),
+            PageMessage::OpenMenu => {
                 let on = selected.thing();
                 let seen = on.and_then(|thing| sight.point(view_of(&scene.0, thing)?.pose.at));
                 let at = seen.map_or((sight.canvas.x / 2.0, sight.canvas.y / 4.0), |at| (at.x, at.y));
                 page.0.apply(&Intent::ShowMenu(Some(MenuPlace { on, at })));
             }
-            intent if page.0.apply(intent) => {}
-            Intent::Dismiss => {
+            PageMessage::Dismiss if page.0.apply(&Intent::Dismiss) => {}
+            PageMessage::Dismiss => {
                 let reported = simulation.intake.dialog().is_some();
                 let next = match page.0.open_node {
                     _ if reported => Intent::CloseImport,
                     Some(_) if selected.0.is_empty() => Intent::OpenNode(None),
                     _ => Intent::Select(None),
                 };
-                commands.write_message(IntentMessage(next));
+                intents.write(IntentMessage(next));
             }
-            _ => {}
         }
     }
     if std::mem::replace(&mut *had_selection, !selected.0.is_empty()) && selected.0.is_empty() {

@@ -124,7 +124,8 @@ impl Platform for FakeBrowser {
     }
 
     fn fetch(&self, path: &str, done: Box<dyn FnOnce(Download)>) {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces").join(path);
+        let folder = if path.starts_with("incidents/") { "crates/incident" } else { "traces" };
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder).join(path);
         done(std::fs::read(file).map_err(|_| "the server responded with status 404".to_owned()));
     }
 

@@ -1,5 +1,8 @@
 //! Intents take effect in the frame that sends them, in their order.
 
+use bevy::input::ButtonState;
+use bevy::input::keyboard::{self, KeyboardInput};
+use bevy::prelude::*;
 use switchyard_actions::intent::{ExportIntent, File, Intent, Tab};
 use switchyard_actions::sizes::FIRST_MOMENT;
 use switchyard_actions::thing::Thing;
@@ -7,6 +10,7 @@ use switchyard_model::NodeId;
 
 use super::TestApp;
 use super::fake_browser::FakeBrowser;
+use crate::camera::pointer::Clicked;
 use crate::scene::CurrentScene;
 
 #[test]
@@ -50,6 +54,28 @@ fn an_action_applies_to_the_selection_of_the_same_frame() {
 
     app.act([Intent::Undo]);
     assert_eq!(app.state()["nodes"][3]["up"], true);
+}
+
+#[test]
+fn a_key_applies_to_a_click_in_the_same_frame() {
+    let mut app = TestApp::paused();
+    let world = app.app.world_mut();
+    world.write_message(Clicked {
+        thing: Some(Thing::Node(NodeId(3))),
+        button: MouseButton::Left,
+        at: Vec2::ZERO,
+        adds: false,
+    });
+    world.write_message(KeyboardInput {
+        key_code: KeyCode::KeyV,
+        logical_key: keyboard::Key::Character("v".into()),
+        state: ButtonState::Pressed,
+        text: None,
+        repeat: false,
+        window: Entity::PLACEHOLDER,
+    });
+    app.frame();
+    assert_eq!(app.state()["nodes"][3]["up"], false);
 }
 
 #[test]

@@ -25,7 +25,7 @@ use crate::web::exports::{switchyard_act, switchyard_state};
 
 const FRAME: Duration = Duration::from_millis(20);
 /// Some work has a wall-clock budget per frame, so the number of frames that it takes depends on the machine.
-const MAX_FRAMES: u32 = 2_000;
+const MAX_FRAMES: u32 = 500;
 
 /// The app in a fake browser. Its mailboxes are thread-local, so a thread can have only one at a time.
 struct TestApp {
@@ -76,7 +76,11 @@ impl TestApp {
                 return;
             }
         }
-        panic!("the condition never held; the last state was {}", self.state());
+        panic!(
+            "the condition never held; the last state was {}; link error: {}",
+            self.state(),
+            self.browser.contents().link_error
+        );
     }
 
     fn state(&self) -> Value {
@@ -89,14 +93,5 @@ impl TestApp {
 
     fn page(&self) -> PageState {
         self.app.world().resource::<Page>().0
-    }
-}
-
-#[test]
-fn zz_order() {
-    let app = TestApp::paused();
-    let schedules = app.app.world().resource::<Schedules>();
-    for (_, s) in schedules.get(Update).unwrap().systems().unwrap() {
-        println!("ORDER {}", s.name());
     }
 }

@@ -10,14 +10,14 @@ use switchyard_actions::intent::{ImportIntent, Intent};
 use switchyard_actions::policy::policy_wanted;
 use switchyard_actions::sizes::FIRST_MOMENT;
 use switchyard_actions::thing::Thing;
-use switchyard_actions::timeline::Timeline;
 use switchyard_model::SimTime;
 use switchyard_raft::Role;
 use switchyard_run::import::{FileRow, ImportView};
 use switchyard_sim::Agent;
 
-use crate::app::AppSystems;
-use crate::driver::{IntentMessage, Notice, Simulation, take_files};
+use crate::app::{AppSystems, InputSource};
+use crate::driver::{Notice, Simulation};
+use crate::intents::IntentMessage;
 use crate::scene::Selected;
 
 thread_local! {
@@ -77,7 +77,7 @@ pub fn switchyard_state() -> String {
 }
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, take_intents.after(take_files).in_set(AppSystems::Input));
+    app.add_systems(Update, take_intents.in_set(InputSource::Scripts));
     app.add_systems(Update, publish.after(AppSystems::Publish));
     app.init_resource::<StateExtras>();
 }
@@ -119,7 +119,7 @@ fn take_intents(
         && simulation.run == 0
         && simulation.world().interventions().is_empty()
     {
-        simulation.time = Timeline::new(simulation.time.history().at(SimTime::ZERO));
+        simulation.rewind_to_start();
     }
     let playback = &mut simulation.playback;
     (playback.stop_at, playback.seek) = (stop_at.unwrap_or(playback.stop_at), seek.unwrap_or(playback.seek));

@@ -2,16 +2,14 @@
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::Intent;
-use switchyard_actions::keymap::key_for;
 use switchyard_panels::{Enlarge, Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
 
-use crate::app::{AppSystems, InSight};
+use crate::app::{BeforeSimulate, InSight};
 use crate::browser::{Browser, Command};
-use crate::driver::{IntentMessage, Simulation};
+use crate::driver::Simulation;
 use crate::gui::{EguiContext, EguiPostUpdateSet};
-use crate::labs::Labs;
+use crate::intents::reactions::PlayRequested;
 use crate::panels::Page;
 use crate::scene::ReducedMotion;
 use crate::theme::Look;
@@ -22,7 +20,7 @@ pub(crate) struct CurrentSurroundings(pub(crate) Surroundings);
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<CurrentSurroundings>().add_systems(PreStartup, follow).add_systems(First, follow);
-    app.add_systems(Update, hold_autoplay.after(AppSystems::Decide).before(AppSystems::Simulate));
+    app.add_systems(Update, hold_autoplay.in_set(BeforeSimulate::HoldAutoplay));
     app.add_systems(PostUpdate, tell_claims.in_set(EguiPostUpdateSet::PostProcessOutput));
 }
 
@@ -54,20 +52,12 @@ fn follow(
 /// Under reduced motion a framed page plays only once somebody asks for it.
 fn hold_autoplay(
     around: Res<CurrentSurroundings>,
-    labs: Res<Labs>,
-    mut intents: MessageReader<IntentMessage>,
+    mut requests: MessageReader<PlayRequested>,
     mut simulation: ResMut<Simulation>,
     mut was_asked: Local<bool>,
 ) {
     let holds = around.0.framed && around.0.reduced_motion;
-    let asks = |IntentMessage(intent): &&IntentMessage| match intent {
-        Intent::Play | Intent::PlayPause | Intent::Lab(_) => true,
-        // A key may stand in for the button that sets a lab's step going.
-        intent => labs.view().is_some_and(|lab| {
-            lab.buttons.iter().any(|button| button.key.is_some() && button.key == key_for(intent))
-        }),
-    };
-    *was_asked = (intents.read().filter(asks).count() > 0 || *was_asked) && holds;
+    *was_asked = (requests.read().count() > 0 || *was_asked) && holds;
     let (playback, now) = (&simulation.playback, simulation.world().now());
     let hurries = playback.seek.is_some_and(|at| at > now || playback.stop_at == Some(at));
     if holds && !*was_asked && !hurries {

@@ -1,7 +1,6 @@
 //! Tells in words, outside the canvas, what changes: for those who listen instead of looking.
 
 use bevy::prelude::*;
-use switchyard_actions::intent::Intent;
 use switchyard_actions::pace;
 use switchyard_actions::words::clock;
 use switchyard_model::SimTime;
@@ -14,8 +13,9 @@ use crate::app::AppSystems;
 use crate::baseline::Baseline;
 use crate::browser::{Browser, Command};
 use crate::captions::Jumping;
-use crate::driver::{IntentMessage, Notice, Simulation};
-use crate::labs::Labs;
+use crate::driver::{Notice, Simulation};
+use crate::intents::reactions::{Confirmation, TimeJump};
+use crate::modes::Lesson;
 use crate::panels::Page;
 
 #[derive(Default)]
@@ -35,9 +35,9 @@ pub(crate) fn plugin(app: &mut App) {
 
 fn tell(
     mut told: Local<Told>,
-    (simulation, page, baseline, labs): (Res<Simulation>, Res<Page>, Res<Baseline>, Res<Labs>),
+    (simulation, page, baseline, lesson): (Res<Simulation>, Res<Page>, Res<Baseline>, Res<State<Lesson>>),
     (time, to_goal, browser): (Res<Time<Real>>, Res<Jumping>, Res<Browser>),
-    mut intents: MessageReader<IntentMessage>,
+    (mut jumps, mut confirmations): (MessageReader<TimeJump>, MessageReader<Confirmation>),
     mut notices: MessageReader<Notice>,
     mut announced: MessageReader<Announce>,
 ) {
@@ -47,24 +47,17 @@ fn tell(
         announcer.new_run();
         (*jumping, *compared) = (true, None);
     }
-    for IntentMessage(intent) in intents.read() {
-        *jumping |= matches!(
-            intent,
-            Intent::Seek { .. }
-                | Intent::GoLive
-                | Intent::SwitchBranch(_)
-                | Intent::SwapBaseline
-                | Intent::Undo
-        );
-        if let Some(answer) = answer(intent, &simulation, &page) {
+    *jumping |= jumps.read().filter(|jump| **jump != TimeJump::RunTo).count() > 0;
+    for confirmation in confirmations.read() {
+        if let Some(answer) = answer(*confirmation, &simulation, &page) {
             announcer.offer(Topic::Answer, &answer, now);
         }
     }
     let before = std::mem::replace(seen, Seen::of(world));
     if !std::mem::replace(jumping, simulation.playback.seek.is_some()) && !to_goal.0 {
         // A lab's step says what its button has done.
-        let news = before.news(world, page.0.captions() && labs.view().is_none()).into_iter();
-        for (topic, mut text) in news.filter(|(topic, _)| *topic != Topic::Act || labs.view().is_none()) {
+        let news = before.news(world, page.0.captions() && !lesson.is_active()).into_iter();
+        for (topic, mut text) in news.filter(|(topic, _)| *topic != Topic::Act || !lesson.is_active()) {
             if let Some(last) = world.interventions().last() {
                 attribute(&mut text, &simulation.source.scenario, last.at.as_secs_f64());
             }
@@ -89,22 +82,21 @@ fn tell(
     }
 }
 
-/// For intents whose effect is otherwise only seen. A refusal replaces the answer.
-fn answer(intent: &Intent, simulation: &Simulation, page: &Page) -> Option<String> {
+/// A refusal replaces the answer.
+fn answer(confirmation: Confirmation, simulation: &Simulation, page: &Page) -> Option<String> {
     let (world, playback) = (simulation.world(), &simulation.playback);
     let switch = |name, on| format!("{name} {}.", if on { "on" } else { "off" });
-    Some(match intent {
-        Intent::PlayPause if playback.playing => "Playing.".to_owned(),
-        Intent::PlayPause => format!("Paused at {}.", clock(world.now())),
-        Intent::Faster | Intent::Slower => format!("Speed {}.", pace::words(playback.speed)),
-        Intent::SameStartAgain => "Restarted with the same jobs.".to_owned(),
-        Intent::Undo => format!("Undone. Back at {}.", clock(world.now())),
-        Intent::ToggleCaptions => switch("Captions", page.0.captions()),
-        Intent::ToggleProjector => switch("Presentation mode", page.0.projector),
-        Intent::Select(thing) => {
-            let about = InspectorView::of(world, simulation.scene_builder.accounts(), (*thing)?)?;
+    Some(match confirmation {
+        Confirmation::PlayPause if playback.playing => "Playing.".to_owned(),
+        Confirmation::PlayPause => format!("Paused at {}.", clock(world.now())),
+        Confirmation::Speed => format!("Speed {}.", pace::words(playback.speed)),
+        Confirmation::Restart => "Restarted with the same jobs.".to_owned(),
+        Confirmation::Undo => format!("Undone. Back at {}.", clock(world.now())),
+        Confirmation::Captions => switch("Captions", page.0.captions()),
+        Confirmation::Presenting => switch("Presentation mode", page.0.projector),
+        Confirmation::Selection(thing) => {
+            let about = InspectorView::of(world, simulation.scene_builder.accounts(), thing)?;
             format!("{} {}", about.headline, about.detail)
         }
-        _ => return None,
     })
 }

@@ -10,7 +10,20 @@ use bevy::prelude::*;
 
 pub(crate) use exports::StateExtras;
 
+use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
+
+/// Opens a dialog that is HTML or belongs to the browser.
+#[derive(Message)]
+pub(crate) enum OpenDialog {
+    FilePicker,
+    Manual,
+    Assign,
+    Recorder,
+}
+
 pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<OpenDialog>().add_systems(Update, open_dialogs.in_set(AppSystems::Decide));
     app.add_plugins((
         exports::plugin,
         guest::plugin,
@@ -18,4 +31,15 @@ pub(crate) fn plugin(app: &mut App) {
         preferences::plugin,
         report::plugin,
     ));
+}
+
+fn open_dialogs(mut dialogs: MessageReader<OpenDialog>, browser: Res<Browser>) {
+    for dialog in dialogs.read() {
+        browser.run(match dialog {
+            OpenDialog::FilePicker => Command::PickFile,
+            OpenDialog::Manual => Command::OpenManual,
+            OpenDialog::Assign => Command::OpenAssignDialog,
+            OpenDialog::Recorder => Command::OpenRecorder,
+        });
+    }
 }

@@ -1,0 +1,164 @@
+//! Routes each intent to its one handler.
+//!
+//! Anything may send an [`IntentMessage`], but only [`route`] reads them. Systems that merely react to what the visitor
+//! does read the messages in [`reactions`].
+
+pub(crate) mod reactions;
+
+use bevy::prelude::*;
+use switchyard_actions::intent::{
+    CompareIntent, ExportIntent, Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent, TeachIntent,
+};
+
+use crate::app::AppSystems;
+use crate::baseline::BaselineMessage;
+use crate::captions::TourMessage;
+use crate::driver::DriverMessage;
+use crate::labs::LabMessage;
+use crate::link::Share;
+use crate::modes::{Lesson, Presenting};
+use crate::now::ForecastFile;
+use crate::panels::PageMessage;
+use crate::web::OpenDialog;
+
+/// A visitor's intent, from a key, a panel, the scene or the host page.
+#[derive(Message, Clone, Debug, PartialEq)]
+pub(crate) struct IntentMessage(pub(crate) Intent);
+
+/// An intent for the feature that `T` belongs to.
+#[derive(Message)]
+pub(crate) struct Routed<T>(pub(crate) T);
+
+pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<IntentMessage>()
+        .add_message::<Routed<CompareIntent>>()
+        .add_message::<Routed<ExportIntent>>()
+        .add_message::<Routed<NowIntent>>()
+        .add_message::<Routed<PlannerIntent>>()
+        .add_message::<Routed<PresentIntent>>();
+    app.add_plugins(reactions::plugin);
+    // After every set that sends intents, so that a handler later in the frame gets them in the same frame.
+    for (senders, next) in [
+        (AppSystems::Input, AppSystems::Direct),
+        (AppSystems::Direct, AppSystems::Decide),
+        (AppSystems::Simulate, AppSystems::Mirror),
+        (AppSystems::Mirror, AppSystems::Narrate),
+    ] {
+        app.add_systems(Update, route_all.after(senders).before(next));
+    }
+}
+
+fn route_all(world: &mut World) {
+    let intents: Vec<_> = world.resource_mut::<Messages<IntentMessage>>().drain().collect();
+    for IntentMessage(intent) in intents {
+        reactions::notify(world, &intent);
+        route(world, intent);
+    }
+}
+
+fn send(world: &mut World, message: impl Message) {
+    let id = world.write_message(message);
+    debug_assert!(id.is_some(), "a message type is not registered");
+}
+
+/// This `match` has no wildcard, so a new intent doesn't compile until it has a handler.
+fn route(world: &mut World, intent: Intent) {
+    match intent {
+        Intent::Lab(intent) => send(world, LabMessage::Intent(intent)),
+        Intent::SameStartAgain if world.resource::<State<Lesson>>().is_active() => {
+            send(world, LabMessage::Restart);
+        }
+        Intent::Present(intent) => {
+            if *world.resource::<State<Presenting>>() == Presenting::On {
+                send(world, Routed(intent));
+            }
+        }
+        Intent::Compare(intent) => send(world, Routed(intent)),
+        Intent::Export(intent) => send(world, Routed(intent)),
+        Intent::Planner(intent) => send(world, Routed(intent)),
+        Intent::Now(NowIntent::OpenExample) => send(world, ForecastFile::OpenExample),
+        Intent::Now(NowIntent::SaveScript) => send(world, ForecastFile::SaveScript),
+        Intent::Now(intent) => send(world, Routed(intent)),
+        Intent::CloseBaseline => send(world, BaselineMessage::Close),
+        Intent::ExplainNext => send(world, TourMessage::Next),
+        Intent::Share => send(world, Share),
+
+        Intent::OpenFilePicker => send(world, OpenDialog::FilePicker),
+        Intent::OpenManual => send(world, OpenDialog::Manual),
+        Intent::Teach(TeachIntent::Assign) => send(world, OpenDialog::Assign),
+        Intent::Teach(TeachIntent::Record) => send(world, OpenDialog::Recorder),
+
+        Intent::ToggleTheme => send(world, PageMessage::ToggleTheme),
+        Intent::Enter(line) => send(world, PageMessage::Enter(line)),
+        Intent::Complete(line) => send(world, PageMessage::Complete(line)),
+        Intent::OpenMenu => send(world, PageMessage::OpenMenu),
+        // Escape is shorthand: it closes these two dialogs, and then the topmost layer of the page.
+        Intent::Dismiss => {
+            route(world, Intent::Lab(LabIntent::CloseList));
+            route(world, Intent::Export(ExportIntent::Close));
+            send(world, PageMessage::Dismiss);
+        }
+        Intent::OpenTab(_)
+        | Intent::ToggleDock
+        | Intent::CloseDetails
+        | Intent::ShowNewCluster(_)
+        | Intent::ShowSubmitJob(_)
+        | Intent::ShowNewReservation(_)
+        | Intent::ShowPolicies(_)
+        | Intent::ShowMenu(_)
+        | Intent::TakePen(_)
+        | Intent::ToggleHelp
+        | Intent::ToggleCaptions
+        | Intent::ToggleProjector
+        | Intent::ReadMessage(_)
+        | Intent::FilterEvents(_)
+        | Intent::GanttBy(_)
+        | Intent::SortQueue(_)
+        | Intent::FilterQueue(_) => send(world, PageMessage::Apply(intent)),
+
+        Intent::PlayPause
+        | Intent::Play
+        | Intent::Pause
+        | Intent::SetSpeed(_)
+        | Intent::Faster
+        | Intent::Slower
+        | Intent::RunTo(_)
+        | Intent::Seek { .. }
+        | Intent::GoToBusiest
+        | Intent::GoLive
+        | Intent::SwitchBranch(_)
+        | Intent::BoundHistory { .. }
+        | Intent::Undo
+        | Intent::SwapBaseline
+        | Intent::KillNode
+        | Intent::KillLeader
+        | Intent::Kill(_)
+        | Intent::Restart(_)
+        | Intent::KillOrRestartSelected
+        | Intent::PartitionNetwork
+        | Intent::Partition(_)
+        | Intent::CutSelected
+        | Intent::Heal
+        | Intent::ToggleBackfill
+        | Intent::SetPolicy(_)
+        | Intent::Order(_)
+        | Intent::Do(_)
+        | Intent::BreakRule(_)
+        | Intent::MendRule(_)
+        | Intent::Select(_)
+        | Intent::SelectAlso(_)
+        | Intent::OpenNode(_)
+        | Intent::Home
+        | Intent::Frame
+        | Intent::Show(_)
+        | Intent::ColourBy(_)
+        | Intent::NewRun { .. }
+        | Intent::SameJobsOn { .. }
+        | Intent::RunAgain { .. }
+        | Intent::SameStartAgain
+        | Intent::TakeUp(_)
+        | Intent::Import(_)
+        | Intent::RunImported { .. }
+        | Intent::CloseImport => send(world, DriverMessage(intent)),
+    }
+}
