@@ -28,7 +28,7 @@ pub const EASY: &str =
 
 /// What the page calls the published policies, and what they do in plain words.
 #[rustfmt::skip]
-const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len() + Policy::TOPOLOGY_NAMES.len() + Policy::QUEUE_NAMES.len()] = [
+const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len() + Policy::TOPOLOGY_NAMES.len() + Policy::QUEUE_NAMES.len() + 1] = [
     ("fcfs", "Strict FIFO", None),
     ("sjf", "Shortest job first", None),
     ("easy", "EASY (aggregate)", Some("Backfill that reserves enough resources for the first job, but not specific nodes.")),
@@ -51,6 +51,7 @@ const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNE
     ("volcano", "Volcano", Some("All pods of a job start together or not at all, and are spread across nodes.")),
     ("volcano-binpack", "Volcano, bin packing", Some("Like Volcano, but each pod goes to the node with the most GPUs in use.")),
     ("kai", "KAI", Some("All pods of a job start together and are packed tightly. Running jobs may be moved or evicted to make room.")),
+    ("kube-scheduler", "kube-scheduler", Some("Each pod is bound as soon as it fits. Compare lets it start at once, but in the scene it waits for the rest of its job.")),
 ];
 
 /// The row for a policy, by any of its names.
@@ -298,8 +299,8 @@ mod tests {
     fn every_policy_says_what_it_means_and_what_is_different_here() {
         let view = PolicyView::of(&world(2, vec![], 30));
         let names: Vec<&str> = view.choices.iter().map(|choice| &*choice.name).collect();
-        assert_eq!(names, Policy::all_names().collect::<Vec<_>>());
-        assert!(TITLES.iter().map(|row| row.0).eq(Policy::all_names()));
+        assert_eq!(names, Policy::all_names().chain(["kube-scheduler"]).collect::<Vec<_>>());
+        assert!(TITLES.iter().map(|row| row.0).eq(names));
         assert!(view.choices.iter().all(|choice| choice.meaning.ends_with('.')));
         assert!(view.choices.iter().all(|choice| choice.in_force == (&*choice.name == "easy-machine")));
         let of = |name: &str| &view.choices.iter().find(|choice| &*choice.name == name).unwrap().meaning;

@@ -142,13 +142,16 @@ pub(crate) fn preemption_rules(policy: &Policy) -> Preempt {
 }
 
 fn names(own: &[Policy]) -> impl Iterator<Item = &str> {
-    let published = Policy::all_names().filter(|name| own.iter().all(|policy| &*policy.name != *name));
+    let published = Policy::all_names()
+        .chain(["kube-scheduler"])
+        .filter(|name| own.iter().all(|policy| &*policy.name != *name));
     published.map(|name| -> &str { name }).chain(own.iter().map(|policy| &*policy.name))
 }
 
 fn find(own: &[Policy], name: &str) -> Option<Policy> {
     let own = own.iter().find(|policy| &*policy.name == name).cloned();
-    own.or_else(|| Policy::named(name).ok())
+    let policy = own.or_else(|| Policy::named(name).ok())?;
+    Some(Policy { discipline: policy.discipline.with_whole_jobs(), ..policy })
 }
 
 fn usable(own: &[Policy], name: &Arc<str>) -> Result<Policy, PolicyProblem> {
@@ -157,7 +160,8 @@ fn usable(own: &[Policy], name: &Arc<str>) -> Result<Policy, PolicyProblem> {
         return Err(PolicyProblem::Unknown { name: Arc::clone(name), known });
     };
     if policy.discipline.is_per_pod() {
-        let problem = "it schedules each pod independently, which only replay, compare and sweep can do; use kubernetes instead";
+        let problem =
+            "it is a baseline that only replay, compare and sweep can run; use kube-scheduler instead";
         return Err(PolicyProblem::Parameters { name: Arc::clone(name), problem: problem.to_owned() });
     }
     let parameters = policy.check();
@@ -206,11 +210,11 @@ mod tests {
         let known = Policy::all_names().collect::<Vec<_>>().join(", ");
         assert_eq!(
             said(&[own("mine")], "yours"),
-            format!("unknown policy \"yours\"; choose one of {known}, mine")
+            format!("unknown policy \"yours\"; choose one of {known}, kube-scheduler, mine")
         );
         let taken = "the policy name \"easy\" is already taken; choose a unique name";
         assert_eq!(said(&[own("easy")], "easy"), taken);
-        assert!(said(&[], "kube-scheduler").ends_with("use kubernetes instead"));
+        assert!(said(&[], "first-fit-fifo").ends_with("use kube-scheduler instead"));
         assert!(Policies::new(&[own("multifactor-easy"), own("K0")], &"K0".into()).is_ok());
         let mut dear = Policy { name: "dear".into(), ..Policy::named("seed-lab-off").unwrap() };
         if let Order::Multifactor(rules) = &mut dear.order {

@@ -42,10 +42,20 @@ impl Discipline {
 
     /// Whether each pod works from the moment it is bound, so that a job has no single start.
     ///
-    /// A [`Plan`](crate::Plan) starts whole jobs, so [`replay`](crate::replay) and the simulated cluster refuse these
-    /// disciplines. The commands `replay`, `compare` and `sweep` run them pod by pod.
+    /// A [`Plan`](crate::Plan) starts whole jobs, so [`replay`](crate::replay) refuses these disciplines. The commands `replay`,
+    /// `compare` and `sweep` run them pod by pod, and the simulated cluster runs [`with_whole_jobs`](Self::with_whole_jobs).
     pub const fn is_per_pod(&self) -> bool {
         matches!(self, Discipline::KubeScheduler(_) | Discipline::FirstFit(_))
+    }
+
+    /// The same scheduler for a driver that starts whole jobs: kube-scheduler still binds one pod at a time, but a job's pods
+    /// wait for each other. That changes nothing for jobs of one pod. Other disciplines are returned as they are.
+    #[must_use]
+    pub const fn with_whole_jobs(self) -> Discipline {
+        match self {
+            Discipline::KubeScheduler(profile) => Discipline::Kubernetes(profile),
+            other => other,
+        }
     }
 
     /// Whether it schedules pods, and so has its own queue order and placement.

@@ -179,6 +179,14 @@ fn kubernetes_gives_one_schedule() {
 }
 
 #[test]
+fn kube_scheduler_runs_in_the_world_with_pods_that_wait_for_each_other() {
+    let (name, jobs) = ("kube-scheduler".into(), jobs(0, 150, true));
+    let policy = switchyard_sim::Policies::new(&[], &name).unwrap().get(&name).unwrap();
+    assert_eq!(policy.discipline, Policy::named("kubernetes").unwrap().discipline);
+    assert_equal(&policy, 0, &jobs);
+}
+
+#[test]
 fn the_workload_is_one_that_tells_policies_apart() {
     let jobs = jobs(0, 150, true);
     let starts: Vec<Starts> = named().map(|policy| replayed(&policy, &jobs)).collect();
