@@ -104,7 +104,7 @@ impl From<replay::Error> for Failure {
         match error {
             replay::Error::Jobs(error) => error.into(),
             replay::Error::Pods(error) => error.into(),
-            replay::Error::PodsUnderConditions { .. } => Failure::Question(error.to_string()),
+            replay::Error::PartFaultsOfPods { .. } => Failure::Question(error.to_string()),
         }
     }
 }

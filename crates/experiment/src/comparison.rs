@@ -8,6 +8,7 @@ use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
 
 use crate::figure::{self, Figure, FigureUnit};
+use crate::metric::{Metric, ReleasedKey};
 use crate::replay::caveat;
 use crate::replicate::Replicate;
 use crate::text::counted;
@@ -56,8 +57,11 @@ pub struct Comparison<'a> {
     pub design: &'a Design,
     /// By policy, then by workload.
     pub trials: &'a [Vec<Trial>],
+    /// The rows of released output, starting with the mean wait.
     pub figures: Vec<Compared>,
-    /// All the others, where the trials have them.
+    /// The rows that have been added since.
+    pub additional: Vec<Compared>,
+    /// The rows of `--metrics`, if the trials have them.
     pub metrics: Vec<Compared>,
 }
 
@@ -154,11 +158,27 @@ impl<'a> Comparison<'a> {
         let all = |figures: Vec<Figure>| {
             figures.into_iter().filter_map(|figure| compared(figure, &design.policies, trials)).collect()
         };
-        let by_pod = trials.iter().flatten().any(|trial| trial.pod_hours.is_by_pod);
-        let mut usual = figure::usual(design.fleet.has_gpus(), by_pod, design.slowdown);
-        usual.extend(figure::goodput(design.fleet.has_gpus()));
-        let rows = trials.iter().flatten().next().map_or(&[][..], |trial| &trial.metrics);
-        Comparison { design, trials, figures: all(usual), metrics: all(figure::metrics(rows)) }
+        let runs: Vec<&Trial> = trials.iter().flatten().collect();
+        let released = figure::released(&runs, design.slowdown);
+        Comparison {
+            design,
+            trials,
+            additional: all(figure::additional(&released)),
+            figures: all(released),
+            metrics: all(runs.first().map(|trial| figure::detailed(trial)).unwrap_or_default()),
+        }
+    }
+
+    /// The rows for the page and the HTML report, in the order of the registry.
+    pub fn shown(&self) -> Vec<&Compared> {
+        let mut rows: Vec<&Compared> = self.figures.iter().chain(&self.additional).collect();
+        rows.sort_by_key(|compared| compared.figure.metric());
+        rows
+    }
+
+    /// The metric that stands for waiting in these results.
+    pub fn wait_metric(&self) -> Metric {
+        ReleasedKey::MEAN_WAIT.metric_of_all(self.trials.iter().flatten())
     }
 
     /// Of the policies.
@@ -170,6 +190,16 @@ impl<'a> Comparison<'a> {
     pub fn columns(&self) -> &'static [&'static str] {
         let several = self.design.replicates.len() > 1;
         if several { &["mean", "sd", "change", "95 % interval", "b/w/e", "p"] } else { &["value", "change"] }
+    }
+
+    /// The same, spelled out for the page.
+    pub fn column_titles(&self) -> &'static [&'static str] {
+        let several = self.design.replicates.len() > 1;
+        if several {
+            &["mean", "SD", "change", "95% interval", "better / worse / equal", "p"]
+        } else {
+            &["value", "change"]
+        }
     }
 
     /// How to read the table, whose first policy is called `first`.

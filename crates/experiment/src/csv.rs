@@ -7,6 +7,7 @@ use switchyard_scheduler::Run;
 use switchyard_workload::text_cell;
 
 use crate::comparison::Comparison;
+use crate::metric::Metric;
 use crate::text::seconds;
 use crate::trial::Trial;
 
@@ -46,10 +47,12 @@ fn row(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String {
 
 /// A row for each run, with the keys that `compare --json` has under `runs`.
 pub fn metrics(comparison: &Comparison<'_>) -> String {
-    let mut table = METRICS_HEADER.to_owned();
+    let mut table = format!("{},{}\n", METRICS_HEADER.trim_end(), Metric::REPORTED.map(Metric::id).join(","));
     for (name, trials) in comparison.names().zip(comparison.trials) {
         for (replicate, trial) in comparison.design.replicates.iter().zip(trials) {
-            table += &metrics_row(name, replicate.seed(), &or_empty(replicate.slice()), trial);
+            let released = metrics_row(name, replicate.seed(), &or_empty(replicate.slice()), trial);
+            let by_id = Metric::REPORTED.map(|metric| or_empty(metric.of(trial)));
+            table += &format!("{},{}\n", released.trim_end(), by_id.join(","));
         }
     }
     table

@@ -1,19 +1,20 @@
-//! The figures by which policies are compared.
+//! A metric as a row of a comparison: its key, its label, and how its values are written.
 
-use switchyard_scheduler::metrics::{Better, Goodput, Row, Unit};
-use switchyard_scheduler::{SlowdownRule, UtilisationOf};
+use switchyard_scheduler::SlowdownRule;
+use switchyard_scheduler::metrics::{Better, Unit};
 use switchyard_workload::{Generator, Recipe};
 
+use crate::metric::{Metric, ReleasedKey};
 use crate::trial::Trial;
 
-/// A figure of a run.
+/// A row of a comparison.
 pub struct Figure {
-    /// The name in JSON, as `replay --json` has it.
+    /// The key in JSON, as `replay --json` has it.
     pub key: String,
-    /// The name for people.
+    /// The label in text tables, which scripts may match.
     pub name: String,
     pub unit: FigureUnit,
-    /// Which way it should go; none where neither is better by itself.
+    /// `None` if neither direction is better in itself.
     pub better: Option<Better>,
     /// What it means, in words.
     pub definition: String,
@@ -22,15 +23,13 @@ pub struct Figure {
     pub(crate) value: Value,
 }
 
-/// Where it is found.
+/// Where a row's values come from.
 pub(crate) enum Value {
-    /// In a stored table, not in a trial.
+    /// A stored table, not a trial.
     Stored,
-    Usual(fn(&Trial) -> f64),
-    /// Only in a run with hardware, failures or checkpoints.
-    Goodput(fn(&Goodput) -> Option<f64>),
-    /// By its place among all figures.
-    Metric(usize),
+    Registry(Metric),
+    /// The detailed metric at this index of [`Trial::metrics`].
+    Detailed(usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +38,7 @@ pub enum FigureUnit {
     Minutes,
     Hours,
     Ratio,
-    /// Of 1; shown in per cent, differences in percentage points.
+    /// A fraction of 1. It is shown as a percentage, and its differences in percentage points.
     Share,
     /// Something that is counted: jobs, attempts, hours of a resource.
     Counted(&'static str),
@@ -57,12 +56,12 @@ impl FigureUnit {
         }
     }
 
-    /// What stands behind the name in a table.
+    /// What follows the label in a table.
     pub fn head(self) -> String {
         match self {
             FigureUnit::Ratio => String::new(),
             FigureUnit::Share => ", %".to_owned(),
-            // Of which resource stands in the name.
+            // The label already names the resource.
             FigureUnit::Counted("resource h") => ", h".to_owned(),
             unit => format!(", {}", unit.name()),
         }
@@ -83,7 +82,7 @@ impl FigureUnit {
         format!("{value:.decimals$}")
     }
 
-    /// In the unit that is shown, and with how many decimals.
+    /// The value in the unit that is shown, and its number of decimals.
     fn scaled(self, value: f64) -> (f64, usize) {
         match self {
             FigureUnit::Seconds => (value, 1),
@@ -95,7 +94,7 @@ impl FigureUnit {
         }
     }
 
-    /// A difference, with its sign; four digits say enough about it.
+    /// A difference, with its sign and at most four digits.
     pub fn signed(self, value: f64) -> String {
         let (value, most) = self.scaled(value);
         let decimals = match value.abs() {
@@ -122,120 +121,53 @@ pub fn usual_slowdown(recipe: Option<&Recipe>) -> SlowdownRule {
     }
 }
 
-/// The usual figures. `by_pod` adds those that tell schedulers of pods apart.
-pub fn usual(gpus: bool, by_pod: bool, slowdown: SlowdownRule) -> Vec<Figure> {
-    let figure = |key: &str, name: &str, (unit, better), definition: String, value| Figure {
-        value: Value::Usual(value),
-        ..Figure::new(key, name, unit, Some(better), &definition)
-    };
-    let time = (FigureUnit::Seconds, Better::Lower);
-    let share = (FigureUnit::Share, Better::Higher);
-    let mut all = vec![
-        figure(
-            "mean_wait_s",
-            "mean wait",
-            time,
-            "the mean time from a job's submission to its last start, for the jobs that started".to_owned(),
-            |trial| trial.summary.mean_wait_secs,
-        ),
-        figure(
-            "p95_wait_s",
-            "95th percentile wait",
-            time,
-            "95% of the jobs that started waited this long or less".to_owned(),
-            |trial| trial.summary.p95_wait_secs,
-        ),
-        figure(
-            "mean_bounded_slowdown",
-            "bounded slowdown",
-            (FigureUnit::Ratio, Better::Lower),
-            format!("for finished jobs, the {}", slowdown.definition()),
-            |trial| trial.summary.mean_bounded_slowdown,
-        ),
-        figure("utilisation", "utilisation", share, UtilisationOf::Cpus.definition().to_owned(), |trial| {
-            trial.summary.utilisation
-        }),
+/// The rows that a comparison of these replays was released with, each with the definition that its values have.
+pub fn released(trials: &[&Trial], slowdown: SlowdownRule) -> Vec<Figure> {
+    let has_gpus = trials.iter().any(|trial| trial.gpu_utilisation.is_some());
+    let mut keys = vec![
+        ReleasedKey::MEAN_WAIT,
+        ReleasedKey::P95_WAIT,
+        ReleasedKey::SLOWDOWN,
+        ReleasedKey::CPUS,
+        ReleasedKey::GPUS,
     ];
-    if gpus {
-        let definition = UtilisationOf::Gpus.definition().to_owned();
-        all.push(figure("gpu_utilisation", "GPU utilisation", share, definition, |trial| {
-            trial.gpu_utilisation.unwrap_or_default()
-        }));
+    if has_gpus && trials.iter().any(|trial| trial.pod_hours.is_by_pod) {
+        keys.extend([Metric::Stranded, Metric::Interrupted].map(ReleasedKey::of));
     }
-    if gpus && by_pod {
-        let hours = (FigureUnit::Counted("GPU-h"), Better::Lower);
-        let stranded = "GPU-hours held by pods before the last pod of their job was bound".to_owned();
-        all.push(figure("stranded_gang_gpu_h", "stranded", hours, stranded, |trial| {
-            trial.pod_hours.stranded
-        }));
-        let lost = "GPU-hours that pods or jobs had used when they were preempted".to_owned();
-        all.push(figure("lost_gpu_h", "work lost", hours, lost, |trial| trial.pod_hours.lost));
-    }
-    all
-}
-
-/// The figures of runs with hardware, failures or checkpoints. Other runs have no values for them.
-pub fn goodput(gpus: bool) -> Vec<Figure> {
-    let figure = |key, name, unit, better, definition, value| Figure {
-        value: Value::Goodput(value),
-        ..Figure::new(key, name, unit, Some(better), definition)
+    let of_conditions = [
+        Metric::Ettr,
+        Metric::Goodput,
+        Metric::Interruptions,
+        Metric::LostWork,
+        Metric::PlacementSlowdown,
+        Metric::Energy,
+    ];
+    keys.extend(of_conditions.map(ReleasedKey::of));
+    let figure = |key: ReleasedKey| {
+        let mut figure = Figure::of_metric(key.metric_of_all(trials.iter().copied()));
+        figure.key = key.key.to_owned();
+        figure.name = key.label.to_owned();
+        if key == ReleasedKey::SLOWDOWN {
+            figure.definition += &format!(" The rule is the {}.", slowdown.definition());
+        }
+        if figure.unit == FigureUnit::Counted("GPU-h") && !has_gpus {
+            figure.unit = FigureUnit::Counted("CPU-h");
+        }
+        figure
     };
-    let (share, hours) = (FigureUnit::Share, FigureUnit::Counted(if gpus { "GPU-h" } else { "CPU-h" }));
-    vec![
-        figure(
-            "ettr",
-            "ETTR",
-            share,
-            Better::Higher,
-            "productive time divided by running time, which includes checkpoint writes, restarts and lost work",
-            |run| run.ettr,
-        ),
-        figure(
-            "goodput",
-            "goodput",
-            share,
-            Better::Higher,
-            "useful work as a share of the cluster's capacity",
-            |run| Some(run.goodput),
-        ),
-        figure(
-            "interruptions",
-            "interruptions",
-            FigureUnit::Counted("attempts"),
-            Better::Lower,
-            "attempts ended by a failure",
-            |run| Some(run.interruptions() as f64),
-        ),
-        figure(
-            "lost_gpu_hours",
-            "lost work",
-            hours,
-            Better::Lower,
-            "work that had not been checkpointed when its attempt was interrupted",
-            |run| Some(run.time().lost.as_hours_f64()),
-        ),
-        figure(
-            "placement_slowdown",
-            "placement slowdown",
-            FigureUnit::Ratio,
-            Better::Lower,
-            "actual runtime divided by the runtime with the best placement, no competing jobs and no faults",
-            |run| run.energy_kwh.and(run.time().slowdown_factor()),
-        ),
-        figure(
-            "energy_kwh_estimate",
-            "estimated energy",
-            FigureUnit::Counted("kWh"),
-            Better::Lower,
-            "estimated from the hardware's idle and peak power draw, excluding networking and cooling",
-            |run| run.energy_kwh,
-        ),
-    ]
+    keys.into_iter().map(figure).collect()
 }
 
-/// All that `replay --metrics` lists, in its order.
-pub fn metrics(rows: &[Row]) -> Vec<Figure> {
-    let figure = |(place, row): (usize, &Row)| Figure {
+/// The rows that follow the `released` ones: utilization, where those hold effective utilization instead, and fragmentation.
+pub fn additional(released: &[Figure]) -> Vec<Figure> {
+    let is_missing = |metric: &Metric| released.iter().all(|figure| figure.metric() != Some(*metric));
+    let wanted = [Metric::CpuUtilization, Metric::GpuUtilization, Metric::Fragmentation];
+    wanted.into_iter().filter(is_missing).map(Figure::of_metric).collect()
+}
+
+/// The rows of `--metrics`, in the order in which `replay` lists them.
+pub fn detailed(trial: &Trial) -> Vec<Figure> {
+    let figure = |(index, row): (usize, &switchyard_scheduler::metrics::Row)| Figure {
         key: row.key(),
         name: row.key(),
         unit: match row.definition.unit {
@@ -245,11 +177,11 @@ pub fn metrics(rows: &[Row]) -> Vec<Figure> {
             other => FigureUnit::Counted(other.symbol()),
         },
         better: row.definition.better(),
-        definition: row.definition.formula.to_owned(),
+        definition: trial.formula(row.definition).to_owned(),
         floor: 0.0,
-        value: Value::Metric(place),
+        value: Value::Detailed(index),
     };
-    rows.iter().enumerate().map(figure).collect()
+    trial.metrics.iter().enumerate().map(figure).collect()
 }
 
 impl Figure {
@@ -264,22 +196,33 @@ impl Figure {
         Figure { key, name, unit, better, definition, floor: 0.0, value: Value::Stored }
     }
 
-    /// The name for the page and the HTML report. Text tables keep the released [`Figure::name`].
-    pub fn title(&self) -> &str {
-        match (&self.value, &*self.key) {
-            (Value::Usual(_), "utilisation") => "CPU utilization",
-            (Value::Usual(_), "gpu_utilisation") => "GPU utilization",
-            _ => &self.name,
-        }
+    fn of_metric(metric: Metric) -> Figure {
+        let figure = Figure::new(
+            metric.id(),
+            metric.name(),
+            metric.unit(),
+            Some(metric.better()),
+            metric.definition(),
+        );
+        Figure { value: Value::Registry(metric), ..figure }
     }
 
-    /// Of this run; none where there is nothing to tell.
+    /// The entry of the registry that it shows, if it has one.
+    pub const fn metric(&self) -> Option<Metric> {
+        if let Value::Registry(metric) = self.value { Some(metric) } else { None }
+    }
+
+    /// The name for the page and the HTML report. Text tables keep the released [`Figure::name`].
+    pub fn title(&self) -> &str {
+        self.metric().map_or(&self.name, |metric| metric.name())
+    }
+
+    /// Its value in one replay, if it has one there.
     pub fn of(&self, trial: &Trial) -> Option<f64> {
         match self.value {
             Value::Stored => None,
-            Value::Usual(value) => Some(value(trial)),
-            Value::Goodput(value) => value(trial.goodput.as_ref()?),
-            Value::Metric(place) => trial.metrics.get(place)?.value,
+            Value::Registry(metric) => metric.of(trial),
+            Value::Detailed(index) => trial.metrics.get(index)?.value,
         }
     }
 }

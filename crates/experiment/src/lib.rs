@@ -2,6 +2,7 @@
 //! so that they agree to the digit. Its names are internal to Switchyard.
 #![allow(missing_docs, reason = "internal; many fields need no more than their names")]
 
+mod attempts;
 pub mod chart;
 pub mod comparison;
 pub mod csv;
@@ -11,6 +12,7 @@ pub mod figure;
 pub mod form;
 pub mod html;
 pub mod legacy;
+pub mod metric;
 pub mod now;
 pub mod pods;
 pub mod quotas;

@@ -7,11 +7,12 @@ use serde::Serialize;
 use switchyard_model::{Job, JobId, Outcome};
 use switchyard_scheduler::Run;
 
+use crate::attempts;
 use crate::comparison::{Comparison, NOTHING};
 use crate::figure::FigureUnit;
-use crate::text::grouped;
+use crate::metric::Metric;
+use crate::text::{amount, grouped};
 use crate::trial::Trial;
-use crate::what_if::words::amount;
 
 /// A table shows at most this many teams.
 const MAX_TEAMS: usize = 50;
@@ -23,35 +24,63 @@ pub struct TeamResult {
     /// The jobs that started.
     pub jobs: usize,
     pub never_started: usize,
-    /// `None` if no job started.
+    /// The released key, which is one of the next two. The waits are `None` if no job started.
     pub mean_wait_s: Option<f64>,
+    pub mean_to_last_start_s: Option<f64>,
+    pub mean_pending_s: Option<f64>,
+    /// Whether `mean_wait_s` is the time pending, and that differs from the time to the last start.
+    #[serde(skip)]
+    pub is_time_pending: bool,
     pub preemptions: usize,
     pub lost_gpu_h: f64,
 }
 
 impl TeamResult {
-    /// All teams, by name. Waits are taken from `waits`, and `lost` has the GPU-hours that preemptions cost each job.
-    pub(crate) fn all(jobs: &[Job], run: &Run, waits: &Run, lost: &BTreeMap<JobId, f64>) -> Vec<TeamResult> {
-        let mut last_waits = BTreeMap::new();
-        last_waits.extend(waits.spans.iter().map(|span| (span.job, span.start.since(span.submit))));
+    /// All teams, by name. `lost` has the GPU-hours that preemptions cost each job.
+    pub(crate) fn all(
+        jobs: &[Job],
+        run: &Run,
+        combines_attempts: bool,
+        lost: &BTreeMap<JobId, f64>,
+    ) -> Vec<TeamResult> {
+        let waits_in = |run: &Run| -> BTreeMap<JobId, f64> {
+            let mut waits = BTreeMap::new();
+            waits
+                .extend(run.spans.iter().map(|span| (span.job, span.start.since(span.submit).as_secs_f64())));
+            waits
+        };
+        let to_last_start = waits_in(run);
+        let pending = attempts::has_interruptions(run).then(|| waits_in(&attempts::combined(run)));
         let mut preemptions: BTreeMap<JobId, usize> = BTreeMap::new();
         for span in run.spans.iter().filter(|span| span.outcome == Outcome::Preempted) {
             *preemptions.entry(span.job).or_default() += 1;
         }
-        let mut teams: BTreeMap<&Arc<str>, (TeamResult, f64)> = BTreeMap::new();
+        let mut teams: BTreeMap<&Arc<str>, (TeamResult, [f64; 2])> = BTreeMap::new();
         for spec in jobs.iter().map(|job| &job.spec) {
             let (team, waited_secs) = teams.entry(&spec.account).or_default();
-            match last_waits.get(&spec.id) {
-                Some(wait) => (team.jobs, *waited_secs) = (team.jobs + 1, *waited_secs + wait.as_secs_f64()),
+            match to_last_start.get(&spec.id) {
+                Some(wait) => {
+                    team.jobs += 1;
+                    waited_secs[0] += wait;
+                    waited_secs[1] +=
+                        pending.as_ref().and_then(|pending| pending.get(&spec.id)).unwrap_or(wait);
+                }
                 None => team.never_started += 1,
             }
             team.preemptions += preemptions.get(&spec.id).unwrap_or(&0);
             team.lost_gpu_h += lost.get(&spec.id).unwrap_or(&0.0);
         }
-        let finish = |(name, (team, waited_secs)): (&Arc<str>, (TeamResult, f64))| TeamResult {
-            team: Arc::clone(name),
-            mean_wait_s: (team.jobs > 0).then(|| waited_secs / team.jobs as f64),
-            ..team
+        let finish = |(name, (team, waited_secs)): (&Arc<str>, (TeamResult, [f64; 2]))| {
+            let [mean_to_last_start_s, mean_pending_s] =
+                waited_secs.map(|sum| (team.jobs > 0).then(|| sum / team.jobs as f64));
+            TeamResult {
+                team: Arc::clone(name),
+                mean_wait_s: if combines_attempts { mean_pending_s } else { mean_to_last_start_s },
+                mean_to_last_start_s,
+                mean_pending_s,
+                is_time_pending: combines_attempts && pending.is_some(),
+                ..team
+            }
         };
         teams.into_iter().map(finish).collect()
     }
@@ -77,19 +106,18 @@ impl TeamMetric {
         }
     }
 
-    pub const fn name(self) -> &'static str {
+    /// `wait` is the [`wait_metric`] of the runs.
+    pub const fn name(self, wait: Metric) -> &'static str {
         match self {
-            TeamMetric::Wait => "mean wait",
+            TeamMetric::Wait => wait.name(),
             TeamMetric::Preemptions => "preemptions",
             TeamMetric::Lost => "lost GPU-hours",
         }
     }
 
-    pub const fn definition(self) -> &'static str {
+    pub const fn definition(self, wait: Metric) -> &'static str {
         match self {
-            TeamMetric::Wait => {
-                "The mean time from a job's submission to its last start, for the team's jobs that started."
-            }
+            TeamMetric::Wait => wait.definition(),
             TeamMetric::Preemptions => "The number of times the team's running jobs were evicted.",
             TeamMetric::Lost => "The GPU-hours of work that the team's evicted jobs had not saved.",
         }
@@ -112,15 +140,39 @@ impl TeamMetric {
     }
 
     /// A heading, and these values as text in the unit that the heading names.
-    fn cells(self, values: &[Option<f64>]) -> (String, Vec<String>) {
+    fn cells(self, wait: Metric, values: &[Option<f64>]) -> (String, Vec<String>) {
         let unit = FigureUnit::Seconds.for_people(values.iter().flatten().copied().fold(0.0, f64::max));
         let text = |value: f64| if self == TeamMetric::Wait { unit.shown(value) } else { amount(value) };
         let heading = if self == TeamMetric::Wait {
-            format!("{}{}", self.name(), unit.head())
+            format!("{}{}", self.name(wait), unit.head())
         } else {
-            self.name().to_owned()
+            self.name(wait).to_owned()
         };
         (heading, values.iter().map(|value| value.map_or(NOTHING.to_owned(), text)).collect())
+    }
+}
+
+/// The metric that the teams' waits are in these runs.
+pub fn wait_metric(runs: &[&[TeamResult]]) -> Metric {
+    if runs.iter().copied().flatten().any(|team| team.is_time_pending) {
+        Metric::MeanPending
+    } else {
+        Metric::MeanWait
+    }
+}
+
+/// Which names a table uses in its headings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Headings {
+    /// Those of the registry.
+    Current,
+    /// Those that text tables were released with.
+    Released,
+}
+
+impl Headings {
+    const fn wait(self, metric: Metric) -> Metric {
+        if matches!(self, Headings::Released) { Metric::MeanWait } else { metric }
     }
 }
 
@@ -171,11 +223,15 @@ impl TeamTable {
     }
 
     /// All metrics of one policy, as means over its runs. `None` if those have no teams.
-    pub fn of_policy(runs: &[&[TeamResult]]) -> Option<TeamTable> {
+    pub fn of_policy(runs: &[&[TeamResult]], headings: Headings) -> Option<TeamTable> {
+        let wait = wait_metric(runs);
         let names = Some(names(runs)).filter(|names| !names.is_empty())?;
         let shown = &names[..names.len().min(MAX_TEAMS)];
         let column = |metric: TeamMetric| {
-            metric.cells(&shown.iter().map(|name| metric.mean(runs, name)).collect::<Vec<_>>())
+            metric.cells(
+                headings.wait(wait),
+                &shown.iter().map(|name| metric.mean(runs, name)).collect::<Vec<_>>(),
+            )
         };
         let jobs = |name: &&str| {
             let own = runs.iter().copied().flatten().filter(|team| *team.team == **name);
@@ -183,28 +239,32 @@ impl TeamTable {
         };
         let mut columns = vec![("jobs".to_owned(), shown.iter().map(jobs).collect())];
         columns.extend(TeamMetric::ALL.map(column));
-        let about = TeamMetric::ALL.map(TeamMetric::definition).join(" ");
+        let about = TeamMetric::ALL.map(|metric| metric.definition(wait)).join(" ");
         Some(TeamTable::new("Teams".to_owned(), about, "team", &names, &columns))
     }
 
     /// A table for each metric with a column for each policy, which `titles` names. Metrics that are all zero are left out.
-    pub fn of_comparison(comparison: &Comparison<'_>, titles: &[String]) -> Vec<TeamTable> {
+    pub fn of_comparison(
+        comparison: &Comparison<'_>,
+        titles: &[String],
+        headings: Headings,
+    ) -> Vec<TeamTable> {
         fn teams(trials: &[Trial]) -> Vec<&[TeamResult]> {
             trials.iter().map(|trial| &trial.teams[..]).collect()
         }
         let policies: Vec<Vec<&[TeamResult]>> =
             comparison.trials.iter().map(|trials| teams(trials)).collect();
         if let [only] = &policies[..] {
-            return TeamTable::of_policy(only).into_iter().collect();
+            return TeamTable::of_policy(only, headings).into_iter().collect();
         }
-        let names = names(&policies.concat());
+        let (names, wait) = (names(&policies.concat()), wait_metric(&policies.concat()));
         let shown = &names[..names.len().min(MAX_TEAMS)];
         let table = |metric: TeamMetric| {
             let values =
                 policies.iter().flat_map(|runs| shown.iter().map(move |name| metric.mean(runs, name)));
             let values: Vec<Option<f64>> = values.collect();
             values.iter().flatten().find(|value| metric == TeamMetric::Wait || **value > 0.0)?;
-            let (corner, cells) = metric.cells(&values);
+            let (corner, cells) = metric.cells(headings.wait(wait), &values);
             let columns: Vec<_> =
                 titles.iter().cloned().zip(cells.chunks(shown.len()).map(<[_]>::to_vec)).collect();
             let several = if comparison.design.replicates.len() > 1 {
@@ -212,10 +272,10 @@ impl TeamTable {
             } else {
                 ""
             };
-            let title = format!("{} by team", crate::text::capital(metric.name()));
+            let title = format!("{} by team", crate::text::capital(metric.name(wait)));
             Some(TeamTable::new(
                 title,
-                format!("{}{several}", metric.definition()),
+                format!("{}{several}", metric.definition(wait)),
                 &corner,
                 &names,
                 &columns,

@@ -1,18 +1,37 @@
-//! The figures of one policy on one workload.
+//! The results of one policy on one workload.
 
-use switchyard_scheduler::metrics::{Curves, Goodput, Row};
+use std::collections::BTreeMap;
+
+use switchyard_scheduler::metrics::{Curves, Definition, Goodput, Row, definition};
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
 };
 
+use crate::attempts;
+use crate::metric::{Meaning, Metric, ReleasedKey};
 use crate::teams::TeamResult;
 
-/// What came of a run.
+/// The results of one replay. Read them through [`Metric::of`].
 #[derive(Debug)]
 pub struct Trial {
+    /// The values of the [released keys](ReleasedKey), whose definitions depend on `combines_attempts`.
     pub summary: Summary,
-    /// Where the fleet has GPUs.
+    /// The same for GPUs, if the cluster has any.
     pub gpu_utilisation: Option<f64>,
+    /// Whether the released keys count all of a job's attempts. They do with failures, checkpoints, spares or an early stop.
+    pub combines_attempts: bool,
+    /// Whether any attempt was cut short.
+    pub has_interruptions: bool,
+    /// Waits and slowdowns up to each job's last attempt.
+    pub last_attempts: Summary,
+    /// Waits and slowdowns over all of each job's attempts.
+    pub all_attempts: Summary,
+    pub allocated: Shares,
+    /// The allocated share of the resource that the ledger covers.
+    pub utilization: f64,
+    /// Without interrupted attempts.
+    pub effective: Shares,
+    pub fragmentation: Option<f64>,
     /// Why the first job that never started didn't.
     pub never: Option<String>,
     /// Where they are asked for.
@@ -27,6 +46,14 @@ pub struct Trial {
     /// Where they are asked for.
     pub teams: Vec<TeamResult>,
     pub queue_notes: QueueNotes,
+}
+
+/// Shares of the cluster's capacity.
+#[derive(Clone, Copy, Debug)]
+pub struct Shares {
+    pub cpus: f64,
+    /// `None` on a cluster without GPUs.
+    pub gpus: Option<f64>,
 }
 
 /// What a reader must know about a run under Kueue, Volcano or KAI.
@@ -95,10 +122,13 @@ pub struct MainMetrics {
     #[serde(skip_serializing_if = "Option::is_none")]
     gpu_utilisation: Option<f64>,
     makespan_s: f64,
+    /// The same results and a few more, under IDs that always mean the same.
+    #[serde(flatten)]
+    by_id: BTreeMap<Metric, f64>,
 }
 
 impl Trial {
-    pub const fn main_metrics(&self) -> MainMetrics {
+    pub fn main_metrics(&self) -> MainMetrics {
         let summary = &self.summary;
         MainMetrics {
             jobs: summary.jobs,
@@ -113,15 +143,77 @@ impl Trial {
             utilisation: summary.utilisation,
             gpu_utilisation: self.gpu_utilisation,
             makespan_s: summary.makespan_secs,
+            by_id: Metric::REPORTED
+                .into_iter()
+                .filter_map(|metric| Some((metric, metric.of(self)?)))
+                .collect(),
         }
     }
 
-    /// With the usual figures alone.
+    /// What each of the [`main_metrics`](Self::main_metrics) means in replays that have the same settings.
+    pub fn meanings<'a>(trials: impl Iterator<Item = &'a Trial> + Clone) -> BTreeMap<&'static str, Meaning> {
+        let released = ReleasedKey::SUMMARY.map(|key| (key.key, key.metric_of_all(trials.clone())));
+        let by_id =
+            Metric::REPORTED.into_iter().chain([Metric::Makespan]).map(|metric| (metric.id(), metric));
+        let applies = |(_, metric): &(&str, Metric)| trials.clone().any(|trial| metric.of(trial).is_some());
+        released
+            .into_iter()
+            .chain(by_id)
+            .filter(applies)
+            .map(|(key, metric)| (key, metric.meaning()))
+            .collect()
+    }
+
+    /// The formula that one of the detailed [`metrics`](Self::metrics) was computed with.
+    pub fn formula(&self, of: &Definition) -> &'static str {
+        match *of {
+            definition::WAIT | definition::ATTEMPT_WAIT if self.combines_attempts => {
+                definition::QUEUE_TIME.formula
+            }
+            definition::BOUNDED_SLOWDOWN if self.combines_attempts => {
+                "mean of (end - submit) / max(total runtime of all attempts, threshold) for each job"
+            }
+            _ => of.formula,
+        }
+    }
+
+    /// Makes the released keys count all of a job's attempts.
+    pub(crate) fn combine_attempts(&mut self) {
+        self.combines_attempts = true;
+        self.gpu_utilisation = self.allocated.gpus;
+        self.summary = Summary {
+            utilisation: self.allocated.cpus,
+            preemptions: self.last_attempts.preemptions,
+            ..self.all_attempts.clone()
+        };
+    }
+
+    /// The metrics that follow from a schedule alone.
     pub fn of(run: &Run, slowdown: SlowdownRule) -> Trial {
-        let summary = |utilisation| Summary::of(run, SummaryOptions { slowdown, utilisation });
+        let summarize = |run: &Run| {
+            let of = |utilisation| Summary::of(run, SummaryOptions { slowdown, utilisation });
+            let summary = of(UtilisationOf::Cpus);
+            let gpus = (run.capacity.gpus > 0).then(|| of(UtilisationOf::Gpus).utilisation);
+            (Shares { cpus: summary.utilisation, gpus }, summary)
+        };
+        let (effective, last_attempts) = summarize(run);
+        let has_interruptions = attempts::has_interruptions(run);
+        let (allocated, all_attempts) = if has_interruptions {
+            summarize(&attempts::combined(run))
+        } else {
+            (effective, last_attempts.clone())
+        };
         Trial {
-            summary: summary(UtilisationOf::Cpus),
-            gpu_utilisation: (run.capacity.gpus > 0).then(|| summary(UtilisationOf::Gpus).utilisation),
+            summary: last_attempts.clone(),
+            gpu_utilisation: effective.gpus,
+            combines_attempts: false,
+            has_interruptions,
+            last_attempts,
+            all_attempts,
+            allocated,
+            utilization: allocated.gpus.unwrap_or(allocated.cpus),
+            effective,
+            fragmentation: None,
             never: None,
             metrics: Vec::new(),
             curves: None,

@@ -17,7 +17,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Over the jobs that started, up to their last attempts.
+    /// Over the jobs that started.
     pub fn mean_wait_secs(&self) -> Option<f64> {
         (self.started > 0).then(|| self.waited_secs / self.started as f64)
     }
@@ -59,7 +59,7 @@ impl<K: Ord> GroupWaits<K> {
         GroupWaits { group_of, policies, groups: BTreeMap::new() }
     }
 
-    /// Counts a run of the policy at this place.
+    /// Counts a run of the policy with this index. `run` comes from [`Replayed::waits`](crate::replay::Replayed::waits).
     pub fn add(&mut self, policy: usize, run: &Run, jobs: &[Job]) {
         let mut waits = BTreeMap::new();
         waits.extend(run.spans.iter().map(|span| (span.job, span.start.since(span.submit))));

@@ -3,6 +3,7 @@
 use switchyard_actions::events::{axis_mark, sentence};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, percent, span};
+use switchyard_experiment::metric::Metric;
 use switchyard_model::SimTime;
 use switchyard_run::baseline::{BaselineView, Point};
 use switchyard_run::run_source::axis_begin;
@@ -118,8 +119,8 @@ impl ChartsView {
             ],
         };
         let wait = Chart {
-            title: "Mean wait (started jobs)",
-            about: "The average time from submission to start, over all starts so far. Jobs that are still pending aren't included.",
+            title: "Mean wait per start",
+            about: Metric::MeanWaitPerStart.definition(),
             now: world.mean_wait().map_or_else(|| "no jobs started".to_owned(), span),
             unit: " min",
             bottom: 0.0,
@@ -128,8 +129,7 @@ impl ChartsView {
         };
         let fragmentation = Chart {
             title: "Fragmentation",
-            about: "The share of all GPUs that are free on partly used nodes, where no whole-node job can use them. Other \
-                    definitions give different numbers.",
+            about: Metric::Fragmentation.definition(),
             now: percent(now.carved.into(), all.into()),
             unit: "%",
             bottom: 0.0,

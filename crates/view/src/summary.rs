@@ -48,7 +48,7 @@ impl RunSummary {
             headline: headline(world, &span(took)),
             mean_wait: world.mean_wait().map_or_else(|| "none".to_owned(), span),
             caveats: caveats(world),
-            utilisation: format!("{:.1}%", 100.0 * utilization(world)),
+            utilisation: format!("{:.1}%", 100.0 * share_of_capacity(world, world.ledger().allocated())),
             end,
             unit: unit(world.fleet()),
             interventions: interventions(world, scenario, end),
@@ -123,14 +123,14 @@ fn headline(world: &World, took: &str) -> String {
     format!("The run finished: {} in {took}.{refused}{left}", counted(ended, "job"))
 }
 
-/// The work that was delivered, as a share of the capacity from the first submission to the last end. This is how `replay`
-/// defines it. Running jobs count up to now.
-pub(crate) fn utilization(world: &World) -> f64 {
+/// `time` as a share of the capacity from the first submission to the last end, which is the period that `replay` uses. Running
+/// jobs count up to now.
+pub(crate) fn share_of_capacity(world: &World, time: ResourceTime) -> f64 {
     let started = world.cluster_state().jobs().values().filter(|record| record.attempt > 0);
     let first = started.map(|record| record.spec.submit).min().unwrap_or(SimTime::ZERO);
     let period =
         last_end(world).since(first.max(switchyard_run::run_source::axis_begin(world.environment())));
-    world.ledger().delivered().share_of(ResourceTime::of(world.units().into(), period))
+    time.share_of(ResourceTime::of(world.units().into(), period))
 }
 
 /// When the last job ended.

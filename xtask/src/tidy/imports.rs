@@ -4,10 +4,11 @@ use super::Finding;
 use super::files::File;
 
 /// The crates from the bottom up. Each may depend on those before it, except as [`ONLY`] and [`NEVER`] say. Tests may reach wider.
-const LAYERS: [&str; 20] = [
+const LAYERS: [&str; 21] = [
     "model",
     "fabric",
     "kube",
+    "pods",
     "queues",
     "site",
     "workload",
@@ -29,7 +30,7 @@ const LAYERS: [&str; 20] = [
 
 /// Crates that may depend on no others of ours than these.
 const ONLY: [(&str, &[&str]); 4] = [
-    ("scheduler", &["model", "fabric", "kube", "queues"]),
+    ("scheduler", &["model", "fabric", "kube", "pods", "queues"]),
     ("raft", &[]),
     ("sim", &["model", "fabric", "queues", "workload", "scheduler", "raft"]),
     ("incident", &["model", "workload", "sim"]),

@@ -6,6 +6,7 @@ mod command_line;
 use std::{env, fs};
 
 use switchyard_actions::keymap;
+use switchyard_experiment::metric::Metric;
 use switchyard_experiment::settings::{FrontEnd, Setting};
 use switchyard_scheduler::metrics::{Better, Unit, definition};
 use switchyard_sim::operations::FaultKind;
@@ -64,7 +65,18 @@ fn metrics() {
         let (name, _) = sections.iter().find(|(_, first)| *first == group[0]).unwrap();
         (*name, table(["metric", "formula", "unit", "better", "source"], group.iter().map(row)))
     });
-    assert_current("metrics.md", &parts.collect::<Vec<_>>());
+    let entry = |metric: &Metric| {
+        let keys: Vec<String> = metric.released_keys().iter().map(|key| format!("`{key}`")).collect();
+        [
+            metric.title(),
+            format!("`{}`", metric.id()),
+            metric.unit().name().into(),
+            metric.definition().into(),
+            keys.join(", "),
+        ]
+    };
+    let registry = table(["name", "ID", "unit", "definition", "older keys"], Metric::ALL.iter().map(entry));
+    assert_current("metrics.md", &parts.chain([("registry", registry)]).collect::<Vec<_>>());
 }
 
 #[test]

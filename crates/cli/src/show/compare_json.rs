@@ -1,14 +1,15 @@
 //! A comparison as one JSON object; docs/experiments.md describes it.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 use switchyard_experiment::comparison::{Compared, Comparison, Row};
 use switchyard_experiment::digest;
+use switchyard_experiment::metric::{Meaning, Metric};
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::settings::Unused;
 use switchyard_experiment::trial::{MainMetrics, Trial};
 use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RULE};
-
-use super::released;
 
 /// Times are in seconds, utilisation is a fraction of 1.
 #[derive(Serialize)]
@@ -25,9 +26,13 @@ struct Page<'a> {
     overrun: &'a str,
     baseline: &'a str,
     policies: Vec<Policy<'a>>,
-    interval_rule: String,
-    sign_test_rule: String,
+    interval_rule: &'a str,
+    sign_test_rule: &'a str,
     figures: Vec<Figure<'a>>,
+    /// Scripts may rely on the length of `figures`, so newer metrics have their own list.
+    additional_figures: Vec<Figure<'a>>,
+    /// What the keys of `runs` mean.
+    definitions: BTreeMap<&'static str, Meaning>,
     runs: Vec<Run<'a>>,
     caution: Option<String>,
     not_modeled: Vec<String>,
@@ -46,10 +51,12 @@ struct Policy<'a> {
 #[derive(Serialize)]
 struct Figure<'a> {
     key: &'a str,
+    /// Null for the detailed metrics of `--metrics`.
+    metric_id: Option<Metric>,
     unit: &'a str,
     /// Null where neither way is better by itself.
     better: Option<&'a str>,
-    definition: String,
+    definition: &'a str,
     policies: Vec<Of<'a>>,
 }
 
@@ -89,7 +96,7 @@ pub(crate) fn object<'a>(
     comparison: &'a Comparison<'_>,
     unused_settings: &'a [Unused],
 ) -> impl Serialize + 'a {
-    let Comparison { design, trials, figures, metrics } = comparison;
+    let Comparison { design, trials, figures, additional, metrics } = comparison;
     let capacity = design.fleet.capacity();
     let runs = comparison.names().zip(*trials).flat_map(|(name, of_policy)| {
         design.replicates.iter().zip(of_policy).map(|(replicate, trial)| run(name, replicate, trial))
@@ -106,13 +113,14 @@ pub(crate) fn object<'a>(
         overrun: design.overrun,
         baseline: comparison.names().next().unwrap_or_default(),
         policies: design.policies.iter().map(policy).collect(),
-        interval_rule: released::wording(INTERVAL_RULE),
-        sign_test_rule: released::wording(SIGN_TEST_RULE),
+        interval_rule: INTERVAL_RULE,
+        sign_test_rule: SIGN_TEST_RULE,
         figures: figures.iter().chain(metrics).map(|compared| figure(comparison, compared)).collect(),
+        additional_figures: additional.iter().map(|compared| figure(comparison, compared)).collect(),
+        definitions: Trial::meanings(trials.iter().flatten()),
         runs: runs.collect(),
         caution: Some([comparison.unmodeled_settings(), comparison.cautions()].concat().join(" "))
-            .filter(|words| !words.is_empty())
-            .map(|words| released::wording(&words)),
+            .filter(|words| !words.is_empty()),
         unused_settings,
         not_modeled: [&comparison.unmodeled_settings()[..], &design.not_modeled].concat(),
     }
@@ -139,9 +147,10 @@ fn figure<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Figure<
     };
     Figure {
         key: &figure.key,
+        metric_id: figure.metric(),
         unit: figure.unit.name(),
         better: figure.better.map(Better::name),
-        definition: released::wording(&figure.definition),
+        definition: &figure.definition,
         policies: comparison.names().zip(&compared.rows).map(of).collect(),
     }
 }

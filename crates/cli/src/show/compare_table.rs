@@ -2,10 +2,10 @@
 
 use switchyard_experiment::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_experiment::figure::FigureUnit;
-use switchyard_experiment::teams::TeamTable;
+use switchyard_experiment::metric::ReleasedKey;
+use switchyard_experiment::teams::{Headings, TeamTable};
 use switchyard_experiment::text::aligned;
 
-use super::released::wording_for_stdout;
 use super::{WIDTH, column_width, teams, wrapped};
 use crate::fleet::described;
 
@@ -27,24 +27,30 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
     let cautions: String = comparison
         .cautions()
         .iter()
-        .map(|words| format!("\n\n{}", wrapped(&super::visible(&wording_for_stdout(words)))))
+        .map(|words| format!("\n\n{}", wrapped(&super::visible(words))))
         .collect();
     let first = comparison.names().next().unwrap_or_default();
-    let (figures, reading) = (figures(comparison), wrapped(&wording_for_stdout(&comparison.reading(first))));
+    let (figures, reading) = (figures(comparison), wrapped(&comparison.reading(first)));
     let unmodeled: String =
         comparison.unmodeled_settings().iter().map(|words| wrapped(words) + "\n\n").collect();
-    let tables = TeamTable::of_comparison(comparison, &comparison.titles());
+    let tables = TeamTable::of_comparison(comparison, &comparison.titles(), Headings::Released);
     let teams: String = tables.iter().map(|table| format!("\n\n{}", teams::table(table))).collect();
-    format!("{unmodeled}{head}\n\n{figures}\n\n{reading}{teams}{rest}{cautions}")
+    let clarified = super::clarifications(
+        comparison
+            .figures
+            .iter()
+            .filter_map(|compared| compared.figure.metric())
+            .map(|metric| (ReleasedKey::of(metric), metric)),
+    );
+    format!("{unmodeled}{head}\n\n{figures}{clarified}\n\n{reading}{teams}{rest}{cautions}")
 }
 
 /// The usual figures, a block for each.
 fn figures(comparison: &Comparison<'_>) -> String {
     let several = comparison.design.replicates.len() > 1;
     let titles = comparison.columns();
-    let cells: Vec<Vec<Vec<String>>> = comparison
-        .figures
-        .iter()
+    let blocks = || comparison.figures.iter().chain(&comparison.additional);
+    let cells: Vec<Vec<Vec<String>>> = blocks()
         .map(|compared| compared.rows.iter().map(|row| row.cells(compared.unit, several)).collect())
         .collect();
     let width = |(column, title): (usize, &&str)| {
@@ -61,7 +67,7 @@ fn figures(comparison: &Comparison<'_>) -> String {
         format!("{name:first$}{}", cells.collect::<String>()).trim_end().to_owned()
     };
     let mut lines = vec![line("", &mut titles.iter().copied())];
-    for (compared, rows) in comparison.figures.iter().zip(&cells) {
+    for (compared, rows) in blocks().zip(&cells) {
         lines.push(format!("{}{}", compared.figure.name, compared.unit.head()));
         for (name, row) in names().zip(rows) {
             let mut row = row.iter().map(String::as_str);

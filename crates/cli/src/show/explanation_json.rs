@@ -101,9 +101,9 @@ fn told<'a>(explanation: &Explanation<'a>) -> Told<'a> {
         told.nodes = names(&mut span.placement.nodes());
     }
     if let Some(waiting) = explanation.waiting() {
-        told.reason = Some(waiting.reason.json_sentence());
+        told.reason = Some(waiting.reason.to_string());
         told.evidence = Some(waiting.reason.evidence());
-        told.would_start_it = Some(waiting.reason.json_remedy());
+        told.would_start_it = Some(waiting.reason.remedy());
         told.slurm_code = Some(waiting.reason.slurm_code());
         told.predicted_start_s = waiting.expected.map(own);
     }

@@ -175,7 +175,6 @@ fn slurm_conf(name: &str, conf: &SlurmConf) -> Result<Value, Failure> {
     }
     let settings = conf.settings.iter().map(|setting| (setting.key.to_owned(), json!(setting.value)));
     let notes = inspect_slurm::conf_notes(conf, &notes);
-    let notes: Vec<String> = notes.iter().map(|note| super::released::wording(note)).collect();
     Ok(json!({
         "file": name, "kind": "slurm_conf", "fleet": machines, "partitions": partitions, "licences": licences,
         "settings": Value::Object(settings.collect()),

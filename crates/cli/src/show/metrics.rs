@@ -3,17 +3,18 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use switchyard_experiment::trial::Trial;
 use switchyard_model::Job;
 use switchyard_scheduler::metrics::{Definition, Metrics, Row, Unit};
 
-use super::{released, wrapped};
+use super::wrapped;
 
 /// A figure as JSON.
 #[derive(Serialize)]
 pub(crate) struct Figure {
     value: Option<f64>,
     unit: &'static str,
-    formula: String,
+    formula: &'static str,
     source: &'static str,
 }
 
@@ -24,7 +25,7 @@ fn rows(metrics: &Metrics, jobs: &[Job]) -> Vec<Row> {
 }
 
 /// By their names.
-pub(crate) fn figures(metrics: &Metrics, jobs: &[Job]) -> BTreeMap<String, Figure> {
+pub(crate) fn figures(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> BTreeMap<String, Figure> {
     let figure = |row: Row| {
         let definition = row.definition;
         let unit = match definition.unit {
@@ -32,14 +33,14 @@ pub(crate) fn figures(metrics: &Metrics, jobs: &[Job]) -> BTreeMap<String, Figur
             Unit::Ratio => "ratio",
             unit => unit.symbol(),
         };
-        let formula = released::wording(definition.formula);
+        let formula = trial.formula(definition);
         (row.key(), Figure { value: row.value, unit, formula, source: definition.source })
     };
     rows(metrics, jobs).into_iter().map(figure).collect()
 }
 
 /// A table of them, with the meaning above each kind.
-pub(crate) fn page(metrics: &Metrics, jobs: &[Job]) -> String {
+pub(crate) fn page(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> String {
     let rows = rows(metrics, jobs);
     let width = rows.iter().map(|row| row.key().len()).max().unwrap_or(0);
     let mut kinds: Vec<(&Definition, Vec<&Row>)> = Vec::new();
@@ -51,7 +52,7 @@ pub(crate) fn page(metrics: &Metrics, jobs: &[Job]) -> String {
     }
     let block = |(kind, rows): &(&Definition, Vec<&Row>)| {
         let line = |row: &&Row| format!("\n  {:width$}  {}", row.key(), value(row));
-        let meaning = wrapped(&format!("{}: {}. [{}]", kind.key, kind.formula, kind.source));
+        let meaning = wrapped(&format!("{}: {}. [{}]", kind.key, trial.formula(kind), kind.source));
         format!("\n\n{meaning}{}", rows.iter().map(line).collect::<String>())
     };
     let horizon = metrics.options.horizon.definition();

@@ -21,7 +21,6 @@ pub(crate) mod placements;
 pub(crate) mod pods_json;
 pub(crate) mod pods_table;
 pub(crate) mod progress;
-mod released;
 pub(crate) mod replay_json;
 pub(crate) mod replay_table;
 pub(crate) mod run_page;
@@ -29,6 +28,7 @@ pub(crate) mod teams;
 
 use std::io::{self, ErrorKind, IsTerminal, Write};
 
+use switchyard_experiment::metric::{Metric, ReleasedKey};
 pub(crate) use switchyard_experiment::text::seconds;
 use switchyard_model::JobId;
 
@@ -159,6 +159,35 @@ pub(crate) fn list<T: ToString>(items: impl ExactSizeIterator<Item = T>) -> Stri
     let more = items.len().saturating_sub(SHOWN);
     let shown = items.take(SHOWN).map(|item| item.to_string()).collect::<Vec<_>>().join(", ");
     if more == 0 { shown } else { format!("{shown} and {more} more") }
+}
+
+/// A paragraph that says which metrics are behind released row labels, where the labels alone would mislead. It may be empty.
+pub(crate) fn clarifications(rows: impl Iterator<Item = (ReleasedKey, Metric)>) -> String {
+    let renamed = rows.filter(|(key, metric)| key.usual != *metric);
+    let (lines, mut metrics): (Vec<String>, Vec<Metric>) = renamed
+        .map(|(key, metric)| (format!("\n  \"{}\" is the {}", key.label, metric.name()), metric))
+        .unzip();
+    if lines.is_empty() {
+        return String::new();
+    }
+    // One definition for each family is enough.
+    metrics.retain(|metric| {
+        [
+            Metric::MeanPending,
+            Metric::MeanWaitPerStart,
+            Metric::EffectiveCpuUtilization,
+            Metric::OverallSlowdown,
+        ]
+        .contains(metric)
+    });
+    let definitions = metrics
+        .iter()
+        .map(|metric| format!("\n{}", wrapped(&format!("{}: {}", metric.title(), metric.definition()))));
+    format!(
+        "\n\nJobs were interrupted, so in this table:{}{}",
+        lines.concat(),
+        definitions.collect::<String>()
+    )
 }
 
 #[cfg(test)]

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use switchyard_experiment::metric::Meaning;
 use switchyard_experiment::settings::Unused;
-use switchyard_experiment::trial::MainMetrics;
+use switchyard_experiment::trial::{MainMetrics, Trial};
 use switchyard_model::JobId;
 use switchyard_scheduler::{P95_RULE, Reason};
 
@@ -27,6 +28,7 @@ struct Figures<'a> {
     gpus: u32,
     #[serde(flatten)]
     main: MainMetrics,
+    definitions: BTreeMap<&'static str, Meaning>,
     never_started_jobs: Vec<NeverStarted>,
     p95_rule: &'a str,
     bounded_slowdown_threshold_s: f64,
@@ -81,6 +83,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         cpus: all.cpus,
         gpus: all.gpus,
         main: computed.trial.main_metrics(),
+        definitions: Trial::meanings(std::iter::once(&computed.trial)),
         never_started_jobs: computed.replayed.run.never_started.iter().map(NeverStarted::of).collect(),
         p95_rule: P95_RULE,
         bounded_slowdown_threshold_s: options.slowdown.threshold().as_secs_f64(),
@@ -92,7 +95,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
             |(conditions, goodput)| super::goodput::json(conditions, goodput, computed.replayed.stopped),
         ),
         metrics_horizon: metrics.map(|metrics| metrics.options.horizon.definition()),
-        metrics: metrics.map(|metrics| metrics::figures(metrics, &workload.jobs)),
+        metrics: metrics.map(|metrics| metrics::figures(metrics, &computed.trial, &workload.jobs)),
         unused_settings: &setting.unused,
     };
     super::json(&figures)

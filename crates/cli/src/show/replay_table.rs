@@ -1,6 +1,7 @@
 //! The figures of a replay for people.
 
-use switchyard_experiment::teams::TeamTable;
+use switchyard_experiment::metric::{Metric, ReleasedKey};
+use switchyard_experiment::teams::{Headings, TeamTable};
 use switchyard_model::{JobId, SimDuration};
 
 use super::{goodput, ledger, metrics, teams};
@@ -36,22 +37,31 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
     if let Some(share) = figures.trial.gpu_utilisation {
         rows.insert(rows.len() - 1, ("GPU utilisation", format!("{:.2} %", share * 100.0)));
     }
+    let released = ReleasedKey::SUMMARY.map(|key| (key, key.metric(&figures.trial)));
+    for metric in [Metric::CpuUtilization, Metric::GpuUtilization, Metric::Fragmentation] {
+        if let Some(share) =
+            metric.of(&figures.trial).filter(|_| released.iter().all(|(_, shown)| *shown != metric))
+        {
+            rows.push((metric.name(), format!("{:.2} %", share * 100.0)));
+        }
+    }
     if summary.preemptions > 0 {
         rows.push(("preemptions", summary.preemptions.to_string()));
     }
     rows.extend(ledger::rows(&figures.replayed.ledger, fleet));
-    let mut table = super::table(&rows);
+    let has_value = |(_, metric): &(ReleasedKey, Metric)| metric.of(&figures.trial).is_some();
+    let mut table = super::table(&rows) + &super::clarifications(released.into_iter().filter(has_value));
     if let Some(unmodeled) = figures.trial.queue_notes.not_modeled() {
         table = format!("{}\n\n{table}", super::wrapped(&unmodeled));
     }
-    if let Some(by_team) = TeamTable::of_policy(&[&figures.trial.teams]) {
+    if let Some(by_team) = TeamTable::of_policy(&[&figures.trial.teams], Headings::Released) {
         table += &format!("\n\n{}", teams::table(&by_team));
     }
     if let (Some(conditions), Some(results)) = (&setting.conditions, &figures.replayed.goodput) {
         table += &format!("\n\n{}", goodput::page(conditions, results, figures.replayed.stopped, fleet));
     }
     match &figures.metrics {
-        Some(all) => format!("{table}\n\n{}", metrics::page(all, &workload.jobs)),
+        Some(all) => format!("{table}\n\n{}", metrics::page(all, &figures.trial, &workload.jobs)),
         None => table,
     }
 }

@@ -1,7 +1,10 @@
 //! The end of a run of the whole cluster: its figures and its digest.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 use serde_json::Value;
+use switchyard_experiment::metric::{Meaning, Metric, ReleasedKey};
 use switchyard_experiment::settings::Unused;
 use switchyard_experiment::text::counted;
 use switchyard_model::SimDuration;
@@ -36,6 +39,9 @@ struct Figures<'a> {
     backfilled: u32,
     /// Over the starts so far.
     mean_wait_s: Option<f64>,
+    /// The same value, under the ID of its metric.
+    mean_wait_per_start_s: Option<f64>,
+    definitions: BTreeMap<&'static str, Meaning>,
     usage: Value,
     /// With hardware or reliability settings, the keys that `replay` gains with them.
     #[serde(flatten)]
@@ -74,6 +80,10 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
         requeued: counts.requeued,
         backfilled: counts.backfilled,
         mean_wait_s: world.mean_wait().map(SimDuration::as_secs_f64),
+        mean_wait_per_start_s: world.mean_wait().map(SimDuration::as_secs_f64),
+        definitions: [ReleasedKey::LIVE_WAIT.key, Metric::MeanWaitPerStart.id()]
+            .map(|key| (key, Metric::MeanWaitPerStart.meaning()))
+            .into(),
         usage: ledger::json(&world.ledger(), world.fleet()),
         goodput: world.goodput().map(|results| goodput::json(&conditions_of(scenario), &results, None)),
         simulated_s: world.now().as_secs_f64(),
@@ -170,11 +180,13 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("verdict", figures.verdict),
         ("digest", figures.digest),
     ]);
+    let meaning = if figures.requeued > 0 { Metric::MeanWaitPerStart } else { Metric::MeanWait };
+    let table = super::table(&rows) + &super::clarifications([(ReleasedKey::MEAN_WAIT, meaning)].into_iter());
     match world.goodput() {
         Some(results) => {
             let page = goodput::page(&conditions_of(scenario), &results, None, world.fleet());
-            format!("{}\n\n{page}", super::table(&rows))
+            format!("{table}\n\n{page}")
         }
-        None => super::table(&rows),
+        None => table,
     }
 }

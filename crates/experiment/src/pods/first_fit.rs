@@ -46,6 +46,7 @@ pub(super) struct Baseline<'a> {
     now: SimTime,
     by_name: Vec<usize>,
     free: Vec<Amounts>,
+    is_in_service: Vec<bool>,
     /// What is promised to preemptors.
     promised: Vec<Amounts>,
     /// The same two for extended resources. Empty if no pod requests any.
@@ -76,17 +77,31 @@ impl PodScheduler for Baseline<'_> {
             free.add_all(&span.pod.spec(self.trace).extended());
         }
         self.gains.push(node);
-        if span.ending == Ending::Finished {
+        // An evicted pod was taken out of `running` and queued again when it was chosen.
+        if span.ending != Ending::Evicted {
             self.running.remove(place, span);
         }
-        (self.due, self.has_freed) = (Some(span.released), true);
+        if let Ending::NodeFailed(_) = span.ending {
+            self.enqueue(span.pod);
+        }
+        self.due = Some(next_tick(span.released, TICK));
+        self.has_freed = true;
     }
 
-    fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> bool {
+    fn set_in_service(&mut self, node: u32, is_in_service: bool, now: SimTime) {
+        self.is_in_service[node as usize] = is_in_service;
+        if is_in_service {
+            self.gains.push(node as usize);
+            self.due = Some(next_tick(now, TICK));
+            self.has_freed = true;
+        }
+    }
+
+    fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> Option<SimTime> {
         // Once nothing is to come, two flushes without a change end the run.
         let retry =
             self.retry.filter(|at| limit < SimTime::MAX || *at <= self.last_change + POOL_FLUSH + POOL_FLUSH);
-        let Some(now) = self.due.or(retry).filter(|now| *now < limit) else { return false };
+        let now = self.due.or(retry).filter(|now| *now < limit)?;
         self.now = now;
         self.wake_pods();
         let has_acted = self.pass(pods);
@@ -94,7 +109,7 @@ impl PodScheduler for Baseline<'_> {
             self.last_change = now;
         }
         self.retry = self.next_retry(has_acted);
-        true
+        Some(now)
     }
 }
 
@@ -110,6 +125,7 @@ impl<'a> Baseline<'a> {
             now: SimTime::ZERO,
             by_name: trace.fleet.by_name().into_iter().map(NodeId::index).collect(),
             free: trace.nodes.iter().map(|node| node.allocatable).collect(),
+            is_in_service: vec![true; trace.nodes.len()],
             promised: vec![Amounts::default(); trace.nodes.len()],
             gains: Vec::new(),
             pending: Vec::new(),
@@ -215,7 +231,7 @@ impl<'a> Baseline<'a> {
                 self.pending[place].nominated = Some(node);
                 for victim in found.spans {
                     self.running.remove(victim, &pods.spans[victim]);
-                    pods.evict(victim, self.now);
+                    pods.evict_regardless(victim, self.now);
                     evicted.push(victim);
                 }
             }
@@ -247,6 +263,7 @@ impl<'a> Baseline<'a> {
             })
         };
         room.covers(&spec.requests)
+            && self.is_in_service[node]
             && spec.accepts(node as u32, &self.trace.nodes[node])
             && self.extended.get(node).is_none_or(has_extended)
     }

@@ -3,24 +3,30 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_kube::{Decision, GangEvent, Gangs, KubeScheduler, PodId, Profile};
+use switchyard_kube::{Decision, GangEvent, Gangs, KubeScheduler, Node, PodId, Profile};
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_workload::kubernetes::PodTrace;
 
-use super::{Ending, GRACE, PodKey, PodScheduler, PodSpan, Pods};
+use super::failures::out_of_service;
+use super::{Ending, PodKey, PodScheduler, PodSpan, Pods};
 
 /// From one pod of a gang to the next, and from a pod's end until the scheduler knows, as measured in replays on a real API server.
 const CREATION_GAP: SimDuration = SimDuration::from_millis(9);
 const DELETION_LAG: SimDuration = SimDuration::from_millis(20);
+
+fn node_state(trace: &PodTrace, node: u32, is_in_service: bool) -> Node {
+    let node = &trace.nodes[node as usize];
+    if is_in_service { node.clone() } else { out_of_service(node) }
+}
 
 /// Each pod runs for its job's duration from its own binding, whether the others run or not.
 pub(super) struct Independent<'a> {
     trace: &'a PodTrace,
     profile: Profile,
     scheduler: KubeScheduler,
-    /// Each pod that the scheduler knows, with the place of its span once it is bound.
+    /// Each pod that the scheduler knows, with the index of its span once it is bound.
     known: BTreeMap<PodId, (PodKey, Option<usize>)>,
-    /// By the place of a span.
+    /// By the index of a span.
     ids: Vec<PodId>,
 }
 
@@ -44,34 +50,35 @@ impl PodScheduler for Independent<'_> {
         self.known.insert(id, (pod, None));
     }
 
-    fn remove(&mut self, place: usize, span: &PodSpan) {
-        self.known.remove(&self.ids[place]);
-        self.scheduler.remove_pod(self.ids[place], span.released);
-        if span.ending == Ending::Evicted {
+    fn remove(&mut self, index: usize, span: &PodSpan) {
+        self.known.remove(&self.ids[index]);
+        self.scheduler.remove_pod(self.ids[index], span.released);
+        if span.ending.is_interruption() {
             self.add(span.pod, span.released);
         }
     }
 
-    fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> bool {
-        let Some(attempt) = self.scheduler.attempt_before(limit) else { return false };
+    fn set_in_service(&mut self, node: u32, is_in_service: bool, now: SimTime) {
+        self.scheduler.update_node(node, node_state(self.trace, node, is_in_service), now);
+    }
+
+    fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> Option<SimTime> {
+        let attempt = self.scheduler.attempt_before(limit)?;
         let now = attempt.at;
         match attempt.decision {
-            Decision::Bound { node } if let Some((pod, place)) = self.known.get_mut(&attempt.pod) => {
-                let place = *place.insert(pods.bind(*pod, node, now));
+            Decision::Bound { node } if let Some((pod, index)) = self.known.get_mut(&attempt.pod) => {
+                let index = *index.insert(pods.bind(*pod, node, now));
                 self.ids.push(attempt.pod);
-                pods.start(place, now, 0, |end| end + self.profile.scaled(DELETION_LAG));
+                pods.start(index, now, 0, |end| end + self.profile.scaled(DELETION_LAG));
             }
             Decision::Preempts { victims, .. } => {
-                for place in victims.iter().filter_map(|victim| self.known.get(victim)?.1) {
-                    // A victim that is done within its grace period loses nothing.
-                    if pods.spans[place].end > now + GRACE {
-                        pods.evict(place, now);
-                    }
+                for index in victims.iter().filter_map(|victim| self.known.get(victim)?.1) {
+                    pods.evict(index, now);
                 }
             }
             decision => debug_assert_eq!(decision, Decision::Unschedulable),
         }
-        true
+        Some(now)
     }
 }
 
@@ -81,7 +88,7 @@ pub(super) struct Waiting<'a> {
     trace: &'a PodTrace,
     gangs: Gangs,
     empty: KubeScheduler,
-    /// For each partially scheduled job, the places of its spans.
+    /// For each partially scheduled job, the indexes of its spans.
     bound: BTreeMap<usize, Vec<usize>>,
 }
 
@@ -102,31 +109,48 @@ impl PodScheduler for Waiting<'_> {
         }
     }
 
-    fn remove(&mut self, _: usize, span: &PodSpan) {
-        if span.pod.pod == 0 {
-            self.gangs.remove(JobId(span.pod.job as u64), span.released);
+    fn remove(&mut self, index: usize, span: &PodSpan) {
+        let job = span.pod.job;
+        // A job's pods leave together, so only one of them needs to be acted on.
+        let is_first = match span.ending {
+            Ending::GaveUp => self.bound.get(&job).is_some_and(|bound| bound.first() == Some(&index)),
+            _ => span.pod.pod == 0,
+        };
+        if is_first && span.ending == Ending::Finished {
+            self.gangs.remove(JobId(job as u64), span.released);
+        } else if is_first {
+            self.bound.remove(&job);
+            self.add(PodKey { job, pod: 0 }, span.released);
         }
     }
 
-    fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> bool {
-        let Some((now, event)) = self.gangs.next_before(limit) else { return false };
+    fn set_in_service(&mut self, node: u32, is_in_service: bool, now: SimTime) {
+        self.gangs.update_node(node, node_state(self.trace, node, is_in_service), now);
+    }
+
+    fn restarts_whole_jobs(&self) -> bool {
+        true
+    }
+
+    fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> Option<SimTime> {
+        let (now, event) = self.gangs.next_before(limit)?;
         match event {
             GangEvent::Bound { job, pod, node, is_complete } => {
                 let job = job.0 as usize;
                 self.bound.entry(job).or_default().push(pods.bind(PodKey { job, pod }, node, now));
                 if is_complete {
-                    for place in self.bound.remove(&job).unwrap_or_default() {
-                        pods.start(place, now, job, |end| end);
+                    for index in self.bound.remove(&job).unwrap_or_default() {
+                        pods.start(index, now, job, |end| end);
                     }
                 }
             }
             GangEvent::Restarted { job } => {
-                for place in self.bound.remove(&(job.0 as usize)).unwrap_or_default() {
-                    pods.spans[place].give_up(now);
+                for index in self.bound.remove(&(job.0 as usize)).unwrap_or_default() {
+                    pods.give_up(index, now);
                 }
             }
         }
-        true
+        Some(now)
     }
 
     fn still_waiting(self) -> Vec<usize> {

@@ -5,14 +5,16 @@ use std::sync::Arc;
 
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{
-    CompactPlacement, GpuSet, Job, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources, Shape,
-    SimDuration, SimTime, Truth,
+    CompactPlacement, FailureCause, GpuSet, Job, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement,
+    Resources, Shape, SimDuration, SimTime, Truth,
 };
 use switchyard_scheduler::metrics::ResourceTime;
 use switchyard_scheduler::{Run, Span};
 use switchyard_workload::kubernetes::PodTrace;
 
-/// A pod of a trace: its job's place, and its own in that job.
+use super::FailureLog;
+
+/// Identifies a pod by the index of its job in the trace, and its own index in that job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PodKey {
     pub job: usize,
@@ -43,6 +45,32 @@ pub enum Ending {
     Evicted,
     /// It never worked, because the rest of its job was not bound in time.
     GaveUp,
+    /// Its node failed, or under gang scheduling the node of another pod of its job.
+    NodeFailed(FailureCause),
+    /// It was still working when the replay was stopped.
+    Stopped,
+}
+
+impl Ending {
+    /// The outcome of the pod's attempt, or `None` if it never started or never ended.
+    pub(super) const fn outcome(self) -> Option<Outcome> {
+        match self {
+            Ending::Finished => Some(Outcome::Completed),
+            Ending::Evicted => Some(Outcome::Preempted),
+            Ending::NodeFailed(_) => Some(Outcome::NodeFail),
+            Ending::GaveUp | Ending::Stopped => None,
+        }
+    }
+
+    /// Whether the pod's controller creates a replacement.
+    pub(super) const fn is_interruption(self) -> bool {
+        matches!(self, Ending::Evicted | Ending::NodeFailed(_))
+    }
+
+    /// Whether this was the pod's last attempt.
+    const fn is_final(self) -> bool {
+        matches!(self, Ending::Finished | Ending::Stopped)
+    }
 }
 
 /// A pod's time on a node.
@@ -78,7 +106,9 @@ impl PodSpan {
     }
 
     pub(super) const fn give_up(&mut self, now: SimTime) {
-        (self.started, self.end, self.released) = (now, now, now);
+        self.started = now;
+        self.end = now;
+        self.released = now;
     }
 }
 
@@ -90,14 +120,16 @@ pub struct PodSchedule {
     pub left: Vec<(PodKey, SimTime)>,
     /// When the last pod was gone.
     pub horizon: SimTime,
-    /// The scheduler looks at the cluster only so often, and before it binds.
+    /// The scheduler's period, if it polls. It samples the cluster before it binds.
     pub tick: Option<SimDuration>,
+    /// Only in a replay with hardware, failures, checkpoints or a stop time.
+    pub failures: Option<FailureLog>,
 }
 
 impl PodSchedule {
     pub(crate) fn new(spans: Vec<PodSpan>, left: Vec<(PodKey, SimTime)>) -> PodSchedule {
         let horizon = spans.iter().map(|span| span.released).max().unwrap_or_default();
-        PodSchedule { spans, left, horizon, tick: None }
+        PodSchedule { spans, left, horizon, tick: None, failures: None }
     }
 
     /// For each pod that was left, a span that is pending to the end and holds nothing.
@@ -114,12 +146,12 @@ impl PodSchedule {
     }
 
     /// The view for waits and slowdowns. A job is pending while any of its pods is, so an attempt starts whenever none is, and an
-    /// eviction ends it. Only the last attempt holds resources. Jobs with a pod that never finished are left out.
+    /// eviction or a failure ends it. Only the last attempt holds resources. Jobs with a pod that never finished are left out.
     pub(crate) fn by_jobs(&self, trace: &PodTrace) -> Run {
         let mut attempts = Vec::new();
         for (job, mut spans) in trace.jobs.iter().zip(self.by_job(trace)) {
             let finished: Vec<&PodSpan> =
-                spans.iter().copied().filter(|span| span.ending == Ending::Finished).collect();
+                spans.iter().copied().filter(|span| span.ending.is_final()).collect();
             if finished.len() < job.pods.len() {
                 continue;
             }
@@ -128,8 +160,13 @@ impl PodSchedule {
             let mut current = new_span(job.job.spec.id, first.created, first.bound);
             for span in &spans {
                 if span.created > current.start {
-                    attempts.push(Span { end: span.created, outcome: Outcome::Preempted, ..current.clone() });
-                    (current.attempt, current.eligible) = (current.attempt + 1, span.created);
+                    let replaced =
+                        spans.iter().find(|other| other.pod == span.pod && other.end == span.created);
+                    let outcome =
+                        replaced.and_then(|other| other.ending.outcome()).unwrap_or(Outcome::Preempted);
+                    attempts.push(Span { end: span.created, outcome, ..current.clone() });
+                    current.attempt += 1;
+                    current.eligible = span.created;
                 }
                 current.start = current.start.max(span.bound);
             }
@@ -138,6 +175,10 @@ impl PodSchedule {
                 let sum = held.entry(span.node).or_default();
                 *sum = sum.plus(&span.pod.rounded_up(trace));
                 current.end = current.end.max(span.end);
+                if span.ending == Ending::Stopped {
+                    // This is how a replay of whole jobs marks the attempts that it was stopped in.
+                    current.outcome = Outcome::Cancelled;
+                }
             }
             attempts.push(Span { placement: placement(held), ..current });
         }
@@ -162,7 +203,7 @@ impl PodSchedule {
 
 /// The bindings after which no pod of a job was still to be bound, in order.
 fn completions(spans: &[&PodSpan], pods: usize) -> Vec<SimTime> {
-    let lost = spans.iter().filter(|span| span.ending != Ending::Finished).map(|span| (span.end, -1));
+    let lost = spans.iter().filter(|span| !span.ending.is_final()).map(|span| (span.end, -1));
     let mut changes: Vec<(SimTime, i64)> = spans.iter().map(|span| (span.bound, 1)).chain(lost).collect();
     changes.sort_unstable();
     let mut placed = 0;
@@ -185,7 +226,7 @@ pub(crate) fn as_jobs(trace: &PodTrace, pods: impl Iterator<Item = PodSpan>) -> 
         spans.push(Span {
             end: pod.released,
             placement: placement([(pod.node, per_node)]),
-            outcome: if is_evicted { Outcome::Preempted } else { Outcome::Completed },
+            outcome: pod.ending.outcome().unwrap_or(Outcome::Completed),
             preempted_at: is_evicted.then_some(pod.end),
             ..new_span(id, pod.created, pod.bound)
         });

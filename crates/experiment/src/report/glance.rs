@@ -4,19 +4,28 @@ use switchyard_scheduler::metrics::{Better, Verdict};
 
 use super::Report;
 use crate::comparison::Compared;
-use crate::figure::FigureUnit;
+use crate::figure::{Figure, FigureUnit};
 use crate::html::escaped;
+use crate::metric::Metric;
 use crate::text::capital;
 
-/// The figures of the panel.
-const SHOWN: [&str; 5] =
-    ["mean_wait_s", "mean_bounded_slowdown", "utilisation", "gpu_utilisation", "stranded_gang_gpu_h"];
+/// Whether the panel has a column for it.
+fn is_shown(figure: &Figure) -> bool {
+    use Metric::*;
+    match figure.metric() {
+        Some(metric) => {
+            [MeanWait, MeanPending, Slowdown, OverallSlowdown, CpuUtilization, GpuUtilization, Stranded]
+                .contains(&metric)
+        }
+        // A stored table of `lab` has its own definitions.
+        None => ["mean_wait_s", "utilisation", "stranded_gang_gpu_h"].contains(&figure.key.as_str()),
+    }
+}
 
 /// A row for each policy, and for each figure a bar, the mean, and what it is against the first policy.
 pub(super) fn panel(report: &Report<'_>) -> String {
     let Some(first) = report.names.first() else { return String::new() };
-    let shown =
-        || report.figures.iter().copied().filter(|compared| SHOWN.contains(&compared.figure.key.as_str()));
+    let shown = || report.figures.iter().copied().filter(|compared| is_shown(&compared.figure));
     let heads: String = shown().map(head).collect();
     let row = |(index, name): (usize, &str)| {
         let cells: String = shown().map(|compared| cell(report, compared, index)).collect();

@@ -9,7 +9,7 @@ use crate::chart::{self, Chart};
 use crate::comparison::{Compared, Comparison, Row, interval, probability, signs};
 use crate::digest;
 use crate::html::{Forest, Tag, escaped, term};
-use crate::teams::TeamTable;
+use crate::teams::{Headings, TeamTable};
 use crate::text::{capital, described, listed};
 use crate::what_if::Answer;
 use glance::{class, key, panel};
@@ -63,7 +63,7 @@ impl<'a> Report<'a> {
             runs: comparison.design.replicates.len(),
             subtitle,
             cautions,
-            figures: comparison.figures.iter().collect(),
+            figures: comparison.shown(),
             details: [
                 teams(comparison) + &all_figures(comparison),
                 curves(comparison, charts),
@@ -160,8 +160,10 @@ fn teams(comparison: &Comparison<'_>) -> String {
             escaped(&table.about)
         )
     };
-    let tables: String =
-        TeamTable::of_comparison(comparison, &comparison.titles()).iter().map(table).collect();
+    let tables: String = TeamTable::of_comparison(comparison, &comparison.titles(), Headings::Current)
+        .iter()
+        .map(table)
+        .collect();
     if tables.is_empty() { tables } else { format!("<h2>Teams</h2>\n{tables}") }
 }
 

@@ -3,15 +3,16 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
-use switchyard_scheduler::metrics::Paired;
 
+use super::bar::{Bar, released_label};
 use super::cluster::Cluster;
-use super::measure::{Measures, Metric};
+use super::measure::{Measures, mean_of};
 use super::question::Change;
 use super::teams::{self, TeamChange};
 use super::words::{amount, count, rounded};
 use super::{Jobs, Study};
 use crate::comparison::ENOUGH;
+use crate::metric::{Metric, ReleasedKey};
 use crate::settings::Group;
 use crate::text::{aligned, capital, counted, grouped};
 
@@ -37,24 +38,14 @@ pub struct Answer {
     pub teams: Vec<TeamChange>,
 }
 
-/// One metric for the baseline and for the change.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Bar {
-    pub metric: Metric,
-    /// The means over all runs.
-    pub values: [f64; 2],
-    /// The 95% interval of the mean difference.
-    pub interval: Option<[f64; 2]>,
-    /// Whether the difference stands out from the noise.
-    pub is_clear: bool,
-    /// Whether there were enough runs to find that the difference doesn't stand out.
-    pub is_noise: bool,
-}
-
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Curve {
     /// What was varied.
     pub setting: String,
+    /// The metric's [released key](ReleasedKey).
+    #[serde(rename = "metric")]
+    pub key: String,
+    #[serde(rename = "metric_id")]
     pub metric: Metric,
     pub points: Vec<Point>,
     /// The index of the point that the search chose.
@@ -91,7 +82,7 @@ impl fmt::Display for Answer {
             for bar in &self.bars {
                 let [before, after] = bar.texts();
                 let noise = if bar.is_noise && before != after { "  within the noise" } else { "" };
-                writeln!(f, "{:20}  {before:>width$}  {after:>width$}{noise}", bar.metric.title())?;
+                writeln!(f, "{:20}  {before:>width$}  {after:>width$}{noise}", released_label(bar.metric))?;
             }
         }
         if !self.teams.is_empty() {
@@ -101,62 +92,20 @@ impl fmt::Display for Answer {
             writeln!(f, "\n{}", aligned(&rows.map(Vec::from).collect::<Vec<_>>()))?;
         }
         if let Some(curve) = &self.curve {
-            writeln!(f, "\n{:20}  {}", curve.setting, curve.metric.title())?;
+            writeln!(f, "\n{:20}  {}", curve.setting, released_label(curve.metric))?;
             for (index, point) in curve.points.iter().enumerate() {
                 let mark = if curve.chosen == Some(index) { "  <-" } else { "" };
                 writeln!(f, "{:20}  {}{mark}", point.label, curve.metric.text(point.value))?;
             }
         }
         writeln!(f, "\n{}", self.method)?;
+        for metric in self.bars.iter().map(|bar| bar.metric) {
+            let key = ReleasedKey::of(metric);
+            key.clarification(&released_label(metric), metric)
+                .iter()
+                .try_for_each(|text| writeln!(f, "{text}"))?;
+        }
         self.notes.iter().try_for_each(|note| writeln!(f, "{note}"))
-    }
-}
-
-impl Bar {
-    pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
-        let values = |runs: &[Measures]| runs.iter().map(|run| metric.of(run)).collect::<Vec<_>>();
-        Bar::of_values(metric, &values(baseline), &values(changed))
-    }
-
-    /// From the metric's value in each run.
-    pub(super) fn of_values(metric: Metric, baseline: &[f64], changed: &[f64]) -> Bar {
-        let paired = Paired::of(baseline, changed, metric.better(), metric.title());
-        let stands_out = paired.interval.is_some_and(|interval| interval.excludes(0.0));
-        let has_enough_runs = baseline.len() >= ENOUGH;
-        Bar {
-            metric,
-            values: [baseline, changed].map(|values| mean(values, |value| *value)),
-            interval: paired.interval.map(|interval| [interval.low, interval.high]),
-            is_clear: has_enough_runs && stands_out,
-            is_noise: has_enough_runs && !stands_out,
-        }
-    }
-
-    /// Whether the difference is both clear and large enough to show in the rounded values.
-    pub fn matters(&self) -> bool {
-        self.is_clear && self.texts()[0] != self.texts()[1]
-    }
-
-    pub fn texts(&self) -> [String; 2] {
-        self.values.map(|value| self.metric.text(value))
-    }
-
-    pub fn is_better(&self) -> bool {
-        self.metric.better().judge(self.values[1] - self.values[0])
-            == switchyard_scheduler::metrics::Verdict::Better
-    }
-
-    /// `the mean wait drops from 20 min to 2 min`.
-    fn movement(&self) -> String {
-        let ([from, to], noun) = (self.texts(), self.metric.noun());
-        let verb = if self.values[1] < self.values[0] { "drops" } else { "rises" };
-        if from == to {
-            format!("{noun} stays at {from}")
-        } else if !self.is_noise {
-            format!("{noun} {verb} from {from} to {to}")
-        } else {
-            format!("the change in {noun} is within the noise")
-        }
     }
 }
 
@@ -173,7 +122,7 @@ fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
         .any(|own| own.has_failures() || own.checkpoint.is_some());
     match change {
         Change::Checkpoint(_) | Change::FailureRate(_) | Change::Spares(_) if is_training => {
-            vec![Metric::TrainingTime, Metric::TrainingEttr, Metric::Wasted]
+            vec![Metric::TrainingTime, Metric::TrainingEfficiency, Metric::Wasted]
         }
         Change::Setting(spec) if spec.has_any(Group::Failures) && spec.stop_after.is_none() && has_waste => {
             vec![cost_metric(study), Metric::MeanWait, Metric::Utilization]
@@ -351,6 +300,7 @@ pub(super) fn of_change(
         _ => {}
     }
     let mut notes = notes(study, &labels, runs);
+    notes.extend(lost_to_preemption(&bars, runs));
     let sides = [&study.cluster, changed].into_iter().zip(runs);
     notes.extend(
         sides
@@ -380,6 +330,18 @@ pub(super) fn of_change(
         change,
         teams,
     }
+}
+
+/// Evictions can raise utilization by running work that is then thrown away, so an answer says what is left without it.
+fn lost_to_preemption(bars: &[Bar], runs: &[Vec<Measures>; 2]) -> Option<String> {
+    let utilization = bars.iter().find(|bar| bar.metric == Metric::Utilization)?;
+    let has_gpus = runs[0].first()?.values.contains_key(&Metric::GpuUtilization);
+    let metric = if has_gpus { Metric::EffectiveGpuUtilization } else { Metric::EffectiveCpuUtilization };
+    let [before, after] = runs.each_ref().map(|runs| metric.text(mean_of(metric, runs)));
+    // With failures or checkpoints, wasted GPU-hours say it better, because they allow for saved work.
+    let is_telling = runs.iter().flatten().all(|run| !run.is_time_pending)
+        && utilization.texts() != [before.clone(), after.clone()];
+    is_telling.then(|| format!("Utilization includes preempted work. Without it, the {} is {before} before the change and {after} after.", metric.name()))
 }
 
 fn notes(study: &Study, labels: &[String; 2], runs: &[Vec<Measures>; 2]) -> Vec<String> {

@@ -3,6 +3,7 @@
 //! The page's New cluster form and `switchyard compare --what-if` both build a [`Study`] and call [`Study::answer`].
 
 mod answer;
+mod bar;
 mod cluster;
 mod jobs;
 mod measure;
@@ -24,10 +25,12 @@ use crate::form::Form;
 use crate::replay::has_teams;
 use crate::site_files::{dated, give_rights};
 
-pub use answer::{Answer, Bar, Curve, Point};
+pub use crate::metric::Metric;
+pub use answer::{Answer, Curve, Point};
+pub use bar::Bar;
 pub use cluster::Cluster;
 pub use jobs::Pool;
-pub use measure::{Measures, Metric};
+pub use measure::Measures;
 pub use mix::{Mix, MixKind, MixProblem, TRAINING_JOB};
 pub use question::{Change, Question};
 pub use resize::MOST_NODES;

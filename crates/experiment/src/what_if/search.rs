@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 
 use switchyard_model::{Reliability, SimDuration};
 
-use super::answer::{self, Answer, Bar, Curve, Point, cost_metric, mean};
-use super::measure::{Measures, Metric};
+use super::answer::{self, Answer, Curve, Point, cost_metric, mean};
+use super::bar::Bar;
+use super::measure::{Measures, applicable, mean_of};
 use super::question::{Change, Question};
 use super::resize::MOST_NODES;
 use super::words::{count, rounded};
 use super::{Executor, Study};
+use crate::metric::{Metric, ReleasedKey};
 
 /// The checkpoint intervals that are tried, in minutes.
 pub(super) const INTERVALS: [u64; 10] = [5, 10, 20, 30, 60, 120, 180, 240, 480, 1_440];
@@ -37,7 +39,7 @@ impl NodeSearch<'_> {
             let runs = cluster.map(|cluster| self.study.measure(&cluster, executor)).transpose()?;
             self.tried.insert(nodes, runs);
         }
-        Ok(self.runs(nodes).is_some_and(|runs| Metric::P95Wait.mean(runs) <= self.target))
+        Ok(self.runs(nodes).is_some_and(|runs| mean_of(Metric::P95Wait, runs) <= self.target))
     }
 
     /// Steps away from the current size in growing strides, then bisects. Small clusters have long queues and replay slowly,
@@ -86,12 +88,14 @@ pub(super) fn fewest_nodes(
     let point = |(nodes, runs): &(u32, &Vec<Measures>)| Point {
         setting: f64::from(*nodes),
         label: crate::text::grouped((*nodes).into()),
-        value: Metric::P95Wait.mean(runs),
+        value: mean_of(Metric::P95Wait, runs),
     };
     let chosen = sizes.iter().position(|(nodes, _)| Some(*nodes) == found);
+    let metric = applicable(Metric::P95Wait, sizes.iter().flat_map(|(_, runs)| *runs));
     let curve = Curve {
         setting: "Nodes".to_owned(),
-        metric: Metric::P95Wait,
+        key: ReleasedKey::of(metric).key.to_owned(),
+        metric,
         points: sizes.iter().map(point).collect(),
         chosen,
         target: Some(target),
@@ -100,7 +104,7 @@ pub(super) fn fewest_nodes(
         let most = count(sizes.last().map_or(now, |size| size.0), "node");
         return Ok(Answer {
             headline: answer::with_unmodeled(
-                format!("Even {most} can't keep the 95th percentile wait under {wait}."),
+                format!("Even {most} can't keep the {} under {wait}.", metric.name()),
                 &baseline,
             ),
             detail: "The search stops at that size. Try a higher wait time target or a different change."
@@ -111,7 +115,7 @@ pub(super) fn fewest_nodes(
         });
     };
     let change = Change::Nodes(nodes);
-    let met = runs.iter().filter(|run| run.p95_wait_secs <= target).count();
+    let met = runs.iter().filter(|run| run.value(metric) <= target).count();
     let relative = match nodes.abs_diff(now) {
         0 => "That is the current size".to_owned(),
         difference => format!(
@@ -119,8 +123,7 @@ pub(super) fn fewest_nodes(
             if nodes > now { "more" } else { "fewer" }
         ),
     };
-    let headline =
-        format!("It takes {} to keep the 95th percentile wait under {wait}.", count(nodes, "node"));
+    let headline = format!("It takes {} to keep the {} under {wait}.", count(nodes, "node"), metric.name());
     Ok(Answer {
         headline: answer::with_unmodeled(headline, runs),
         detail: format!("{relative}. The target is met on average, and in {met} of {} runs.", runs.len()),
@@ -162,8 +165,8 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             unfinished.push(interval.to_string());
         }
     }
-    let best =
-        (0..tried.len()).min_by(|a, b| metric.mean(&tried[*a].1).total_cmp(&metric.mean(&tried[*b].1)));
+    let best = (0..tried.len())
+        .min_by(|a, b| mean_of(metric, &tried[*a].1).total_cmp(&mean_of(metric, &tried[*b].1)));
     let best =
         best.ok_or("the jobs don't finish with any interval; lower the failure rate or the restart time")?;
     let (interval, runs) = &tried[best];
@@ -185,9 +188,9 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     let point = |(interval, runs): &(SimDuration, Vec<Measures>)| Point {
         setting: interval.as_secs_f64(),
         label: rounded(interval.as_secs_f64()),
-        value: metric.mean(runs),
+        value: mean_of(metric, runs),
     };
-    let value = metric.text(metric.mean(runs));
+    let value = metric.text(mean_of(metric, runs));
     let change = Change::Checkpoint(Some(*interval));
     let mut answer =
         answer::of_change(study, &change, &study.cluster.changed(&change)?, &[baseline, runs.clone()]);
@@ -208,6 +211,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         detail: detail.trim_end().to_owned(),
         curve: Some(Curve {
             setting: "Checkpoint interval".to_owned(),
+            key: ReleasedKey::of(metric).key.to_owned(),
             metric,
             points: tried.iter().map(point).collect(),
             chosen: Some(best),

@@ -2,10 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::answer::Bar;
-use super::measure::{Measures, Metric};
+use super::bar::Bar;
+use super::measure::Measures;
 use super::words::{amount, rounded};
 use crate::comparison::NOTHING;
+use crate::metric::Metric;
 use crate::teams::{self, TeamMetric, TeamResult};
 use crate::text::counted;
 
@@ -24,16 +25,20 @@ impl TeamChange {
     pub(super) fn all(runs: &[Vec<Measures>; 2]) -> Vec<TeamChange> {
         let sides =
             runs.each_ref().map(|runs| runs.iter().map(|run| &run.teams[..]).collect::<Vec<&[TeamResult]>>());
+        let metric = teams::wait_metric(&sides.concat());
         let change = |name: &str| {
-            let waits = sides[0].iter().zip(&sides[1]).filter_map(|(before, after)| {
-                TeamMetric::Wait.of(before, name).zip(TeamMetric::Wait.of(after, name))
-            });
+            let wait = |teams: &[TeamResult]| {
+                let team = teams.iter().find(|team| *team.team == *name)?;
+                if metric == Metric::MeanPending { team.mean_pending_s } else { team.mean_to_last_start_s }
+            };
+            let waits =
+                sides[0].iter().zip(&sides[1]).filter_map(|(before, after)| wait(before).zip(wait(after)));
             let (before, after): (Vec<f64>, Vec<f64>) = waits.unzip();
             let means =
                 |metric: TeamMetric| sides.each_ref().map(|runs| metric.mean(runs, name).unwrap_or(0.0));
             TeamChange {
                 team: teams::label(name).to_owned(),
-                mean_wait: (!before.is_empty()).then(|| Bar::of_values(Metric::MeanWait, &before, &after)),
+                mean_wait: (!before.is_empty()).then(|| Bar::of_values(metric, &before, &after)),
                 preemptions: means(TeamMetric::Preemptions),
                 lost_gpu_h: means(TeamMetric::Lost),
             }

@@ -71,10 +71,11 @@ fn a_difference_that_changes_sign_between_runs_is_called_noise() {
     let study = batch(plain(2), 6, 1);
     let runs = study.measure(&study.cluster, &mut |count, task| (0..count).map(task).collect()).unwrap();
     let headline = |shifts: [f64; 5]| {
-        let shifted = runs
-            .iter()
-            .zip(shifts)
-            .map(|(run, shift)| Measures { mean_wait_secs: run.mean_wait_secs + shift, ..run.clone() });
+        let shifted = runs.iter().zip(shifts).map(|(run, shift)| {
+            let mut run = run.clone();
+            *run.values.get_mut(&Metric::MeanWait).unwrap() += shift;
+            run
+        });
         answer::of_change(
             &study,
             &Change::Backfill(false),

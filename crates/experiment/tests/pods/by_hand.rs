@@ -14,9 +14,9 @@ use switchyard_workload::kubernetes::PodTrace;
 
 use crate::measure;
 
-const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
+pub(crate) const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
 
-fn job(id: u64, submit: u64, nodes: u32, runtime: u64, limit: u64) -> Job {
+pub(crate) fn job(id: u64, submit: u64, nodes: u32, runtime: u64, limit: u64) -> Job {
     let shape = Shape::Nodes { nodes, per_node: NODE };
     let spec = JobSpec::new(JobId(id), SimTime::from_secs(submit), SimDuration::from_secs(limit), shape);
     Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_secs(runtime)) }

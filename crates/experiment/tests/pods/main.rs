@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::panic, clippy::print_stderr)]
 
 mod by_hand;
+mod failures;
 mod published;
 mod recorded_scores;
 mod recorded_traces;

@@ -87,7 +87,7 @@ fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
         let is_noise = bar.is_noise && texts[0] != texts[1];
         let response = ui
             .interact(column, ui.id().with(bar.metric.title()), Sense::hover())
-            .on_hover_text(bar.metric.about());
+            .on_hover_text(bar.metric.definition());
         response.picture(|| {
             let noise = if is_noise { " The difference is within the noise." } else { "" };
             format!(
@@ -100,7 +100,13 @@ fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
             )
         });
         let title = take_top(&mut column, 22.0);
-        ui.painter().text(title.left_top(), Align2::LEFT_TOP, bar.metric.title(), font.clone(), colors.muted);
+        ui.painter().text(
+            title.left_top(),
+            Align2::LEFT_TOP,
+            &bar.metric.title(),
+            font.clone(),
+            colors.muted,
+        );
         let text_room =
             texts.iter().map(|text| text_width(ui, text, font.clone())).fold(0.0, f32::max) + 20.0;
         let largest = bar.values[0].max(bar.values[1]).max(f64::MIN_POSITIVE);

@@ -15,22 +15,22 @@ const QUEUES_FILE: &str = "queues.json";
 pub(crate) const FLEET_FILE: &str = "switchyard-fleet.json";
 
 /// The size of a cluster that is just so many nodes of its hardware.
-fn hardware_nodes(subject: &Subject, plan: &Plan) -> Option<u32> {
+fn hardware_nodes(subject: &Subject) -> Option<u32> {
     let scenario = &subject.source().scenario;
     let fleet = scenario.fleet.as_ref()?;
     let nodes = fleet.classes.first()?.count;
-    (subject.conditions(plan).hardware?.fleet(nodes).ok()? == *fleet).then_some(nodes)
+    (subject.conditions().hardware?.fleet(nodes).ok()? == *fleet).then_some(nodes)
 }
 
 /// The options for the run's hardware, failures and checkpoints.
-fn condition_flags(subject: &Subject, plan: &Plan) -> Vec<(&'static str, String)> {
-    let (conditions, mut flags) = (subject.conditions(plan), Vec::new());
+fn condition_flags(subject: &Subject) -> Vec<(&'static str, String)> {
+    let (conditions, mut flags) = (subject.conditions(), Vec::new());
     if let Some(hardware) = &conditions.hardware {
         flags.push((
             "--hardware",
             if hardware.is_preset() { hardware.name.to_string() } else { "hardware.json".to_owned() },
         ));
-        flags.extend(hardware_nodes(subject, plan).map(|nodes| ("--nodes", nodes.to_string())));
+        flags.extend(hardware_nodes(subject).map(|nodes| ("--nodes", nodes.to_string())));
         flags.extend(
             (!conditions.profiles.is_default()).then(|| ("--profiles", conditions.profiles.to_string())),
         );
@@ -67,11 +67,11 @@ fn condition_flags(subject: &Subject, plan: &Plan) -> Vec<(&'static str, String)
 }
 
 /// What `--fleet` takes; none where the command derives the same machines, or has them from dropped files.
-pub(super) fn fleet(subject: &Subject, plan: &Plan) -> Option<&'static str> {
+pub(super) fn fleet(subject: &Subject) -> Option<&'static str> {
     if subject.source().is_snapshot() || !subject.source().site.is_empty() {
         return None;
     }
-    if hardware_nodes(subject, plan).is_some() {
+    if hardware_nodes(subject).is_some() {
         return None;
     }
     let chosen = &subject.source().scenario.fleet;
@@ -102,10 +102,10 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
         (_, Some(file)) => add(&[&path(file), "--skip-damaged"]),
         _ => add(&[JOBS_FILE]),
     }
-    if let Some(fleet) = fleet(subject, plan) {
+    if let Some(fleet) = fleet(subject) {
         add(&["--fleet", fleet]);
     }
-    for (flag, value) in condition_flags(subject, plan) {
+    for (flag, value) in condition_flags(subject) {
         add(&[flag, &value]);
     }
     let queues = Some(subject.queues()).filter(|_| subject.has_teams(plan)).unwrap_or_default();
@@ -157,7 +157,7 @@ pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
                 .to_owned(),
         ];
     }
-    let needs_files = subject.is_listed() || fleet(subject, plan) == Some(FLEET_FILE);
+    let needs_files = subject.is_listed() || fleet(subject) == Some(FLEET_FILE);
     let files = needs_files
         .then(|| "Use \"Save results\" to download the JSON files that the command reads.".to_owned());
     let is_unknown = |name: &&String| Policy::named(name).is_err() && subject.source().site.is_empty();
@@ -174,7 +174,7 @@ pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
         .then(|| "Save the scenario's \"site\" as a file, and add it with --site.".to_owned());
     let initial =
         environment.initial.map(|_| "The command can't start from the scenario's initial state.".to_owned());
-    let conditions = subject.conditions(plan);
+    let conditions = subject.conditions();
     let hardware = conditions
         .hardware
         .as_ref()

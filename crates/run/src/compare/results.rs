@@ -7,14 +7,15 @@ use switchyard_actions::words::grouped;
 use switchyard_experiment::chart::{self, Chart};
 use switchyard_experiment::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_experiment::figure::FigureUnit;
-use switchyard_experiment::teams::TeamTable;
+use switchyard_experiment::metric::{Metric, ReleasedKey};
+use switchyard_experiment::teams::{Headings, TeamTable};
 use switchyard_experiment::text::capital;
 use switchyard_experiment::waits::{GroupWaits, JobSize, Tally};
 use switchyard_model::{JobId, SimTime};
 use switchyard_scheduler::metrics::{Series, Verdict};
 
 use super::runner::Work;
-use super::sentences::{self, duration};
+use super::sentences;
 
 /// Rows of the tables of accounts and users.
 const MOST_GROUPS: usize = 50;
@@ -81,10 +82,13 @@ impl Results {
         let titles = &work.titles;
         let mut tables: Vec<Table> = match work.trials.len() {
             1 => vec![overview(comparison, titles)],
-            _ => comparison.figures.iter().map(|compared| figure(comparison, titles, compared)).collect(),
+            _ => {
+                comparison.shown().into_iter().map(|compared| figure(comparison, titles, compared)).collect()
+            }
         };
-        let teams = TeamTable::of_comparison(comparison, titles);
-        let accounts = groups(titles, "account", &work.accounts).filter(|_| teams.is_empty());
+        let teams = TeamTable::of_comparison(comparison, titles, Headings::Current);
+        let wait = comparison.wait_metric();
+        let accounts = groups(titles, wait, "account", &work.accounts).filter(|_| teams.is_empty());
         // Who gains and who pays is what Kueue, Volcano and KAI are compared for, so it follows the first table.
         let teams = teams.into_iter().map(|TeamTable { title, about, rows }| Table {
             title,
@@ -93,9 +97,9 @@ impl Results {
             ..Table::default()
         });
         tables.splice(tables.len().min(1)..tables.len().min(1), teams);
-        tables.push(sizes(titles, &work.sizes));
+        tables.push(sizes(titles, wait, &work.sizes));
         tables.extend(accounts);
-        tables.extend(groups(titles, "user", &work.users));
+        tables.extend(groups(titles, wait, "user", &work.users));
         let mut charts = chart::overlaid(comparison);
         if let Some(next_part) = work.next_part {
             charts.iter_mut().for_each(|chart| chart.until = chart.until.min(next_part));
@@ -226,17 +230,15 @@ fn figure(
     Compared { figure, unit, rows }: &Compared,
 ) -> Table {
     let n = comparison.design.replicates.len();
-    let head =
-        |head: &&str| head.replace("b/w/e", "better / worse / equal").replace(" %", "%").replace("sd", "SD");
-    let heads = comparison.columns().iter().map(head).collect();
+    let heads = comparison.column_titles().iter().map(|&title| title.to_owned()).collect();
     let mut lines = vec![row(&format!("{}{}", figure.title(), unit.head()), heads)];
     lines.extend(titles.iter().zip(rows).map(|(name, of)| row(name, of.cells(*unit, n > 1))));
     let better = |row: &Row| Some(row.verdict.filter(|one| *one != Verdict::Equal)? == Verdict::Better);
     Table {
         title: capital(figure.title()),
         about: format!(
-            "{}. {}",
-            capital(&figure.definition),
+            "{} {}",
+            figure.definition,
             sentences::reading(comparison, titles.first().map_or("", String::as_str))
         ),
         rows: lines,
@@ -248,52 +250,56 @@ fn figure(
 fn overview(comparison: &Comparison<'_>, titles: &[String]) -> Table {
     let mut rows = vec![row("metric", titles.to_vec())];
     let mut about = String::new();
-    for Compared { figure, unit, rows: values } in &comparison.figures {
+    for Compared { figure, unit, rows: values } in comparison.shown() {
         let cells = values.iter().map(|value| unit.shown(value.sample.mean)).collect();
         rows.push(row(&format!("{}{}", figure.title(), unit.head()), cells));
-        about += &format!("{}: {}. ", capital(figure.title()), figure.definition);
+        about += &format!("{}: {} ", capital(figure.title()), figure.definition);
     }
-    for summary in comparison.trials.iter().flatten().map(|trial| &trial.summary) {
-        rows.push(row("median wait", vec![duration(summary.median_wait_secs)]));
-        rows.push(row("longest wait", vec![duration(summary.max_wait_secs)]));
-        rows.push(row("jobs backfilled", vec![grouped(summary.backfilled as u64)]));
+    for trial in comparison.trials.iter().flatten() {
+        for metric in [ReleasedKey::MEDIAN_WAIT, ReleasedKey::MAX_WAIT].map(|key| key.metric(trial)) {
+            rows.extend(metric.of(trial).map(|value| row(metric.name(), vec![metric.text(value)])));
+        }
+        rows.push(row("jobs backfilled", vec![grouped(trial.summary.backfilled as u64)]));
     }
     Table { title: "Summary".to_owned(), about, rows, ..Table::default() }
 }
 
 /// None where the jobs name no such groups.
-fn groups(titles: &[String], noun: &str, waits: &GroupWaits<Arc<str>>) -> Option<Table> {
+fn groups(titles: &[String], wait: Metric, noun: &str, waits: &GroupWaits<Arc<str>>) -> Option<Table> {
     let all = waits.by_job_count();
     all.iter().find(|(name, _)| !name.is_empty())?;
     let shown = all.iter().take(MOST_GROUPS);
     let shown =
         shown.map(|(name, tallies)| (if name.is_empty() { "(none)" } else { name }.to_owned(), *tallies));
-    let mut rows = wait_rows(titles, &shown.collect::<Vec<_>>());
+    let mut rows = wait_rows(titles, wait, &shown.collect::<Vec<_>>());
     if all.len() > MOST_GROUPS {
         rows.push(vec![format!("and {} more", grouped((all.len() - MOST_GROUPS) as u64))]);
     }
     let about = format!(
-        "The mean wait of each {noun}'s started jobs, across all workloads. Rows are sorted by number of jobs."
+        "The {} of each {noun}'s started jobs, across all workloads. Rows are sorted by number of jobs.",
+        wait.name()
     );
     Some(Table { title: format!("Wait by {noun}"), about, rows, ..Table::default() })
 }
 
-fn sizes(titles: &[String], waits: &GroupWaits<JobSize>) -> Table {
+fn sizes(titles: &[String], wait: Metric, waits: &GroupWaits<JobSize>) -> Table {
     let sizes: Vec<_> =
         waits.in_order().into_iter().map(|(size, tallies)| (size.to_string(), tallies)).collect();
-    let about = "The mean wait of the jobs that started, across all workloads. Jobs are grouped by their total \
-                 GPUs, or by CPUs if they use no GPUs.";
-    let rows = wait_rows(titles, &sizes);
-    Table { title: "Wait by job size".to_owned(), about: about.to_owned(), rows, ..Table::default() }
+    let about = format!(
+        "The {} of the jobs that started, across all workloads. Jobs are grouped by their total GPUs, or by CPUs if they use no GPUs.",
+        wait.name()
+    );
+    let rows = wait_rows(titles, wait, &sizes);
+    Table { title: "Wait by job size".to_owned(), about, rows, ..Table::default() }
 }
 
 /// A header, then each group's number of jobs and its mean wait under each variant.
-fn wait_rows(titles: &[String], groups: &[(String, &[Tally])]) -> Vec<Vec<String>> {
+fn wait_rows(titles: &[String], wait: Metric, groups: &[(String, &[Tally])]) -> Vec<Vec<String>> {
     let means = groups.iter().flat_map(|(_, tallies)| *tallies).filter_map(Tally::mean_wait_secs);
     let unit = FigureUnit::Seconds.for_people(means.fold(0.0, f64::max));
     let mean =
         |tally: &Tally| tally.mean_wait_secs().map_or_else(|| NOTHING.to_owned(), |secs| unit.shown(secs));
-    let mut rows = vec![row(&format!("mean wait{}", unit.head()), row("jobs", titles.to_vec()))];
+    let mut rows = vec![row(&format!("{}{}", wait.name(), unit.head()), row("jobs", titles.to_vec()))];
     for (name, tallies) in groups {
         let jobs = tallies.first().map_or(0, |tally| tally.jobs);
         rows.push(row(name, row(&grouped(jobs), tallies.iter().map(mean).collect())));

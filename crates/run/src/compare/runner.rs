@@ -151,7 +151,7 @@ impl Work {
             fleet_spec,
             pods,
             environment,
-            conditions: Some(subject.conditions(plan)).filter(|conditions| !conditions.is_off()),
+            conditions: Some(subject.conditions()).filter(|conditions| !conditions.is_off()),
             queues: own_queues.map_or_else(|| subject.queues(), Arc::new),
             conf: subject.site()?.and_then(|site| site.read.conf),
             processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
@@ -237,11 +237,13 @@ impl Work {
         if has_teams(&self.design.policies) {
             trial.teams = replayed.teams(&jobs);
         }
+        let waits = replayed.waits();
+        self.accounts.add(variant, &waits, &jobs);
+        self.users.add(variant, &waits, &jobs);
+        self.sizes.add(variant, &waits, &jobs);
+        drop(waits);
         let (run, cut_off) = (replayed.run, replayed.ledger.cut_off);
         trial.never = run.never_started.first().map(|(job, reason)| format!("job {job}: {reason}"));
-        self.accounts.add(variant, &run, &jobs);
-        self.users.add(variant, &run, &jobs);
-        self.sizes.add(variant, &run, &jobs);
         if let Some(all) = self.cut_offs.get_mut(variant) {
             all.jobs += cut_off.jobs;
             all.time += cut_off.time;

@@ -5,22 +5,13 @@ use switchyard_experiment::comparison::{Comparison, ENOUGH};
 use switchyard_experiment::difference;
 use switchyard_experiment::replay::caveat;
 use switchyard_experiment::replicate::Replicate;
-use switchyard_experiment::text::{cut_off_share, described};
-use switchyard_model::{Fleet, SimDuration, SimTime};
+use switchyard_experiment::text::{cut_off_share, described, rounded};
+use switchyard_model::{Fleet, SimTime};
 use switchyard_scheduler::metrics::CutOff;
 use switchyard_scheduler::metrics::Verdict;
 use switchyard_scheduler::{Charge, Policy, Run, Span};
 
 use super::results::Decision;
-
-/// Rounded to seconds, from ten minutes on to minutes.
-pub(super) fn duration(secs: f64) -> String {
-    if secs < 0.5 {
-        return "0 s".to_owned();
-    }
-    let unit = if secs < 600.0 { 1.0 } else { 60.0 };
-    span(SimDuration::from_secs(((secs / unit).round() * unit) as u64))
-}
 
 /// What one of the workloads is called.
 fn noun(comparison: &Comparison<'_>) -> &'static str {
@@ -35,19 +26,19 @@ pub(super) fn headline(comparison: &Comparison<'_>, titles: &[String]) -> String
     let (Some((first, base)), Some(trial)) = (rows.next(), ran) else {
         return "No job could start on this cluster.".to_owned();
     };
-    let theirs = duration(base.sample.mean);
+    let (wait, theirs) = (comparison.wait_metric().name(), rounded(base.sample.mean));
     let best = rows.min_by(|a, b| a.1.sample.mean.total_cmp(&b.1.sample.mean));
     let Some((name, row, paired)) = best.and_then(|(name, row)| Some((name, row, row.paired?))) else {
-        let (jobs, all) = (counted(trial.summary.jobs as u64, "job"), duration(trial.summary.makespan_secs));
-        return format!("With {first}, {jobs} finished in {all}, with a mean wait of {theirs}.");
+        let (jobs, all) = (counted(trial.summary.jobs as u64, "job"), rounded(trial.summary.makespan_secs));
+        return format!("With {first}, {jobs} finished in {all}, with a {wait} of {theirs}.");
     };
-    let (own, n) = (duration(row.sample.mean), row.sample.n);
+    let (own, n) = (rounded(row.sample.mean), row.sample.n);
     if !comparison.any_waited() {
         return "No job has to wait under any of these policies, so this cluster is too large to show a difference."
             .to_owned();
     }
     if paired.equal == n {
-        return format!("The mean wait is {theirs} with both {name} and {first}.");
+        return format!("The {wait} is {theirs} with both {name} and {first}.");
     }
     let (way, count) =
         if paired.difference.mean < 0.0 { ("shorter", paired.better) } else { ("longer", paired.worse) };
@@ -57,7 +48,7 @@ pub(super) fn headline(comparison: &Comparison<'_>, titles: &[String]) -> String
         _ if row.verdict.is_some_and(|verdict| verdict != Verdict::Equal) => format!(". It is {signs}"),
         _ => format!(". It is {signs}, which could be due to chance"),
     };
-    format!("The mean wait is {own} with {name} and {theirs} with {first}{evidence}.")
+    format!("The {wait} is {own} with {name} and {theirs} with {first}{evidence}.")
 }
 
 /// How to read a table whose first row is called `first`.
@@ -106,7 +97,9 @@ pub(super) fn first_workload(comparison: &Comparison<'_>) -> String {
 
 /// What the scene was opened at, and why it may depart from the results.
 pub(super) fn opened(title: &str, policy: &Policy, at: SimTime) -> String {
-    let caveat = if at < SimTime::from_secs(60) {
+    let caveat = if policy.discipline.is_per_pod() {
+        " In the scene, a job's pods wait for each other, so jobs with several pods may start at other times than in the results."
+    } else if at < SimTime::from_secs(60) {
         " The cluster has to elect a leader first, so the earliest jobs may start a few seconds later in the scene."
     } else if policy.charge() == Some(Charge::AtDispatch) {
         " In the scene, accounts are charged when a job ends rather than when it starts, so the order may \

@@ -139,8 +139,10 @@ impl CompareState {
             (&CompareIntent::Open { variant, micros, job }, Phase::Done { plan, results }) => {
                 let found = plan.variants().into_iter().zip(plan.titles()).nth(variant);
                 let ((policy, limits), name) = found.ok_or("That policy was not part of the comparison.")?;
-                if subject.replays_dump(plan) || subject.policy(policy)?.discipline.is_per_pod() {
-                    return Err("The scene can't show a replay in which pods run independently. Run the comparison with the Kubernetes policy instead.".to_owned());
+                if subject.replays_dump(plan)
+                    || subject.policy(policy)?.discipline.with_whole_jobs().is_per_pod()
+                {
+                    return Err("The scene can't show a first-fit baseline, or a dump that is replayed from its first pod.".to_owned());
                 }
                 let at = SimTime::from_micros(micros.min(results.until_micros));
                 let notice = sentences::opened(&name, &subject.policy(policy)?, at);
@@ -238,7 +240,7 @@ fn downloads(subject: &Subject, plan: &Plan, workload: &str) -> Vec<MenuItem> {
         items.push(item(&format!("Start times with {name}, {workload} (CSV)"), Download::Starts(variant)));
     }
     items.extend(subject.is_listed().then(|| item("Jobs for the command line (JSON)", Download::Jobs)));
-    let own_fleet = command::fleet(subject, plan) == Some(FLEET_FILE);
+    let own_fleet = command::fleet(subject) == Some(FLEET_FILE);
     items.extend(own_fleet.then(|| item("Cluster for the command line (JSON)", Download::Fleet)));
     items
 }

@@ -107,14 +107,11 @@ impl Subject {
         plan.policies.iter().any(|name| self.policy(name).is_ok_and(|policy| policy.discipline.is_per_pod()))
     }
 
-    /// The run's hardware, failures and checkpoints. A per-pod policy can't have them, and then no policy gets them.
-    pub(super) fn conditions(&self, plan: &Plan) -> Conditions {
-        let mut conditions = if self.has_per_pod_policy(plan) {
-            Conditions::default()
-        } else {
-            conditions_of(&self.0.scenario)
-        };
-        (conditions.queues, conditions.seed) = (self.queues(), self.0.scenario.seed);
+    /// The run's hardware, failures and checkpoints.
+    pub(super) fn conditions(&self) -> Conditions {
+        let mut conditions = conditions_of(&self.0.scenario);
+        conditions.queues = self.queues();
+        conditions.seed = self.0.scenario.seed;
         conditions
     }
 

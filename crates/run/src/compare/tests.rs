@@ -55,10 +55,7 @@ fn headline(state: &CompareState) -> String {
 #[test]
 fn one_click_tells_the_waits_who_gains_and_the_first_decision() {
     let results = results(&after(&source(&JOBS), &[Run]));
-    assert_eq!(
-        results.headline,
-        "The mean wait is 3 min with Backfill (EASY) and 7 min 20 s with Strict FIFO."
-    );
+    assert_eq!(results.headline, "The mean wait is 3 min with Backfill (EASY) and 7.3 min with Strict FIFO.");
     assert!(results.cautions[0].starts_with("These results cover only 1 workload"));
     assert_eq!(
         results.decisions[0].words,
@@ -130,17 +127,23 @@ fn the_scene_opens_at_the_decision_on_modeled_hardware() {
 }
 
 #[test]
-fn a_policy_for_single_pods_is_compared_but_not_opened() {
-    let mut state = after(&source(&JOBS), &[TogglePolicy("kube-scheduler".into()), Run]);
+fn kube_scheduler_opens_in_the_scene_but_a_first_fit_baseline_does_not() {
+    let policies = ["first-fit-fifo", "kube-scheduler"].map(|name| TogglePolicy(name.into()));
+    let mut state = after(&source(&JOBS), &[&policies[..], &[Run]].concat());
     let results = results(&state);
     assert!(
-        results.cautions.iter().any(|words| words.starts_with("Under kube-scheduler")),
+        results.cautions.iter().any(|words| words.contains("as soon as it is bound")),
         "{:?}",
         results.cautions
     );
-    assert_eq!(results.tables[0].rows.last().unwrap()[0], "kube-scheduler");
-    let mut open = |variant| state.apply(&Open { variant, micros: 0, job: None }, "", AsGiven).is_ok();
-    assert_eq!([open(1), open(2)], [true, false]);
+    let variant = |name: &str| results.tables[0].rows[1..].iter().position(|row| row[0] == name).unwrap();
+    let (baseline, kube) = (variant("first-fit-fifo"), variant("kube-scheduler"));
+    let mut open = |variant| state.apply(&Open { variant, micros: 120_000_000, job: None }, "", AsGiven);
+    assert!(open(baseline).is_err());
+    let Ok(Some(Effect::Open { source, .. })) = open(kube) else { panic!() };
+    let world = source.world().unwrap();
+    assert_eq!(&*world.policy().name, "kube-scheduler");
+    assert!(world.counts().running > 0);
 }
 
 /// Two pods of an hour each come at once, and the only node has room for one.

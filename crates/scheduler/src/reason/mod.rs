@@ -260,22 +260,17 @@ pub enum Reason {
     },
 }
 
-/// Release 0.1.0 fixed what `explain --json` says about a lack of resources, and scripts may match on it.
 impl Reason {
-    /// The [`Display`](std::fmt::Display) sentence for JSON output.
+    /// The [`Display`](std::fmt::Display) sentence.
+    #[deprecated(note = "JSON output has the same wording as text, so use `to_string`")]
     pub fn json_sentence(&self) -> String {
-        match self {
-            Reason::Resources(shortage) => shortage.released_sentence(),
-            _ => self.to_string(),
-        }
+        self.to_string()
     }
 
-    /// The [`remedy`](Self::remedy) for JSON output.
+    /// The [`remedy`](Self::remedy).
+    #[deprecated(note = "JSON output has the same wording as text, so use `remedy`")]
     pub fn json_remedy(&self) -> String {
-        match self {
-            Reason::Resources(_) => "Running jobs that end and leave it room.".to_owned(),
-            _ => self.remedy(),
-        }
+        self.remedy()
     }
 }
 

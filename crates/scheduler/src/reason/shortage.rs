@@ -56,7 +56,8 @@ impl Shortage {
     pub(super) fn on_those(&self) -> String {
         match self.among {
             Some(1) => " on the only node it can use".to_owned(),
-            _ => self.of_those().replacen(" of", " on", 1),
+            Some(among) => format!(" on the {among} nodes it can use"),
+            None => String::new(),
         }
     }
 
@@ -85,22 +86,6 @@ impl Shortage {
             (false, 0) => write!(f, "Needs {need}; no room."),
             (false, fits) => write!(f, "Needs {need}; room for only {fits}."),
         }
-    }
-
-    /// The sentence of release 0.1.0 for a lack of resources.
-    pub(super) fn released_sentence(&self) -> String {
-        let (need, free) = match self.ask.shape {
-            Shape::Tasks { .. } if self.kind().of(&self.free) == 0 => {
-                (self.need(), "none is free".to_owned())
-            }
-            Shape::Tasks { .. } => (self.need(), self.is_free()),
-            Shape::Nodes { nodes, .. } if self.ask.whole_nodes => {
-                (counted(nodes, "empty node"), are(self.fits).replace("none are", "none is"))
-            }
-            Shape::Nodes { .. } if self.fits == 0 => (pieces(&self.ask), "there is room for none".to_owned()),
-            Shape::Nodes { .. } => (pieces(&self.ask), format!("there is room for {}", self.fits)),
-        };
-        format!("Needs {need}; {free}.")
     }
 }
 

@@ -15,6 +15,27 @@ const PATIENCE: SimDuration = SimDuration::from_secs(365 * 86_400);
 /// This bounds the time that a replay with an extreme failure rate takes.
 const MAX_NODE_FAILURES: u64 = 2_000_000;
 
+/// The rules for giving up, which every kind of replay shares.
+impl Stopped {
+    /// [`Stopped::NoProgress`], if a job that has `saved` this much of its `work` after these `interruptions` is unlikely to finish.
+    pub fn at_pace(job: JobId, interruptions: u32, saved: SimDuration, work: SimDuration) -> Option<Stopped> {
+        let is_hopeless = interruptions >= PACE_SAMPLE
+            && u128::from(interruptions) * u128::from(work.as_micros())
+                >= MAX_ATTEMPTS * u128::from(saved.as_micros());
+        is_hopeless.then_some(Stopped::NoProgress { job, interruptions, saved, work })
+    }
+
+    /// [`Stopped::TooFewNodes`], if a job has `waited` too long on an idle cluster that has nodes `down`.
+    pub fn after_waiting(job: JobId, waited: SimDuration, down: u32) -> Option<Stopped> {
+        (down > 0 && waited > PATIENCE).then_some(Stopped::TooFewNodes { job, waited, down })
+    }
+
+    /// [`Stopped::TooManyFailures`], if this many node failures are more than a replay allows.
+    pub fn after_failures(failures: u64) -> Option<Stopped> {
+        (failures >= MAX_NODE_FAILURES).then_some(Stopped::TooManyFailures { failures })
+    }
+}
+
 impl Driver {
     /// The next instant under conditions, given when a job or the scheduler is next `due`. `None` once the replay is over.
     pub(super) fn next_under_conditions(
@@ -37,10 +58,14 @@ impl Driver {
         let stopped = match (due.into_iter().chain(change).min(), blocked) {
             (_, None) if is_idle => return Ok(None),
             (None, Some(job)) => Stopped::FailedPart { job },
-            (_, Some(job)) if is_idle && is_endless && down > 0 && waited > PATIENCE => {
-                Stopped::TooFewNodes { job, waited, down }
+            (_, Some(job))
+                if is_idle
+                    && is_endless
+                    && let Some(why) = Stopped::after_waiting(job, waited, down) =>
+            {
+                why
             }
-            _ if failures >= MAX_NODE_FAILURES => Stopped::TooManyFailures { failures },
+            _ if let Some(why) = Stopped::after_failures(failures) => why,
             (next, _) => return Ok(next),
         };
         self.stop(stopped);
@@ -63,11 +88,11 @@ impl Driver {
 
     /// Stops the replay if `job`, which has just been interrupted, saves too little work per attempt.
     pub(super) fn check_pace(&mut self, job: JobId, attempts: u32) {
-        let Some(planned) = self.planned(job).filter(|_| attempts >= PACE_SAMPLE) else { return };
-        let (saved, work) = (planned.checkpoint, planned.work());
-        if u128::from(attempts) * u128::from(work.as_micros()) >= MAX_ATTEMPTS * u128::from(saved.as_micros())
-        {
-            self.stop(Stopped::NoProgress { job, interruptions: attempts, saved, work });
+        let stopped = self
+            .planned(job)
+            .and_then(|planned| Stopped::at_pace(job, attempts, planned.checkpoint, planned.work()));
+        if let Some(why) = stopped {
+            self.stop(why);
         }
     }
 

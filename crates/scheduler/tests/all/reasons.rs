@@ -15,7 +15,6 @@ fn resources_for_empty_nodes() {
     assert!(matches!(reason(&plan, 2), Reason::Resources(_)));
     let expected = ["Needs 4 nodes; none are free.", "20 GPUs are free, on 4 busy nodes.", "Resources"];
     assert_eq!(told(&plan, 2), expected);
-    assert_eq!(reason(&plan, 2).json_sentence(), "Needs 4 empty nodes; none is.", "as released");
 }
 
 #[test]

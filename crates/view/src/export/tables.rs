@@ -35,7 +35,7 @@ pub(super) fn metrics(world: &World, workload: &WorkloadSource) -> String {
     (summary.median_wait_secs, summary.p95_wait_secs) = (waits.median_secs, waits.p95_secs);
     summary.max_wait_secs = waits.max_secs;
     let ledger = world.ledger();
-    let utilization = crate::summary::utilization(world);
+    let utilization = crate::summary::share_of_capacity(world, ledger.delivered());
     match &mut trial.gpu_utilisation {
         Some(of_gpus) => (*of_gpus, summary.utilisation) = (utilization, cpu_utilization(world, run.clone())),
         None => summary.utilisation = utilization,

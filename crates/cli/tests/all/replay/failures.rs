@@ -126,7 +126,6 @@ fn impossible_options_are_refused_by_name() {
         ("--policy easy-machine --hardware h200", "unknown hardware preset"),
         ("--policy easy-machine --hardware dgx-h100 --nodes 2 --spares 2", "--spares must be"),
         ("--policy easy-machine --failure-rate 1 --lemons 200%", "--lemons must be"),
-        ("--policy kube-scheduler --failure-rate 1", "pod by pod"),
     ];
     for (options, expected) in cases {
         let said = switchyard(&args("replay", &trace, options));

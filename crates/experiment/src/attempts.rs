@@ -1,0 +1,84 @@
+//! Views of a schedule for metrics that span a job's attempts.
+
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, Outcome, SimTime};
+use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime};
+use switchyard_scheduler::{Run, Span};
+
+const fn is_interruption(outcome: Outcome) -> bool {
+    matches!(outcome, Outcome::NodeFail | Outcome::Preempted | Outcome::Cancelled)
+}
+
+/// Whether any attempt was cut short. If not, all definitions of wait and utilization agree.
+pub(crate) fn has_interruptions(run: &Run) -> bool {
+    run.spans.iter().any(|span| is_interruption(span.outcome) || span.attempt > 1)
+}
+
+/// The schedule as if each job had done all its waiting first, and then all its running.
+///
+/// The usual metrics take a job's wait up to its last start. A long job that resumes after every failure would then seem to have
+/// waited for nearly all of its runtime.
+pub(crate) fn combined(run: &Run) -> Run {
+    let mut spans: Vec<Span> = Vec::new();
+    let mut indexes = BTreeMap::new();
+    for span in &run.spans {
+        match indexes.entry(span.job) {
+            Entry::Vacant(entry) => {
+                entry.insert(spans.len());
+                spans.push(span.clone());
+            }
+            Entry::Occupied(entry) => {
+                let job = &mut spans[*entry.get()];
+                job.start += span.start.since(job.end);
+                job.end = span.end;
+                job.outcome = span.outcome;
+                // In a replay of pods, only a job's last attempt has a placement.
+                if job.placement.is_empty() {
+                    job.placement = span.placement.clone();
+                }
+            }
+        }
+    }
+    for job in &mut spans {
+        // A summary leaves out interrupted attempts, but this view has to count all allocated time.
+        if is_interruption(job.outcome) {
+            job.outcome = Outcome::Failed;
+        }
+        job.preempted_at = None;
+    }
+    spans.sort_by_key(|span| span.start);
+    Run {
+        policy: Arc::clone(&run.policy),
+        capacity: run.capacity,
+        spans,
+        never_started: run.never_started.clone(),
+    }
+}
+
+/// The share of all GPU time that was free on nodes with at least one job. `None` on a cluster without GPUs.
+pub(crate) fn fragmentation(occupancy: &Run, fleet: &Fleet) -> Option<f64> {
+    if !fleet.has_gpus() {
+        return None;
+    }
+    let mut spans: Vec<&Span> = occupancy.spans.iter().collect();
+    spans.sort_by_key(|span| span.start);
+    let mut busy_until = vec![SimTime::ZERO; fleet.nodes().len()];
+    let (mut on_busy_nodes, mut allocated) = (ResourceTime::default(), ResourceTime::default());
+    for span in spans {
+        let mut gpus = 0;
+        for share in span.placement.shares() {
+            let until = &mut busy_until[share.node.index()];
+            let capacity = fleet.nodes()[share.node.index()].capacity.gpus;
+            on_busy_nodes += ResourceTime::of(capacity.into(), span.end.since(span.start.max(*until)));
+            *until = span.end.max(*until);
+            gpus += u64::from(share.gpus.len());
+        }
+        allocated += ResourceTime::of(gpus, span.end.since(span.start));
+    }
+    let period = Horizon::FirstSubmitToLastEnd.window(&occupancy.spans).length();
+    let capacity = ResourceTime::of(Resource::Gpus.amount(&occupancy.capacity), period);
+    Some((on_busy_nodes - allocated.min(on_busy_nodes)).share_of(capacity))
+}

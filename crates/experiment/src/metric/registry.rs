@@ -1,0 +1,146 @@
+//! The table of metrics. To add one, add a row.
+
+use serde::{Deserialize, Serialize};
+use switchyard_scheduler::metrics::Better::{self, Higher, Lower};
+
+use crate::figure::FigureUnit::{self, Counted, Ratio, Seconds, Share};
+use crate::trial::Trial;
+
+macro_rules! metrics {
+    ($($variant:ident: $id:literal, $name:literal, $unit:expr, $better:expr, $definition:literal, $read:expr;)*) => {
+        /// A result with one fixed definition. In JSON, it is written as its [ID](Self::id).
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+        pub enum Metric {
+            $(#[doc = $definition] #[serde(rename = $id)] $variant,)*
+        }
+
+        impl Metric {
+            /// In the order in which reports list them.
+            pub const ALL: &[Metric] = &[$(Metric::$variant),*];
+
+            /// Its key in JSON and CSV.
+            pub const fn id(self) -> &'static str {
+                match self { $(Metric::$variant => $id,)* }
+            }
+
+            /// Its name within a sentence.
+            pub const fn name(self) -> &'static str {
+                match self { $(Metric::$variant => $name,)* }
+            }
+
+            pub const fn unit(self) -> FigureUnit {
+                match self { $(Metric::$variant => $unit,)* }
+            }
+
+            pub const fn better(self) -> Better {
+                match self { $(Metric::$variant => $better,)* }
+            }
+
+            /// One or two sentences.
+            pub const fn definition(self) -> &'static str {
+                match self { $(Metric::$variant => $definition,)* }
+            }
+
+            /// Its value in a replay, or `None` if it doesn't apply to that replay.
+            pub fn of(self, trial: &Trial) -> Option<f64> {
+                let read: fn(&Trial) -> Option<f64> = match self { $(Metric::$variant => $read,)* };
+                read(trial)
+            }
+        }
+    };
+}
+
+/// For metrics that need more than a finished replay: the training run of What if, and the live cluster.
+const fn measured_elsewhere(_: &Trial) -> Option<f64> {
+    None
+}
+
+metrics! {
+    MeanWait: "mean_to_last_start_s", "mean wait", Seconds, Lower,
+        "The mean time from a job's submission to its last start, for the jobs that started.",
+        |trial| Some(trial.last_attempts.mean_wait_secs);
+    MeanPending: "mean_pending_s", "mean time pending", Seconds, Lower,
+        "The mean of the total time that a job is pending, before its first start and after each interruption.",
+        |trial| Some(trial.all_attempts.mean_wait_secs);
+    MedianWait: "median_to_last_start_s", "median wait", Seconds, Lower,
+        "The median time from a job's submission to its last start.",
+        |trial| Some(trial.last_attempts.median_wait_secs);
+    MedianPending: "median_pending_s", "median time pending", Seconds, Lower,
+        "The median of the total time that a job is pending.",
+        |trial| Some(trial.all_attempts.median_wait_secs);
+    P95Wait: "p95_to_last_start_s", "95th percentile wait", Seconds, Lower,
+        "For 95% of the jobs that started, the time from submission to the last start is this long or less.",
+        |trial| Some(trial.last_attempts.p95_wait_secs);
+    P95Pending: "p95_pending_s", "95th percentile time pending", Seconds, Lower,
+        "For 95% of the jobs that started, the total time pending is this long or less.",
+        |trial| Some(trial.all_attempts.p95_wait_secs);
+    MaxWait: "max_to_last_start_s", "maximum wait", Seconds, Lower,
+        "The longest time from a job's submission to its last start.",
+        |trial| Some(trial.last_attempts.max_wait_secs);
+    MaxPending: "max_pending_s", "maximum time pending", Seconds, Lower,
+        "The longest total time that a job is pending.",
+        |trial| Some(trial.all_attempts.max_wait_secs);
+    MeanWaitPerStart: "mean_wait_per_start_s", "mean wait per start", Seconds, Lower,
+        "The mean time from submission to start, over all starts so far. A requeued job counts once for each start.",
+        measured_elsewhere;
+    Slowdown: "slowdown_last_attempt", "bounded slowdown", Ratio, Lower,
+        "The time from a finished job's submission to its end, divided by the runtime of its last attempt.",
+        |trial| Some(trial.last_attempts.mean_bounded_slowdown);
+    OverallSlowdown: "slowdown_all_attempts", "overall bounded slowdown", Ratio, Lower,
+        "The time from a job's submission to its end, divided by the total runtime of all its attempts.",
+        |trial| Some(trial.all_attempts.mean_bounded_slowdown);
+    Utilization: "allocated_share", "utilization", Share, Higher,
+        "GPU utilization, or CPU utilization on a cluster without GPUs. It includes work that was later lost.",
+        |trial| Some(trial.utilization);
+    CpuUtilization: "cpu_allocated_share", "CPU utilization", Share, Higher,
+        "The share of CPU time that is allocated to jobs, from the first submission to the last end. It includes work that was later lost.",
+        |trial| Some(trial.allocated.cpus);
+    GpuUtilization: "gpu_allocated_share", "GPU utilization", Share, Higher,
+        "The share of GPU time that is allocated to jobs, from the first submission to the last end. It includes work that was later lost.",
+        |trial| trial.allocated.gpus;
+    EffectiveCpuUtilization: "cpu_effective_share", "effective CPU utilization", Share, Higher,
+        "CPU utilization without the attempts that were preempted or lost a node, even if they had written checkpoints.",
+        |trial| Some(trial.effective.cpus);
+    EffectiveGpuUtilization: "gpu_effective_share", "effective GPU utilization", Share, Higher,
+        "GPU utilization without the attempts that were preempted or lost a node, even if they had written checkpoints.",
+        |trial| trial.effective.gpus;
+    Fragmentation: "gpu_fragmented_share", "fragmentation", Share, Lower,
+        "The share of all GPUs that are free on partly used nodes, where no whole-node job can use them.",
+        |trial| trial.fragmentation;
+    Makespan: "makespan_s", "makespan", Seconds, Lower,
+        "The time from the first submission to the last end.",
+        |trial| Some(trial.last_attempts.makespan_secs);
+    Stranded: "stranded_gang_gpu_h", "stranded", Counted("GPU-h"), Lower,
+        "GPU-hours held by pods before the last pod of their job was bound.",
+        |trial| Some(trial.pod_hours.stranded);
+    Interrupted: "interrupted_gpu_h", "interrupted work", Counted("GPU-h"), Lower,
+        "GPU-hours that attempts had used when they were preempted or lost a node, including work that checkpoints saved.",
+        |trial| Some(trial.pod_hours.lost);
+    Ettr: "ettr", "ETTR", Share, Higher,
+        "Productive time divided by running time, which includes checkpoint writes, restarts and lost work. Time pending doesn't count.",
+        |trial| trial.goodput.as_ref()?.ettr;
+    Goodput: "goodput", "goodput", Share, Higher,
+        "Useful work as a share of the cluster's capacity.",
+        |trial| Some(trial.goodput.as_ref()?.goodput);
+    Interruptions: "interruptions", "interruptions", Counted("attempts"), Lower,
+        "The number of attempts that a failure ended.",
+        |trial| Some(trial.goodput.as_ref()?.interruptions() as f64);
+    LostWork: "lost_gpu_hours", "lost work", Counted("GPU-h"), Lower,
+        "Work that had not been checkpointed when its attempt was interrupted.",
+        |trial| Some(trial.goodput.as_ref()?.time().lost.as_hours_f64());
+    Wasted: "wasted_gpu_h", "wasted GPU-hours", Counted("GPU-h"), Lower,
+        "GPU-hours spent on work that was lost, on restarts, and on writing checkpoints.",
+        |trial| Some(trial.goodput.as_ref()?.time().overhead().as_hours_f64());
+    PlacementSlowdown: "placement_slowdown", "placement slowdown", Ratio, Lower,
+        "The actual runtime divided by the runtime with the best placement, no competing jobs and no faults.",
+        |trial| trial.goodput.as_ref().and_then(|run| run.energy_kwh.and(run.time().slowdown_factor()));
+    Energy: "energy_kwh_estimate", "estimated energy", Counted("kWh"), Lower,
+        "An estimate from the hardware's idle and peak power draw, excluding networking and cooling.",
+        |trial| trial.goodput.as_ref()?.energy_kwh;
+    TrainingTime: "training_time_s", "training time", Seconds, Lower,
+        "The time from submitting the training run until it ends.",
+        measured_elsewhere;
+    TrainingEfficiency: "training_efficiency", "training efficiency", Share, Higher,
+        "The training run's length without any overhead, divided by its actual length. Unlike ETTR, it counts time pending.",
+        measured_elsewhere;
+}

@@ -1,0 +1,114 @@
+//! The keys and row labels of released output, and which metric each one holds.
+//!
+//! Several of them switch definitions when a replay has failures, checkpoints or spares. Scripts rely on their values, so they stay
+//! as they are, and every result says which metric it reported.
+
+use super::Metric::{self, *};
+use crate::trial::Trial;
+
+/// A key of JSON and CSV output, with its label in text tables.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReleasedKey {
+    pub key: &'static str,
+    pub label: &'static str,
+    /// What the label says, which is also what the key holds if no job was interrupted.
+    pub usual: Metric,
+    /// What it holds after interruptions: first in a plain replay, then in one that [combines attempts](Trial::combines_attempts).
+    after_interruptions: [Metric; 2],
+}
+
+const fn fixed(key: &'static str, label: &'static str, metric: Metric) -> ReleasedKey {
+    varying(key, label, metric, [metric; 2])
+}
+
+const fn varying(
+    key: &'static str,
+    label: &'static str,
+    usual: Metric,
+    after_interruptions: [Metric; 2],
+) -> ReleasedKey {
+    ReleasedKey { key, label, usual, after_interruptions }
+}
+
+impl ReleasedKey {
+    pub const MEAN_WAIT: Self = varying("mean_wait_s", "mean wait", MeanWait, [MeanWait, MeanPending]);
+    pub const MEDIAN_WAIT: Self =
+        varying("median_wait_s", "median wait", MedianWait, [MedianWait, MedianPending]);
+    pub const P95_WAIT: Self = varying("p95_wait_s", "95th percentile wait", P95Wait, [P95Wait, P95Pending]);
+    pub const MAX_WAIT: Self = varying("max_wait_s", "maximum wait", MaxWait, [MaxWait, MaxPending]);
+    pub const SLOWDOWN: Self =
+        varying("mean_bounded_slowdown", "bounded slowdown", Slowdown, [Slowdown, OverallSlowdown]);
+    pub const CPUS: Self =
+        varying("utilisation", "utilisation", CpuUtilization, [EffectiveCpuUtilization, CpuUtilization]);
+    pub const GPUS: Self = varying(
+        "gpu_utilisation",
+        "GPU utilisation",
+        GpuUtilization,
+        [EffectiveGpuUtilization, GpuUtilization],
+    );
+    pub const INTERRUPTED: Self = fixed("lost_gpu_h", "work lost", Interrupted);
+    pub const UTILIZATION: Self = fixed("utilization", "utilization", Utilization);
+    pub const TRAINING_ETTR: Self = fixed("training_ettr", "training ETTR", TrainingEfficiency);
+    pub const LIVE_WAIT: Self = fixed("mean_wait_s", "mean wait", MeanWaitPerStart);
+
+    /// The keys in the summary of every replay.
+    pub const SUMMARY: [Self; 7] = [
+        Self::MEAN_WAIT,
+        Self::MEDIAN_WAIT,
+        Self::P95_WAIT,
+        Self::MAX_WAIT,
+        Self::SLOWDOWN,
+        Self::CPUS,
+        Self::GPUS,
+    ];
+
+    /// The keys that aren't simply the ID of their metric.
+    pub const ALL: [Self; 11] = [
+        Self::MEAN_WAIT,
+        Self::MEDIAN_WAIT,
+        Self::P95_WAIT,
+        Self::MAX_WAIT,
+        Self::SLOWDOWN,
+        Self::CPUS,
+        Self::GPUS,
+        Self::INTERRUPTED,
+        Self::UTILIZATION,
+        Self::TRAINING_ETTR,
+        Self::LIVE_WAIT,
+    ];
+
+    /// The key under which released output reports a metric.
+    pub fn of(metric: Metric) -> ReleasedKey {
+        let listed = Self::ALL.into_iter().find(|key| key.can_hold(metric));
+        listed.unwrap_or(fixed(metric.id(), metric.name(), metric))
+    }
+
+    pub(super) fn can_hold(&self, metric: Metric) -> bool {
+        self.usual == metric || self.after_interruptions.contains(&metric)
+    }
+
+    /// The metric that this key holds in a replay.
+    pub fn metric(&self, trial: &Trial) -> Metric {
+        if trial.has_interruptions {
+            self.after_interruptions[usize::from(trial.combines_attempts)]
+        } else {
+            self.usual
+        }
+    }
+
+    /// The metric that it holds in replays with the same settings. One without interruptions fits either definition.
+    pub fn metric_of_all<'a>(&self, trials: impl IntoIterator<Item = &'a Trial>) -> Metric {
+        trials
+            .into_iter()
+            .map(|trial| self.metric(trial))
+            .find(|metric| *metric != self.usual)
+            .unwrap_or(self.usual)
+    }
+
+    /// For a row of a text table whose label has to stay: what it shows, if that isn't what the label says.
+    pub fn clarification(&self, label: &str, metric: Metric) -> Option<String> {
+        let is_misleading = metric != self.usual || *self == Self::TRAINING_ETTR;
+        is_misleading
+            .then(|| format!("The row \"{label}\" shows the {}. {}", metric.name(), metric.definition()))
+    }
+}

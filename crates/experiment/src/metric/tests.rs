@@ -1,0 +1,81 @@
+//! The registry's consistency, and its definitions on a schedule that is small enough to check by hand.
+#![allow(clippy::unwrap_used)]
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use switchyard_model::{FleetSpec, Resources, SimDuration};
+use switchyard_scheduler::{Conditions, NamedPolicy, Policy, ReplayOptions, SlowdownRule};
+use switchyard_workload::{ReadOptions, read};
+
+use super::*;
+use crate::replay::replay_under;
+use crate::trial::Trial;
+
+fn trial(jobs: &str, policy: &Policy, conditions: &Conditions) -> Trial {
+    let node = Resources { cpus: 8, gpus: 4, memory_mib: 0 };
+    let fleet = Arc::new(FleetSpec::uniform("one", 1, node).build().unwrap());
+    let text = format!("id,submit,runtime,limit,nodes,cpus,gpus,qos_factor\n{jobs}");
+    let workload = read("jobs.csv", text.as_bytes(), &ReadOptions::default()).unwrap().0;
+    let replayed = replay_under(&fleet, &workload, None, policy, ReplayOptions::default(), conditions);
+    replayed.unwrap().trial(SlowdownRule::CLASSICAL)
+}
+
+#[test]
+fn no_two_metrics_share_an_id_a_name_or_a_definition() {
+    for field in [Metric::id, Metric::name, Metric::definition] {
+        let values: BTreeSet<&str> = Metric::ALL.iter().copied().map(field).collect();
+        assert_eq!(values.len(), Metric::ALL.len());
+    }
+    for key in ReleasedKey::ALL {
+        assert!(
+            Metric::ALL.iter().all(|metric| metric.id() != key.key),
+            "{} is ambiguous, so it can't be an ID",
+            key.key
+        );
+    }
+}
+
+/// Job 2 evicts job 1 at 100 s. Job 1 holds the node until 130 s, job 2 runs until 430 s, and job 1 runs again until 1,030 s.
+#[test]
+fn a_checkpoint_that_is_never_written_changes_released_keys_but_no_metric() {
+    let jobs = "1,0,600,600,1,8,4,0\n2,100,300,300,1,8,4,1\n";
+    let policy = Policy::named("first-fit-preempt").unwrap();
+    let mut conditions = Conditions::default();
+    let plain = trial(jobs, &policy, &conditions);
+    conditions.reliability.checkpoint = Some(SimDuration::from_secs(86_400));
+    let combined = trial(jobs, &policy, &conditions);
+
+    for metric in Metric::REPORTED {
+        assert_eq!(metric.of(&plain), metric.of(&combined), "{metric:?}");
+    }
+    let values = [Metric::MeanWait, Metric::MeanPending].map(|metric| metric.of(&plain).unwrap());
+    assert_eq!(values, [(430.0 + 30.0) / 2.0, (330.0 + 30.0) / 2.0]);
+    let shares =
+        [Metric::GpuUtilization, Metric::EffectiveGpuUtilization].map(|metric| metric.of(&plain).unwrap());
+    assert!(
+        (shares[0] - 1_000.0 / 1_030.0).abs() < 1e-9 && (shares[1] - 900.0 / 1_030.0).abs() < 1e-9,
+        "{shares:?}"
+    );
+
+    for (trial, meanings) in [
+        (&plain, [Metric::MeanWait, Metric::EffectiveGpuUtilization]),
+        (&combined, [Metric::MeanPending, Metric::GpuUtilization]),
+    ] {
+        assert_eq!([ReleasedKey::MEAN_WAIT, ReleasedKey::GPUS].map(|key| key.metric(trial)), meanings);
+        let json = serde_json::to_value(trial.main_metrics()).unwrap();
+        for key in ReleasedKey::SUMMARY {
+            assert_eq!(json[key.key], json[key.metric(trial).id()], "{}", key.key);
+        }
+    }
+}
+
+/// One of four GPUs is in use for the whole run, so the other three are free on a partly used node.
+#[test]
+fn every_policy_reports_fragmentation() {
+    for policy in NamedPolicy::all().map(NamedPolicy::policy) {
+        let trial = trial("1,0,36000,36000,1,1,1,0\n", &policy, &Conditions::default());
+        let share = Metric::Fragmentation.of(&trial).unwrap();
+        assert!((share - 0.75).abs() < 0.01, "{}: {share}", policy.name);
+    }
+}

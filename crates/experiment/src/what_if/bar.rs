@@ -1,0 +1,90 @@
+//! One metric for the baseline and for the change, and whether they differ.
+
+use serde::{Deserialize, Serialize};
+use switchyard_scheduler::metrics::{Paired, Verdict};
+
+use super::answer::mean;
+use super::measure::{Measures, applicable};
+use crate::comparison::ENOUGH;
+use crate::metric::{Metric, ReleasedKey};
+use crate::text::capital;
+
+/// One metric for the baseline and for the change.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Bar {
+    /// The metric's [released key](ReleasedKey).
+    #[serde(rename = "metric")]
+    pub key: String,
+    #[serde(rename = "metric_id")]
+    pub metric: Metric,
+    pub definition: String,
+    /// The means over all runs.
+    pub values: [f64; 2],
+    /// The 95% interval of the mean difference.
+    pub interval: Option<[f64; 2]>,
+    /// Whether the difference stands out from the noise.
+    pub is_clear: bool,
+    /// Whether there were enough runs to find that the difference doesn't stand out.
+    pub is_noise: bool,
+}
+
+/// A metric's label in the text of an answer, which scripts may match.
+pub(super) fn released_label(metric: Metric) -> String {
+    capital(ReleasedKey::of(metric).label)
+}
+
+impl Bar {
+    pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
+        let metric = applicable(metric, baseline.iter().chain(changed));
+        let values = |runs: &[Measures]| runs.iter().map(|run| run.value(metric)).collect::<Vec<_>>();
+        Bar::of_values(metric, &values(baseline), &values(changed))
+    }
+
+    /// From the metric's value in each run.
+    pub(super) fn of_values(metric: Metric, baseline: &[f64], changed: &[f64]) -> Bar {
+        // The label names the bootstrap's random stream, so released intervals depend on it.
+        let paired = Paired::of(baseline, changed, metric.better(), &released_label(metric));
+        let stands_out = paired.interval.is_some_and(|interval| interval.excludes(0.0));
+        let has_enough_runs = baseline.len() >= ENOUGH;
+        Bar {
+            key: ReleasedKey::of(metric).key.to_owned(),
+            metric,
+            definition: metric.definition().to_owned(),
+            values: [baseline, changed].map(|values| mean(values, |value| *value)),
+            interval: paired.interval.map(|interval| [interval.low, interval.high]),
+            is_clear: has_enough_runs && stands_out,
+            is_noise: has_enough_runs && !stands_out,
+        }
+    }
+
+    /// Whether the difference is both clear and large enough to show in the rounded values.
+    pub fn matters(&self) -> bool {
+        self.is_clear && self.texts()[0] != self.texts()[1]
+    }
+
+    pub fn texts(&self) -> [String; 2] {
+        self.values.map(|value| self.metric.text(value))
+    }
+
+    pub fn is_better(&self) -> bool {
+        self.metric.better().judge(self.values[1] - self.values[0]) == Verdict::Better
+    }
+
+    /// `the mean wait drops from 20 min to 2 min`.
+    pub(super) fn movement(&self) -> String {
+        let noun = match self.metric {
+            Metric::Utilization | Metric::TrainingEfficiency => self.metric.name().to_owned(),
+            Metric::Wasted => format!("the number of {}", self.metric.name()),
+            _ => format!("the {}", self.metric.name()),
+        };
+        let [from, to] = self.texts();
+        let verb = if self.values[1] < self.values[0] { "drops" } else { "rises" };
+        if from == to {
+            format!("{noun} stays at {from}")
+        } else if !self.is_noise {
+            format!("{noun} {verb} from {from} to {to}")
+        } else {
+            format!("the change in {noun} is within the noise")
+        }
+    }
+}
