@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::now::LIMIT_BASED_START;
+use switchyard_forecast::LIMIT_BASED_START;
 use switchyard_model::Names;
 use switchyard_model::SimTime;
 use switchyard_scheduler::{Charge, NamedPolicy, Order, Policy, Reason};

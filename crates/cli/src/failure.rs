@@ -83,7 +83,7 @@ pub(crate) enum Failure {
     #[error(transparent)]
     Table(#[from] TableError),
     #[error(transparent)]
-    Snapshot(#[from] switchyard_experiment::now::NowError),
+    Snapshot(#[from] switchyard_forecast::NowError),
     #[error(transparent)]
     Kubernetes(#[from] switchyard_workload::kubernetes::KubernetesError),
     /// A usage error.

@@ -13,7 +13,6 @@ pub mod form;
 pub mod html;
 pub mod legacy;
 pub mod metric;
-pub mod now;
 pub mod pods;
 pub mod quotas;
 pub mod replay;

@@ -67,10 +67,10 @@ pub fn grouped(n: u64) -> String {
 }
 
 /// A list names this many items, and counts the rest.
-pub(crate) const NAMED: usize = 3;
+pub const NAMED: usize = 3;
 
 /// `a, b and c`, or `a, b, c or 2 more`.
-pub(crate) fn listed(mut names: Vec<String>, conjunction: &str) -> String {
+pub fn listed(mut names: Vec<String>, conjunction: &str) -> String {
     if names.len() > NAMED + 1 {
         let more = names.drain(NAMED..).count();
         names.push(format!("{} more", grouped(more as u64)));

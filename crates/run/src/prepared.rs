@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_experiment::form::Form;
-use switchyard_experiment::now::LiveCluster;
 use switchyard_experiment::site_files::{SiteFiles, fit, give_rights};
+use switchyard_forecast::LiveCluster;
 use switchyard_model::{FleetSpec, Job, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};

@@ -16,7 +16,7 @@ use crate::planner::Planned;
 use crate::prepared::Prepared;
 use crate::slurm_conf::SiteImport;
 
-pub use switchyard_experiment::now::LiveCluster;
+pub use switchyard_forecast::LiveCluster;
 
 /// Files of more bytes in all take too long for one frame.
 const MOST_AT_ONCE: u64 = 512 << 10;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::queue::{Waiter, Waiters};
-use switchyard_experiment::now::LiveCluster;
 use switchyard_fabric::Fabric;
+use switchyard_forecast::LiveCluster;
 use switchyard_model::{JobId, NodeId, Partition, Resources, SimTime};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Command, Endpoint, LeaderController, World};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::now::Reported;
+use switchyard_forecast::Reported;
 use switchyard_model::{DependencyKind, JobSpec, NodeId, Outcome, Placement, Resources, Shape};
 use switchyard_scheduler::PriorityBreakdown;
 use switchyard_sim::{JobRecord, JobState};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes::scheduler_name;
-use switchyard_experiment::now::LiveCluster;
+use switchyard_forecast::LiveCluster;
 use switchyard_queues::Kind;
 use switchyard_sim::World;
 

@@ -4,7 +4,7 @@ use super::Finding;
 use super::files::File;
 
 /// The crates from the bottom up. Each may depend on those before it, except as [`ONLY`] and [`NEVER`] say. Tests may reach wider.
-const LAYERS: [&str; 21] = [
+const LAYERS: [&str; 22] = [
     "model",
     "fabric",
     "kube",
@@ -14,6 +14,7 @@ const LAYERS: [&str; 21] = [
     "workload",
     "scheduler",
     "experiment",
+    "forecast",
     "raft",
     "sim",
     "incident",

@@ -1,7 +1,7 @@
 //! The arguments of intents that concern one part of the page: a lab, the Compare view, a dialog.
 
 use serde::{Deserialize, Serialize};
-use switchyard_experiment::now::Change;
+use switchyard_forecast::Change;
 use switchyard_model::JobId;
 
 use crate::intent::FleetChoice;

@@ -1,6 +1,6 @@
 //! Why a job waits, in words.
 
-use switchyard_experiment::now::with_names;
+use switchyard_forecast::with_names;
 use switchyard_model::{Names, SimTime};
 use switchyard_scheduler::Reason;
 

@@ -7,8 +7,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::SystemTime;
 
-use switchyard_experiment::now::{Change, ChangeKind, Forecaster, LiveCluster, Question, Step};
 use switchyard_experiment::site_files::{SiteFiles, is_site_file, policy_of};
+use switchyard_forecast::{Change, ChangeKind, Forecaster, LiveCluster, Question, Step};
 use switchyard_model::JobId;
 use switchyard_workload::snapshot::{SCRIPT, SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, kind_of, text_of};

@@ -1,7 +1,7 @@
 //! A forecast as JSON.
 
 use serde_json::{Value, json};
-use switchyard_experiment::now::{
+use switchyard_forecast::{
     Answer, Change, Eviction, Line, LiveCluster, Question, QueueChart, Range, Row, Start,
 };
 use switchyard_queues::{QueueStatus, Step};

@@ -1,6 +1,6 @@
 //! A forecast as text.
 
-use switchyard_experiment::now::{Answer, Line, LiveCluster, Row, TeamCost};
+use switchyard_forecast::{Answer, Line, LiveCluster, Row, TeamCost};
 use switchyard_queues::{JobState, QueueStatus};
 
 use super::{WIDTH, left_aligned, lines, wrapped};

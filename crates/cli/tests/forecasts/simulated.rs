@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::now::{Forecaster, LiveCluster, Question, Step};
+use switchyard_forecast::{Forecaster, LiveCluster, Question, Step};
 use switchyard_model::{
     FleetSpec, Job, JobId, JobSpec, Partition, Resources, Shape, SimDuration, SimTime, Site, Truth,
 };

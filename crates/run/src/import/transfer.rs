@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_experiment::now::LiveCluster;
+use switchyard_forecast::LiveCluster;
 use switchyard_model::{Job, JobSpec, Oracle, Profile, SimDuration, SimTime, Truth};
 use switchyard_workload::{Workload, WriteFormat, write};
 

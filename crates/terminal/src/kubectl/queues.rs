@@ -4,7 +4,7 @@
 
 use std::fmt::Write as _;
 
-use switchyard_experiment::now::{DumpedJob, DumpedQueues, LiveCluster};
+use switchyard_forecast::{DumpedJob, DumpedQueues, LiveCluster};
 use switchyard_model::SimTime;
 use switchyard_queues::{JobState, Kind, QueueScheduler, QueueStatus};
 

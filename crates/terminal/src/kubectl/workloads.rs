@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_actions::events::evictions::{who_evicted, why_evicted};
-use switchyard_experiment::now::DumpedJob;
+use switchyard_forecast::DumpedJob;
 use switchyard_model::{JobId, SimTime};
 use switchyard_queues::volcano::Phase;
 use switchyard_queues::{Action, Job, Kind, Step, StepKind};

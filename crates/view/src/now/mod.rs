@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use switchyard_model::{SimDuration, SimTime};
 
-pub use switchyard_experiment::now::{
+pub use switchyard_forecast::{
     Answer, Change, ChangeKind, Forecaster, LIMIT_BASED_START, Line, LiveCluster, Question, Range, Row,
     Start, Step, TeamCost, shift,
 };

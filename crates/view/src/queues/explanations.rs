@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use switchyard_actions::words::{listed, moment};
-use switchyard_experiment::now::Eviction;
+use switchyard_forecast::Eviction;
 use switchyard_model::{JobId, Names, SimTime};
 use switchyard_queues::{Action, Cause, Decision, Step};
 

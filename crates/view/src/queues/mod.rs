@@ -9,7 +9,7 @@ mod tests;
 use std::collections::BTreeMap;
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_experiment::now::{LiveCluster, QueueChart};
+use switchyard_forecast::{LiveCluster, QueueChart};
 use switchyard_model::JobId;
 use switchyard_queues::{Kind, QueueStatus, Step};
 use switchyard_scheduler::EvictionLoop;

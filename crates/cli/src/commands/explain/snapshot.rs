@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde_json::json;
-use switchyard_experiment::now::{Answer, Forecaster, LIMIT_BASED_START, LiveCluster, Question, Row};
+use switchyard_forecast::{Answer, Forecaster, LIMIT_BASED_START, LiveCluster, Question, Row};
 
 use super::ExplainArgs;
 use crate::commands::now;

@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use serde_json::json;
-use switchyard_experiment::now::Question;
-use switchyard_experiment::now::backtest::{Backtest, Sample, Score};
 use switchyard_experiment::site_files::SiteFiles;
 use switchyard_experiment::text::counted;
+use switchyard_forecast::Question;
+use switchyard_forecast::backtest::{Backtest, Sample, Score};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_workload::{ReadOptions, read_from, text_of};
 

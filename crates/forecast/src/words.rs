@@ -1,12 +1,12 @@
 //! Counts, durations and pending reasons in the words of a forecast.
 
+use switchyard_experiment::text;
 use switchyard_model::{JobId, JobSpec, NamedResources, Names, Shape, SimDuration, SimTime};
 use switchyard_scheduler::{EvictionLoop, Reason, ReservationProblem};
 
 use super::forecaster::Queued;
 use super::kubernetes::QueuedCluster;
 use super::{LiveCluster, Unknown, UnknownKind};
-use crate::text;
 
 /// What every view calls a job's start if all jobs run to their time limits. The median of the sampled runs is "expected".
 pub const LIMIT_BASED_START: &str = "Limit-based start";

@@ -14,7 +14,7 @@ const GRACE_SECS_MAX: u64 = 1 << 32;
 
 impl QueuedCluster<'_> {
     /// What the queue manager of a simulated world starts from.
-    pub(in crate::now) fn for_scene(self) -> DumpedCluster {
+    pub(crate) fn for_scene(self) -> DumpedCluster {
         let QueuedCluster { live, pods, state } = self;
         let listed: BTreeMap<&str, &Node> =
             pods.state.nodes.iter().map(|one| (&*one.node.name, &one.node)).collect();

@@ -1,5 +1,6 @@
 //! What would help one job or the whole queue: changes worth trying, and what each gained when it was played forward.
 
+use switchyard_experiment::text::capital;
 use switchyard_model::{Destination, JobOption, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 
@@ -12,7 +13,6 @@ use super::read::KUBERNETES;
 use super::runtimes::UNLIMITED;
 use super::sentences::{Effect, paired};
 use super::{Change, ChangeKind, Line, Start};
-use crate::text::capital;
 
 /// A smaller gain in seconds is none.
 const WORTHWHILE: i64 = 120;

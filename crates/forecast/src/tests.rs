@@ -3,11 +3,11 @@
 
 use std::sync::Arc;
 
+use switchyard_experiment::site_files::SiteFiles;
 use switchyard_workload::snapshot::SnapshotOptions;
 
 use super::ChangeKind::{Cancel, Drain, Hold, Limit, Move, Policy, Resume};
 use super::*;
-use crate::site_files::SiteFiles;
 
 const CONF: &str = "SelectType=select/cons_tres\nPriorityType=priority/multifactor\nPriorityWeightAge=1000\n\
                     PriorityWeightFairshare=100000\nPriorityWeightJobSize=50000\nSchedulerParameters=bf_interval=60\n\

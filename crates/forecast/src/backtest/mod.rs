@@ -9,13 +9,13 @@ mod score;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use switchyard_experiment::site_files::{SiteFiles, dated};
 use switchyard_model::{Fleet, FleetSpec, JobId, LocalClock, SimDuration, SimTime, Site};
 use switchyard_scheduler::Policy;
 use switchyard_workload::{Report, Workload, fit_terms, fleet_for};
 
 use super::read::usual_policy;
 use super::{Forecaster, NowError, Question, Step};
-use crate::site_files::{SiteFiles, dated};
 
 pub use score::{Guess, Sample, Score};
 

@@ -1,7 +1,8 @@
-//! The cluster as it stands now: a snapshot played forward, for `switchyard now` and the page's Now tab.
+//! Forecasts for a real cluster, for `switchyard now` and the page's Forecast view. Its names are internal to Switchyard.
 //!
-//! [`LiveCluster`] is what the files say. A [`Forecaster`] answers a [`Question`] about it with an [`Answer`]: why jobs
-//! wait, when they start, who is starved, and what would help.
+//! A [`LiveCluster`] is what a snapshot's files say. A [`Forecaster`] simulates it forward and answers a [`Question`] with an
+//! [`Answer`]: why jobs are pending, when they will start, which users wait longest, and what would help.
+#![allow(missing_docs, reason = "internal; many fields need no more than their names")]
 
 mod answer;
 pub mod backtest;

@@ -13,10 +13,10 @@ use super::super::Pods;
 use super::super::play::{Simulation, nodes, removal};
 use super::QueuedCluster;
 use super::report::Eviction;
-use crate::now::change::Case;
-use crate::now::play::Played;
-use crate::now::runtimes::UNLIMITED;
-use crate::now::{LiveCluster, NowError};
+use crate::change::Case;
+use crate::play::Played;
+use crate::runtimes::UNLIMITED;
+use crate::{LiveCluster, NowError};
 
 /// A pod that is evicted this often while no job ends is taken to be in a loop.
 const LOOP_EVICTIONS: u32 = 4;
@@ -27,7 +27,7 @@ const JOBS_PER_ATTEMPT: u64 = 8;
 
 /// What happened to one job in a run.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::now) struct JobRecord {
+pub(crate) struct JobRecord {
     /// How long it waited after the moment of the dump, including after evictions. `None` if it is still waiting.
     pub(super) wait: Option<SimDuration>,
     pub(super) preemptions: u32,

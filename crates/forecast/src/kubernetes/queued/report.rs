@@ -4,20 +4,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_experiment::text::listed;
+use switchyard_experiment::trial::QueueNotes;
 use switchyard_model::{JobId, SimTime};
 use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
 use switchyard_workload::kubernetes::QueuedJob;
 
 use super::QueuedCluster;
 use super::run::Run;
-use crate::now::Change;
-use crate::now::answer::Findings;
-use crate::now::change::Case;
-use crate::now::play::Played;
-use crate::now::range::draws;
-use crate::now::words::{counted, shift, span};
-use crate::text::listed;
-use crate::trial::QueueNotes;
+use crate::Change;
+use crate::answer::Findings;
+use crate::change::Case;
+use crate::play::Played;
+use crate::range::draws;
+use crate::words::{counted, shift, span};
 
 /// The queues of a dump from Kueue, Volcano or KAI.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -194,7 +194,7 @@ impl QueuedCluster<'_> {
         Some(QueueChart::of(&run, self.pods.assessment.steps.clone()))
     }
 
-    pub(in crate::now) fn dumped(self) -> Option<DumpedQueues> {
+    pub(crate) fn dumped(self) -> Option<DumpedQueues> {
         let chart = self.chart()?;
         let counted: BTreeMap<JobId, f64> =
             chart.queues.iter().flat_map(|queue| &queue.jobs).map(|job| (job.id, job.gpus)).collect();
@@ -209,7 +209,7 @@ impl QueuedCluster<'_> {
         Some(DumpedQueues { chart, jobs })
     }
 
-    pub(in crate::now) fn report(
+    pub(crate) fn report(
         self,
         findings: &Findings<'_>,
         what_ifs: &[(&[Change], &[Played])],

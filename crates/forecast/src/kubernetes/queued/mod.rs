@@ -22,14 +22,14 @@ use switchyard_workload::kubernetes::{QueueState, QueuedJob};
 
 use super::Pods;
 use super::play::drive;
-use crate::now::change::Case;
-use crate::now::forecaster::Queued;
-use crate::now::play::Played;
-use crate::now::{LiveCluster, NowError};
+use crate::change::Case;
+use crate::forecaster::Queued;
+use crate::play::Played;
+use crate::{LiveCluster, NowError};
 use run::Run;
 
 pub use report::{DumpedJob, DumpedQueues, Eviction, QueueChart, QueueReport, TeamCost, TeamCosts};
-pub(in crate::now) use run::JobRecord;
+pub(crate) use run::JobRecord;
 
 /// What the scheduler makes of the dump as it is.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -44,7 +44,7 @@ pub(super) struct Assessment {
 
 /// A dump with queues.
 #[derive(Clone, Copy)]
-pub(in crate::now) struct QueuedCluster<'a> {
+pub(crate) struct QueuedCluster<'a> {
     live: &'a LiveCluster,
     pods: &'a Pods,
     state: &'a QueueState,
@@ -52,7 +52,7 @@ pub(in crate::now) struct QueuedCluster<'a> {
 
 impl<'a> QueuedCluster<'a> {
     /// `None` unless the files have the queues of Kueue, Volcano or KAI.
-    pub(in crate::now) fn of(live: &'a LiveCluster) -> Option<Self> {
+    pub(crate) fn of(live: &'a LiveCluster) -> Option<Self> {
         Self::with(live, live.pods.as_deref()?)
     }
 
@@ -60,16 +60,16 @@ impl<'a> QueuedCluster<'a> {
         Some(QueuedCluster { live, pods, state: pods.state.queued.as_ref()? })
     }
 
-    pub(in crate::now) const fn kind(self) -> Kind {
+    pub(crate) const fn kind(self) -> Kind {
         self.state.kind
     }
 
-    pub(in crate::now) const fn queues(self) -> &'a Queues {
+    pub(crate) const fn queues(self) -> &'a Queues {
         &self.state.queues
     }
 
     /// The scheduler in a case, or `None` if the case tries a policy without queues.
-    pub(in crate::now) fn kind_in(self, case: &Case) -> Option<Kind> {
+    pub(crate) fn kind_in(self, case: &Case) -> Option<Kind> {
         if case.policy == self.live.policy { Some(self.kind()) } else { case.policy.discipline.queue_kind() }
     }
 
@@ -78,7 +78,7 @@ impl<'a> QueuedCluster<'a> {
     }
 
     /// The job that has a pod of this name, with or without its namespace.
-    pub(in crate::now) fn job_of_pod(self, name: &str) -> Option<JobId> {
+    pub(crate) fn job_of_pod(self, name: &str) -> Option<JobId> {
         let is_named =
             |label: &str| label == name || label.split_once('/').is_some_and(|(_, own)| own == name);
         let pod = self.pods.state.pods.iter().find(|pod| pod.job.is_some() && is_named(&pod.label))?;

@@ -9,11 +9,11 @@ use switchyard_workload::kubernetes::{Caveat, PodState, dump_command};
 
 use super::Pods;
 use super::play::removal;
-use crate::now::evidence::EXAMINED;
-use crate::now::play::Played;
-use crate::now::range::AT_ONCE;
-use crate::now::words::counted;
-use crate::now::{LiveCluster, Unknown, UnknownKind};
+use crate::evidence::EXAMINED;
+use crate::play::Played;
+use crate::range::AT_ONCE;
+use crate::words::counted;
+use crate::{LiveCluster, Unknown, UnknownKind};
 
 const GET_NODES: &str = "kubectl get nodes -o json";
 const GET_ALL: &str = "kubectl get nodes,pods -A -o json";

@@ -9,10 +9,10 @@ use switchyard_model::{
 };
 
 use super::{Backtest, RECENT_STARTS};
-use crate::now::cluster::partition_of;
-use crate::now::evidence::Evidence;
-use crate::now::runtimes::{LimitUse, is_telling};
-use crate::now::{LiveCluster, Reported};
+use crate::cluster::partition_of;
+use crate::evidence::Evidence;
+use crate::runtimes::{LimitUse, is_telling};
+use crate::{LiveCluster, Reported};
 
 const DAY: SimDuration = SimDuration::from_secs(86_400);
 /// As in a snapshot, a job that is past its limit gets this much longer.

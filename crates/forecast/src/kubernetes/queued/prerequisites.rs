@@ -7,7 +7,7 @@ use switchyard_model::JobId;
 use super::super::play::drive;
 use super::QueuedCluster;
 use super::run::Run;
-use crate::now::change::Case;
+use crate::change::Case;
 
 /// How many running jobs are tried one by one.
 const TRIED_ALONE: usize = 32;

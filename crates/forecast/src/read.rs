@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use switchyard_experiment::form::Form;
+use switchyard_experiment::site_files::{OF_CONF, SiteFiles, fit};
 use switchyard_model::{Job, JobId, JobSpec, LocalClock, Names, Oracle, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Discipline, Policy, SlurmSettings};
 use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
@@ -12,8 +14,6 @@ use super::evidence::Evidence;
 use super::runtimes::{LimitUse, is_telling};
 use super::words::counted;
 use super::{LiveCluster, NowError, Reported, kubernetes, order, unseen_limits};
-use crate::form::Form;
-use crate::site_files::{OF_CONF, SiteFiles, fit};
 
 /// A file is recognised by so much of its beginning.
 const HEAD_BYTES: usize = 1 << 18;

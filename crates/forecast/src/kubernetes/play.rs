@@ -11,11 +11,11 @@ use switchyard_scheduler::Discipline;
 use switchyard_workload::kubernetes::PodState;
 
 use super::Pods;
-use crate::now::LiveCluster;
-use crate::now::budget::HORIZON;
-use crate::now::change::Case;
-use crate::now::play::Played;
-use crate::now::runtimes::UNLIMITED;
+use crate::LiveCluster;
+use crate::budget::HORIZON;
+use crate::change::Case;
+use crate::play::Played;
+use crate::runtimes::UNLIMITED;
 
 /// How many scheduling attempts one run may make.
 const ATTEMPTS: u64 = 1_000_000;

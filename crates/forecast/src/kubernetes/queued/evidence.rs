@@ -6,9 +6,9 @@ use switchyard_workload::kubernetes::{QueuedJob, dump_command};
 
 use super::super::evidence::{Found, quoted};
 use super::QueuedCluster;
-use crate::now::UnknownKind;
-use crate::now::evidence::EXAMINED;
-use crate::now::play::Played;
+use crate::UnknownKind;
+use crate::evidence::EXAMINED;
+use crate::play::Played;
 
 /// The sentence for a start that follows the assumed end of a job.
 pub(super) const GUESSED: &str =
@@ -50,7 +50,7 @@ impl QueuedCluster<'_> {
         })
     }
 
-    pub(in crate::now::kubernetes) fn assumptions(self) -> [String; 3] {
+    pub(in crate::kubernetes) fn assumptions(self) -> [String; 3] {
         let (name, command) = (self.kind().project(), configuration_command(self.kind()));
         [
             if self.has_configuration() {
@@ -66,7 +66,7 @@ impl QueuedCluster<'_> {
     }
 
     /// `at_once` is what happens before any job ends, and `by_deadlines` is the run in which all jobs use their deadlines.
-    pub(in crate::now::kubernetes) fn add_unknowns(
+    pub(in crate::kubernetes) fn add_unknowns(
         self,
         at_once: &Played,
         by_deadlines: &Played,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_experiment::text::{NAMED, listed};
 use switchyard_model::{JobId, JobSpec};
 use switchyard_queues::kai::Portion;
 use switchyard_queues::{StepKind, Verdict};
@@ -10,11 +11,10 @@ use switchyard_workload::kubernetes::QueuedJob;
 use super::QueuedCluster;
 use super::evidence::{GUESSED, reported_obstacle};
 use super::prerequisites::Prerequisites;
-use crate::now::answer::Findings;
-use crate::now::runtimes::UNLIMITED;
-use crate::now::words::{counted, grouped, span};
-use crate::now::{Start, sentences};
-use crate::text::{NAMED, listed};
+use crate::answer::Findings;
+use crate::runtimes::UNLIMITED;
+use crate::words::{counted, grouped, span};
+use crate::{Start, sentences};
 
 /// The scheduler's own message is cut to this length.
 const MESSAGE_CHARS: usize = 400;
@@ -25,7 +25,7 @@ impl QueuedCluster<'_> {
     }
 
     /// Why a job is pending, and the numbers behind that. `None` if no queue manages it.
-    pub(in crate::now) fn pending_reason(self, job: JobId) -> Option<(String, String)> {
+    pub(crate) fn pending_reason(self, job: JobId) -> Option<(String, String)> {
         let queued = self.job(job)?;
         if let Some(blocked) = &queued.blocked {
             return Some((blocked.clone(), String::new()));
@@ -40,12 +40,12 @@ impl QueuedCluster<'_> {
         format!("{reason} {evidence}").trim_end().to_owned()
     }
 
-    pub(in crate::now) fn blocked_reason(self, job: JobId) -> Option<String> {
+    pub(crate) fn blocked_reason(self, job: JobId) -> Option<String> {
         self.job(job)?.blocked.clone()
     }
 
     /// `2 × 8 GPUs`, `0.5 GPUs, 4 h`.
-    pub(in crate::now) fn request(self, spec: &JobSpec) -> Option<String> {
+    pub(crate) fn request(self, spec: &JobSpec) -> Option<String> {
         let QueuedJob { job, lacks_deadline, .. } = self.job(spec.id)?;
         let gpus: Vec<u64> =
             job.pods.iter().map(|pod| pod.spec.requests.gpus).filter(|gpus| *gpus > 0).collect();
@@ -66,7 +66,7 @@ impl QueuedCluster<'_> {
                 }
                 (_, []) => {
                     let millicores: f64 = job.pods.iter().map(|pod| pod.spec.requests.cpu_milli as f64).sum();
-                    crate::text::counted(millicores / 1000.0, "CPU")
+                    switchyard_experiment::text::counted(millicores / 1000.0, "CPU")
                 }
             };
         Some(if *lacks_deadline || spec.limit >= UNLIMITED {
@@ -95,7 +95,7 @@ impl QueuedCluster<'_> {
     }
 
     /// The headline, or `None` if it is about something that no queue manages.
-    pub(in crate::now) fn headline(self, findings: &Findings<'_>) -> Option<String> {
+    pub(crate) fn headline(self, findings: &Findings<'_>) -> Option<String> {
         let text = findings.question.find.trim();
         match (findings.focus, findings.question.job.or(self.live.find(text).first().copied())) {
             (Some(one), _) => Some(self.of_job(findings, self.job(one.spec.id)?)),
@@ -105,11 +105,11 @@ impl QueuedCluster<'_> {
     }
 
     /// What every headline must say: eviction loops, and settings that aren't modeled.
-    pub(in crate::now) fn warnings(self, findings: &Findings<'_>) -> Vec<String> {
+    pub(crate) fn warnings(self, findings: &Findings<'_>) -> Vec<String> {
         let at_once = self.loop_clause(&self.pods.assessment.eviction_loop);
         let later = || findings.runs.iter().find_map(|run| self.loop_clause(&run.eviction_loop));
         let looping = match at_once {
-            Some(clause) => Some(crate::text::capital(&clause) + "."),
+            Some(clause) => Some(switchyard_experiment::text::capital(&clause) + "."),
             None => later().map(|clause| format!("Later in the forecast, {clause}.")),
         };
         looping.into_iter().chain(self.unmodeled()).collect()
@@ -140,7 +140,7 @@ impl QueuedCluster<'_> {
         }
         let unknowns =
             findings.unknowns_of(id).iter().take(NAMED).filter(|unknown| unknown.sentence != GUESSED);
-        sentences.extend(unknowns.map(crate::now::Unknown::words));
+        sentences.extend(unknowns.map(crate::Unknown::words));
         sentences.join(" ")
     }
 
@@ -242,7 +242,7 @@ impl QueuedCluster<'_> {
     }
 
     /// How long a job has been pending, and whether the real scheduler gives the same reason as the model.
-    pub(in crate::now) fn comparison(self, spec: &JobSpec) -> Option<String> {
+    pub(crate) fn comparison(self, spec: &JobSpec) -> Option<String> {
         let (queued, name) = (self.job(spec.id)?, self.kind().project());
         let waited = span(self.live.initial.at.since(spec.submit));
         let own = self.verdict(spec.id);
@@ -262,7 +262,7 @@ impl QueuedCluster<'_> {
     }
 
     /// Where the spread of times comes from, if that is a guess.
-    pub(in crate::now) fn spread(findings: &Findings<'_>) -> Option<String> {
+    pub(crate) fn spread(findings: &Findings<'_>) -> Option<String> {
         findings.queue.iter().any(|one| Self::is_guessed(findings, one.spec.id)).then(|| {
             "Start times and waits are guesses, because the dump doesn't say when jobs end. A job without a deadline \
              is assumed to run for up to one day, or twice its runtime so far."

@@ -5,6 +5,9 @@ use std::fmt;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_experiment::settings::duration::parse_time_limit;
+use switchyard_experiment::settings::modify_policy;
+use switchyard_experiment::site_files::OF_CONF;
 use switchyard_model::{
     DependencyKind, InitialState, Job, JobId, JobOption, JobSpec, NodeId, SimDuration, Truth, UnavailableNode,
 };
@@ -13,9 +16,6 @@ use switchyard_workload::slurm_conf::expand_hosts;
 
 use super::kubernetes::QueuedCluster;
 use super::{LiveCluster, NowError};
-use crate::settings::duration::parse_time_limit;
-use crate::settings::modify_policy;
-use crate::site_files::OF_CONF;
 
 /// A longer list is cut short in sentences.
 const SHOWN_CHARS: usize = 60;
