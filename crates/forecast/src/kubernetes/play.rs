@@ -1,12 +1,11 @@
-//! One run of a dump: the loop that every Kubernetes scheduler shares, and the kubelets and controllers around kube-scheduler,
-//! which end pods and replace preempted ones.
+//! One run of a dump under kube-scheduler, on the [pod runtime](switchyard_pods).
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{Decision, Effect, KubeScheduler, Node, PodId, PodSpec, Profile, Taint};
 use switchyard_model::{InitialState, Job, JobId, Oracle, SimDuration, SimTime};
+use switchyard_pods::{Event, Lifecycle, Limits, Simulation};
 use switchyard_scheduler::Discipline;
 use switchyard_workload::kubernetes::PodState;
 
@@ -22,33 +21,17 @@ const ATTEMPTS: u64 = 1_000_000;
 /// A pod that is still there this long after its grace period is stuck, and nothing says when it will go.
 const STUCK: SimDuration = SimDuration::from_secs(300);
 
-/// A scheduler, and the pods that are going to end.
-pub(super) trait Simulation {
-    /// Whether everything that the run was waiting for has started.
-    fn is_done(&self) -> bool;
-    fn next_end(&self) -> Option<SimTime>;
-    fn end_next(&mut self);
-    /// Lets the scheduler act once, if it does so before `limit`. Returns when it did, and how many attempts that counts as.
-    fn schedule_before(&mut self, limit: SimTime) -> Option<(SimTime, u64)>;
+/// Plays a run, and returns the time at which it was stopped if more jobs might have started.
+pub(super) fn drive(run: &mut impl Simulation, live: &LiveCluster, effort: u64) -> Option<SimTime> {
+    switchyard_pods::drive(
+        run,
+        Limits { until: live.initial.at + HORIZON, attempts: ATTEMPTS.saturating_mul(effort) },
+    )
 }
 
-/// Plays a run, and returns where it was stopped if more might have started.
-pub(super) fn drive(run: &mut dyn Simulation, live: &LiveCluster, effort: u64) -> Option<SimTime> {
-    let (horizon, mut attempts) = (live.initial.at + HORIZON, 0);
-    while !run.is_done() {
-        let next_end = run.next_end();
-        match run.schedule_before(next_end.unwrap_or(horizon).min(horizon)) {
-            Some((at, count)) => {
-                attempts += count;
-                if attempts > ATTEMPTS * effort {
-                    return Some(at);
-                }
-            }
-            None if next_end? <= horizon => run.end_next(),
-            None => return Some(horizon),
-        }
-    }
-    None
+/// How long a pod holds its node after it is evicted.
+pub(super) fn grace(pod: &PodState) -> SimDuration {
+    SimDuration::from_secs(pod.grace_secs.min(1 << 32))
 }
 
 /// The scheduler's settings in a case, or `None` if the case tries a policy other than kube-scheduler.
@@ -92,9 +75,6 @@ struct Known {
     index: usize,
     spec: Arc<PodSpec>,
     runtime: Option<SimDuration>,
-    /// When it leaves its node.
-    end: Option<SimTime>,
-    is_victim: bool,
     /// The pod without a deadline on whose assumed end its own end depends.
     guess: Option<usize>,
 }
@@ -103,8 +83,7 @@ struct Run<'a> {
     pods: &'a Pods,
     scheduler: KubeScheduler,
     known: BTreeMap<PodId, Known>,
-    /// An entry counts only while it agrees with its pod's `end`.
-    ends: BinaryHeap<Reverse<(SimTime, PodId)>>,
+    lifecycle: Lifecycle<PodId>,
     awaited: BTreeSet<JobId>,
     /// The pod without a deadline on whose assumed end the present moment depends.
     guess: Option<usize>,
@@ -123,8 +102,15 @@ pub(super) fn play(
     // Every change that could help a pod is an event here, so the timed retries would only repeat failures.
     let profile = Profile { max_unschedulable_secs: u32::MAX, ..profile };
     let scheduler = KubeScheduler::new(profile, nodes(live, pods, &case.initial));
-    let (known, ends, awaited, outcome) = Default::default();
-    let mut run = Run { pods, scheduler, known, ends, awaited, guess: None, outcome };
+    let mut run = Run {
+        pods,
+        scheduler,
+        known: BTreeMap::new(),
+        lifecycle: Lifecycle::default(),
+        awaited: BTreeSet::new(),
+        guess: None,
+        outcome: Played::default(),
+    };
     run.awaited = run.load(live, case, jobs);
     run.awaited.retain(|job| target.is_none_or(|target| target == *job));
     run.outcome.stopped = drive(&mut run, live, effort);
@@ -132,17 +118,27 @@ pub(super) fn play(
 }
 
 impl Simulation for Run<'_> {
+    type Key = PodId;
+
+    fn lifecycle(&mut self) -> &mut Lifecycle<PodId> {
+        &mut self.lifecycle
+    }
+
     fn is_done(&self) -> bool {
         self.awaited.is_empty()
     }
 
-    fn next_end(&self) -> Option<SimTime> {
-        self.ends.peek().map(|Reverse((at, _))| *at)
-    }
-
-    fn end_next(&mut self) {
-        if let Some(Reverse((at, id))) = self.ends.pop() {
-            self.guess = self.end(id, at).unwrap_or(self.guess);
+    fn handle(&mut self, now: SimTime, id: PodId, event: Event) {
+        let Some(pod) = self.known.remove(&id) else {
+            debug_assert!(false, "only a known pod can end");
+            return;
+        };
+        self.scheduler.remove_pod(id, now);
+        let is_victim = event == Event::Terminated;
+        self.guess = pod.guess.filter(|_| !is_victim);
+        if is_victim && self.pods.state.pods[pod.index].is_replaced {
+            let replacement = self.scheduler.add_pod(Arc::clone(&pod.spec), now);
+            self.known.insert(replacement, pod);
         }
     }
 
@@ -161,7 +157,10 @@ impl Simulation for Run<'_> {
             }
             Decision::Preempts { victims, .. } => {
                 self.outcome.preemptors.extend(job);
-                victims.into_iter().for_each(|victim| self.evict(victim, attempt.at));
+                for victim in victims {
+                    let grace = grace(&self.pods.state.pods[self.known[&victim].index]);
+                    self.lifecycle.evict(victim, attempt.at, grace);
+                }
             }
             Decision::Unschedulable => {}
         }
@@ -193,15 +192,17 @@ impl Run<'_> {
                 spec = Arc::new(PodSpec { priority: i32::MAX, preempts: false, ..PodSpec::clone(&spec) });
             }
             let guess = pod.lacks_deadline.then_some(index);
-            let mut known =
-                Known { index, spec: Arc::clone(&spec), runtime, end: None, is_victim: false, guess };
+            let known = Known { index, spec: Arc::clone(&spec), runtime, guess };
             let own = if let Some(node) = pod.node {
                 let since = id.and_then(|id| live.started(id)).unwrap_or(SimTime::ZERO);
                 let own = self.scheduler.add_bound_pod(spec, node, since, now);
-                known.end = runtime.map(|runtime| (since + runtime).max(now));
+                let mut end = runtime.map(|runtime| (since + runtime).max(now));
                 if let Some(deleted) = pod.deleted {
                     self.scheduler.mark_terminating(own);
-                    known.end = removal(live, deleted);
+                    end = removal(live, deleted);
+                }
+                if let Some(end) = end {
+                    self.lifecycle.finish_at(own, end);
                 }
                 own
             } else {
@@ -210,7 +211,6 @@ impl Run<'_> {
                 queued.extend(id);
                 own
             };
-            self.ends.extend(known.end.map(|end| Reverse((end, own))));
             self.known.insert(own, known);
         }
         queued
@@ -218,31 +218,10 @@ impl Run<'_> {
 
     fn start(&mut self, id: PodId, now: SimTime, guess: Option<usize>) {
         if let Some(pod) = self.known.get_mut(&id) {
-            (pod.end, pod.guess) = (pod.runtime.map(|runtime| now + runtime), pod.guess.or(guess));
-            self.ends.extend(pod.end.map(|end| Reverse((end, id))));
+            pod.guess = pod.guess.or(guess);
+            if let Some(runtime) = pod.runtime {
+                self.lifecycle.finish_at(id, now + runtime);
+            }
         }
-    }
-
-    fn evict(&mut self, id: PodId, now: SimTime) {
-        let Some(pod) = self.known.get_mut(&id) else { return };
-        let end = now + SimDuration::from_secs(self.pods.state.pods[pod.index].grace_secs.min(1 << 32));
-        // A victim that finishes within its grace period loses nothing.
-        if pod.end.is_none_or(|own| end < own) {
-            (pod.end, pod.is_victim) = (Some(end), true);
-            self.ends.push(Reverse((end, id)));
-        }
-    }
-
-    /// Removes a pod if this is its end, and returns the guess that this moment depends on.
-    fn end(&mut self, id: PodId, now: SimTime) -> Option<Option<usize>> {
-        self.known.get(&id).filter(|pod| pod.end == Some(now))?;
-        let pod = self.known.remove(&id)?;
-        self.scheduler.remove_pod(id, now);
-        let guess = pod.guess.filter(|_| !pod.is_victim);
-        if pod.is_victim && self.pods.state.pods[pod.index].is_replaced {
-            let replacement = self.scheduler.add_pod(Arc::clone(&pod.spec), now);
-            self.known.insert(replacement, Known { end: None, is_victim: false, ..pod });
-        }
-        Some(guess)
     }
 }

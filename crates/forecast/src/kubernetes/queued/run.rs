@@ -1,16 +1,17 @@
-//! One run of a dump under Kueue, Volcano or KAI. This plays the controllers: it ends jobs and replaces evicted pods.
+//! One run of a dump under Kueue, Volcano or KAI, on the [pod runtime](switchyard_pods).
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{Amounts, PodSpec};
 use switchyard_model::{Job, JobId, Oracle, SimDuration, SimTime, Stream, stream};
+use switchyard_pods::{Event, EvictionLoops, Lifecycle, Simulation};
 use switchyard_queues::{Action, Cause, Kind, PodKey, QueueScheduler};
 use switchyard_workload::kubernetes::QueuedJob;
 
 use super::super::Pods;
-use super::super::play::{Simulation, nodes, removal};
+use super::super::play::{grace, nodes, removal};
 use super::QueuedCluster;
 use super::report::Eviction;
 use crate::change::Case;
@@ -18,8 +19,6 @@ use crate::play::Played;
 use crate::runtimes::UNLIMITED;
 use crate::{LiveCluster, NowError};
 
-/// A pod that is evicted this often while no job ends is taken to be in a loop.
-const LOOP_EVICTIONS: u32 = 4;
 /// A scheduler that has done nothing for this long is waiting for a job to end, or for a timeout.
 const SETTLED: SimDuration = SimDuration::from_secs(90);
 /// A cycle looks at about this many pending jobs in the time that kube-scheduler needs for one attempt.
@@ -34,8 +33,9 @@ pub(crate) struct JobRecord {
     pub(super) lost_gpu_secs: f64,
 }
 
+/// What is going to end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum End {
+pub(super) enum End {
     Job(JobId),
     /// A terminating pod of a job is gone.
     Pod(PodKey),
@@ -71,15 +71,15 @@ pub(super) struct Run<'a> {
     /// The jobs that the run is waiting for.
     awaited: BTreeSet<JobId>,
     target: Option<JobId>,
-    ends: BinaryHeap<Reverse<(SimTime, End)>>,
+    lifecycle: Lifecycle<End>,
     /// The node of each running pod that no queue manages.
     other_pods: BTreeMap<usize, u32>,
     /// The same pods, sorted by node.
     other_pods_by_node: BTreeSet<(u32, usize)>,
     /// The pending pods that no queue manages, with their runtimes.
     pending_pods: Vec<(usize, Option<SimDuration>)>,
-    /// How often each pod was evicted since a job last ended, and for which job it was last.
-    evictions: BTreeMap<PodKey, (u32, JobId)>,
+    /// The evictions since a job last ended.
+    evictions: EvictionLoops,
     is_paused: bool,
     guess: Option<usize>,
     pub(super) outcome: Played,
@@ -111,11 +111,11 @@ impl<'a> Run<'a> {
             jobs: BTreeMap::new(),
             awaited: BTreeSet::new(),
             target,
-            ends: BinaryHeap::new(),
+            lifecycle: Lifecycle::default(),
             other_pods: BTreeMap::new(),
             other_pods_by_node: BTreeSet::new(),
             pending_pods: Vec::new(),
-            evictions: BTreeMap::new(),
+            evictions: EvictionLoops::default(),
             is_paused: false,
             guess: None,
             outcome: Played::default(),
@@ -157,7 +157,9 @@ impl<'a> Run<'a> {
                 let end = pod
                     .deleted
                     .map_or(runtime.map(|runtime| (since + runtime).max(self.now)), |at| removal(live, at));
-                self.ends.extend(end.map(|end| Reverse((end, End::OtherPod(index)))));
+                if let Some(end) = end {
+                    self.lifecycle.finish_at(End::OtherPod(index), end);
+                }
                 canceled.extend(is_canceled.then_some(index));
             } else if !is_canceled && id.is_some_and(|id| !case.initial.held.contains(&id)) {
                 self.pending_pods.push((index, runtime));
@@ -175,8 +177,9 @@ impl<'a> Run<'a> {
         let (waiting_since, waited) = (self.now, SimDuration::ZERO);
         self.jobs.insert(id, Tracked { first_pod, runtime, started: None, waiting_since, waited, guess });
         for ((key, _), &index) in queued.job.keyed_pods().zip(&queued.pods) {
-            let end = all[index].deleted.and_then(|deleted| removal(live, deleted));
-            self.ends.extend(end.map(|end| Reverse((end, End::Pod(key)))));
+            if let Some(end) = all[index].deleted.and_then(|deleted| removal(live, deleted)) {
+                self.lifecycle.terminate_at(End::Pod(key), end);
+            }
         }
         self.outcome.records.insert(id, JobRecord::default());
         if self.has_enough_pods(id) {
@@ -193,8 +196,11 @@ impl<'a> Run<'a> {
     fn start(&mut self, id: JobId, since: SimTime) {
         let Some(job) = self.jobs.get_mut(&id).filter(|job| job.started.is_none()) else { return };
         job.waited += self.now.since(job.waiting_since);
-        (job.started, job.guess) = (Some(since), job.guess.or(self.guess));
-        self.ends.extend(job.runtime.map(|runtime| Reverse(((since + runtime).max(self.now), End::Job(id)))));
+        job.started = Some(since);
+        job.guess = job.guess.or(self.guess);
+        if let Some(runtime) = job.runtime {
+            self.lifecycle.finish_at(End::Job(id), (since + runtime).max(self.now));
+        }
         self.outcome.records.entry(id).or_default().wait = Some(job.waited);
         self.note_start(id);
     }
@@ -212,7 +218,7 @@ impl<'a> Run<'a> {
         let (id, now) = (victims[0].job, self.now);
         let is_interrupted = !self.has_enough_pods(id);
         let Some((job, tracked)) = self.scheduler.job(id).zip(self.jobs.get_mut(&id)) else { return };
-        let grace = SimDuration::from_secs(self.pods.state.pods[tracked.first_pod].grace_secs.min(1 << 32));
+        let grace = grace(&self.pods.state.pods[tracked.first_pod]);
         let record = self.outcome.records.entry(id).or_default();
         if let Some(started) = tracked.started {
             // A job that is left with too few pods starts over. An elastic one only loses the work of those pods.
@@ -225,15 +231,17 @@ impl<'a> Run<'a> {
             }
             record.preemptions += 1;
             if is_interrupted {
-                (tracked.started, tracked.waiting_since, record.wait) = (None, now, None);
+                tracked.started = None;
+                tracked.waiting_since = now;
+                record.wait = None;
+                self.lifecycle.cancel(End::Job(id));
                 self.awaited.extend(self.target.is_none().then_some(id));
             }
         }
         for &key in victims {
             let is_bound = job.pods[key.index as usize].bound.is_some();
-            self.ends.push(Reverse((if is_bound { now + grace } else { now }, End::Pod(key))));
-            let (count, last) = self.evictions.entry(key).or_insert((0, preemptor));
-            (*count, *last) = (*count + 1, preemptor);
+            self.lifecycle.evict(End::Pod(key), now, if is_bound { grace } else { SimDuration::ZERO });
+            self.evictions.record(id, key.index, preemptor);
         }
         if cause != Cause::Timeout {
             self.outcome.preemptors.insert(preemptor);
@@ -256,20 +264,20 @@ impl<'a> Run<'a> {
     /// Stops scheduling until the next job ends, if evictions have started to repeat. A job that keeps timing out is
     /// left to the scheduler for as long as some other job can end.
     fn pause_loop(&mut self) {
-        if self.evictions.values().all(|&(count, _)| count < LOOP_EVICTIONS) {
+        if !self.evictions.has_loop() {
             return;
         }
-        let repeated = self.evictions.iter().filter(|(_, (count, _))| *count > 1);
-        let is_timeout = repeated.clone().all(|(victim, (_, preemptor))| victim.job == *preemptor);
         if self.outcome.eviction_loop.is_empty() {
-            self.outcome.eviction_loop = repeated.flat_map(|(victim, (_, by))| [victim.job, *by]).collect();
+            self.outcome.eviction_loop = self.evictions.jobs();
         }
-        self.is_paused = !is_timeout || self.ends.iter().all(|Reverse((_, end))| matches!(end, End::Pod(_)));
+        self.is_paused =
+            !self.evictions.are_timeouts() || self.lifecycle.keys().all(|end| matches!(end, End::Pod(_)));
     }
 
     /// Ends a job or a pod that no queue manages, as if it had finished.
     pub(super) fn finish(&mut self, id: JobId) {
         if self.jobs.remove(&id).is_some() {
+            self.lifecycle.cancel(End::Job(id));
             self.scheduler.remove_job(id, self.now);
         } else if let Some(index) = self.pods.jobs.iter().position(|own| *own == Some(id)) {
             self.remove_other_pod(index);
@@ -278,8 +286,10 @@ impl<'a> Run<'a> {
     }
 
     fn resume(&mut self) {
-        (self.needs_cycle, self.is_paused, self.changed) = (true, false, self.now);
-        self.evictions.clear();
+        self.needs_cycle = true;
+        self.is_paused = false;
+        self.changed = self.now;
+        self.evictions.reset();
     }
 
     fn bind_other_pod(&mut self, index: usize, node: u32) {
@@ -326,40 +336,39 @@ impl<'a> Run<'a> {
             used[node as usize] = used[node as usize].plus(spec.requests);
             self.bind_other_pod(index, node);
             self.update_other_pods(node);
-            self.ends.extend(runtime.map(|runtime| Reverse((self.now + runtime, End::OtherPod(index)))));
+            if let Some(runtime) = runtime {
+                self.lifecycle.finish_at(End::OtherPod(index), self.now + runtime);
+            }
             pods.jobs[index].into_iter().for_each(|id| self.note_start(id));
         }
     }
 }
 
 impl Simulation for Run<'_> {
+    type Key = End;
+
+    fn lifecycle(&mut self) -> &mut Lifecycle<End> {
+        &mut self.lifecycle
+    }
+
     fn is_done(&self) -> bool {
         self.awaited.is_empty() && (!self.is_frozen || self.target.is_some())
     }
 
-    fn next_end(&self) -> Option<SimTime> {
-        self.ends.peek().map(|Reverse((at, _))| *at)
-    }
-
-    fn end_next(&mut self) {
-        let Some(Reverse((at, end))) = self.ends.pop() else { return };
+    fn handle(&mut self, now: SimTime, end: End, _: Event) {
+        self.now = now;
         match end {
             End::Job(id) => {
-                // The job may have been evicted since this end was planned.
-                let is_due = |job: &&Tracked| {
-                    job.started.zip(job.runtime).is_some_and(|(start, runtime)| start + runtime <= at)
-                };
-                if let Some(job) = self.jobs.get(&id).filter(is_due) {
-                    (self.now, self.guess) = (at, job.guess);
-                    self.finish(id);
-                }
+                self.guess = self.jobs.get(&id).and_then(|job| job.guess);
+                self.finish(id);
             }
             End::Pod(key) => {
-                (self.now, self.changed, self.needs_cycle) = (at, at, true);
-                self.scheduler.replace_pod(key, at);
+                self.changed = now;
+                self.needs_cycle = true;
+                self.scheduler.replace_pod(key, now);
             }
             End::OtherPod(index) => {
-                (self.now, self.guess) = (at, self.pods.state.pods[index].lacks_deadline.then_some(index));
+                self.guess = self.pods.state.pods[index].lacks_deadline.then_some(index);
                 self.remove_other_pod(index);
                 self.resume();
             }
@@ -368,11 +377,12 @@ impl Simulation for Run<'_> {
 
     fn schedule_before(&mut self, limit: SimTime) -> Option<(SimTime, u64)> {
         let at = if self.needs_cycle { self.now } else { self.scheduler.wake_at(self.now)?.max(self.now) };
-        let has_settled = self.is_frozen && self.ends.is_empty() && at > self.changed + SETTLED;
+        let has_settled = self.is_frozen && self.lifecycle.next_at().is_none() && at > self.changed + SETTLED;
         if self.is_paused || at >= limit || has_settled {
             return None;
         }
-        (self.now, self.needs_cycle) = (at, false);
+        self.now = at;
+        self.needs_cycle = false;
         if !self.pending_pods.is_empty() {
             self.place_other_pods();
         }
