@@ -1,8 +1,8 @@
 //! Counts, durations and pending reasons in the words of a forecast.
 
 use switchyard_experiment::text;
-use switchyard_model::{JobId, JobSpec, NamedResources, Names, Shape, SimDuration, SimTime};
-use switchyard_scheduler::{EvictionLoop, Reason, ReservationProblem};
+use switchyard_model::{JobId, JobSpec, NamedResources, Shape, SimDuration};
+use switchyard_scheduler::{Reason, Wording};
 
 use super::forecaster::Queued;
 use super::kubernetes::QueuedCluster;
@@ -29,10 +29,19 @@ pub(super) fn span(duration: SimDuration) -> String {
 
 /// `45 min later`, `2 h earlier`, `no change`.
 pub fn shift(secs: i64) -> String {
+    difference(secs, "earlier", "later")
+}
+
+/// The same for a wait: `45 min longer`, `2 h shorter`.
+pub(super) fn wait_change(secs: i64) -> String {
+    difference(secs, "shorter", "longer")
+}
+
+fn difference(secs: i64, less: &str, more: &str) -> String {
     let length = span(SimDuration::from_secs(secs.unsigned_abs()));
     match secs {
-        ..=-60 => format!("{length} earlier"),
-        60.. => format!("{length} later"),
+        ..=-60 => format!("{length} {less}"),
+        60.. => format!("{length} {more}"),
         _ => "no change".to_owned(),
     }
 }
@@ -82,38 +91,7 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
             said => format!("Blocked: {said}."),
         };
     }
-    let text = if with_evidence { format!("{reason} {}", reason.evidence()) } else { reason.to_string() };
-    with_names(text, reason, &live.initial.names, live.initial.at)
-}
-
-/// Gives a reason's sentence or evidence the job names and local times of a real cluster.
-pub fn with_names(mut text: String, reason: &Reason, names: &Names, now: SimTime) -> String {
-    let Some(clock) = names.clock else { return text };
-    if let Reason::EvictionLoop { jobs, .. } = reason {
-        return text.replace(&EvictionLoop::sentence(jobs), &EvictionLoop::sentence_with(jobs, names));
-    }
-    let moments = match *reason {
-        Reason::WouldDelayReservation { until: at, .. }
-        | Reason::BeginTime { at, .. }
-        | Reason::Reservation {
-            problem: ReservationProblem::Ahead { start: at } | ReservationProblem::Over { end: at },
-            ..
-        } => vec![at],
-        Reason::ReservedNodes { start, end, .. } => vec![end, start],
-        _ => Vec::new(),
-    };
-    for at in moments {
-        text = text.replace(&at.to_string(), &clock.short(at, now));
-    }
-    if let Reason::WouldDelayReservation { head: other, .. }
-    | Reason::BehindHead { head: other, .. }
-    | Reason::Dependency { on: other, .. }
-    | Reason::Component { other, .. }
-    | Reason::DependencyNeverSatisfied { on: other, .. } = *reason
-    {
-        for noun in ["job", "Job"] {
-            text = text.replace(&format!("{noun} {other}"), &format!("{noun} {}", names.job(other)));
-        }
-    }
-    text
+    let wording = Wording::new(&live.initial.names, live.initial.at);
+    let sentence = wording.sentence(reason);
+    if with_evidence { format!("{sentence} {}", wording.evidence(reason)) } else { sentence }
 }

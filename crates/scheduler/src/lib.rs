@@ -69,7 +69,9 @@ pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSetti
 pub use queue::{
     BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmOptions, SlurmParams, check_queues,
 };
-pub use reason::{LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage, TopologyProblem};
+pub use reason::{
+    LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage, TopologyProblem, Wording,
+};
 pub use replay::{
     Conditions, EvictionLoop, Forecast, Overrun, PartFault, Progress, ReplayError, ReplayOptions, Run,
     Snapshot, Span, StepwiseReplay, Stopped, abort_cause, replay, replay_until, replay_with_ledger,

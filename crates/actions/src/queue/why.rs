@@ -1,8 +1,7 @@
 //! Why a job waits, in words.
 
-use switchyard_forecast::with_names;
 use switchyard_model::{Names, SimTime};
-use switchyard_scheduler::Reason;
+use switchyard_scheduler::{Reason, Wording};
 
 /// Why a job waits, by what the leader decided, or why nobody decides.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,7 +24,7 @@ impl Why {
     /// The reason as a sentence.
     pub(super) fn sentence(&self, names: &Names, now: SimTime) -> String {
         match self {
-            Why::Reason(reason) => with_names(reason.to_string(), reason, names, now),
+            Why::Reason(reason) => Wording::new(names, now).sentence(reason),
             Why::Starting => "Starting.".to_owned(),
             Why::NotSeenYet => "Waiting for the next scheduling pass.".to_owned(),
             Why::Gone => "Canceled.".to_owned(),
@@ -37,7 +36,7 @@ impl Why {
     /// What the reason rests on.
     pub(super) fn evidence(&self, names: &Names, now: SimTime) -> String {
         match self {
-            Why::Reason(reason) => with_names(reason.evidence(), reason, names, now),
+            Why::Reason(reason) => Wording::new(names, now).evidence(reason),
             Why::Starting => {
                 "The decision to start it takes effect once a majority of the replicas has stored it."
                     .to_owned()

@@ -25,7 +25,7 @@ type Wording<'a, 's> = &'a dyn Fn(&Session<'s>, &str) -> (String, String);
 pub(super) fn quantity(resource: usize, amount: f64) -> String {
     match resource {
         GPUS => gpus(amount / 1000.0),
-        CPU => gpus(amount / 1000.0).replace("GPU", "CPU"),
+        CPU => crate::words::cpus(amount.round() as i128),
         _ => memory(amount),
     }
 }

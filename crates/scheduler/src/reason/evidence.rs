@@ -1,7 +1,7 @@
 //! What each reason rests on, with its numbers.
 
 use super::sentence::{amount, are, ended};
-use super::{PassingBy, Predecessor, Reason, ReservationProblem};
+use super::{PassingBy, Predecessor, Reason, ReservationProblem, Wording};
 use crate::amount::{Kind, counted};
 use crate::limits::{Excess, Limited};
 
@@ -11,6 +11,10 @@ const MOVING_UP: &str =
 impl Reason {
     /// What the reason rests on, as a sentence.
     pub fn evidence(&self) -> String {
+        self.evidence_in(&Wording::default())
+    }
+
+    pub(super) fn evidence_in(&self, wording: &Wording) -> String {
         match self {
             Reason::Resources(shortage) if shortage.on_nodes == 0 => {
                 format!("{}{}.", shortage.is_free(), shortage.on_those())
@@ -45,16 +49,16 @@ impl Reason {
                 format!("With the resources that are free now, it would span {}.", counted(*nodes, "node"))
             }
             Reason::NamedResource { name, fits: 0, .. } => {
-    format!("Running jobs don't leave enough \"{name}\" on any node that it could use.")
-}
-Reason::NamedResource { name, ask, fits } => {
-    format!("Running jobs leave enough \"{name}\" for only {fits} of its {} nodes or tasks.", ask.parts())
-}
+                format!("Running jobs don't leave enough \"{name}\" on any node that it could use.")
+            }
+            Reason::NamedResource { name, ask, fits } => {
+                format!("Running jobs leave enough \"{name}\" for only {fits} of its {} nodes or tasks.", ask.parts())
+            }
             Reason::Licences { name, free, total, .. } => {
                 format!("Running jobs hold {} of the {total} \"{name}\" licenses.", total - free)
             }
             Reason::WouldDelayReservation { head, until, left, limit } => {
-                format!("Its time limit is {limit}, but job {head} is due to start in {left}, at {until}.")
+                format!("Its time limit is {limit}, but job {head} is due to start in {left}, at {until}.", head = wording.job(*head), until = wording.time(*until))
             }
             Reason::BehindHead { passing, .. } => match passing {
                 PassingBy::Nobody => "Backfill is off, so jobs start strictly in order.",
@@ -76,8 +80,7 @@ Reason::NamedResource { name, ask, fits } => {
                 format!("Even with no other jobs running, there is room for only {in_service} of its nodes or tasks.")
             }
             Reason::ReservedNodes { open, start, end, .. } => format!(
-                "The reservation runs from {start} to {end}. Even with no other jobs running, there is room outside it for only {open} of the job's nodes or tasks."
-            ),
+                "The reservation runs from {start} to {end}. Even with no other jobs running, there is room outside it for only {open} of the job's nodes or tasks.", start = wording.time(*start), end = wording.time(*end)),
             Reason::NeverFits { ask } => {
                 format!("Even an idle cluster has room for only {} of the job's nodes or tasks.", ask.possible)
             }
@@ -97,11 +100,11 @@ Reason::NamedResource { name, ask, fits } => {
             Reason::BeginTime { requeued: false, .. } => "Its begin time has not been reached.".to_owned(),
             Reason::BeginTime { requeued: true, .. } => "Its requeue delay has not expired.".to_owned(),
             Reason::Dependency { on, state, .. } => match state {
-                Predecessor::Unknown => format!("Job {on} has not been submitted yet."),
-                Predecessor::Waits => format!("Job {on} is still pending."),
-                Predecessor::Runs => format!("Job {on} is running."),
+                Predecessor::Unknown => format!("Job {on} has not been submitted yet.", on = wording.job(*on)),
+                Predecessor::Waits => format!("Job {on} is still pending.", on = wording.job(*on)),
+                Predecessor::Runs => format!("Job {on} is running.", on = wording.job(*on)),
             },
-            Reason::DependencyNeverSatisfied { on, outcome, .. } => format!("Job {on} {}.", ended(*outcome)),
+            Reason::DependencyNeverSatisfied { on, outcome, .. } => format!("Job {on} {}.", ended(*outcome), on = wording.job(*on)),
             Reason::ArrayTaskLimit { throttle, .. } => {
                 format!("The array is limited to {} at a time.", counted(*throttle, "task"))
             }
@@ -112,7 +115,7 @@ Reason::NamedResource { name, ask, fits } => {
                 format!("The partition allows at most {} per job.", counted(*most, "node"))
             }
             Reason::Limit { excess, .. } => limit(excess),
-            Reason::Reservation { problem, .. } => reservation(*problem),
+            Reason::Reservation { problem, .. } => reservation(problem, wording),
         }
     }
 }
@@ -137,11 +140,15 @@ fn limit(excess: &Excess) -> String {
     }
 }
 
-fn reservation(problem: ReservationProblem) -> String {
+fn reservation(problem: &ReservationProblem, wording: &Wording) -> String {
     match problem {
-        ReservationProblem::Ahead { start } => format!("The reservation begins at {start}."),
+        ReservationProblem::Ahead { start } => {
+            format!("The reservation begins at {start}.", start = wording.time(*start))
+        }
         ReservationProblem::Unknown => "The cluster has no reservation with that name.".to_owned(),
-        ReservationProblem::Over { end } => format!("The reservation ended at {end}."),
+        ReservationProblem::Over { end } => {
+            format!("The reservation ended at {end}.", end = wording.time(*end))
+        }
         ReservationProblem::Denied => {
             "Neither its user nor its account is allowed to use the reservation.".to_owned()
         }

@@ -6,6 +6,7 @@ mod sentence;
 mod shortage;
 mod slurm;
 mod topology;
+mod wording;
 
 use std::sync::Arc;
 
@@ -17,6 +18,7 @@ use crate::limits::{Excess, LimitScope};
 
 pub use shortage::Shortage;
 pub use topology::TopologyProblem;
+pub use wording::Wording;
 
 /// The one reason that matters most, with its evidence.
 ///

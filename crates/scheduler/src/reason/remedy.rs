@@ -3,7 +3,7 @@
 use switchyard_queues::StepKind;
 
 use super::sentence::{amount, required};
-use super::{PassingBy, Reason, ReservationProblem};
+use super::{PassingBy, Reason, ReservationProblem, Wording};
 use crate::amount::counted;
 
 /// What no clock and no end of a job changes.
@@ -12,6 +12,10 @@ const NEVER: &str = "Waiting will not help. The job's request or the cluster has
 impl Reason {
     /// What has to happen before the job starts, as a sentence; and what its owner could change, where that helps.
     pub fn remedy(&self) -> String {
+        self.remedy_in(&Wording::default())
+    }
+
+    pub(super) fn remedy_in(&self, wording: &Wording) -> String {
         match self {
             Reason::Resources(_)
             | Reason::FragmentedResources(_)
@@ -35,17 +39,16 @@ impl Reason {
             }
             Reason::WouldDelayReservation { head, left, .. } => {
                 format!(
-                    "Job {head} has to start first. With a time limit of {left} or less, this job could start now."
-                )
+                    "Job {head} has to start first. With a time limit of {left} or less, this job could start now.", head = wording.job(*head))
             }
             Reason::BehindHead { head, passing: PassingBy::Nobody } => {
-                format!("Job {head} has to start first.")
+                format!("Job {head} has to start first.", head = wording.job(*head))
             }
             Reason::BehindHead { head, passing: PassingBy::Backfill } => {
-                format!("Job {head} has to start first. With backfill, this job could go ahead of it.")
+                format!("Job {head} has to start first. With backfill, this job could go ahead of it.", head = wording.job(*head))
             }
             Reason::BehindHead { head, passing: PassingBy::Cycle } => {
-                format!("A backfill cycle has to reach it, or job {head} has to start.")
+                format!("A backfill cycle has to reach it, or job {head} has to start.", head = wording.job(*head))
             }
             Reason::BehindHead { passing: PassingBy::MovingUp, .. }
             | Reason::NotReached { passing: PassingBy::MovingUp } => {
@@ -58,10 +61,9 @@ impl Reason {
             Reason::NodesUnavailable { .. } => "Nodes have to return to service.".to_owned(),
             Reason::ReservedNodes { reservation, end, .. } => {
                 format!(
-                    "Reservation \"{reservation}\" ends at {end}. A time limit short enough for the job to end before the reservation begins would also help."
-                )
+                    "Reservation \"{reservation}\" ends at {end}. A time limit short enough for the job to end before the reservation begins would also help.", end = wording.time(*end))
             }
-            Reason::Topology(problem) => problem.remedy(),
+            Reason::Topology(problem) => problem.remedy(wording),
             Reason::Queued { kind: StepKind::NoQuota, .. } => {
                 "Jobs that hold quota have to finish, or its queue needs a larger share.".to_owned()
             }
@@ -73,11 +75,11 @@ impl Reason {
             Reason::EvictionLoop { .. } => {
                 "One of the jobs has to finish, or the quotas or preemption settings have to change.".to_owned()
             }
-            Reason::Component { other } => format!("Job {other} has to be ready to start too."),
+            Reason::Component { other } => format!("Job {other} has to be ready to start too.", other = wording.job(*other)),
             Reason::Held => "An operator has to release it.".to_owned(),
-            Reason::BeginTime { at, .. } => format!("It becomes eligible at {at}."),
-            Reason::Dependency { on, kind, .. } => format!("Job {on} has to {}.", required(*kind)),
-            Reason::ArrayTaskLimit { array, .. } => format!("A running task of array {array} has to finish."),
+            Reason::BeginTime { at, .. } => format!("It becomes eligible at {at}.", at = wording.time(*at)),
+            Reason::Dependency { on, kind, .. } => format!("Job {on} has to {}.", required(*kind), on = wording.job(*on)),
+            Reason::ArrayTaskLimit { array, .. } => format!("A running task of array {array} has to finish.", array = wording.job(*array)),
             Reason::PartitionDown { partition } => {
                 format!("Bring partition \"{partition}\" up, or use another partition.")
             }
@@ -92,7 +94,7 @@ impl Reason {
             }
             Reason::Limit { of, .. } => format!("Running jobs that count toward {of} have to finish."),
             Reason::Reservation { name, problem: ReservationProblem::Ahead { start } } => {
-                format!("Reservation \"{name}\" begins at {start}.")
+                format!("Reservation \"{name}\" begins at {start}.", start = wording.time(*start))
             }
             Reason::Reservation { .. } => "Use another reservation, or submit without one.".to_owned(),
             Reason::UnknownPartition { .. } => "Use another partition.".to_owned(),

@@ -5,12 +5,18 @@ use std::fmt;
 use switchyard_model::{DependencyKind, Outcome, SimDuration};
 
 use super::shortage::pieces;
-use super::{LimitOf, Reason, ReservationProblem};
+use super::{LimitOf, Reason, ReservationProblem, Wording};
 use crate::amount::{Kind, counted};
 use crate::limits::{Excess, LimitScope, Limited};
 
 impl fmt::Display for Reason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.write_sentence(&Wording::default(), f)
+    }
+}
+
+impl Reason {
+    pub(super) fn write_sentence(&self, wording: &Wording, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Reason::Resources(shortage) => shortage.fmt_sum_or_pieces(f),
             Reason::FragmentedResources(shortage) => shortage.fmt_pieces(f),
@@ -35,9 +41,11 @@ impl fmt::Display for Reason {
                 write!(f, "Needs {} for \"{name}\"; {} free.", counted(*asked, "license"), are(*free))
             }
             Reason::WouldDelayReservation { head, .. } => {
-                write!(f, "Fits, but could delay job {head}.")
+                write!(f, "Fits, but could delay job {head}.", head = wording.job(*head))
             }
-            Reason::BehindHead { head, .. } => write!(f, "Queued behind job {head}."),
+            Reason::BehindHead { head, .. } => {
+                write!(f, "Queued behind job {head}.", head = wording.job(*head))
+            }
             Reason::NotReached { .. } => write!(f, "Fits, but the scheduler has not reached it yet."),
             Reason::NodesUnavailable { ask, unavailable: 0, broken_gpus, .. } => {
                 write!(f, "Needs {}; {} broken.", pieces(ask), gpus_are(*broken_gpus))
@@ -78,21 +86,34 @@ impl fmt::Display for Reason {
                 };
                 write!(f, "Partially scheduled: {bound} of {pods} pods {} {held}.", verb(*bound, "hold"))
             }
-            Reason::Topology(problem) => problem.fmt(f),
+            Reason::Topology(problem) => write!(f, "{problem}"),
             Reason::Queued { text, .. } | Reason::NoQueue { problem: text } => f.write_str(text),
-            Reason::EvictionLoop { jobs } => f.write_str(&crate::EvictionLoop::sentence(jobs)),
-            Reason::Component { other } => write!(f, "Fits, but has to start together with job {other}."),
-            Reason::Held => f.write_str("Held by an operator."),
-            Reason::BeginTime { at, requeued: false } => write!(f, "Not eligible to start until {at}."),
-            Reason::BeginTime { at, requeued: true } => {
-                write!(f, "Requeued; eligible again at {at}.")
+            Reason::EvictionLoop { jobs } => {
+                f.write_str(&crate::EvictionLoop::sentence_with(jobs, &wording.names))
             }
-            Reason::Dependency { on, kind, .. } => write!(f, "Waiting for job {on} to {}.", required(*kind)),
+            Reason::Component { other } => {
+                write!(f, "Fits, but has to start together with job {other}.", other = wording.job(*other))
+            }
+            Reason::Held => f.write_str("Held by an operator."),
+            Reason::BeginTime { at, requeued: false } => {
+                write!(f, "Not eligible to start until {at}.", at = wording.time(*at))
+            }
+            Reason::BeginTime { at, requeued: true } => {
+                write!(f, "Requeued; eligible again at {at}.", at = wording.time(*at))
+            }
+            Reason::Dependency { on, kind, .. } => {
+                write!(f, "Waiting for job {on} to {}.", required(*kind), on = wording.job(*on))
+            }
             Reason::DependencyNeverSatisfied { on, kind, .. } => {
-                write!(f, "Can never run: needs job {on} to {}.", required(*kind))
+                write!(f, "Can never run: needs job {on} to {}.", required(*kind), on = wording.job(*on))
             }
             Reason::ArrayTaskLimit { array, running, .. } => {
-                write!(f, "Array {array} already has {} running.", counted(*running, "task"))
+                write!(
+                    f,
+                    "Array {array} already has {} running.",
+                    counted(*running, "task"),
+                    array = wording.job(*array)
+                )
             }
             Reason::PartitionDown { partition } => write!(f, "Partition \"{partition}\" is down."),
             Reason::UnknownPartition { partition } => {

@@ -122,7 +122,7 @@ impl TopologyProblem {
         }
     }
 
-    pub(super) fn remedy(&self) -> String {
+    pub(super) fn remedy(&self, wording: &super::Wording) -> String {
         let or_segment = |segment: &Option<u32>, when: &str| {
             segment.map(|size| format!(" With --segment={size}, it would fit{when}.")).unwrap_or_default()
         };
@@ -138,7 +138,8 @@ impl TopologyProblem {
             }
             Self::TooManySwitches { needed, until, .. } => {
                 format!(
-                    "Starting at {until}, it will accept any nodes. With --switches={needed}, it would fit now."
+                    "Starting at {until}, it will accept any nodes. With --switches={needed}, it would fit now.",
+                    until = wording.time(*until)
                 )
             }
             Self::UnevenSegments { segment, .. } => {

@@ -17,7 +17,7 @@ use crate::answer::Findings;
 use crate::change::Case;
 use crate::play::Played;
 use crate::range::draws;
-use crate::words::{counted, shift, span};
+use crate::words::{counted, span, wait_change};
 
 /// The queues of a dump from Kueue, Volcano or KAI.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -163,9 +163,9 @@ impl TeamCost {
             self.team.to_string(),
             pair(self.started.map(|count| count.to_string())),
             pair(self.preempted.map(|count| count.to_string())),
-            pair(self.lost_gpu_hours.map(hours)),
+            pair(self.lost_gpu_hours.map(|lost| hours(lost, "<"))),
             span(switchyard_model::SimDuration::from_secs(after)),
-            shift(after as i64 - before as i64).replace("earlier", "shorter").replace("later", "longer"),
+            wait_change(after as i64 - before as i64),
         ]
     }
 
@@ -178,10 +178,10 @@ impl TeamCost {
     }
 }
 
-fn hours(hours: f64) -> String {
+fn hours(hours: f64, less_than: &str) -> String {
     match hours {
         ..=0.0 => "0".to_owned(),
-        ..0.1 => "<0.1".to_owned(),
+        ..0.1 => format!("{less_than}0.1"),
         _ => format!("{hours:.1}"),
     }
 }
@@ -279,7 +279,7 @@ impl QueuedCluster<'_> {
         let started: usize = teams.iter().map(|team| team.started[1]).sum();
         let victims = at_once.records.iter().filter(|(_, record)| record.preemptions > 0).map(|(job, _)| job);
         let (preempted, victims) = (victims.clone().count(), self.names(victims, "and"));
-        let lost = hours(teams.iter().map(|team| team.lost_gpu_hours[1]).sum()).replace('<', "less than ");
+        let lost = hours(teams.iter().map(|team| team.lost_gpu_hours[1]).sum(), "less than ");
         let starts = match started {
             0 => "no pending job starts".to_owned(),
             1 => "1 job starts".to_owned(),
