@@ -148,6 +148,11 @@ fn without_queues(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal>
         conditions.profiles = plan.profiles();
     }
     let Variant { policy, form, grants_preemption, .. } = variant(plan, given)?;
+    if grants_preemption && site.is_plain() && given.trace.is_none() {
+        let problem =
+            "preemption needs partitions or QOS; add a slurm.conf, or a trace whose jobs have a QOS";
+        return Err((&table::PREEMPT, problem.to_owned()));
+    }
     let mut cluster = Cluster {
         conf_policy: conf_policy(given).cloned(),
         form,
@@ -242,7 +247,8 @@ impl RunSource {
         let has_changes = planned.plan.spec.policy.iter().any(|policy| !policy.modifiers.is_empty())
             || planned
                 .plan
-                .changed_settings()
+                .spec
+                .given()
                 .any(|setting| setting.group == Group::Policy && *setting != table::POLICY);
         if has_changes && self.planned_variant().is_some() {
             return Some(planned);

@@ -58,6 +58,10 @@ fn each_impossible_setting_is_explained_next_to_its_field() {
     for (fields, expected) in [
         (&[("nodes", "lots")][..], "Nodes: Enter a whole number of at least 1."),
         (&[("nodes", "6400")], "Nodes: Enter a whole number from 1 to 2,048."),
+        (
+            &[("policy", "slurm"), ("preempt", "qos")],
+            "Other settings: Preemption needs partitions or QOS; add a slurm.conf, or a trace whose jobs have a QOS.",
+        ),
         (&[("other", "order")], "Other settings: Enter KEY=VALUE, such as order=shortest."),
         (&[("policy", "kai"), ("backfill", "off")], "Other settings: KAI has no backfill to turn on or off."),
         (&[("spares", "32")], "Hot spares: This must be less than the number of nodes, which is 32."),
