@@ -155,9 +155,7 @@ fn mistakes_are_answered_in_a_sentence() {
         said(&["--policies", "easy,fcfs+sjf"])
             .contains("invalid modifier \"sjf\" in the policy \"fcfs+sjf\"; expected NAME+KEY=VALUE")
     );
-    assert!(
-        said(&["--policies", "easy,slurm-conf"]).contains("the slurm-conf policy requires --slurm-conf FILE")
-    );
+    assert!(said(&["--policies", "easy,slurm-conf"]).contains("the slurm-conf policy requires a slurm.conf"));
     assert!(
         said(&["--policies", "slurm,easy", "--param", "bf_window=60"])
             .contains("which policy easy does not use")

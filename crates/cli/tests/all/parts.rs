@@ -204,7 +204,7 @@ fn what_makes_no_sense_is_answered_with_a_sentence() {
             vec!["--policy", "easy", "--limits", "padded:0.5"],
             "padded:F multiplies runtimes by F, which must be at least 1",
         ),
-        (vec!["--policy", "easy", "--bsld-threshold", "-1"], "expected a number of seconds"),
+        (vec!["--policy", "easy", "--bsld-threshold", "-1"], "expected a duration"),
         (vec!["--policy", "easy", "--procs", "99999999"], "99999999 nodes; up to 1048576 are supported"),
         (vec!["--policy", "easy", "--fleet", "yrd"], "unknown cluster \"yrd\"; use one of yard, seed-lab,"),
         (

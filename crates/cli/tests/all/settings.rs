@@ -79,13 +79,19 @@ fn baseline(setting: &Setting) -> Assignments {
         _ => "policy=seed-lab",
     };
     let jobs = match setting.key {
-        "run-nodes" | "run-days" => "mix=training run-days=1 load=150%gpu",
-        _ => "mix=research load=150%gpu",
+        "run-nodes" => "mix=training run-days=1 load=150%gpu stop-after=6h",
+        "run-days" => "mix=training run-days=1 load=75%gpu stop-after=36h",
+        _ => "mix=research load=150%gpu stop-after=6h",
     };
     let failures = if setting.key == "fault-trace" { "" } else { "failure-rate=1000 repair=10min" };
-    let rest = "checkpoint=30min checkpoint-write=1min restart=10min stop-after=6h seed=1";
+    let rest = "checkpoint=30min checkpoint-write=1min restart=10min seed=1";
     let words = [cluster, policy, jobs, failures, rest].into_iter().flat_map(str::split_whitespace);
     words.map(|word| word.split_once('=').unwrap()).collect()
+}
+
+/// The jobs of a mix have no QOS, so the scene refuses to preempt them.
+fn example(setting: &Setting) -> &'static str {
+    if setting.key == "preempt" { "none" } else { setting.example }
 }
 
 fn without(setting: &Setting) -> Assignments {
@@ -93,7 +99,7 @@ fn without(setting: &Setting) -> Assignments {
 }
 
 fn with_example(setting: &Setting) -> Assignments {
-    [without(setting), vec![(setting.key, setting.example)]].concat()
+    [without(setting), vec![(setting.key, example(setting))]].concat()
 }
 
 fn flags(assignments: &[(&str, &str)]) -> String {
@@ -110,7 +116,7 @@ fn assert_refused(said: &Said, setting: &Setting, front_end: FrontEnd) {
 }
 
 fn check_vary(folder: &Folder, setting: &Setting, replay: &Value) {
-    let line = format!("sweep {} --vary {setting}={}", flags(&without(setting)), setting.example);
+    let line = format!("sweep {} --vary {setting}={}", flags(&without(setting)), example(setting));
     if !setting.supports(FrontEnd::Vary) {
         return assert_refused(&folder.run(&line), setting, FrontEnd::Vary);
     }
@@ -125,7 +131,7 @@ fn check_what_if(folder: &Folder, setting: &Setting, replay: &Value) {
         _ => baseline(setting),
     };
     let line =
-        format!("compare {} --seeds 1 --what-if {setting}={} --metrics", flags(&before), setting.example);
+        format!("compare {} --seeds 1 --what-if {setting}={} --metrics", flags(&before), example(setting));
     if !setting.supports(FrontEnd::WhatIf) {
         return assert_refused(&folder.run(&line), setting, FrontEnd::WhatIf);
     }
@@ -142,9 +148,10 @@ fn check_team_what_if(folder: &Folder, setting: &Setting) {
     let answer = folder.json(&format!(
         "compare {} --seeds 1 --what-if team={}",
         flags(&baseline(setting)),
-        setting.example
+        example(setting)
     ));
-    let replay = folder.json(&format!("replay {} --team {},b=16", flags(&without(setting)), setting.example));
+    let replay =
+        folder.json(&format!("replay {} --team {},b=16", flags(&without(setting)), example(setting)));
     assert_close(answer["bars"][0]["values"][1].as_f64().unwrap(), &replay["mean_wait_s"], "team");
 }
 
@@ -178,7 +185,8 @@ fn check_page(setting: &Setting, replay: &Value) {
     let fragment: String = given.iter().map(|(key, value)| format!("&{key}={}", encoded(value))).collect();
     let link = Link::read(&format!("v=1{fragment}"));
     if let Err(reason) = setting.check_support(FrontEnd::Page) {
-        assert_eq!(planner.set(setting.key, setting.example), Err(reason.clone()));
+        planner.set("other", &format!("{setting}={}", example(setting))).unwrap();
+        assert_eq!(planner.source().unwrap_err().1, reason);
         return assert!(link.unwrap_err().to_string().contains(&reason), "{setting}");
     }
     given.iter().for_each(|(key, value)| planner.set(key, value).unwrap());

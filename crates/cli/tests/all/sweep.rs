@@ -258,7 +258,7 @@ fn mistakes_are_answered_before_anything_runs() {
     assert!(said(&["--policy", "easy", "--vary", "bf_window=60"]).contains("which policy easy does not use"));
     assert!(said(&["--policy", "slurm", "--vary", "bf_windw=60"]).contains("unknown parameter \"bf_windw\""));
     assert!(said(&["--policy", "slurm", "--vary", "load=0"]).contains("the load must be a factor"));
-    assert!(said(&["--policy", "slurm", "--vary", "seed=0..9"]).contains("--seeds 0..9"));
+    assert!(said(&["--policy", "slurm", "--vary", "seed=0..9"]).contains("their own option, --seeds"));
     assert!(
         said(&["--policy", "slurm", "--shard", "0/2"])
             .contains("shards are numbered from 1: expected 1/2 to 2/2")

@@ -136,7 +136,7 @@ fn mistakes_in_the_queues_are_named() {
             "Queue \"a\", spec.parentQueue: there is no queue named \"nobody\"",
         ),
         (&["--policy", "kai", "--team", "a=4,a=2"], "two teams are named \"a\""),
-        (&["--policy", "kai", "--team", "a=many"], "expected NAME=QUOTA or NAME=QUOTA+BORROW"),
+        (&["--policy", "kai", "--team", "a=many"], "must be whole numbers of GPUs"),
     ] {
         let said = switchyard(&[&["replay", &jobs], &TWO_NODES[..], options].concat());
         assert!(said.code == 2 && said.err.contains(expected), "{options:?}: {}", said.err);
