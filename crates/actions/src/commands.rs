@@ -258,14 +258,11 @@ mod tests {
         let sentence =
             |json| describe_command(&fleet, &Names::default(), &serde_json::from_str(json).unwrap()).sentence;
         let hold = r#"{"hold": {"on": "A > B", "only": "vote_request"}}"#;
-        assert_eq!(sentence(hold), "You started holding vote requests from A to B.");
-        assert_eq!(sentence(r#"{"fail_feed": 0}"#), "You cut power feed 1.");
+        insta::assert_snapshot!(sentence(hold), @"You started holding vote requests from A to B.");
+        insta::assert_snapshot!(sentence(r#"{"fail_feed": 0}"#), @"You cut power feed 1.");
         assert_eq!(sentence(r#"{"pause": "B"}"#), "You paused B.");
-        assert_eq!(sentence(r#"{"reset_gpu": {"node": "n2", "gpu": 5}}"#), "You reset GPU 5 on n03.");
-        assert_eq!(
-            sentence(r#"{"inject": {"fault": "driver_hang", "node": "n2"}}"#),
-            "You injected a fault: hung driver (n03)."
-        );
-        assert_eq!(sentence(r#"{"repair": {"fault": "rpc_flood"}}"#), "You repaired a fault: RPC flood.");
+        insta::assert_snapshot!(sentence(r#"{"reset_gpu": {"node": "n2", "gpu": 5}}"#), @"You reset GPU 5 on n03.");
+        insta::assert_snapshot!(sentence(r#"{"inject": {"fault": "driver_hang", "node": "n2"}}"#), @"You injected a fault: hung driver (n03).");
+        insta::assert_snapshot!(sentence(r#"{"repair": {"fault": "rpc_flood"}}"#), @"You repaired a fault: RPC flood.");
     }
 }

@@ -127,10 +127,7 @@ mod tests {
         world.apply(Command::SetBackfill(false)).unwrap();
         let view = SwitchView::of(&world);
         assert_eq!((view.on, view.asked, &*view.state()), (true, Some(false), "Backfill turning off"));
-        assert_eq!(
-            view.words,
-            "You asked to turn it off. The change takes effect once a majority of the replicas has stored it."
-        );
+        insta::assert_snapshot!(view.words, @"You asked to turn it off. The change takes effect once a majority of the replicas has stored it.");
         pass(&mut world, 1);
         let view = SwitchView::of(&world);
         assert_eq!((view.on, view.asked, &*view.act), (false, None, "Turn backfill on"));

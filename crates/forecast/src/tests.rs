@@ -82,7 +82,7 @@ fn blocked(used: Option<u32>) -> Arc<LiveCluster> {
 #[test]
 fn the_history_gives_the_likely_start_and_the_limits_the_latest() {
     let told = answer(&blocked(Some(75)), "bob", &[]);
-    assert_eq!(told.headline, "Your job 2 should start around 16:00 (by 18:00 at the latest).");
+    insta::assert_snapshot!(told.headline, @"Your job 2 should start around 16:00 (by 18:00 at the latest).");
     assert!(
         told.spread.contains("past jobs used on this cluster (median 75% over 30 jobs)"),
         "{}",
@@ -90,10 +90,7 @@ fn the_history_gives_the_likely_start_and_the_limits_the_latest() {
     );
     assert!(told.why.contains("could delay job 3") && told.why.contains(" 14:00. "), "{}", told.why);
     assert!(answer(&blocked(None), "2", &[]).spread.contains("because there is no sacct history"));
-    assert_eq!(
-        answer(&blocked(Some(75)), "1", &[]).headline,
-        "Job 1 has been running since 10:00. It should end around 13:00 (by 14:00 at the latest)."
-    );
+    insta::assert_snapshot!(answer(&blocked(Some(75)), "1", &[]).headline, @"Job 1 has been running since 10:00. It should end around 13:00 (by 14:00 at the latest).");
 }
 
 #[test]
@@ -115,10 +112,7 @@ fn each_change_moves_the_starts() {
     assert_eq!(starts(&live, &[(Hold, "3")]), "3 never, 2 12:00");
     assert_eq!(starts(&live, &[(Limit, "1=4:30:00")]), "3 14:30, 2 18:30");
     let line = &answer(&blocked(Some(75)), "", &[(Drain, "n1")]).what_ifs[0];
-    assert_eq!(
-        line.words,
-        "With n1 drained, job 3 can no longer start; apart from that, jobs start 4 h earlier on average."
-    );
+    insta::assert_snapshot!(line.words, @"With n1 drained, job 3 can no longer start; apart from that, jobs start 4 h earlier on average.");
     assert!(line.detail.ends_with("The drained nodes should be idle around 13:00 (by 14:00 at the latest)."));
 }
 
@@ -192,11 +186,7 @@ fn a_limit_that_only_the_reason_tells_of_still_holds() {
 fn a_reason_that_the_files_do_not_explain_replaces_the_start_time() {
     let with = |reason| cluster(&[job(2, "bob", 1, 1, &format!("Priority=5 Reason={reason}"))], Some(100));
     let told = answer(&with("Licenses"), "2", &[]);
-    assert_eq!(
-        told.headline,
-        "Your job 2 has no reliable start time. Slurm reports Licenses, which these files don't explain. Add the \
-         output of `scontrol show licenses`. The jobs currently running on its eligible nodes will end by 14:00."
-    );
+    insta::assert_snapshot!(told.headline, @"Your job 2 has no reliable start time. Slurm reports Licenses, which these files don't explain. Add the output of `scontrol show licenses`. The jobs currently running on its eligible nodes will end by 14:00.");
     assert_eq!((told.unknowns[0].kind, told.rows[0].start.latest.at()), (UnknownKind::Reason, None));
     assert!(told.remedies.iter().all(|line| line.change.is_none()));
     for reason in
@@ -260,11 +250,8 @@ fn a_barred_job_is_starved_and_only_a_held_one_is_released() {
     assert_eq!(answer(&live, "2", &[]).remedies[0].change, Some(Change(ChangeKind::Release, "2".into())));
     let told = answer(&live, "3", &[]);
     assert!(told.remedies.is_empty() && told.why.contains("limit is not in the files"));
-    assert_eq!(
-        told.starved[0].words,
-        "Not expected to start: job 3 (user bob). It has been pending for 2 h 57 min."
-    );
-    assert_eq!(told.starved.last().unwrap().words, "Not expected to start: job 2 (user bob).");
+    insta::assert_snapshot!(told.starved[0].words, @"Not expected to start: job 3 (user bob). It has been pending for 2 h 57 min.");
+    insta::assert_snapshot!(told.starved.last().unwrap().words, @"Not expected to start: job 2 (user bob).");
 }
 
 #[test]

@@ -421,6 +421,6 @@ mod tests {
         assert!(matches!(spec.build(), Err(FleetError::TooManyCpusInAll { .. })));
         spec.classes[0].nodes_per_rack = 0;
         let said = spec.build().unwrap_err().to_string();
-        assert_eq!(said, "class \"n\" has 0 nodes per rack; at least 1 is needed");
+        insta::assert_snapshot!(said, @r#"class "n" has 0 nodes per rack; at least 1 is needed"#);
     }
 }

@@ -82,12 +82,12 @@ mod tests {
     #[test]
     fn amounts_read_as_people_say_them() {
         let amount = Resources { cpus: 8, gpus: 1, memory_mib: 65_536 };
-        assert_eq!(list(&amount), "1 GPU, 8 CPUs and 64 GiB of memory");
+        insta::assert_snapshot!(list(&amount), @"1 GPU, 8 CPUs and 64 GiB of memory");
         assert_eq!(list(&Resources::cpus(1)), "1 CPU");
         assert_eq!(list(&Resources::default()), "nothing");
-        assert_eq!(Kind::Cpus.free(0), "No CPU is free");
+        insta::assert_snapshot!(Kind::Cpus.free(0), @"No CPU is free");
         assert_eq!(Kind::Gpus.free(20), "20 GPUs are free");
-        assert_eq!(Kind::Memory.free(1500), "1500 MiB of memory is free");
+        insta::assert_snapshot!(Kind::Memory.free(1500), @"1500 MiB of memory is free");
     }
 
     #[test]

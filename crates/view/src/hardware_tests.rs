@@ -95,7 +95,7 @@ fn an_open_h100_names_its_parts() {
     let labels = hardware_labels::close_up_labels(&scene).unwrap();
     let count = |name: &str| labels.iter().filter(|label| label.text.starts_with(name)).count();
     assert_eq!(["GPU ", "NVSwitch ", "CPU", "7"].map(count), [8, 4, 2, 1]);
-    assert_eq!(hardware_labels::callouts(&scene)[0].detail, "18 links per GPU, 450 GB/s each way");
+    insta::assert_snapshot!(hardware_labels::callouts(&scene)[0].detail, @"18 links per GPU, 450 GB/s each way");
     assert!(scene.hardware.open.unwrap().link_traffic.iter().all(Option::is_some));
     assert_eq!(
         cards.trail.iter().map(|crumb| &*crumb.label).collect::<Vec<_>>(),
@@ -108,7 +108,7 @@ fn an_open_h100_names_its_parts() {
 fn a_failed_nvswitch_aborts_the_job_and_the_caption_says_what_it_cost() {
     let mut run = running("\"dgx-h100\"", 4);
     let caption = break_part(&mut run, FaultKind::NvSwitchFailed, Part::NvSwitch(FIRST, 2));
-    assert_eq!(caption.title, "NVSwitch 2 on n1 failed, so job 1 aborted.");
+    insta::assert_snapshot!(caption.title, @"NVSwitch 2 on n1 failed, so job 1 aborted.");
     // 32 GPUs for ten minutes.
     assert!(caption.body.ends_with("lost 5.3 GPU-hours and went back to the queue."), "{}", caption.body);
     let callouts = hardware_labels::callouts(&scene(&run.1, Subject { open: Some(FIRST), thing: None }).0);
@@ -124,7 +124,7 @@ fn a_slow_nic_is_marked_as_the_bottleneck_of_the_jobs_traffic() {
     let mut run = running("\"dgx-h100\"", 4);
     let nic = Part::Nic(NodeId(2), 5);
     let caption = break_part(&mut run, FaultKind::NicSlow, nic);
-    assert_eq!(caption.title, "NIC 5 on n3 is slow, so job 1 takes 18% longer per step.");
+    insta::assert_snapshot!(caption.title, @"NIC 5 on n3 is slow, so job 1 takes 18% longer per step.");
     let (scene, cards) = scene(&run.1, Subject { open: None, thing: Some(JOB) });
     let network = scene.hardware.network.as_ref().unwrap();
     assert!(network.waits_for(nic));
@@ -155,8 +155,5 @@ fn mig_instances_share_the_slot_of_their_gpu() {
         assert_eq!(pick(&scene, &ray).map(|hit| hit.0), Some(thing));
         assert!(inspect(&world, thing).headline.ends_with("is idle."));
     }
-    assert_eq!(
-        inspect(&world, Thing::Slot(node, 7)).detail,
-        "The largest instance that would still fit in its free slots is 2g.20gb."
-    );
+    insta::assert_snapshot!(inspect(&world, Thing::Slot(node, 7)).detail, @"The largest instance that would still fit in its free slots is 2g.20gb.");
 }

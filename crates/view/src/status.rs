@@ -191,7 +191,7 @@ mod tests {
         pass(&mut world, 60);
         assert_begins(&world, &format!("{split} The lease has expired on 4 nodes"));
         world.apply(Command::Heal).unwrap();
-        assert_eq!(status(&world), "No jobs can start until a leader is elected.");
+        insta::assert_snapshot!(status(&world), @"No jobs can start until a leader is elected.");
         pass(&mut world, 60);
         assert_begins(&world, "Leader # is scheduling jobs normally.");
     }
@@ -209,7 +209,7 @@ mod tests {
         let (mut world, ids) = busy();
         world.apply(Command::CrashReplica(ids[0])).unwrap();
         world.apply(Command::Pause(Endpoint::Replica(ids[1]))).unwrap();
-        assert_eq!(status(&world), "No jobs can start until a leader is elected.");
+        insta::assert_snapshot!(status(&world), @"No jobs can start until a leader is elected.");
         world.apply(Command::BreakDisk { replica: ids[2], fault: DiskFault::Hung }).unwrap();
         assert_begins(
             &world,

@@ -175,7 +175,7 @@ mod tests {
         assert_eq!(RunSummary::of(&world, &switchyard_actions::testing::scenario()), None);
         pass(&mut world, 1_000);
         let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
-        assert_eq!(summary.headline, "The run finished: 2 jobs in 8 min 20 s.");
+        insta::assert_snapshot!(summary.headline, @"The run finished: 2 jobs in 8 min 20 s.");
         assert_eq!((&*summary.mean_wait, &*summary.utilisation), ("50 s", "75.0%"));
         assert_eq!(summary.interventions, "");
         let next =
@@ -198,10 +198,7 @@ mod tests {
         let mut world = World::new(&Scenario::yard(1).with_environment(environment), fleet, jobs).unwrap();
         pass(&mut world, 10);
         let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
-        assert_eq!(
-            summary.headline,
-            "The run finished: 1 job in 10 s. 1 job can never start; the Queue view explains why."
-        );
+        insta::assert_snapshot!(summary.headline, @"The run finished: 1 job in 10 s. 1 job can never start; the Queue view explains why.");
         assert_eq!(summary.utilisation, "90.0%");
     }
 
@@ -210,13 +207,7 @@ mod tests {
         let mut world = world(1, vec![job(1, "a", 10, 10, 1), job(2, "a", 40, 10, 1)], 30);
         world.apply(Command::MakeStorageReadOnly).unwrap();
         pass(&mut world, 60);
-        assert_eq!(
-            RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().headline,
-            "The run finished: 1 job in 20 s. 1 more job was rejected."
-        );
-        assert_eq!(
-            RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().interventions,
-            "You made the controller's state directory read-only."
-        );
+        insta::assert_snapshot!(RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().headline, @"The run finished: 1 job in 20 s. 1 more job was rejected.");
+        insta::assert_snapshot!(RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().interventions, @"You made the controller's state directory read-only.");
     }
 }

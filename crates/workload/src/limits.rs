@@ -257,10 +257,7 @@ mod tests {
     #[test]
     fn what_is_no_model_gets_a_sentence() {
         let said = |text: &str| text.parse::<LimitModel>().unwrap_err().to_string();
-        assert_eq!(
-            said("perfect"),
-            "unknown time limit model \"perfect\"; choose one of exact, padded:F, synthetic:SEED, f:F:SEED, as-given"
-        );
+        insta::assert_snapshot!(said("perfect"), @r#"unknown time limit model "perfect"; choose one of exact, padded:F, synthetic:SEED, f:F:SEED, as-given"#);
         for text in ["padded", "padded:0.9", "padded:nan", "padded:inf", "padded:1:2", "padded:"] {
             assert!(said(text).starts_with("padded:F multiplies"), "{text}");
         }

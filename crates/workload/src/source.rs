@@ -247,6 +247,6 @@ mod tests {
     #[test]
     fn a_line_without_end_is_refused() {
         let said = lines(&vec![b'x'; (17 << 20) + 1]).unwrap_err().to_string();
-        assert_eq!(said, "f, line 1: the line is longer than 16 MiB; expected one job per line");
+        insta::assert_snapshot!(said, @"f, line 1: the line is longer than 16 MiB; expected one job per line");
     }
 }

@@ -20,10 +20,7 @@ fn the_life_of_a_job_is_told_newest_first() {
 fn a_preemption_is_told_with_its_terms() {
     let terms = r#"{"by": 9, "at": 0, "until": 0, "requeue_delay": null, "checkpoint": 0}"#;
     let mut terms: Preempted = serde_json::from_str(terms).unwrap();
-    assert_eq!(
-        preempted(&Names::default(), JobId(7), &terms),
-        "Job 7 is being preempted by job 9. It must stop immediately and will not run again."
-    );
+    insta::assert_snapshot!(preempted(&Names::default(), JobId(7), &terms), @"Job 7 is being preempted by job 9. It must stop immediately and will not run again.");
     let minute = switchyard_model::SimDuration::from_secs(60);
     (terms.until, terms.requeue_delay) = (terms.at + minute, Some(minute));
     assert!(preempted(&Names::default(), JobId(7), &terms).ends_with("by 00:01:00 and will be requeued."));

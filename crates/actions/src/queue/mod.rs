@@ -255,11 +255,11 @@ mod tests {
         let jobs = vec![job(1, "a", 1, 600, 3), job(2, "b", 2, 600, 4), job(3, "a", 3, 900, 1)];
         let world = world(4, jobs, 60);
         let view = view(&world);
-        assert_eq!(view.summary, "2 pending jobs requesting 40 GPUs; longest wait 58 s");
+        insta::assert_snapshot!(view.summary, @"2 pending jobs requesting 40 GPUs; longest wait 58 s");
         let rows: Vec<_> = view.rows(0..view.len()).collect();
         let [first, second] = rows.as_slice() else { panic!("{rows:?}") };
         assert_eq!((first.spec.id.0, first.account, first.place), (2, 5, 1));
-        assert_eq!(first.waiter.reason(), "Needs 4 nodes; 1 is free.");
+        insta::assert_snapshot!(first.waiter.reason(), @"Needs 4 nodes; 1 is free.");
         assert_eq!(view.start_words(&first.waiter.expected()), "00:11", "job 1 ends by 00:10:03");
         assert_eq!(view.start_words(&second.waiter.expected()), "00:21", "job 2 ends by 00:20:03");
         assert_eq!((first.waiter.why.slurm(), first.waits(view.now).as_str()), ("Resources", "58 s"));
@@ -279,7 +279,7 @@ mod tests {
         let no = || "No leader to schedule it.".to_owned();
         assert_eq!(said(&world), [(3, no()), (2, no())], "by submission");
         pass(&mut world, 30);
-        assert_eq!(said(&world).first().unwrap().1, "Needs 4 nodes; 1 is free.");
+        insta::assert_snapshot!(said(&world).first().unwrap().1, @"Needs 4 nodes; 1 is free.");
     }
 
     #[test]

@@ -111,7 +111,7 @@ fn a_job_is_cut_off_with_its_nodes_while_it_runs() {
     pass(&mut world, 700);
     assert!(resolve(&intent, &at(&world, &[Thing::Job(JobId(7))])).is_err(), "it has ended");
     let said = selection::visible(&world, Thing::Job(JobId(7))).unwrap_err().to_string();
-    assert_eq!(said, "Job 7 is not in the scene because it has ended or has not been submitted yet.");
+    insta::assert_snapshot!(said, @"Job 7 is not in the scene because it has ended or has not been submitted yet.");
 }
 
 #[test]
@@ -128,10 +128,7 @@ fn backfill_toggles_what_was_asked_for_last_even_before_it_is_committed() {
 fn a_policy_is_asked_for_once() {
     let mut world = world(2, vec![], 30);
     let intent = |name: &str| Intent::SetPolicy(name.into());
-    assert_eq!(
-        resolve(&intent("easy-machine"), &at(&world, &[])).unwrap_err().to_string(),
-        "The easy-machine policy is already selected."
-    );
+    insta::assert_snapshot!(resolve(&intent("easy-machine"), &at(&world, &[])).unwrap_err().to_string(), @"The easy-machine policy is already selected.");
     let action = resolve(&intent("fcfs"), &at(&world, &[])).unwrap();
     assert_eq!(action, Action::Apply(vec![Command::SetPolicy("fcfs".into())]));
     world.apply(Command::SetPolicy("fcfs".into())).unwrap();
@@ -143,12 +140,9 @@ fn a_policy_is_asked_for_once() {
 fn what_comes_from_outside_is_checked() {
     let world = world(2, vec![], 1);
     let refused = |intent| resolve(&intent, &at(&world, &[])).unwrap_err().to_string();
-    assert_eq!(refused(Intent::SetSpeed(f64::NAN)), "The speed must be a number greater than 0, not NaN.");
-    assert_eq!(
-        selection::only(&world, Some(Thing::Node(NodeId(99)))).unwrap_err().to_string(),
-        "There is no such node in this run."
-    );
-    assert_eq!(refused(Intent::Kill(Thing::Rack(RackId(9)))), "There is no such rack in this run.");
+    insta::assert_snapshot!(refused(Intent::SetSpeed(f64::NAN)), @"The speed must be a number greater than 0, not NaN.");
+    insta::assert_snapshot!(selection::only(&world, Some(Thing::Node(NodeId(99)))).unwrap_err().to_string(), @"There is no such node in this run.");
+    insta::assert_snapshot!(refused(Intent::Kill(Thing::Rack(RackId(9)))), @"There is no such rack in this run.");
     assert_eq!(super::resolve(&Intent::ToggleHelp, &at(&world, &[])), Ok(None));
     let fast = resolve(&Intent::SetSpeed(1e9), &at(&world, &[])).unwrap();
     assert_eq!(fast, Action::SetSpeed(36_000.0));

@@ -140,7 +140,7 @@ mod tests {
         for text in ["9..0", "1..5:0", "1..5:-1"] {
             assert!(said(text).starts_with("a range must be ascending"), "{text}");
         }
-        assert_eq!(said("1,2,1"), "the value 1 is listed twice");
+        insta::assert_snapshot!(said("1,2,1"), @"the value 1 is listed twice");
         assert!(said("1,,2").starts_with("empty value"));
         assert!(said("0..1000000").ends_with("use a larger step"));
         assert!(said("0..99999999999999999999").ends_with("use a larger step"));

@@ -186,11 +186,11 @@ mod tests {
         let refusal = |name: &str, filters: Value| {
             line(TOPICS.iter().find(|topic| topic.0 == name).unwrap(), Some(&filters)).unwrap_err()
         };
-        assert_eq!(refusal("queue", json!({ "user": "ada -a" })), "the filter user takes one word or number");
+        insta::assert_snapshot!(refusal("queue", json!({ "user": "ada -a" })), @"the filter user takes one word or number");
         assert_eq!(
             refusal("queue", json!({ "host": "n01" })),
             "queue has no filter \"host\"; it has [job, user, account, state, nodes]"
         );
-        assert_eq!(refusal("logs", json!({ "lines": 3 })), "logs needs the filter host");
+        insta::assert_snapshot!(refusal("logs", json!({ "lines": 3 })), @"logs needs the filter host");
     }
 }

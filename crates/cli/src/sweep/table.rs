@@ -66,7 +66,7 @@ mod tests {
     fn a_row_is_one_line_and_comes_back() {
         let row = ["a", "1", "2", "x,y", "say \"so\"", "two\nlines", ""].map(str::to_owned);
         let said = line(&row);
-        assert_eq!(said, "a,1,2,\"x,y\",\"say \"\"so\"\"\",two lines,");
+        insta::assert_snapshot!(said, @r#"a,1,2,"x,y","say ""so""",two lines,"#);
         let back = fields(&said).unwrap_or_default();
         assert_eq!((back.len(), back.get(4)), (7, row.get(4)));
         assert_eq!(Key::of(&back), Some(Key { experiment: "a".to_owned(), run: 1, runs: 2 }));

@@ -101,10 +101,7 @@ fn a_trace_is_cut_into_parts_of_its_own_jobs() {
     assert!(seeds.err.contains("to split a trace into several workloads, use --slices"), "{}", seeds.err);
     let many = switchyard(&["compare", &trace, "--policies", "easy,fcfs", "--slices", "1001"]);
     assert_eq!(many.code, 2);
-    assert_eq!(
-        many.err.lines().last().unwrap(),
-        "error: can't split 1000 jobs into 1001 slices; --slices must be at most 1000"
-    );
+    insta::assert_snapshot!(many.err.lines().last().unwrap(), @"error: can't split 1000 jobs into 1001 slices; --slices must be at most 1000");
 }
 
 /// The metric `wait_mean` is the usual mean wait under another name; nobody can say whether more backfilled jobs are better.
@@ -145,11 +142,8 @@ fn mistakes_are_answered_in_a_sentence() {
         said.err
     };
     let last = |text: String| text.lines().last().unwrap_or_default().to_owned();
-    assert_eq!(
-        last(said(&["--policies", "easy"])),
-        "error: a comparison needs at least two policies, but only easy was given"
-    );
-    assert_eq!(last(said(&["--policies", "easy,easy+order=fifo"])), "error: the policy easy is listed twice");
+    insta::assert_snapshot!(last(said(&["--policies", "easy"])), @"error: a comparison needs at least two policies, but only easy was given");
+    insta::assert_snapshot!(last(said(&["--policies", "easy,easy+order=fifo"])), @"error: the policy easy is listed twice");
     assert!(said(&["--policies", "easy,eazy"]).contains("unknown policy \"eazy\"; choose one of fcfs,"));
     assert!(
         said(&["--policies", "easy,fcfs+sjf"])

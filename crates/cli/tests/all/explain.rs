@@ -114,8 +114,8 @@ fn backfill_is_advised_only_where_it_would_help() {
         let args = ["explain", job, "--at", "130", &trace, "--procs", "4", "--policy", "fcfs"];
         figures(&args)["would_start_it"].as_str().unwrap().to_owned()
     };
-    assert_eq!(remedy("3"), "Job 2 has to start first. With backfill, this job could go ahead of it.");
-    assert_eq!(remedy("4"), "Job 2 has to start first.");
+    insta::assert_snapshot!(remedy("3"), @"Job 2 has to start first. With backfill, this job could go ahead of it.");
+    insta::assert_snapshot!(remedy("4"), @"Job 2 has to start first.");
 }
 
 #[test]

@@ -131,10 +131,7 @@ fn a_fleet_by_name_or_from_a_file() {
         &file("bad-fleet.json", "{\"name\": 3}"),
     ]);
     assert_eq!(said.code, 3);
-    assert_eq!(
-        said.err.trim_end(),
-        "error: bad-fleet.json: line 1, column 10: name: expected a string, found 3"
-    );
+    insta::assert_snapshot!(said.err.trim_end(), @"error: bad-fleet.json: line 1, column 10: name: expected a string, found 3");
 }
 
 #[test]

@@ -53,10 +53,7 @@ fn all_missing_includes_are_named() {
     let main = ("slurm.conf", "Include a/cpu.conf\nInclude b/cpu.conf\nInclude c/*.part\n");
     let error = SiteFiles::read(&[main, CPU]).unwrap_err();
     assert_eq!(error.missing, ["b/cpu.conf", "c/*.part"]);
-    assert_eq!(
-        error.to_string(),
-        "slurm.conf, line 2: can't include b/cpu.conf: it is not among the files provided; add it, as well as c/*.part"
-    );
+    insta::assert_snapshot!(error.to_string(), @"slurm.conf, line 2: can't include b/cpu.conf: it is not among the files provided; add it, as well as c/*.part");
 }
 
 #[test]
@@ -65,7 +62,7 @@ fn folders_tell_files_of_one_name_apart() {
     let all = ("etc/new/all.conf", "Include n.conf\n");
     let read = SiteFiles::read(&[main, all, ("etc/new/n.conf", CPU.1), ("etc/n.conf", GPU.1)]).unwrap();
     assert_eq!(size(&read), (1, 24, 0));
-    assert_eq!(read.notes[0], "etc/n.conf is not used: etc/slurm.conf does not include it.");
+    insta::assert_snapshot!(read.notes[0], @"etc/n.conf is not used: etc/slurm.conf does not include it.");
 }
 
 #[test]

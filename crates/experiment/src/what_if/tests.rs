@@ -56,14 +56,14 @@ fn ask(study: &Study, question: &str) -> Answer {
 #[test]
 fn more_nodes_shorten_the_wait_and_leave_gpus_idle() {
     let answer = ask(&batch(plain(2), 6, 1), "nodes=+2");
-    assert_eq!(answer.headline, "With 2 more nodes, the mean wait drops from 1 h to 20 min.");
-    assert_eq!(answer.detail, "The trade-off: utilization drops from 100% to 75%.");
+    insta::assert_snapshot!(answer.headline, @"With 2 more nodes, the mean wait drops from 1 h to 20 min.");
+    insta::assert_snapshot!(answer.detail, @"The trade-off: utilization drops from 100% to 75%.");
     assert_eq!(answer.labels, ["2 nodes", "4 nodes"]);
 }
 
 #[test]
 fn jobs_that_no_longer_fit_take_the_headline() {
-    assert_eq!(ask(&batch(plain(4), 3, 4), "nodes=3").headline, "With 1 fewer node, 3 jobs can never start.");
+    insta::assert_snapshot!(ask(&batch(plain(4), 3, 4), "nodes=3").headline, @"With 1 fewer node, 3 jobs can never start.");
 }
 
 #[test]
@@ -84,14 +84,8 @@ fn a_difference_that_changes_sign_between_runs_is_called_noise() {
         )
         .headline
     };
-    assert_eq!(
-        headline([3e3, -2e3, 2e3, -3e3, 3e3]),
-        "Without backfill, the change in the mean wait is within the noise."
-    );
-    assert_eq!(
-        headline([3e3, 2e3, 2e3, 1e3, 1e3]),
-        "Without backfill, the mean wait rises from 1 h to 1.5 h."
-    );
+    insta::assert_snapshot!(headline([3e3, -2e3, 2e3, -3e3, 3e3]), @"Without backfill, the change in the mean wait is within the noise.");
+    insta::assert_snapshot!(headline([3e3, 2e3, 2e3, 1e3, 1e3]), @"Without backfill, the mean wait rises from 1 h to 1.5 h.");
 }
 
 /// Of 20 jobs, the 19th waits no more than an hour if 10 run at once.
@@ -128,7 +122,7 @@ fn failures_cost_the_same_whichever_side_has_them() {
     let assumed = ask(&without, "checkpoint=best");
     assert!(assumed.notes[0].contains("assumes 6.5 per 1,000 node-days"), "{assumed}");
     let unprotected = ask(&with, "checkpoint=off");
-    assert_eq!(unprotected.headline, "Without checkpoints, the training run may never finish.");
+    insta::assert_snapshot!(unprotected.headline, @"Without checkpoints, the training run may never finish.");
     assert!(unprotected.notes[0].contains("before it finished in 10 of 10 runs"), "{unprotected}");
 }
 

@@ -77,10 +77,7 @@ fn a_job_without_a_network_path_hangs_until_a_repair() {
         fabric.set_health(Part::Leaf(leaf), Health::Failed).unwrap();
     }
     assert_eq!(changes(&mut fabric), [(1, Effect::Rate(Rate::ZERO))]);
-    assert_eq!(
-        blamed(&fabric),
-        "Leaf 0: Down. There is no other path, so the job hangs until it is repaired."
-    );
+    insta::assert_snapshot!(blamed(&fabric), @"Leaf 0: Down. There is no other path, so the job hangs until it is repaired.");
     assert_eq!(fabric.measure(Collective::AllReduce, 1024, &on(6..8, 0..8)), Err(MeasureError::NoPath));
     fabric.set_health(Part::Leaf(7), Health::Healthy).unwrap();
     // One NIC per node, as if each node had one GPU.
@@ -100,10 +97,7 @@ fn a_spine_matters_only_when_the_uplinks_are_full() {
         start(&mut fabric, id.into(), "dp", &on([id, id + 4], 0..8));
     }
     assert_eq!(changes(&mut fabric).len(), 4);
-    assert_eq!(
-        blamed(&fabric),
-        "Spine 1: Down, so the uplinks of leaf 0 are saturated. Each GPU gets 200 of 400 Gb/s."
-    );
+    insta::assert_snapshot!(blamed(&fabric), @"Spine 1: Down, so the uplinks of leaf 0 are saturated. Each GPU gets 200 of 400 Gb/s.");
     fabric.set_health(Part::Spine(0), Health::Failed).unwrap();
     assert_eq!(fabric.rate(JOB), Rate::ZERO);
 }
@@ -145,20 +139,8 @@ fn a_failed_gpu_or_nvlink_affects_only_its_own_job() {
 fn parts_that_do_not_exist_are_refused() {
     let mut fabric = fabric("pcie", 2);
     let mut error = |part, health| fabric.set_health(part, health).unwrap_err().to_string();
-    assert_eq!(
-        error(Part::NvSwitch(NodeId(0), 0), Health::Failed),
-        "NVSwitch 0 on n1 doesn't exist on this hardware"
-    );
-    assert_eq!(
-        error(Part::Nic(NodeId(1), 4), Health::Failed),
-        "NIC 4 on n2 doesn't exist; valid numbers are 0 to 3"
-    );
-    assert_eq!(
-        error(Part::Gpu(NodeId(9), 0), Health::Failed),
-        "GPU 0 on node 9 doesn't exist on this hardware"
-    );
-    assert_eq!(
-        error(Part::Spine(0), Health::Degraded(0)),
-        "a degraded part runs at 1% to 99% of full speed, not 0%"
-    );
+    insta::assert_snapshot!(error(Part::NvSwitch(NodeId(0), 0), Health::Failed), @"NVSwitch 0 on n1 doesn't exist on this hardware");
+    insta::assert_snapshot!(error(Part::Nic(NodeId(1), 4), Health::Failed), @"NIC 4 on n2 doesn't exist; valid numbers are 0 to 3");
+    insta::assert_snapshot!(error(Part::Gpu(NodeId(9), 0), Health::Failed), @"GPU 0 on node 9 doesn't exist on this hardware");
+    insta::assert_snapshot!(error(Part::Spine(0), Health::Degraded(0)), @"a degraded part runs at 1% to 99% of full speed, not 0%");
 }

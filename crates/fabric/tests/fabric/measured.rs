@@ -106,10 +106,7 @@ fn llama_70b_on_128_h100_is_close_to_its_published_step() {
     let run: LlmRun = text.parse().unwrap();
     assert_eq!(format!("{:.2}", run.step(&preset("H100"), 128).unwrap().total()), "15.01");
     let error = run.step(&preset("H100"), 48).unwrap_err().to_string();
-    assert_eq!(
-        error,
-        "invalid training run: \"tp\" × pp × cp is 32, which must evenly divide the number of GPUs (48)"
-    );
+    insta::assert_snapshot!(error, @r#"invalid training run: "tp" × pp × cp is 32, which must evenly divide the number of GPUs (48)"#);
     for (text, key) in
         [("params=NaN", "params"), ("params=8B,seq=1", "batch"), ("tp=0", "tp"), ("size=1", "size")]
     {

@@ -34,10 +34,7 @@ fn the_rate_is_the_best_step_divided_by_the_actual_one() {
     assert_eq!(changes(&mut fabric), [(1, Effect::Rate(rate))]);
     // Scattering makes the job take 63% longer.
     assert_eq!(rate.work_in(SimDuration::from_secs(1630)).as_secs_f64().round().to_string(), "999");
-    assert_eq!(
-        blamed(&fabric),
-        "Placement: It is spread over 32 nodes but would fit in 4, so more traffic crosses the network."
-    );
+    insta::assert_snapshot!(blamed(&fabric), @"Placement: It is spread over 32 nodes but would fit in 4, so more traffic crosses the network.");
 }
 
 #[test]
@@ -110,10 +107,7 @@ fn two_rings_on_one_uplink_get_half_each() {
     start(&mut fabric, 2, "dp", &probe);
     let slowed = Effect::Rate(fabric.rate(JOB));
     assert_eq!((changes(&mut fabric), &*step(&fabric)), (vec![(1, slowed), (2, slowed)], "0.527"));
-    assert_eq!(
-        blamed(&fabric),
-        "Leaf 0: Its uplinks are shared with other jobs. Each GPU gets 200 of 400 Gb/s."
-    );
+    insta::assert_snapshot!(blamed(&fabric), @"Leaf 0: Its uplinks are shared with other jobs. Each GPU gets 200 of 400 Gb/s.");
     assert_eq!(fabric.measure(Collective::AllReduce, 16_000_000_000, &probe), Ok(busy));
 
     fabric.end(JobId(2));
@@ -126,7 +120,7 @@ fn an_all_to_all_fills_oversubscribed_uplinks_by_itself() {
         fabric(r#"{"base": "dgx-h100", "network": {"nodes_per_leaf": 4, "oversubscription": 4}}"#, 8);
     start(&mut fabric, 1, "moe", &on(0..8, 0..8));
     // Four GPUs on each leaf send 32/56 of their traffic up, so each gets 7/16 of a NIC.
-    assert_eq!(blamed(&fabric), "Leaf 0: Its uplinks are oversubscribed 4:1. Each GPU gets 175 of 400 Gb/s.");
+    insta::assert_snapshot!(blamed(&fabric), @"Leaf 0: Its uplinks are oversubscribed 4:1. Each GPU gets 175 of 400 Gb/s.");
 }
 
 #[test]
@@ -138,7 +132,7 @@ fn jobs_on_neighboring_pcie_gpus_share_a_nic() {
     start(&mut fabric, 3, "dp", &on(0..4, 1..2));
     assert_eq!(fabric.traffic(JobId(2)).unwrap().now, alone);
     assert!(fabric.traffic(JOB).unwrap().now.total() > 1.05 * alone.total());
-    assert_eq!(blamed(&fabric), "NIC 0 on n1: Shared with another job. Each GPU gets 200 of 400 Gb/s.");
+    insta::assert_snapshot!(blamed(&fabric), @"NIC 0 on n1: Shared with another job. Each GPU gets 200 of 400 Gb/s.");
 }
 
 #[test]

@@ -104,10 +104,7 @@ fn a_borrowing_limit_and_a_high_priority_keep_jobs_pending() {
         assert_eq!(kind, StepKind::NoQuota);
         steps.pop().unwrap()
     };
-    assert_eq!(
-        verdict(1),
-        "Job 1 would exceed climate's limit. It asks for 5 GPUs. The queue uses 0 GPUs, and its limit is 4 GPUs."
-    );
+    insta::assert_snapshot!(verdict(1), @"Job 1 would exceed climate's limit. It asks for 5 GPUs. The queue uses 0 GPUs, and its limit is 4 GPUs.");
     assert!(verdict(2).starts_with("Job 2 would exceed climate's quota. It is non-preemptible"));
 }
 
@@ -120,7 +117,7 @@ fn consolidation_moves_a_job_for_a_gang_of_unequal_pods() {
     );
     let decisions = cycle(&mut scheduler, NOW);
     assert_eq!(decisions[0].action, Action::Evict(vec![pod(2, 0)], Cause::Consolidation));
-    assert_eq!(sentences(&decisions[0].steps)[1], "Move job 2. It is evicted and can restart on n0.");
+    insta::assert_snapshot!(sentences(&decisions[0].steps)[1], @"Move job 2. It is evicted and can restart on n0.");
 }
 
 #[test]
@@ -193,8 +190,5 @@ fn jobs_that_can_never_start_say_why() {
     assert_eq!(cycle(&mut scheduler, NOW), []);
     let verdict = |job| reasons(&scheduler, job).1.pop().unwrap();
     assert!(verdict(1).starts_with("Job 1 is in a parent queue."));
-    assert_eq!(
-        verdict(2),
-        "Job 2 has an invalid topology constraint. There is no Topology named \"fabric\"."
-    );
+    insta::assert_snapshot!(verdict(2), @r#"Job 2 has an invalid topology constraint. There is no Topology named "fabric"."#);
 }

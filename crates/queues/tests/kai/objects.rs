@@ -44,10 +44,7 @@ fn errors_name_the_object_and_the_field() {
     }
     assert!(error(config(json!({"actions": "allocate, backfill"}))).ends_with("found \"backfill\"."));
     let pod = json!({"kind": "Pod", "metadata": {"name": "p", "annotations": {"gpu-fraction": "1.5"}}});
-    assert_eq!(
-        JobOptions::read(&json!(null), &pod).unwrap_err().to_string(),
-        "Pod \"p\", metadata.annotations.gpu-fraction: expected a number from 0.001 to 1, found 1.5."
-    );
+    insta::assert_snapshot!(JobOptions::read(&json!(null), &pod).unwrap_err().to_string(), @r#"Pod "p", metadata.annotations.gpu-fraction: expected a number from 0.001 to 1, found 1.5."#);
 }
 
 #[test]

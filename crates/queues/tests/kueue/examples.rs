@@ -75,17 +75,14 @@ fn reclaim_is_explained_victim_by_victim() {
             ],
         ]
     );
-    assert_eq!(why(&scheduler, 5)[2], "Evict: Count job 4 as a victim. It is already being evicted.");
+    insta::assert_snapshot!(why(&scheduler, 5)[2], @"Evict: Count job 4 as a victim. It is already being evicted.");
 }
 
 #[test]
 fn turning_reclaim_on_wakes_the_owner_a_second_later() {
     let (mut scheduler, decisions) = lent_out(false);
     assert_eq!(decisions, []);
-    assert_eq!(
-        why(&scheduler, 5)[2],
-        "NoQuota: Job 5 needs 4 GPUs that climate has lent out. Reclaim is off, so climate can't take back what it lent."
-    );
+    insta::assert_snapshot!(why(&scheduler, 5)[2], @"NoQuota: Job 5 needs 4 GPUs that climate has lent out. Reclaim is off, so climate can't take back what it lent.");
     let mut queues = scheduler.as_teams();
     queues.reclaim = Some(true);
     scheduler.set_queues(&queues, SimTime::from_secs(10)).unwrap();
@@ -113,10 +110,7 @@ fn quota_without_room_is_explained_and_times_out() {
             "NoRoom: No node has room for its pod. 0/2 nodes are available: 2 Insufficient nvidia.com/gpu.",
         ]
     );
-    assert_eq!(
-        why(&scheduler, 4)[2],
-        "NoQuota: Job 4 needs quota for another 3 GPUs. Jobs in default don't preempt one another."
-    );
+    insta::assert_snapshot!(why(&scheduler, 4)[2], @"NoQuota: Job 4 needs quota for another 3 GPUs. Jobs in default don't preempt one another.");
     assert_eq!(scheduler.wake_at(SimTime::ZERO), Some(SimTime::from_secs(1800)));
     assert_eq!(
         lines(&cycle(&mut scheduler, 1800)[0].steps),
@@ -198,10 +192,7 @@ fn a_topology_counts_pods_that_no_queue_manages() {
     let mut gang = job(1, "any", 2, 8);
     gang.kueue.topology = Some(TopologyRequest::Required("rack".into()));
     assert_eq!(submit(&mut scheduler, gang), []);
-    assert_eq!(
-        why(&scheduler, 1)[1],
-        "NoRoom: Job 1 wouldn't fit even on empty nodes. At most 1 of its 2 pods fit in one rack."
-    );
+    insta::assert_snapshot!(why(&scheduler, 1)[1], @"NoRoom: Job 1 wouldn't fit even on empty nodes. At most 1 of its 2 pods fit in one rack.");
     scheduler.set_other_pods(0, Vec::new(), SimTime::from_secs(5));
     cycle(&mut scheduler, 6);
     assert_eq!(admission(&scheduler, 1).unwrap().nodes, [0, 1]);

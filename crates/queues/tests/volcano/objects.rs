@@ -84,8 +84,5 @@ fn a_pod_group_is_read() {
     group["spec"]["subGroupPolicy"] = json!([{ "subGroupSize": 2 }]);
     assert_eq!(JobOptions::unmodeled(&group), ["PodGroup \"train\", spec.subGroupPolicy"]);
     group["metadata"]["annotations"]["sla-waiting-time"] = "90".into();
-    assert_eq!(
-        JobOptions::read(&group, &pod).unwrap_err().to_string(),
-        "PodGroup \"train\", metadata.annotations.sla-waiting-time: expected a duration such as 1h30m, found \"90\"."
-    );
+    insta::assert_snapshot!(JobOptions::read(&group, &pod).unwrap_err().to_string(), @r#"PodGroup "train", metadata.annotations.sla-waiting-time: expected a duration such as 1h30m, found "90"."#);
 }

@@ -33,24 +33,15 @@ fn gap() -> World {
 fn waits_count_from_the_act_and_include_those_that_still_last() {
     let (mut shown, mut replayer) = (gap(), Replayer::new(gap()));
     shown.apply(Command::SetBackfill(false)).unwrap();
-    assert_eq!(
-        view(&mut replayer, &shown, false).sentence,
-        "With backfill, the queue would be the same so far."
-    );
+    insta::assert_snapshot!(view(&mut replayer, &shown, false).sentence, @"With backfill, the queue would be the same so far.");
     pass(&mut shown, 540);
     // Job 2 has waited 540 s since in both courses, job 3 for 480 s in one.
     let seen = view(&mut replayer, &shown, false);
     assert_eq!(seen.courses().map(|course| course.mean_wait.as_micros() / 1_000_000), [510, 270]);
-    assert_eq!(
-        seen.sentence,
-        "Without backfill, 2 jobs are pending instead of 1. On average, 8 GPUs sat idle instead of 1, and the mean wait since the change is 9 min instead of 5 min."
-    );
-    assert_eq!(seen.winners, "So far, job 3 waited 8 min longer, and no job waited less.");
+    insta::assert_snapshot!(seen.sentence, @"Without backfill, 2 jobs are pending instead of 1. On average, 8 GPUs sat idle instead of 1, and the mean wait since the change is 9 min instead of 5 min.");
+    insta::assert_snapshot!(seen.winners, @"So far, job 3 waited 8 min longer, and no job waited less.");
     assert_eq!(seen.started_there.iter().map(|(job, _)| *job).collect::<Vec<_>>(), [JobId(3)]);
-    assert_eq!(
-        view(&mut replayer, &shown, true).headline,
-        "1 job is pending. Without backfill, it would be 2."
-    );
+    insta::assert_snapshot!(view(&mut replayer, &shown, true).headline, @"1 job is pending. Without backfill, it would be 2.");
 }
 
 #[test]
@@ -109,7 +100,7 @@ fn the_first_yard_answers_within_twenty_minutes() {
     shown.apply(Command::SetBackfill(false)).unwrap();
     pass(&mut shown, 1_200);
     let seen = view(&mut replayer, &shown, false);
-    assert_eq!(seen.headline, "20 jobs are pending. With backfill, it would be 4.");
+    insta::assert_snapshot!(seen.headline, @"20 jobs are pending. With backfill, it would be 4.");
     assert!(seen.sentence.ends_with("12 min instead of 6 min."), "{}", seen.sentence);
 }
 

@@ -59,7 +59,7 @@ fn a_trace_is_reported_by_reason_and_offered_two_fleets() {
     else {
         panic!()
     };
-    assert_eq!(headline, "Read 2 jobs from 3 rows (Standard Workload Format), submitted over 1 min.");
+    insta::assert_snapshot!(headline, @"Read 2 jobs from 3 rows (Standard Workload Format), submitted over 1 min.");
     assert_eq!((skipped.len(), &*skipped[0].count, &*skipped[0].first), (1, "1", "first: line 3"));
     assert!(changed.iter().any(|line| line.words.starts_with("ran past the time limit")));
     assert_eq!(
@@ -253,5 +253,5 @@ fn the_offer_warns_of_work_that_the_partitions_time_limit_cuts_off() {
     let notes = view.sections.iter().flat_map(|section| &section.lines);
     let on_limits: Vec<_> = notes.filter(|line| line.contains("no time limit")).collect();
     assert!(on_limits[0].contains("unless the partition sets a limit"), "{on_limits:?}");
-    assert_eq!(on_limits[1], "2 jobs have no time limit, so they get their partition's limit.");
+    insta::assert_snapshot!(on_limits[1], @"2 jobs have no time limit, so they get their partition's limit.");
 }

@@ -86,9 +86,9 @@ mod tests {
         let waited = span(1, 0, 14, 20, &[]);
         let rule = SlowdownRule::CLASSICAL.with_threshold(SimDuration::from_secs(4));
         near(rule.of(&waited), 20.0 / 6.0);
-        assert_eq!(rule.definition(), "mean of max(1, (end - submit) / max(end - start, 4 s))");
+        insta::assert_snapshot!(rule.definition(), @"mean of max(1, (end - submit) / max(end - start, 4 s))");
         let half = SlowdownRule::SEED_LAB.with_threshold(SimDuration::from_millis(500));
-        assert_eq!(half.definition(), "mean of (end - submit) / max(end - start, 0.5 s)");
+        insta::assert_snapshot!(half.definition(), @"mean of (end - submit) / max(end - start, 0.5 s)");
     }
 
     #[test]

@@ -145,10 +145,7 @@ mod tests {
             let said = configured("preempt/none", mode).unwrap_err();
             assert!(said.starts_with("PreemptType=preempt/none requires PreemptMode=OFF"), "{said}");
         }
-        assert_eq!(
-            configured("preempt/qos", "WITHIN").unwrap_err(),
-            "preempt/qos needs a PreemptMode other than OFF; set REQUEUE or CANCEL"
-        );
+        insta::assert_snapshot!(configured("preempt/qos", "WITHIN").unwrap_err(), @"preempt/qos needs a PreemptMode other than OFF; set REQUEUE or CANCEL");
         assert_eq!(
             configured("fifo", "CANCEL").unwrap_err(),
             "unknown PreemptType \"fifo\"; choose preempt/none, preempt/qos or preempt/partition_prio"
@@ -168,14 +165,8 @@ mod tests {
         let check = |rows: &[(&str, &[&str])]| Preempt::check(&qos(rows)).map_err(|error| error.to_string());
         assert_eq!(check(&[("a", &["b", "c"]), ("b", &["c"]), ("c", &[])]), Ok(()));
         assert_eq!(check(&[("a", &["nobody"])]), Ok(()));
-        assert_eq!(
-            check(&[("a", &["b"]), ("b", &["c", "d"]), ("c", &[]), ("d", &["b"])]).unwrap_err(),
-            "the QOS preempt lists form a loop: b preempts d preempts b; remove one of the entries"
-        );
-        assert_eq!(
-            check(&[("a", &["a"])]).unwrap_err(),
-            "the QOS preempt lists form a loop: a preempts a; remove one of the entries"
-        );
+        insta::assert_snapshot!(check(&[("a", &["b"]), ("b", &["c", "d"]), ("c", &[]), ("d", &["b"])]).unwrap_err(), @"the QOS preempt lists form a loop: b preempts d preempts b; remove one of the entries");
+        insta::assert_snapshot!(check(&[("a", &["a"])]).unwrap_err(), @"the QOS preempt lists form a loop: a preempts a; remove one of the entries");
     }
 
     #[test]

@@ -139,22 +139,10 @@ mod tests {
     #[test]
     fn refusals_say_what_to_do() {
         let said = |text: &str| text.parse::<PreemptSetting>().unwrap_err().to_string();
-        assert_eq!(
-            said("CANCEL,REQUEUE"),
-            "PreemptMode=CANCEL,REQUEUE sets two modes, CANCEL and REQUEUE; keep one of them"
-        );
-        assert_eq!(
-            said("off,cancel"),
-            "PreemptMode=off,cancel sets two modes, OFF and CANCEL; keep one of them"
-        );
-        assert_eq!(
-            said("GANG,WITHIN"),
-            "PreemptMode=GANG,WITHIN combines GANG with WITHIN; keep one of them"
-        );
-        assert_eq!(said("on"), "PreemptMode=on suspends jobs, which is not modeled; use REQUEUE or CANCEL");
-        assert_eq!(
-            said("kill"),
-            "PreemptMode=kill: unknown mode \"kill\"; use OFF, CANCEL or REQUEUE, optionally with WITHIN or PRIORITY"
-        );
+        insta::assert_snapshot!(said("CANCEL,REQUEUE"), @"PreemptMode=CANCEL,REQUEUE sets two modes, CANCEL and REQUEUE; keep one of them");
+        insta::assert_snapshot!(said("off,cancel"), @"PreemptMode=off,cancel sets two modes, OFF and CANCEL; keep one of them");
+        insta::assert_snapshot!(said("GANG,WITHIN"), @"PreemptMode=GANG,WITHIN combines GANG with WITHIN; keep one of them");
+        insta::assert_snapshot!(said("on"), @"PreemptMode=on suspends jobs, which is not modeled; use REQUEUE or CANCEL");
+        insta::assert_snapshot!(said("kill"), @r#"PreemptMode=kill: unknown mode "kill"; use OFF, CANCEL or REQUEUE, optionally with WITHIN or PRIORITY"#);
     }
 }

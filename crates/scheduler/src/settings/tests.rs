@@ -40,7 +40,7 @@ fn a_number_is_a_number_and_what_changes_nothing_is_a_note() {
     assert_eq!(policy, named("slurm"));
     assert_eq!(policy.set("bf_interval", "-1"), Ok(Vec::new()));
     let refused = policy.set("bf_licenses", "8x").unwrap_err().to_string();
-    assert_eq!(refused, "bf_licenses must be written without a value, because it is a flag; found \"8x\"");
+    insta::assert_snapshot!(refused, @r#"bf_licenses must be written without a value, because it is a flag; found "8x""#);
     assert!(policy.set("preempt_youngest_first", "0").is_err(), "it would switch it on");
     policy.set("PreemptType", "preempt/qos").unwrap();
     assert!(policy.set("PreemptParameters", "youngest_first,reorder_count=8x").is_err());
@@ -56,18 +56,9 @@ fn a_number_is_a_number_and_what_changes_nothing_is_a_note() {
 #[test]
 fn parameters_without_their_part_are_refused() {
     let said = |name: &str, key| named(name).set(key, "1").unwrap_err().to_string();
-    assert_eq!(
-        said("easy", "bf_window"),
-        "bf_window is a parameter of Slurm's schedulers, which policy easy does not use; choose the slurm discipline"
-    );
-    assert_eq!(
-        said("slurm", "PriorityMaxAge"),
-        "PriorityMaxAge is a parameter of multifactor priority, which policy slurm does not use; choose the multifactor order"
-    );
-    assert_eq!(
-        said("slurm", "GraceTime"),
-        "GraceTime is a parameter of preemption, which policy slurm does not use; choose preemption by qos or partition"
-    );
+    insta::assert_snapshot!(said("easy", "bf_window"), @"bf_window is a parameter of Slurm's schedulers, which policy easy does not use; choose the slurm discipline");
+    insta::assert_snapshot!(said("slurm", "PriorityMaxAge"), @"PriorityMaxAge is a parameter of multifactor priority, which policy slurm does not use; choose the multifactor order");
+    insta::assert_snapshot!(said("slurm", "GraceTime"), @"GraceTime is a parameter of preemption, which policy slurm does not use; choose preemption by qos or partition");
     assert!(said("easy", "PreemptType").contains("choose the slurm discipline"));
     assert!(said("slurm", "requeue_delay").starts_with("requeue_delay is a parameter of preemption,"));
 }
@@ -159,10 +150,7 @@ fn basic_priorities_weigh_nothing_and_builtin_never_backfills() {
 #[test]
 fn configurations_that_make_no_sense_are_refused() {
     let said = |settings: &[(&str, &str)]| configured(settings).unwrap_err().to_string();
-    assert_eq!(
-        said(&[("PriorityType", "priority/fancy")]),
-        "PriorityType must be priority/basic or priority/multifactor; found \"priority/fancy\""
-    );
+    insta::assert_snapshot!(said(&[("PriorityType", "priority/fancy")]), @r#"PriorityType must be priority/basic or priority/multifactor; found "priority/fancy""#);
     assert!(said(&[("SchedulerType", "sched/wiki")]).contains("sched/backfill or sched/builtin"));
     assert!(said(&[("PreemptType", "preempt/qos")]).contains("needs a PreemptMode other than OFF"));
     assert!(said(&[("PreemptMode", "CANCEL")]).starts_with("PreemptType=preempt/none requires"));

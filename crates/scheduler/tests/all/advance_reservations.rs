@@ -51,7 +51,7 @@ fn a_reservation_for_nobody_is_maintenance() {
     let sentence = "Needs 3 nodes; nodes are reserved for maintenance (\"course\").";
     let plan = plan("easy", &cluster, 0);
     assert_eq!(told(&plan, 1)[0], sentence);
-    assert_eq!(told(&plan, 1)[2], "ReqNodeNotAvail, Reserved for maintenance");
+    insta::assert_snapshot!(told(&plan, 1)[2], @"ReqNodeNotAvail, Reserved for maintenance");
 }
 
 #[test]
@@ -88,18 +88,18 @@ fn a_job_that_can_never_run_in_its_reservation_is_told_why() {
         told(&plan("easy", &cluster, 0), 1)
     };
     let denied = alone(&["bob"], course(), 10, 1);
-    assert_eq!(denied[0], "Can never run: no access to reservation \"course\".");
+    insta::assert_snapshot!(denied[0], @r#"Can never run: no access to reservation "course"."#);
     assert_eq!(
         (&*denied[1], &*denied[2]),
         ("Neither its user nor its account is allowed to use the reservation.", "Reservation")
     );
     let long = alone(&["ada"], course(), 101, 1);
-    assert_eq!(long[1], "The reservation lasts 1 min 40 s, but the job requests 1 min 41 s.");
+    insta::assert_snapshot!(long[1], @"The reservation lasts 1 min 40 s, but the job requests 1 min 41 s.");
     let wide = alone(&["ada"], course(), 10, 3);
-    assert_eq!(wide[0], "Can never run: needs 3 nodes in reservation \"course\".");
+    insta::assert_snapshot!(wide[0], @r#"Can never run: needs 3 nodes in reservation "course"."#);
     let gone = JobConstraints { reservation: Some("exam".into()), ..JobConstraints::default() };
     let gone = alone(&["ada"], gone, 10, 1);
-    assert_eq!(gone[0], "Can never run: reservation \"exam\" does not exist.");
+    insta::assert_snapshot!(gone[0], @r#"Can never run: reservation "exam" does not exist."#);
     assert_eq!(gone[2], "ReservationDeleted");
 }
 

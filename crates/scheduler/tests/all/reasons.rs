@@ -42,7 +42,7 @@ fn fragmented_resources() {
     assert!(matches!(reason(&plan, 2), Reason::FragmentedResources(_)));
     let scattered = "9 GPUs are free on 3 busy nodes. That is enough in total, but too fragmented.";
     assert_eq!(told(&plan, 2), ["Needs 1 node; none are free.", scattered, "Resources"]);
-    assert_eq!(told(&plan, 3)[0], "Needs 2 nodes with 4 GPUs and 4 CPUs each; no room.");
+    insta::assert_snapshot!(told(&plan, 3)[0], @"Needs 2 nodes with 4 GPUs and 4 CPUs each; no room.");
 }
 
 /// Job 1 takes half the processors until 140, job 2 waits for all of them, job 3 would fit but asks for 500 s.
@@ -212,10 +212,7 @@ fn broken_gpus() {
     cluster.submit(spec(3, 0, 100, gpu_nodes(3, 7)), at(0)).unwrap();
     cluster.set_available(NodeId(0), false);
     let said = &told(&plan("easy", &cluster, 0), 2)[0];
-    assert_eq!(
-        said,
-        "Needs 2 nodes with 7 GPUs and 7 CPUs each; 1 node is out of service, and 1 GPU is broken."
-    );
+    insta::assert_snapshot!(said, @"Needs 2 nodes with 7 GPUs and 7 CPUs each; 1 node is out of service, and 1 GPU is broken.");
 }
 
 /// Whatever the policy: what was planned before GPUs broke, or came back, is no trouble after it, and nobody gets a broken one.

@@ -71,7 +71,7 @@ fn dependency() {
     let expected = ["Waiting for job 7 to succeed.", "Job 7 has not been submitted yet.", "Dependency"];
     assert_eq!(told(&plan("fcfs", &cluster, 0), 1), expected);
     cluster.submit(spec(7, 0, 10, gpu_nodes(1, 8)), at(0)).unwrap();
-    assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[1], "Job 7 is still pending.");
+    insta::assert_snapshot!(told(&plan("fcfs", &cluster, 0), 1)[1], @"Job 7 is still pending.");
     pass("fcfs", &mut cluster, 0);
     assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[1], "Job 7 is running.");
     cluster.finish(JobId(7), Outcome::Completed).unwrap();
@@ -230,7 +230,7 @@ fn licences_are_short_or_too_few_for_ever() {
     cluster.finish(JobId(1), Outcome::Completed).unwrap();
     assert_eq!(started(&plan("easy", &cluster, 5)), [2]);
     let [sentence, evidence, code] = alone(site(), licences("matlab", 6), 10, gpu_nodes(1, 8));
-    assert_eq!(sentence, "Can never run: needs 6 licenses for \"matlab\".");
+    insta::assert_snapshot!(sentence, @r#"Can never run: needs 6 licenses for "matlab"."#);
     assert_eq!((&*evidence, &*code), ("Running jobs hold 0 of the 5 \"matlab\" licenses.", "Licenses"));
     assert_eq!(alone(site(), licences("ansys", 1), 10, gpu_nodes(1, 8))[2], "Licenses");
 }
@@ -271,7 +271,7 @@ fn bad_constraints() {
     // Job 3 took the node that job 4 wants; of the nodes for job 5 one is left.
     let evidence = "No GPU is free on the only node it can use.";
     assert_eq!(told(&plan, 4)[..2], ["Needs 1 node; none are free.", evidence]);
-    assert_eq!(told(&plan, 5)[1], "Backfill is off, so jobs start strictly in order.");
+    insta::assert_snapshot!(told(&plan, 5)[1], @"Backfill is off, so jobs start strictly in order.");
 }
 
 /// Two boards of 4 GPUs on each node.

@@ -320,9 +320,9 @@ fn whoever_fits_now_but_would_delay_others_hears_whom() {
     site.submit(4, 0, 9, tasks(5));
     let plan = site.pass(0);
     let said: Vec<String> = plan.waiting.iter().map(|waiting| waiting.reason.to_string()).collect();
-    assert_eq!(said[0], "Needs 8 CPUs; 4 are free.");
-    assert_eq!(said[1], "Fits, but could delay job 2.");
-    assert_eq!(said[2], "Needs 5 CPUs; 4 are free.");
+    insta::assert_snapshot!(said[0], @"Needs 8 CPUs; 4 are free.");
+    insta::assert_snapshot!(said[1], @"Fits, but could delay job 2.");
+    insta::assert_snapshot!(said[2], @"Needs 5 CPUs; 4 are free.");
     assert_eq!(times(&plan), [(2, 100), (3, 150), (4, 150)]);
 }
 

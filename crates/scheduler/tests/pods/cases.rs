@@ -176,10 +176,7 @@ fn each_reason() {
         ("NeverFits", "It does not fit on any node, even an empty one.")
     );
     let ones: Vec<PodRecord> = (0..4).map(|_| pod("one", 1, 1, 1000)).collect();
-    assert_eq!(
-        reason(&[&ones[..], &[pod("more", 1, 1, 100)]].concat()).to_string(),
-        "Needs 0.1 GPU; none are free."
-    );
+    insta::assert_snapshot!(reason(&[&ones[..], &[pod("more", 1, 1, 100)]].concat()).to_string(), @"Needs 0.1 GPU; none are free.");
     // 7 CPUs are gone on each node, one is left on each.
     let cpus = [PodRecord::cpu_only("c", 7_000), PodRecord::cpu_only("d", 7_000)];
     let short = reason(&[&cpus[..], &[pod("gpu", 3, 1, 1000)]].concat());
@@ -187,16 +184,13 @@ fn each_reason() {
         (short.code(), short.to_string().as_str()),
         ("Resources", "Not enough CPU or memory is free.")
     );
-    assert_eq!(short.evidence(), "0 of 2 nodes are available: 2 lack CPU.");
+    insta::assert_snapshot!(short.evidence(), @"0 of 2 nodes are available: 2 lack CPU.");
     let apart = reason(&[&cpus[..], &[PodRecord::cpu_only("e", 2_000)]].concat());
     assert_eq!(apart.code(), "FragmentedResources");
     let heavy = PodRecord { memory_mib: 200_000, ..PodRecord::cpu_only("m", 1_000) };
     let memory = reason(&[heavy.clone(), heavy.clone(), heavy]);
-    assert_eq!(memory.evidence(), "0 of 2 nodes are available: 2 lack memory.");
-    assert_eq!(
-        run(&[], &[pod("p", 1, 1, 1000)], "fgd").outcomes[0].unwrap_err().evidence(),
-        "There are no nodes."
-    );
+    insta::assert_snapshot!(memory.evidence(), @"0 of 2 nodes are available: 2 lack memory.");
+    insta::assert_snapshot!(run(&[], &[pod("p", 1, 1, 1000)], "fgd").outcomes[0].unwrap_err().evidence(), @"There are no nodes.");
 }
 
 #[test]
@@ -206,8 +200,5 @@ fn names() {
         assert_eq!(policy.to_string(), name);
     }
     let error = PodPolicy::named("FGD").unwrap_err().to_string();
-    assert_eq!(
-        error,
-        "unknown pod policy \"FGD\"; choose one of random, dotprod, clustering, packing, bestfit, fgd"
-    );
+    insta::assert_snapshot!(error, @r#"unknown pod policy "FGD"; choose one of random, dotprod, clustering, packing, bestfit, fgd"#);
 }

@@ -68,9 +68,9 @@ fn sixteen_nodes_wait_beside_forty_free_ones_unless_they_come_in_segments() {
 fn a_job_that_can_never_run_says_why_and_blocks_nobody() {
     let policy = || Policy::named("slurm-block").unwrap();
     let uneven = plan(ten_free_in_each_rack(), segmented(spec(9, 16, 600), 5), policy());
-    assert_eq!(words(&uneven)[0], "Can never run: 16 nodes don't divide into segments of 5.");
+    insta::assert_snapshot!(words(&uneven)[0], @"Can never run: 16 nodes don't divide into segments of 5.");
     let too_many = plan(ten_free_in_each_rack(), segmented(spec(9, 50, 600), 10), policy());
-    assert_eq!(words(&too_many)[0], "Can never run on this cluster: needs 5 segments of 10 nodes.");
+    insta::assert_snapshot!(words(&too_many)[0], @"Can never run on this cluster: needs 5 segments of 10 nodes.");
     assert!(words(&too_many)[2].ends_with("With --segment=25, it would fit."));
     for policy in policies(PlacementRule::Block) {
         let jobs = [segmented(spec(1, 50, 600), 10), spec(2, 72, 600)];

@@ -197,7 +197,7 @@ mod tests {
         };
         assert_eq!(seen(vec![pod(1, None), pod(0, Some((0, 500))), pod(0, Some((0, 500)))]), None);
         let overfull = seen(vec![pod(0, Some((0, 500))), pod(0, Some((0, 750)))]);
-        assert_eq!(overfull.unwrap(), "the pods that share a GPU on n1 use 125% of it");
+        insta::assert_snapshot!(overfull.unwrap(), @"the pods that share a GPU on n1 use 125% of it");
         let twice = seen(vec![pod(2, None), pod(0, Some((0, 100)))]);
         assert_eq!(twice.unwrap(), "n1 has 2 GPUs, but 2 are allocated exclusively and 1 more are shared");
     }

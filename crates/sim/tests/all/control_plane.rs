@@ -186,19 +186,10 @@ fn a_node_that_reboots_gives_its_jobs_back_at_once() {
 fn what_can_not_be_done_is_refused_in_a_sentence() {
     let mut world = world(9, 3, 2, Vec::new());
     let mut said = |command| world.apply(command).unwrap_err().to_string();
-    assert_eq!(said(Command::RestartReplica(ReplicaId(1))), "Replica B is already running.");
-    assert_eq!(
-        said(Command::CrashReplica(ReplicaId(9))),
-        "Replica J does not exist. This control plane has replicas A to C; set `spares` in the scenario for more."
-    );
-    assert_eq!(said(Command::RestartNode(NodeId(1))), "Node n2 is already running.");
-    assert_eq!(
-        said(Command::CrashNode(NodeId(2))),
-        "Node index 2 is out of range; the number of nodes is 2."
-    );
-    assert_eq!(said(Command::Heal), "The network is not partitioned, so there is nothing to heal.");
-    assert_eq!(
-        said(Command::Partition(BTreeSet::new())),
-        "A network partition needs at least one host on each side."
-    );
+    insta::assert_snapshot!(said(Command::RestartReplica(ReplicaId(1))), @"Replica B is already running.");
+    insta::assert_snapshot!(said(Command::CrashReplica(ReplicaId(9))), @"Replica J does not exist. This control plane has replicas A to C; set `spares` in the scenario for more.");
+    insta::assert_snapshot!(said(Command::RestartNode(NodeId(1))), @"Node n2 is already running.");
+    insta::assert_snapshot!(said(Command::CrashNode(NodeId(2))), @"Node index 2 is out of range; the number of nodes is 2.");
+    insta::assert_snapshot!(said(Command::Heal), @"The network is not partitioned, so there is nothing to heal.");
+    insta::assert_snapshot!(said(Command::Partition(BTreeSet::new())), @"A network partition needs at least one host on each side.");
 }

@@ -74,7 +74,7 @@ fn a_job_that_needs_the_broken_gpu_waits_and_says_so_also_under_the_next_leader(
     pass(&mut world, 40);
     assert_eq!(waits(&world).0, said);
     let refused = world.apply(Command::ResetGpu { node: N0, gpu: 7 }).unwrap_err();
-    assert_eq!(refused.to_string(), "This GPU has fallen off the bus; restart its node to recover it.");
+    insta::assert_snapshot!(refused.to_string(), @"This GPU has fallen off the bus; restart its node to recover it.");
     world.apply(Command::CrashNode(N0)).unwrap();
     world.apply(Command::RestartNode(N0)).unwrap();
     pass(&mut world, 60);
@@ -130,17 +130,14 @@ fn what_makes_no_sense_is_refused_in_a_sentence() {
     let refused = |world: &mut World, command| world.apply(command).unwrap_err().to_string();
     let breaks = |gpu| Command::BreakGpu { node: N0, gpu, fault };
     let reset = Command::ResetGpu { node: N0, gpu: 2 };
-    assert_eq!(refused(&mut world, breaks(8)), "Node n1 has no GPU 8; its 8 GPUs are numbered from 0.");
-    assert_eq!(refused(&mut world, reset.clone()), "This GPU is healthy and does not need a reset.");
+    insta::assert_snapshot!(refused(&mut world, breaks(8)), @"Node n1 has no GPU 8; its 8 GPUs are numbered from 0.");
+    insta::assert_snapshot!(refused(&mut world, reset.clone()), @"This GPU is healthy and does not need a reset.");
     world.apply(breaks(2)).unwrap();
-    assert_eq!(refused(&mut world, breaks(2)), "This GPU already has a memory error.");
+    insta::assert_snapshot!(refused(&mut world, breaks(2)), @"This GPU already has a memory error.");
     world.apply(Command::CrashNode(N0)).unwrap();
     let down = "Node n1 is down; restart it first.";
     assert_eq!((refused(&mut world, reset), refused(&mut world, breaks(3))), (down.into(), down.into()));
-    assert_eq!(
-        refused(&mut world, Command::ResetGpu { node: NodeId(4), gpu: 0 }),
-        "Node index 4 is out of range; the number of nodes is 1."
-    );
+    insta::assert_snapshot!(refused(&mut world, Command::ResetGpu { node: NodeId(4), gpu: 0 }), @"Node index 4 is out of range; the number of nodes is 1.");
 }
 
 #[test]

@@ -53,10 +53,7 @@ fn a_full_link_drops_what_is_beyond_its_capacity() {
     assert!(full <= 3, "one on each link: {full}");
     let set = BTreeMap::from([(LinkParameter::LossPpm, 1_000_001)]);
     let refused = world.apply(Command::Weather { on: link("* > *"), set }).unwrap_err();
-    assert_eq!(
-        refused.to_string(),
-        "Invalid link conditions: a per-message probability is above 1000000 ppm (100%)."
-    );
+    insta::assert_snapshot!(refused.to_string(), @"Invalid link conditions: a per-message probability is above 1000000 ppm (100%).");
 }
 
 #[test]
@@ -98,7 +95,7 @@ fn held_messages_come_when_they_are_released_again_when_replayed_and_never_when_
     world.apply(Command::Drop(requests)).unwrap();
     assert_eq!(world.network().held(), 0);
     let refused = world.apply(Command::Release(requests)).unwrap_err();
-    assert_eq!(refused.to_string(), "No matching message is being held.");
+    insta::assert_snapshot!(refused.to_string(), @"No matching message is being held.");
     pass(&mut world, 30);
     assert!(world.is_done());
     assert_sound(&world);
@@ -181,9 +178,9 @@ fn a_dead_leaf_switch_takes_its_whole_rack_off_the_network() {
     let node = |id| Endpoint::Node(NodeId(id));
     let c = Endpoint::Replica(ReplicaId(0));
     assert!(net.is_cut(node(4), c) && net.is_cut(c, node(7)) && !net.is_cut(c, node(3)));
-    assert_eq!(world.apply(Command::FailLeaf(RackId(1))).unwrap_err().to_string(), "It is already down.");
+    insta::assert_snapshot!(world.apply(Command::FailLeaf(RackId(1))).unwrap_err().to_string(), @"It is already down.");
     let refused = world.apply(Command::FailLeaf(RackId(2))).unwrap_err();
-    assert_eq!(refused.to_string(), "Rack index 2 is out of range; the number of racks is 2.");
+    insta::assert_snapshot!(refused.to_string(), @"Rack index 2 is out of range; the number of racks is 2.");
     pass(&mut world, 60);
     assert!(world.agents()[4].is_fenced() && !world.agents()[3].is_fenced());
     world.apply(Command::RestoreLeaf(RackId(1))).unwrap();

@@ -113,12 +113,9 @@ fn an_order_that_makes_no_sense_is_refused_in_a_sentence() {
         refused(&mut world, Order::Cancel(JobId(9))),
         CommandError::Order(OrderError::NoSuchJob(JobId(9)))
     );
-    assert_eq!(refused(&mut world, Order::Hold(JobId(1))).to_string(), "Job 1 has already ended.");
-    assert_eq!(
-        refused(&mut world, Order::Hold(JobId(2))).to_string(),
-        "Job 2 is running; cancel or requeue it instead."
-    );
-    assert_eq!(refused(&mut world, Order::Resume(NodeId(0))).to_string(), "It is already in that state.");
+    insta::assert_snapshot!(refused(&mut world, Order::Hold(JobId(1))).to_string(), @"Job 1 has already ended.");
+    insta::assert_snapshot!(refused(&mut world, Order::Hold(JobId(2))).to_string(), @"Job 2 is running; cancel or requeue it instead.");
+    insta::assert_snapshot!(refused(&mut world, Order::Resume(NodeId(0))).to_string(), @"It is already in that state.");
     assert!(matches!(refused(&mut world, Order::Drain(NodeId(7))), CommandError::NoSuchNode { .. }));
 }
 

@@ -20,10 +20,7 @@ fn a_leader_that_slept_knows_at_once_that_it_leads_no_more() {
     let host = Endpoint::Replica(old);
     let applied = world.replicas()[old.index()].applied();
     world.apply(Command::Pause(host)).unwrap();
-    assert_eq!(
-        world.apply(Command::Pause(host)).unwrap_err().to_string(),
-        "There is no running process to pause on that host."
-    );
+    insta::assert_snapshot!(world.apply(Command::Pause(host)).unwrap_err().to_string(), @"There is no running process to pause on that host.");
     pass(&mut world, 40);
     assert!(role_is_leader(&world, old), "it has had no chance to learn of anything");
     assert_eq!(world.replicas()[old.index()].applied(), applied);
@@ -148,11 +145,8 @@ fn a_power_feed_takes_replicas_and_nodes_with_it_and_brings_them_back() {
     world.apply(Command::FailFeed(1)).unwrap();
     assert_eq!(up(&world), (2, 16));
     let dark = world.apply(Command::RestartNode(NodeId(8))).unwrap_err();
-    assert_eq!(dark.to_string(), "Power feed 1 is down; restore it first.");
-    assert_eq!(
-        world.apply(Command::FailFeed(3)).unwrap_err().to_string(),
-        "Power feed 3 does not exist; this cluster has 3."
-    );
+    insta::assert_snapshot!(dark.to_string(), @"Power feed 1 is down; restore it first.");
+    insta::assert_snapshot!(world.apply(Command::FailFeed(3)).unwrap_err().to_string(), @"Power feed 3 does not exist; this cluster has 3.");
     pass(&mut world, 60);
     world.apply(Command::RestoreFeed(1)).unwrap();
     assert_eq!(up(&world), (3, 24));

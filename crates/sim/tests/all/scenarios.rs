@@ -45,7 +45,7 @@ fn a_trace_that_nobody_read_is_asked_for() {
     let scenario = Scenario { workload, ..Scenario::yard(1) };
     let refused = World::from_scenario(&scenario, None).unwrap_err();
     assert!(matches!(refused, ScenarioError::NoTrace { .. }));
-    assert_eq!(refused.to_string(), "scenario: the workload trace \"my.swf\" was not loaded");
+    insta::assert_snapshot!(refused.to_string(), @r#"scenario: the workload trace "my.swf" was not loaded"#);
 }
 
 #[test]

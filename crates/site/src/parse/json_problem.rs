@@ -109,17 +109,11 @@ mod tests {
     #[test]
     fn a_wrong_value_is_named_by_its_path() {
         let good = r#"{"name": "n", "count": 1, "nodes_per_rack": 1, "node": {"cpus": 8}}"#;
-        assert_eq!(problem("3"), "classes: expected a list, found 3");
-        assert_eq!(problem("{}"), "classes: expected a list, found an object");
+        insta::assert_snapshot!(problem("3"), @"classes: expected a list, found 3");
+        insta::assert_snapshot!(problem("{}"), @"classes: expected a list, found an object");
         assert_eq!(problem("[true]"), "classes[0]: expected an object, found true");
-        assert_eq!(
-            problem(&format!(r#"[{good}, {{"resources": {{"rdma/ib": -1}}}}]"#)),
-            "classes[1].resources.rdma/ib: expected a whole number, 0 or more, found -1"
-        );
-        assert_eq!(
-            problem(r#"[{"node": {"cpus": "8"}}]"#),
-            "classes[0].node.cpus: expected a whole number from 0 to 4,294,967,295, found \"8\""
-        );
+        insta::assert_snapshot!(problem(&format!(r#"[{good}, {{"resources": {{"rdma/ib": -1}}}}]"#)), @"classes[1].resources.rdma/ib: expected a whole number, 0 or more, found -1");
+        insta::assert_snapshot!(problem(r#"[{"node": {"cpus": "8"}}]"#), @r#"classes[0].node.cpus: expected a whole number from 0 to 4,294,967,295, found "8""#);
     }
 
     #[test]

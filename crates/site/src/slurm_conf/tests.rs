@@ -158,10 +158,7 @@ fn files_can_be_included_but_not_without_end() {
         ["nodes.conf, line 2: KillWait is also set in slurm.conf, line 1; this value takes precedence."]
     );
     let mut said = |text| SlurmConf::read("slurm.conf", text, &mut include).unwrap_err().to_string();
-    assert_eq!(
-        said("\ninclude gone.conf"),
-        "slurm.conf, line 2: can't include gone.conf: there is no such file"
-    );
+    insta::assert_snapshot!(said("\ninclude gone.conf"), @"slurm.conf, line 2: can't include gone.conf: there is no such file");
     assert!(said("include loop.conf").ends_with("check for files that include each other"));
 }
 

@@ -54,7 +54,7 @@ fn ordinary_jobs_are_no_news_but_the_death_of_a_leader_and_its_successor_are() {
     world.apply(Command::CrashReplica(leader)).unwrap();
     assert_eq!(topics(seen, &world), [Topic::Leader, Topic::Act]);
     let [racks, control, _] = describe_scene(&world);
-    assert_eq!(racks, "The cluster has 2 racks and 4 nodes. Jobs are using 16 of 32 GPUs.");
+    insta::assert_snapshot!(racks, @"The cluster has 2 racks and 4 nodes. Jobs are using 16 of 32 GPUs.");
     assert!(control.ends_with(&format!("There is no leader. Not running: {}.", leader.letter())));
     let seen = Seen::of(&world);
     assert_eq!(topics(seen, &world), []);

@@ -60,27 +60,21 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
     let mut world = full();
     press(&mut world, &Intent::KillNode);
     let stuck = told(&world);
-    assert_eq!(stuck.title, "Node n2 is down, and job 2 is stuck.");
+    insta::assert_snapshot!(stuck.title, @"Node n2 is down, and job 2 is stuck.");
     assert!(stuck.body.contains("waits 20 s to requeue"), "{}", stuck.body);
     assert_eq!((labels(&stuck), &stuck.cost), (vec!["Restart node", "Undo"], &None));
 
     pass(&mut world, 60);
     let requeued = told(&world);
     // 24 GPUs from 20 s until the lease ended at about 1,820 s: half an hour.
-    assert_eq!(
-        requeued.text(),
-        "Node n2 is down, so job 2 has to start over. Job 2 lost 12.0 GPU-hours and is back in the queue."
-    );
-    assert_eq!(requeued.cost.as_ref().unwrap().detail, "24 GPUs × 29.9 min, no checkpoint");
+    insta::assert_snapshot!(requeued.text(), @"Node n2 is down, so job 2 has to start over. Job 2 lost 12.0 GPU-hours and is back in the queue.");
+    insta::assert_snapshot!(requeued.cost.as_ref().unwrap().detail, @"24 GPUs × 29.9 min, no checkpoint");
     assert_eq!(requeued.focus.notes[2].text, "2 nodes reserved for job 2,\nwhich needs 3");
     assert_eq!(requeued.focus.arrows, [(Thing::Node(NodeId(1)), Thing::Job(JobId(2)), Tone::Bad)]);
     assert_eq!(format!("{:.1}", world.ledger().interrupted.as_hours_f64()), requeued.cost.unwrap().value);
 
     pass(&mut world, 600);
-    assert_eq!(
-        told(&world).text(),
-        "Job 2 restarted from scratch at 00:40. It lost 12.0 GPU-hours and waited 10 min in the queue."
-    );
+    insta::assert_snapshot!(told(&world).text(), @"Job 2 restarted from scratch at 00:40. It lost 12.0 GPU-hours and waited 10 min in the queue.");
 }
 
 #[test]
@@ -89,12 +83,12 @@ fn nodes_that_are_killed_in_quick_succession_share_one_caption() {
     world.apply(Command::CrashNode(NodeId(2))).unwrap();
     pass(&mut world, 12);
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
-    assert_eq!(told(&world).title, "2 nodes are down, and 2 jobs are stuck.");
+    insta::assert_snapshot!(told(&world).title, @"2 nodes are down, and 2 jobs are stuck.");
     pass(&mut world, 12);
-    assert_eq!(told(&world).title, "2 nodes are down, and job 1 is stuck.");
+    insta::assert_snapshot!(told(&world).title, @"2 nodes are down, and job 1 is stuck.");
     pass(&mut world, 60);
     // 32 GPUs for half an hour.
-    assert_eq!(told(&world).body, "The 2 jobs lost 16.0 GPU-hours and went back to the queue.");
+    insta::assert_snapshot!(told(&world).body, @"The 2 jobs lost 16.0 GPU-hours and went back to the queue.");
 
     world.apply(Command::CrashNode(NodeId(3))).unwrap();
     assert!(told(&world).title.starts_with("Node n4 is down"), "a later kill is a story of its own");
@@ -108,10 +102,7 @@ fn restarting_a_node_does_not_bring_back_the_lost_work() {
     press(&mut world, &Intent::Restart(Thing::Node(NodeId(1))));
     pass(&mut world, 60);
     let caption = told(&world);
-    assert_eq!(
-        caption.text(),
-        "You restarted node n2. That doesn't bring back the 11.9 GPU-hours that job 2 lost."
-    );
+    insta::assert_snapshot!(caption.text(), @"You restarted node n2. That doesn't bring back the 11.9 GPU-hours that job 2 lost.");
     assert_eq!(caption.cost.unwrap().label, "Lost work");
 }
 
@@ -127,7 +118,7 @@ fn healing_counts_only_the_jobs_that_the_partition_stopped() {
     };
     assert_eq!(after(5).cost, None);
     // 8 GPUs for half an hour.
-    assert_eq!(after(60).body, "That doesn't bring back the 4.0 GPU-hours that job 1 lost.");
+    insta::assert_snapshot!(after(60).body, @"That doesn't bring back the 4.0 GPU-hours that job 1 lost.");
 }
 
 #[test]
@@ -139,7 +130,7 @@ fn an_outage_of_the_control_plane_shows_its_length_and_then_the_lost_work() {
     }
     pass(&mut world, 175);
     let caption = told(&world);
-    assert_eq!(caption.title, "There is no quorum, so all jobs have stopped.");
+    insta::assert_snapshot!(caption.title, @"There is no quorum, so all jobs have stopped.");
     assert_eq!(
         caption.cost.map(|cost| (cost.value, cost.unit)),
         Some(("3".to_owned(), "minutes".to_owned()))
@@ -159,7 +150,7 @@ fn an_outage_of_the_control_plane_shows_its_length_and_then_the_lost_work() {
 fn an_idle_node_costs_no_work_and_the_last_one_cannot_be_killed_twice() {
     let mut world = world(1, vec![job(1, "a", 900, 60, 1)], 30);
     press(&mut world, &Intent::KillNode);
-    assert_eq!(told(&world).title, "Node n1 is down, but no job lost any work.");
+    insta::assert_snapshot!(told(&world).title, @"Node n1 is down, but no job lost any work.");
     let now = Situation { world: &world, selection: &[], playing: true, speed: 60.0 };
     assert_eq!(
         resolve(&Intent::KillNode, &now),
@@ -211,11 +202,11 @@ fn each_press_of_partition_puts_up_one_wall_and_teaches_the_next_idea() {
         titles.push(told(&world).title);
     }
     assert!(titles[0].contains("majority"), "{titles:?}");
-    assert_eq!(titles[1], "Rack R1 is cut off, but its jobs keep running.");
-    assert_eq!(titles[2], "All 32 nodes are cut off, but their jobs keep running.");
+    insta::assert_snapshot!(titles[1], @"Rack R1 is cut off, but its jobs keep running.");
+    insta::assert_snapshot!(titles[2], @"All 32 nodes are cut off, but their jobs keep running.");
     pass(&mut world, 300);
     let stopped = told(&world);
-    assert_eq!(stopped.title, "All 32 nodes lost their leases and stopped their jobs.");
+    insta::assert_snapshot!(stopped.title, @"All 32 nodes lost their leases and stopped their jobs.");
     assert_eq!(labels(&stopped), ["Heal", "Undo"]);
 }
 
@@ -242,7 +233,7 @@ fn without_a_quorum_the_caption_says_when_running_jobs_stop() {
     let mut world = full();
     (0..3).for_each(|id| world.apply(Command::CrashReplica(ReplicaId(id))).unwrap());
     let caption = told(&world);
-    assert_eq!(caption.title, "There is no quorum, so no new job can start.");
+    insta::assert_snapshot!(caption.title, @"There is no quorum, so no new job can start.");
     assert!(
         caption.body.contains("only 2 can vote. Jobs on 4 nodes will stop by 00:30:"),
         "{}",
@@ -277,12 +268,9 @@ fn backfill_is_compared_once_it_makes_a_difference() {
     pass(&mut with, 780);
     pass(&mut without, 780);
     let caption = told_beside(&with, Some(&baseline(&with, &without)));
-    assert_eq!(caption.title, "2 jobs are pending. With backfill, it would be 1.");
+    insta::assert_snapshot!(caption.title, @"2 jobs are pending. With backfill, it would be 1.");
     // Job 3 has been pending from 120 s to 840 s.
-    assert_eq!(
-        caption.cost.map(|cost| format!("{}: {} {}", cost.label, cost.value, cost.unit)).unwrap(),
-        "Extra wait time: 12 minutes"
-    );
+    insta::assert_snapshot!(caption.cost.map(|cost| format!("{}: {} {}", cost.label, cost.value, cost.unit)).unwrap(), @"Extra wait time: 12 minutes");
 }
 
 #[test]
@@ -294,7 +282,7 @@ fn failed_jobs_are_the_headline_when_they_differ() {
     let mut difference = Difference::of(&with, &without, SimTime::from_secs(1_800));
     (difference.with.failed, difference.without.failed) = (3, 26);
     let view = BaselineView::of(with.fleet(), with.interventions(), Arc::new(difference), false);
-    assert_eq!(told_beside(&with, Some(&view)).title, "3 jobs failed. With backfill, it would be 26.");
+    insta::assert_snapshot!(told_beside(&with, Some(&view)).title, @"3 jobs failed. With backfill, it would be 26.");
 }
 
 #[test]

@@ -76,8 +76,8 @@ fn each_impossible_field_of_a_job_is_explained() {
         form.request(&JobDraft { size: size.into(), duration: duration.into(), ..form.draft() }).unwrap_err()
     };
     let both = problems("33", "soon");
-    assert_eq!(both.size.unwrap(), "A job can have at most 32 GPUs on this cluster.");
-    assert_eq!(both.duration.unwrap(), "Enter a time such as 30 min, 2 h or 1:30:00.");
+    insta::assert_snapshot!(both.size.unwrap(), @"A job can have at most 32 GPUs on this cluster.");
+    insta::assert_snapshot!(both.duration.unwrap(), @"Enter a time such as 30 min, 2 h or 1:30:00.");
     for size in ["", "0", "-1", "1.5", "99999999999999999999"] {
         assert!(matches!(problems(size, "1 h"), JobProblems { size: Some(_), duration: None }), "{size}");
     }
@@ -100,16 +100,13 @@ fn a_reservation_takes_the_nodes_that_are_free_first_and_admits_the_visitors_job
     let crowded = form.request(&ReservationDraft { nodes: "3".into(), ..draft.clone() }).unwrap();
     assert!(crowded.summary.contains("running on 1 of them"), "{}", crowded.summary);
     let request = form.request(&draft).unwrap();
-    assert_eq!(request.summary, "This reserves 2 nodes from 00:00 to 01:00.");
+    insta::assert_snapshot!(request.summary, @"This reserves 2 nodes from 00:00 to 01:00.");
     send(&mut world, &request);
 
     let form = ReservationForm::of(&world);
-    assert_eq!(
-        form.request(&draft).unwrap_err().name.unwrap(),
-        "A reservation with this name already exists."
-    );
+    insta::assert_snapshot!(form.request(&draft).unwrap_err().name.unwrap(), @"A reservation with this name already exists.");
     let problems = form.request(&ReservationDraft { nodes: "3".into(), ..form.draft() }).unwrap_err();
-    assert_eq!(problems.nodes.unwrap(), "At most 2 nodes can be reserved for that period.");
+    insta::assert_snapshot!(problems.nodes.unwrap(), @"At most 2 nodes can be reserved for that period.");
     let mut deleted = world.clone();
     apply(&mut deleted, &form.existing[0].1);
     assert_eq!(deleted.site().reservations, []);

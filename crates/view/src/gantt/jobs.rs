@@ -174,7 +174,7 @@ mod tests {
             "it starts when the leader hears that job 7 has ended"
         );
         assert!((kept.1 - kept.0 - 1.0 / 6.0).abs() < 1e-9 && next.0 >= kept.1 - 1e-9);
-        assert_eq!(lanes[2].why, "Needs 4 nodes; 1 is free.");
+        insta::assert_snapshot!(lanes[2].why, @"Needs 4 nodes; 1 is free.");
     }
 
     #[test]

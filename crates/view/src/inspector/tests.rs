@@ -60,14 +60,14 @@ fn every_thing_of_a_world_is_explained_and_nothing_else() {
 fn a_waiting_job_shows_its_reason_the_free_units_and_when_it_starts() {
     let world = world(4, vec![job(7, "a", 1, 600, 3), job(8, "b", 2, 600, 4)], 60);
     let view = view(&world, Thing::Job(JobId(8)));
-    assert_eq!(view.headline, "Job 8 is first in the queue and will start by 00:11.");
-    assert_eq!(view.detail, "It needs 4 nodes, and 1 is free.");
+    insta::assert_snapshot!(view.headline, @"Job 8 is first in the queue and will start by 00:11.");
+    insta::assert_snapshot!(view.detail, @"It needs 4 nodes, and 1 is free.");
     let bars = view.bars.as_ref().unwrap();
     assert_eq!((bars.free.as_slice(), bars.need), ([0, 0, 0, 8].as_slice(), 8));
-    assert_eq!(fact(&view, "Request"), "4 nodes × 8 GPUs for 10 min");
+    insta::assert_snapshot!(fact(&view, "Request"), @"4 nodes × 8 GPUs for 10 min");
     assert!(fact(&view, "Starts by").starts_with("00:10:0"), "{}", fact(&view, "Starts by"));
     assert_eq!(fact(&view, "Waiting for"), "job 7");
-    assert_eq!(view.chips[0].words, "pending, 1st in the queue");
+    insta::assert_snapshot!(view.chips[0].words, @"pending, 1st in the queue");
 }
 
 #[test]
@@ -76,19 +76,19 @@ fn a_running_job_names_its_nodes_and_its_latest_end() {
     let view = view(&world, Thing::Job(JobId(7)));
     assert_eq!(view.chips[0].words, "running");
     assert_eq!(fact(&view, "Nodes"), "n1 to n3");
-    assert_eq!(view.headline, "Job 7 is running and will end by 00:11.");
-    assert_eq!(view.detail, "It has been using 24 GPUs on 3 nodes since 00:00.");
+    insta::assert_snapshot!(view.headline, @"Job 7 is running and will end by 00:11.");
+    insta::assert_snapshot!(view.detail, @"It has been using 24 GPUs on 3 nodes since 00:00.");
 }
 
 #[test]
 fn a_silent_node_is_unknown_before_it_is_down() {
     let mut world = world(4, vec![job(7, "a", 1, 600, 1)], 60);
-    assert_eq!(view(&world, Thing::Node(NodeId(0))).headline, "Node n1 is healthy and running job 7.");
-    assert_eq!(view(&world, Thing::Slot(NodeId(0), 0)).headline, "GPU 0 on n1 is running job 7.");
+    insta::assert_snapshot!(view(&world, Thing::Node(NodeId(0))).headline, @"Node n1 is healthy and running job 7.");
+    insta::assert_snapshot!(view(&world, Thing::Slot(NodeId(0), 0)).headline, @"GPU 0 on n1 is running job 7.");
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
-    assert_eq!(view(&world, Thing::Job(JobId(7))).headline, "Job 7 has lost node n1.");
+    insta::assert_snapshot!(view(&world, Thing::Job(JobId(7))).headline, @"Job 7 has lost node n1.");
     let now = view(&world, Thing::Node(NodeId(0)));
-    assert_eq!(now.headline, "Node n1 is dead, but not yet marked down.");
+    insta::assert_snapshot!(now.headline, @"Node n1 is dead, but not yet marked down.");
     pass(&mut world, 15);
     let later = view(&world, Thing::Node(NodeId(0)));
     assert_eq!((later.chips[0].words.as_str(), later.chips[0].mark), ("suspect", Some(Mark::Suspect)));
@@ -105,10 +105,7 @@ fn the_last_of_several_is_explained_and_the_others_are_named() {
     let nodes = [0, 2, 3].map(|id| Thing::Node(NodeId(id)));
     let several = InspectorView::of_selection(&world, &accounts, &nodes).unwrap();
     assert_eq!(several.thing, nodes[2]);
-    assert_eq!(
-        several.with.unwrap(),
-        "Also selected: Node n1 and Node n3. Kill (X) and Isolate (P) apply to all."
-    );
+    insta::assert_snapshot!(several.with.unwrap(), @"Also selected: Node n1 and Node n3. Kill (X) and Isolate (P) apply to all.");
     assert_eq!(InspectorView::of_selection(&world, &accounts, &nodes[..1]).unwrap().with, None);
     assert_eq!(InspectorView::of_selection(&world, &accounts, &[]), None);
 }
@@ -172,7 +169,7 @@ fn long_names_give_way_before_a_line_is_cut() {
     let long = format!("It needs {}licenses.", "größere ".repeat(20));
     view.detail.clone_from(&long);
     view.fit_caption();
-    assert_eq!(view.headline, "This node is healthy and idle.");
+    insta::assert_snapshot!(view.headline, @"This node is healthy and idle.");
     assert!(view.detail.ends_with("größere…") && view.detail.chars().count() <= DETAIL_CHARS);
     assert!(view.evidence.starts_with(&long));
 }

@@ -36,7 +36,7 @@ fn a_question_that_changes_on_the_way_is_asked_again() {
     assert!(state.request().is_none());
     state.receive(Ok(reply));
     assert!(state.view().is_stale);
-    assert_eq!(settle(&mut state, &mut worker).headline, "Your job 7 should start immediately.");
+    insta::assert_snapshot!(settle(&mut state, &mut worker).headline, @"Your job 7 should start immediately.");
 }
 
 #[test]

@@ -48,7 +48,7 @@ fn an_eviction_is_explained_while_it_lasts_and_afterward_for_its_victims() {
     }
     let during = view(&world);
     let shown = during.explanations(None)[0];
-    assert_eq!(shown.title, "Preempted jobs 4 and 2 for job 5");
+    insta::assert_snapshot!(shown.title, @"Preempted jobs 4 and 2 for job 5");
     let about_victims =
         shown.steps.iter().filter(|step| matches!(step.kind, StepKind::Evict | StepKind::Spare));
     let about_victims: Vec<_> = about_victims.map(|step| (step.kind, step.job.0)).take(3).collect();

@@ -227,11 +227,7 @@ mod tests {
     fn what_is_no_recipe_gets_a_sentence() {
         assert!(said("seed-lab").starts_with("expected NAME:JOBS:SEED (for example, seed-lab-v01:300:5) or"));
         assert!(said("a:b:c:d:e").ends_with("found \"a:b:c:d:e\""));
-        assert_eq!(
-            said("lubin:1:1"),
-            "unknown generator \"lubin\"; choose one of seed-lab, seed-lab-v01, k8s-lab, k8s-lab-light, poisson, lublin, \
-             lublin-batch, lublin-interactive, lublin-typeless, yard"
-        );
+        insta::assert_snapshot!(said("lubin:1:1"), @r#"unknown generator "lubin"; choose one of seed-lab, seed-lab-v01, k8s-lab, k8s-lab-light, poisson, lublin, lublin-batch, lublin-interactive, lublin-typeless, yard"#);
         assert!(said("yard:0:1").starts_with("JOBS must be a whole number from 1"));
         assert!(said("yard:1:-1").ends_with("found \"-1\""));
         for gap in ["-1", "nan", "inf", "1e300", "", "3s", "%", "0%", "-3%"] {

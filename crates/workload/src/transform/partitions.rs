@@ -89,10 +89,7 @@ mod tests {
 
     #[test]
     fn a_misspelt_partition_is_an_error() {
-        assert_eq!(
-            moved(&["d=a"]).unwrap_err(),
-            "no job is in partition \"d\"; the jobs use these partitions: a, b, c"
-        );
+        insta::assert_snapshot!(moved(&["d=a"]).unwrap_err(), @r#"no job is in partition "d"; the jobs use these partitions: a, b, c"#);
         assert!("a".parse::<PartitionMove>().is_err() && "=a".parse::<PartitionMove>().is_err());
     }
 }

@@ -38,7 +38,7 @@ fn a_job_with_a_delay_is_read() {
     assert_eq!((job.spec.id.0, &*job.spec.user, &*job.spec.account), (1, "unknown", "unknown"));
     assert_eq!((runtime_secs(job), limit_secs(job)), (10, 20));
     assert_eq!(job.spec.shape, Shape::Tasks { tasks: 4, per_task: Resources::cpus(1) });
-    assert_eq!(report.to_string(), "Read 1 job from 1 row (Batsim).");
+    insta::assert_snapshot!(report.to_string(), @"Read 1 job from 1 row (Batsim).");
 }
 
 /// Twice (10 + 2.5) is 25; and 10 more are 35.
@@ -145,24 +145,18 @@ fn mistakes_get_place_expectation_and_finding() {
         assert_eq!(said(&job(members)), format!("test, jobs[1].{sentence}"));
     }
     let id = said(r#"{"subtime": 1, "res": 1, "profile": "ten"}"#);
-    assert_eq!(id, "test, jobs[1].id: expected a number or a name, found \"nothing\"");
-    assert_eq!(said("7"), "test, jobs[1]: expected a job, found \"7\"");
+    insta::assert_snapshot!(id, @r#"test, jobs[1].id: expected a number or a name, found "nothing""#);
+    insta::assert_snapshot!(said("7"), @r#"test, jobs[1]: expected a job, found "7""#);
     let of = |profile| said(&job(&format!("\"subtime\": 1, \"res\": 1, \"profile\": \"{profile}\"")));
-    assert_eq!(
-        of("broken"),
-        "test, profiles.broken.delay: expected a number of seconds from 0 to 9.2e12, found \"soon\""
-    );
-    assert_eq!(of("untyped"), "test, profiles.untyped.type: expected a type name, found \"nothing\"");
+    insta::assert_snapshot!(of("broken"), @r#"test, profiles.broken.delay: expected a number of seconds from 0 to 9.2e12, found "soon""#);
+    insta::assert_snapshot!(of("untyped"), @r#"test, profiles.untyped.type: expected a type name, found "nothing""#);
 }
 
 #[test]
 fn json_that_is_no_workload_gets_a_sentence() {
     assert_eq!(error_of("{\"jobs\": [}"), "test, line 1, column 11: invalid JSON: expected value");
-    assert_eq!(error_of(r#"{"nb_res": 1}"#), "test, jobs: expected a Batsim job list, found \"nothing\"");
-    assert_eq!(
-        error_of(r#"{"jobs": [], "profiles": 3}"#),
-        "test, profiles: expected a Batsim profile table, found \"3\""
-    );
+    insta::assert_snapshot!(error_of(r#"{"nb_res": 1}"#), @r#"test, jobs: expected a Batsim job list, found "nothing""#);
+    insta::assert_snapshot!(error_of(r#"{"jobs": [], "profiles": 3}"#), @r#"test, profiles: expected a Batsim profile table, found "3""#);
     assert!(error_of(&with(&[])).starts_with("test has no usable jobs;"));
     let none = error_of(&with(&[r#"{"id": 2, "subtime": 6, "res": 1, "profile": "work"}"#]));
     assert!(
@@ -172,7 +166,7 @@ fn json_that_is_no_workload_gets_a_sentence() {
         "{none}"
     );
     let nodes = with(&[GOOD]).replacen(": 8", ": \"many\"", 1);
-    assert_eq!(error_of(&nodes), "test, nb_res: expected a number of resources, found \"many\"");
+    insta::assert_snapshot!(error_of(&nodes), @r#"test, nb_res: expected a number of resources, found "many""#);
     assert!(error_of("[1, 2]").contains("line 1: unrecognized format"));
 }
 

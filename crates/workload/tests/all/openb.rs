@@ -20,7 +20,7 @@ fn pods(name: &str) -> (Vec<PodRecord>, TableReport) {
 fn the_nodes_of_openb() {
     let (nodes, report) = nodes("openb_node_list_gpu_node.csv");
     assert_eq!((nodes.len(), report.rows), (1_213, 1_213));
-    assert_eq!(report.to_string(), "Read 1213 nodes from 1213 rows.");
+    insta::assert_snapshot!(report.to_string(), @"Read 1213 nodes from 1213 rows.");
     assert_eq!(nodes.iter().map(|node| node.gpus).sum::<u32>(), 6_212);
     assert_eq!(nodes.iter().map(|node| node.cpu_milli).sum::<u64>(), 107_018_000);
     assert_eq!(nodes.iter().map(|node| node.memory_mib).sum::<u64>(), 503_828_480);

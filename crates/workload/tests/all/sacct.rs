@@ -185,11 +185,7 @@ fn texts_with_separators_and_line_breaks_are_repaired_where_that_is_clear() {
 #[test]
 fn without_a_header_the_columns_are_named() {
     let bare = [GOOD, &row(&[])].concat();
-    assert_eq!(
-        error_of(&bare),
-        "test, line 1: there is no header, and the order of the 16 columns is unknown; list the columns in \
-         order (JobID,Submit,...), or export the file with sacct --parsable2 and without --noheader"
-    );
+    insta::assert_snapshot!(error_of(&bare), @"test, line 1: there is no header, and the order of the 16 columns is unknown; list the columns in order (JobID,Submit,...), or export the file with sacct --parsable2 and without --noheader");
     let named = columns(&HEADER.trim().replace('|', ",").replace("JobName", "jobname%40"));
     let (workload, report) = read("test", bare.as_bytes(), &named).unwrap();
     assert_eq!((workload.jobs.len(), report.rows), (2, 2));
@@ -199,14 +195,8 @@ fn without_a_header_the_columns_are_named() {
 
 #[test]
 fn a_bad_line_gets_line_field_expectation_and_finding() {
-    assert_eq!(
-        error_of(&dump(&[("Elapsed", "12x")])),
-        "test, line 3, field 9 (Elapsed): expected a duration like 1-02:03:04, found \"12x\""
-    );
-    assert_eq!(
-        error_of(&dump(&[("Submit", "Ystday 10:00")])),
-        "test, line 3, field 7 (Submit): expected a time like 2016-12-22T07:15:12, found \"Ystday 10:00\""
-    );
+    insta::assert_snapshot!(error_of(&dump(&[("Elapsed", "12x")])), @r#"test, line 3, field 9 (Elapsed): expected a duration like 1-02:03:04, found "12x""#);
+    insta::assert_snapshot!(error_of(&dump(&[("Submit", "Ystday 10:00")])), @r#"test, line 3, field 7 (Submit): expected a time like 2016-12-22T07:15:12, found "Ystday 10:00""#);
     for (column, text) in [
         ("JobID", "abc"),
         ("NCPUS", "-4"),
@@ -222,7 +212,7 @@ fn a_bad_line_gets_line_field_expectation_and_finding() {
     }
     assert_eq!(error_of(&[HEADER, "1|2|3\n"].concat()), "test, line 2: expected 16 fields, found 3");
     let endless = error_of(&dump(&[("JobID", "200_[1-4000000]")]));
-    assert_eq!(endless, "test, line 3: the array range has more than 1000000 tasks");
+    insta::assert_snapshot!(endless, @"test, line 3: the array range has more than 1000000 tasks");
 }
 
 #[test]

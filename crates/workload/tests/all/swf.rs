@@ -103,22 +103,10 @@ fn fields_without_a_place_are_named() {
 
 #[test]
 fn a_bad_line_gets_line_field_expectation_and_finding() {
-    assert_eq!(
-        error_of(&with("2 10 0 12x 4 -1 -1 4 60 -1 1 1 1 -1 -1 -1 -1 -1")),
-        "test, line 2, field 4 (run time): expected a number of seconds, found \"12x\""
-    );
-    assert_eq!(
-        error_of(&with("2 10 0 9 4.5 -1 -1 -1 60 -1 1 1 1 -1 -1 -1 -1 -1")),
-        "test, line 2, field 5 (allocated processors): expected a number of processors, found \"4.5\""
-    );
-    assert_eq!(
-        error_of(&with("2 10 0 9 4 -1 -1 5000000000 60 -1 1 1 1 -1 -1 -1 -1 -1")),
-        "test, line 2, field 8 (requested processors): expected a number of processors, found \"5000000000\""
-    );
-    assert_eq!(
-        error_of(&with("2.5 10 0 9 4 -1 -1 4 60 -1 1 1 1 -1 -1 -1 -1 -1")),
-        "test, line 2, field 1 (job number): expected a whole number, found \"2.5\""
-    );
+    insta::assert_snapshot!(error_of(&with("2 10 0 12x 4 -1 -1 4 60 -1 1 1 1 -1 -1 -1 -1 -1")), @r#"test, line 2, field 4 (run time): expected a number of seconds, found "12x""#);
+    insta::assert_snapshot!(error_of(&with("2 10 0 9 4.5 -1 -1 -1 60 -1 1 1 1 -1 -1 -1 -1 -1")), @r#"test, line 2, field 5 (allocated processors): expected a number of processors, found "4.5""#);
+    insta::assert_snapshot!(error_of(&with("2 10 0 9 4 -1 -1 5000000000 60 -1 1 1 1 -1 -1 -1 -1 -1")), @r#"test, line 2, field 8 (requested processors): expected a number of processors, found "5000000000""#);
+    insta::assert_snapshot!(error_of(&with("2.5 10 0 9 4 -1 -1 4 60 -1 1 1 1 -1 -1 -1 -1 -1")), @r#"test, line 2, field 1 (job number): expected a whole number, found "2.5""#);
     assert_eq!(error_of(&with("2 10 0 9 4 -1")), "test, line 2: expected 18 fields, found 6");
     assert!(error_of(&with("2 10 0 nan 4 -1 -1 4 60 -1 1 1 1 -1 -1 -1 -1 -1")).contains("found \"nan\""));
     assert!(
@@ -136,7 +124,7 @@ fn files_that_are_no_trace_get_a_sentence() {
     let gzip = read("kth.gz", b"\x1f\x8b\x08rest", &ReadOptions::default()).unwrap_err();
     assert!(gzip.to_string().starts_with("kth.gz can't be decompressed (gzip): "), "{gzip}");
     let bzip2 = read("kth.bz2", b"BZh9rest", &ReadOptions::default()).unwrap_err();
-    assert_eq!(bzip2.to_string(), "kth.bz2 is compressed (bzip2); decompress it first");
+    insta::assert_snapshot!(bzip2.to_string(), @"kth.bz2 is compressed (bzip2); decompress it first");
     assert!(error_of("; Version: 2.2\n;\n").starts_with("test has no usable jobs;"));
     assert!(error_of("Dear reader\nhello").contains("line 1: unrecognized format"));
     assert!(

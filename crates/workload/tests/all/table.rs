@@ -65,7 +65,7 @@ fn negative_times_are_named_and_jobs_need_something_to_run_on() {
 #[test]
 fn of_two_columns_with_one_name_none_is_chosen() {
     let said = error_of("submit,runtime,procs,note,note,Submit\n0,10,1,,,5\n");
-    assert_eq!(said, "test, line 1: duplicate column \"submit\"; remove or rename one of them");
+    insta::assert_snapshot!(said, @r#"test, line 1: duplicate column "submit"; remove or rename one of them"#);
     assert!(read_text("submit,runtime,procs,note,note\n0,10,1,,\n").is_ok());
 }
 
@@ -140,14 +140,8 @@ fn the_simulators_input_is_known() {
 fn errors_say_where() {
     let header = "submit,runtime,procs,limit\n";
     let said = |row: &str| error_of(&format!("{header}0,1,1,1\n{row}\n"));
-    assert_eq!(
-        said("soon,1,1,1"),
-        "test, line 3, field 1 (submit): expected seconds, or a time like 2017-10-09 07:01:55, found \"soon\""
-    );
-    assert_eq!(
-        said("1,1,many,1"),
-        "test, line 3, field 3 (procs): expected a whole number below 2^32, found \"many\""
-    );
+    insta::assert_snapshot!(said("soon,1,1,1"), @r#"test, line 3, field 1 (submit): expected seconds, or a time like 2017-10-09 07:01:55, found "soon""#);
+    insta::assert_snapshot!(said("1,1,many,1"), @r#"test, line 3, field 3 (procs): expected a whole number below 2^32, found "many""#);
     assert_eq!(said("1,1,1"), "test, line 3: expected 4 fields, found 3");
     assert!(said("1,1,1,1e300").contains("field 4 (limit): expected seconds, or a duration"));
     assert!(said("1,1,5000000000,1").contains("field 3 (procs)"));

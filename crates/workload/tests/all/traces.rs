@@ -121,11 +121,7 @@ fn xdmods_small_files() {
     assert_eq!(logs.origin, SimTime::from_secs(1_435_327_020));
 
     let refused = |name| try_open(name).unwrap_err().to_string();
-    assert_eq!(
-        refused("sacct_small/xdmod_non-ended-job-state.txt"),
-        "sacct_small/xdmod_non-ended-job-state.txt has no usable jobs: skipped 2 rows (not finished when the \
-         trace was exported); expected at least one job that started and ended"
-    );
+    insta::assert_snapshot!(refused("sacct_small/xdmod_non-ended-job-state.txt"), @"sacct_small/xdmod_non-ended-job-state.txt has no usable jobs: skipped 2 rows (not finished when the trace was exported); expected at least one job that started and ended");
     assert!(
         refused("sacct_small/xdmod_unknown-job-state.txt")
             .contains("skipped 2 rows (unknown Slurm job state)")

@@ -41,10 +41,7 @@ fn slices_by_place_and_by_time() {
         assert!(text.parse::<Slice>().unwrap_err().to_string().starts_with("expected FROM..TO"), "{text}");
     }
     let none = "10d..20d".parse::<Slice>().unwrap().apply(&mut jobs(&[0, 86_400])).unwrap_err();
-    assert_eq!(
-        none.to_string(),
-        "test has no jobs in the slice 864000s..1728000s: its 2 jobs were submitted within 1 d"
-    );
+    insta::assert_snapshot!(none.to_string(), @"test has no jobs in the slice 864000s..1728000s: its 2 jobs were submitted within 1 d");
 }
 
 #[test]

@@ -166,10 +166,7 @@ fn a_run_ends_when_only_a_job_above_its_limit_is_left() {
 fn invalid_queues_and_accounts_without_one_are_refused() {
     let error =
         |queues, jobs| World::from_scenario(&scenario("kai", queues, jobs), None).unwrap_err().to_string();
-    assert_eq!(
-        error(TEAMS, r#"{"account": "vision", "nodes": 1, "runs": "1 h", "limit": "1 h"}"#),
-        "scenario: queues: job 1 has the account \"vision\", but no queue has that name; the queues are climate, genomics"
-    );
+    insta::assert_snapshot!(error(TEAMS, r#"{"account": "vision", "nodes": 1, "runs": "1 h", "limit": "1 h"}"#), @r#"scenario: queues: job 1 has the account "vision", but no queue has that name; the queues are climate, genomics"#);
     let orphan = r#"{"objects": [{"apiVersion": "scheduling.run.ai/v2", "kind": "Queue", "metadata": {"name": "a"},
                                   "spec": {"parentQueue": "b"}}]}"#;
     assert!(error(orphan, "").starts_with("scenario: queues: Queue \"a\", spec.parentQueue: "));
