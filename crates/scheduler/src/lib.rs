@@ -1,10 +1,15 @@
-//! The decisions: who starts next, where, and why everyone else waits. Replay of a trace, metrics.
+//! Batch scheduling for GPU clusters: which jobs start, on which nodes, and why the others stay pending.
 //!
-//! A [`Policy`] is data: an [`Order`], a queue [`Discipline`] and a [`PlacementRule`]. A [`Scheduler`] carries it out: it
-//! looks at a [`Cluster`], which holds all that a policy may know, and returns a [`Plan`]. The same object serves
-//! [`replay`], which runs a trace as fast as the machine goes, and the leader of the simulated world.
+//! - A [`Policy`] combines a queue [`Order`], a [`Discipline`] such as EASY backfill, and a [`PlacementRule`].
+//! - A [`Scheduler`] runs the policy. Each scheduling pass reads a [`Cluster`] and returns a [`Plan`], which lists
+//!   starts, preemptions, reservations and a [`Reason`] for each pending job.
+//! - [`replay`](fn@replay) runs a whole trace under a policy, and [`metrics`] measures the result.
+//! - [`run_pods`] compares placement policies for pods that share GPUs.
 //!
-//! True runtimes are opened in the replay only (it ends the jobs); [`Scheduler::plan`] sees requests and time limits.
+//! Replays and the simulated cluster's leader use the same scheduler. Like a real one, [`Scheduler::plan`] sees
+//! requests and time limits, but never true runtimes.
+//!
+//! This example submits a two-node job and runs one pass:
 //!
 //! ```
 //! use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Limits on what jobs may hold: of one job, of one user's running jobs, of all running jobs together.
+//! Resource limits per job, per user and across all running jobs.
 
 mod table;
 
@@ -15,12 +15,12 @@ pub(crate) enum Holder {
     Association(usize),
 }
 
-/// What is limited.
+/// The quantity that a limit applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Limited {
-    /// How many jobs run.
+    /// The number of running jobs.
     Jobs,
-    /// Processors.
+    /// CPUs.
     Cpus,
     /// GPUs.
     Gpus,
@@ -52,7 +52,7 @@ pub enum Limited {
     LicenseMinutes,
 }
 
-/// Over what a limit sums up.
+/// The jobs whose usage counts toward a limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LimitScope {
     /// One job.
@@ -63,20 +63,20 @@ pub enum LimitScope {
     Group,
     /// The running jobs of one account.
     Account,
-    /// What one job has on one node.
+    /// One job's allocation on one node.
     Node,
 }
 
 /// A limit that a job would exceed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Excess {
-    /// What is limited.
+    /// The quantity that is limited.
     pub limited: Limited,
     /// The limit.
     pub most: u64,
-    /// What running jobs hold of it.
+    /// The amount that running jobs already use.
     pub used: u64,
-    /// What the job asks for.
+    /// The amount that the job requests.
     pub asked: u64,
 }
 

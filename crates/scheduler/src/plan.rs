@@ -9,16 +9,16 @@ use crate::Reason;
 pub struct Plan {
     /// The jobs to start now, in the order in which they were chosen.
     pub starts: Vec<Start>,
-    /// The running jobs that have to make room, in the order in which they were chosen.
+    /// The running jobs to preempt, in the order in which they were chosen.
     pub preemptions: Vec<Preemption>,
-    /// What is kept for jobs that have to wait, in queue order. Under EASY only the head has one.
+    /// The reservations of pending jobs, in queue order. Under EASY, only the first job in the queue has one.
     pub reservations: Vec<Reservation>,
-    /// Why each other job stays in the queue, in queue order.
+    /// The reason that each remaining job stays pending, in queue order.
     pub waiting: Vec<Waiting>,
 }
 
 impl Plan {
-    /// What is kept for the first job in the queue that has to wait.
+    /// The reservation of the first pending job in the queue.
     pub fn head_reservation(&self) -> Option<&Reservation> {
         self.reservations.first()
     }
@@ -29,33 +29,34 @@ impl Plan {
 pub struct Start {
     /// The job.
     pub job: JobId,
-    /// Where.
+    /// The nodes and GPUs allocated to the job.
     pub placement: Placement,
-    /// Whether it passes a job that is ahead of it in the queue.
+    /// Whether the job starts before one that is ahead of it in the queue.
     pub backfilled: bool,
 }
 
-/// A running job that has to make room.
+/// A decision to preempt a running job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Preemption {
-    /// The job that has to go.
+    /// The job to preempt.
     pub victim: JobId,
-    /// The job that needs the room.
+    /// The pending job that needs the victim's resources.
     pub by: JobId,
-    /// What becomes of it.
+    /// What happens to the victim, such as being requeued or canceled.
     pub mode: PreemptMode,
-    /// How long it may still run.
+    /// How long the victim may keep running.
     pub grace: SimDuration,
 }
 
-/// A promise to a job that has to wait.
+/// A planned start for a pending job, which backfill must not delay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reservation {
     /// The job.
     pub job: JobId,
-    /// When there is room for it if all jobs before it run to their time limits: for the head of the queue the shadow time.
+    /// When the job fits if all jobs before it run to their time limits. For the first job in the queue, this is the
+    /// shadow time.
     pub at: SimTime,
-    /// Where it would run then. Empty where any nodes will do that are free then.
+    /// The reserved nodes. It is empty if any nodes that are free at that time will do.
     pub nodes: Vec<NodeId>,
     /// The running jobs on those nodes that have to end first.
     pub waits_for: Vec<JobId>,
@@ -68,14 +69,14 @@ impl Reservation {
     }
 }
 
-/// A job that stays in the queue.
+/// A job that stays pending.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
     /// The job.
     pub job: JobId,
-    /// Why.
+    /// Why the job is pending.
     pub reason: Reason,
-    /// When it is expected to start, if all jobs run to their time limits and nothing else arrives. `None` when nothing in
-    /// sight lets it start, or when it is too far back in the queue to tell.
+    /// The expected start, if all jobs run to their time limits and no new ones arrive. `None` if no known event lets
+    /// the job start, or if it is too far back in the queue to estimate.
     pub expected: Option<SimTime>,
 }

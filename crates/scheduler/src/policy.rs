@@ -8,20 +8,20 @@ use thiserror::Error;
 
 use crate::{Charge, Discipline, NamedPolicy, Order, PlacementRule, PlanOn, Preempt, SlurmParams};
 
-/// How to schedule.
+/// A scheduling policy: a queue order, a discipline, a placement rule and optional preemption.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Policy {
-    /// What people call it.
+    /// The policy's name.
     pub name: Arc<str>,
-    /// Who is next.
+    /// The order of the queue.
     pub order: Order,
-    /// Who may pass whom.
+    /// The queue discipline, which decides whether and how jobs are backfilled.
     pub discipline: Discipline,
-    /// Where a job goes.
+    /// The rule that chooses a job's nodes and GPUs.
     #[serde(default)]
     pub placement: PlacementRule,
-    /// Who has to make room for whom; `None` means nobody.
+    /// The preemption rules. `None` disables preemption.
     #[serde(default)]
     pub preempt: Option<Preempt>,
 }
@@ -30,7 +30,7 @@ pub struct Policy {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("unknown policy \"{name}\"; choose one of {}", NamedPolicy::all().map(|entry| entry.name).collect::<Vec<_>>().join(", "))]
 pub struct UnknownPolicy {
-    /// What was asked for.
+    /// The name that was given.
     pub name: String,
 }
 
@@ -81,8 +81,8 @@ impl Policy {
         Ok(Policy { name: name.into(), ..entry.policy() })
     }
 
-    /// Where jobs go in the end: where Slurm [plans](PlanOn::WillRun) and nobody asks for a certain placement, to the nodes
-    /// that Slurm would choose.
+    /// The effective placement rule. If Slurm [plans](PlanOn::WillRun) and no other placement was chosen, jobs go to
+    /// the nodes that Slurm would pick.
     pub(crate) const fn rule(&self) -> PlacementRule {
         match (self.placement, self.discipline) {
             (PlacementRule::FirstFit, Discipline::Slurm(params) | Discipline::SlurmWith { params, .. })
@@ -94,7 +94,7 @@ impl Policy {
         }
     }
 
-    /// Whether a job may pass another one.
+    /// Whether a job can start before one that is ahead of it in the queue.
     pub const fn has_backfill(&self) -> bool {
         match self.discipline {
             Discipline::Strict => false,
@@ -103,8 +103,8 @@ impl Policy {
         }
     }
 
-    /// The same policy, but nobody passes anybody. It bears the name of the named policy that it equals, if there is one.
-    /// Kubernetes has no such switch, and stays as it is.
+    /// The same policy without backfill. If the result equals a named policy, it takes that name. Kubernetes policies
+    /// have no such setting and are returned unchanged.
     #[must_use]
     pub fn backfill_off(&self) -> Policy {
         if !self.has_backfill() || self.discipline.binds_pods() {
@@ -124,9 +124,9 @@ impl Policy {
         Policy::NAMES.iter().filter_map(|name| Policy::named(name).ok()).find(same).unwrap_or(off)
     }
 
-    /// The same policy, but jobs may pass: the named policy that comes to this one when backfill is [switched
-    /// off](Self::backfill_off), the machine-bound EASY if there are several. If there is none, Slurm's cycles where its
-    /// discipline was asked for, and the machine-bound EASY elsewhere.
+    /// The same policy with backfill. This is the named policy that equals this one when its backfill is [turned
+    /// off](Self::backfill_off), preferring node-based EASY if there are several. If there is none, Slurm's discipline
+    /// gets its backfill cycles, and any other becomes node-based EASY.
     #[must_use]
     pub fn backfill_on(&self) -> Policy {
         if self.has_backfill() {
@@ -154,7 +154,8 @@ impl Policy {
         })
     }
 
-    /// The same policy for those who don't know the future: accounts are charged for a job as it ends, not as it starts.
+    /// The same policy for drivers that don't know true runtimes. Accounts that would be charged when a job starts are
+    /// charged when it ends.
     #[must_use]
     pub fn without_foresight(mut self) -> Policy {
         if let Some(multifactor) = self.order.multifactor_mut()
@@ -165,7 +166,8 @@ impl Policy {
         self
     }
 
-    /// The longest period of its timers: if nothing happens for that long, nothing will.
+    /// The longest period of the policy's timers. If nothing changes for that long, no timer will change anything
+    /// later.
     pub fn longest_timer(&self) -> SimDuration {
         let of_order = self.order.multifactor().map_or(SimDuration::ZERO, |rules| rules.calc_period);
         let of_discipline = match self.discipline {

@@ -13,7 +13,7 @@ pub struct NamedPolicy {
     pub name: &'static str,
     /// Other names that mean the same.
     pub aliases: &'static [&'static str],
-    /// What it is, for help texts.
+    /// A one-sentence description, for help text.
     pub sentence: &'static str,
     /// How it decides, for readers who are new to it. Empty if the sentence says it all.
     meaning: &'static str,
@@ -144,12 +144,12 @@ fn multifactor_v01(discipline: Discipline) -> (Order, Discipline) {
 }
 
 impl NamedPolicy {
-    /// All of them.
+    /// Every named policy.
     pub fn all() -> impl Iterator<Item = &'static NamedPolicy> + Clone {
         CATALOG.iter()
     }
 
-    /// The one with this name or alias.
+    /// Looks up a policy by name or alias.
     pub fn find(name: &str) -> Option<&'static NamedPolicy> {
         NamedPolicy::all().find(|entry| entry.name == name || entry.aliases.contains(&name))
     }
@@ -162,7 +162,7 @@ impl NamedPolicy {
 }
 
 impl Policy {
-    /// What the policy with this name is, for help texts; `None` for an unknown name.
+    /// The one-sentence description of the named policy, for help text. `None` for an unknown name.
     pub fn sentence(name: &str) -> Option<&'static str> {
         NamedPolicy::find(name).map(|entry| entry.sentence)
     }

@@ -1,17 +1,17 @@
-//! What a job asks for, measured once against the fleet when it arrives.
+//! A job's request, checked once against the cluster when the job arrives.
 
 use switchyard_model::{Resources, Shape};
 
 use crate::cluster::{Machines, Pending};
 
-/// A job's shape and what follows from it on this fleet.
+/// A job's shape, and how it fits this cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
     /// Nodes or tasks, and what each needs.
     pub shape: Shape,
-    /// The sum over the job.
+    /// The total resources of all parts.
     pub total: Resources,
-    /// How many of its parts (nodes or tasks) the empty fleet could hold, capped at the number asked for.
+    /// How many of its parts (nodes or tasks) the empty cluster could hold, capped at the number asked for.
     pub possible: u32,
     /// Whether each part takes all CPUs or all GPUs of any node that can hold it.
     pub whole_nodes: bool,
@@ -38,7 +38,7 @@ impl Request {
         self.shape.parts().0
     }
 
-    /// Whether the empty fleet could run it at all.
+    /// Whether the job would fit on the idle cluster.
     pub const fn fits_fleet(&self) -> bool {
         self.possible >= self.parts()
     }
@@ -53,7 +53,7 @@ pub(crate) fn parts_on(shape: &Shape, free: &Resources) -> u32 {
     }
 }
 
-/// The same for this job: if it shares with nobody, only a node with all its `capacity` free takes anything.
+/// The same for this job. An exclusive job only fits on a node whose whole `capacity` is free.
 pub(crate) fn parts_for(job: &Pending, free: &Resources, capacity: &Resources) -> u32 {
     if job.is_exclusive() && free != capacity { 0 } else { parts_on(&job.request.shape, free) }
 }

@@ -1,4 +1,4 @@
-//! The scheduler: brings its picture of the cluster up to date and lets the policy's discipline make a pass.
+//! The scheduler, which updates its view of the cluster and runs a pass of the policy's discipline.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,11 +15,11 @@ use crate::pass::standstill::Standstill;
 use crate::queue::{DisciplineState, Quotas};
 use crate::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, Throttle, Usage, Work};
 
-/// Carries out a [`Policy`].
+/// Runs a [`Policy`].
 ///
-/// Deterministic: the same policy and the same history of clusters and times give the same plans. What it keeps from pass to
-/// pass is what the policy promises (reservations, the ticks of its timers, what accounts have used) and what saves it from
-/// looking at everything again.
+/// It is deterministic: the same policy and the same sequence of cluster states and times produce the same plans.
+/// Between passes, it keeps the policy's state (reservations, timers and account usage) and caches that save it from
+/// rescanning the cluster.
 #[derive(Clone, Debug)]
 pub struct Scheduler {
     policy: Policy,
@@ -36,7 +36,7 @@ pub struct Scheduler {
     /// The requests of those of them that start on other terms.
     revised: Vec<Arc<JobSpec>>,
     lowers_limits: bool,
-    /// The moment of the last pass, if it started someone for whose start others wait.
+    /// The time of the last pass, if it started a job whose start other jobs depend on.
     again: Option<SimTime>,
     standstill: Standstill,
     pub(crate) throttle: Throttle,
@@ -44,7 +44,7 @@ pub struct Scheduler {
 }
 
 impl Scheduler {
-    /// A scheduler that gives a reason for every job that stays in the queue.
+    /// A scheduler that gives a reason forevery job that stays in the queue.
     pub fn new(policy: Policy) -> Self {
         Scheduler {
             explains: true,
@@ -65,21 +65,21 @@ impl Scheduler {
         }
     }
 
-    /// A scheduler that gives reasons, but says only of those who have a reservation when they are going to start. On a large
-    /// fleet the forecast for the others costs many times what the pass itself does: ask for it with
-    /// [`forecast`](Self::forecast).
+    /// A scheduler that gives reasons, but reports expected starts only for jobs that have a reservation. On a large
+    /// cluster, forecasting the others costs many times as much as the pass. Call [`forecast`](Self::forecast) when you
+    /// need them.
     pub fn without_forecasts(policy: Policy) -> Self {
         Scheduler { forecasts: false, ..Scheduler::new(policy) }
     }
 
-    /// A scheduler for those who only want to know what starts: its plans have no `waiting`, and a reservation names no
-    /// nodes and no jobs. Starts and shadow times are the same.
+    /// A scheduler for callers that only need to know which jobs start. Its plans have no `waiting` list, and its
+    /// reservations list no nodes or jobs. Starts and shadow times are unaffected.
     pub fn without_reasons(policy: Policy) -> Self {
         Scheduler { explains: false, ..Scheduler::new(policy) }
     }
 
-    /// A copy of this scheduler and of the cluster that it plans on. Together they go on exactly as these two do; a copy of the
-    /// cluster alone is another cluster to a scheduler, who then looks at everything anew.
+    /// Copies this scheduler together with its cluster. The copies behave exactly like the originals. If you copy only
+    /// the cluster, the scheduler treats it as a different one and rescans all of it.
     #[must_use]
     pub fn copy_with(&self, cluster: &Cluster) -> (Scheduler, Cluster) {
         let mut copy = self.clone();
@@ -98,23 +98,23 @@ impl Scheduler {
         copy.plan(&cluster, now)
     }
 
-    /// From now on like one [without forecasts](Self::without_forecasts).
+    /// Turns reasons on, as in a scheduler [without forecasts](Self::without_forecasts).
     pub(crate) const fn give_reasons(&mut self) {
         (self.explains, self.forecasts) = (true, false);
     }
 
-    /// From now on without reasons.
+    /// Turns reasons off.
     pub(crate) const fn explain_no_more(&mut self) {
         self.explains = false;
     }
 
-    /// From now on by the letter of the rules, without any cleverness.
+    /// Switches to the unoptimized reference implementation.
     #[cfg(test)]
     pub(crate) fn plan_plainly(&mut self) {
         self.discipline_state = DisciplineState::plain(&self.policy.discipline);
     }
 
-    /// How it schedules.
+    /// The current policy.
     pub const fn policy(&self) -> &Policy {
         &self.policy
     }
@@ -124,7 +124,7 @@ impl Scheduler {
         self.explains
     }
 
-    /// Schedules differently from now on. What accounts have used is kept, as far as the new order looks at that.
+    /// Switches to another policy. Account usage is kept if the new order uses it.
     pub fn set_policy(&mut self, policy: Policy) {
         self.ranker.set_order(&policy.order);
         let before = std::mem::replace(&mut self.discipline_state, DisciplineState::new(&policy.discipline));
@@ -137,7 +137,7 @@ impl Scheduler {
         self.policy = policy;
     }
 
-    /// The waiting jobs that hold something after the last pass, by number: under [Kubernetes](crate::Discipline::Kubernetes) and Kueue, those of
+    /// The pending jobs that hold something after the last pass, by number: under [Kubernetes](crate::Discipline::Kubernetes) and Kueue, those of
     /// which some pods are bound. The [`Cluster`] counts their shares as free.
     pub fn bound_pods(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
         self.discipline_state.bound_pods()
@@ -177,7 +177,7 @@ impl Scheduler {
         self.discipline_state.quotas()?.eviction_loop()
     }
 
-    /// What everyone has used, as far as the policy looks at that.
+    /// The usage of each account and user, if the policy tracks it.
     pub const fn usage(&self) -> &Usage {
         self.ranker.usage()
     }
@@ -187,22 +187,23 @@ impl Scheduler {
         self.ranker.shares()
     }
 
-    /// Adds to what the user of a job has used. The scheduler charges what it sees end by itself; this is for what was before its
-    /// time, and for policies that charge [at dispatch](crate::Charge::AtDispatch), where only the driver knows how much.
+    /// Adds to the usage of the job's user. The scheduler already charges the jobs that it sees end. Call this for
+    /// earlier usage, and for policies that charge [at dispatch](crate::Charge::AtDispatch), where only the driver
+    /// knows the amount.
     pub fn charge(&mut self, job: &JobSpec, cpu_seconds: f64, now: SimTime) {
         self.ranker.charge(job, cpu_seconds, now);
     }
 
-    /// Why a waiting job has the priority that it had in the last pass, at `now`. `None` if it doesn't wait, or the policy
-    /// doesn't order by [priority](crate::Multifactor).
+    /// The components of a pending job's priority in the last pass, which ran at `now`. `None` if the job isn't
+    /// pending, or the policy doesn't order by [priority](crate::Multifactor).
     pub fn priority_of(&self, cluster: &Cluster, job: JobId, now: SimTime) -> Option<PriorityBreakdown> {
         self.ranker.priority_of(cluster, cluster.pending_job(job)?, now)
     }
 
-    /// Decides what starts now, and why everything else waits.
+    /// Runs one scheduling pass, which decides which jobs start now and why the others stay pending.
     ///
-    /// To be called after everything that happens at one moment, and at [`wake_at`](Self::wake_at). The caller then
-    /// carries the plan out on the cluster, as far as it can.
+    /// Call it after all the events of an instant, and at the time that [`wake_at`](Self::wake_at) returns. Then apply
+    /// as much of the plan to the cluster as you can.
     pub fn plan(&mut self, cluster: &Cluster, now: SimTime) -> Plan {
         self.throttle = self.throttle.with_running_jobs(cluster.running().len());
         let changes = self.queue_tracker.sync(
@@ -254,8 +255,8 @@ impl Scheduler {
         self
     }
 
-    /// An estimate, from one pass of a copy, of when those who wait start if all jobs run to their time limits and nobody else
-    /// arrives. [`Forecast`](crate::Forecast) is exact and costs more.
+    /// Estimates when pending jobs start if all jobs run to their time limits and no new ones arrive. It runs one pass
+    /// on a copy of the scheduler. [`Forecast`](crate::Forecast) is exact, but costs more.
     pub fn forecast(&self, cluster: &Cluster, now: SimTime) -> BTreeMap<JobId, SimTime> {
         let (mut copy, cluster) = self.copy_with(cluster);
         copy.forecasts = true;
@@ -263,9 +264,8 @@ impl Scheduler {
         waiting.filter_map(|waiting| Some((waiting.job, waiting.expected?))).collect()
     }
 
-    /// When it wants to look again even if nothing happens until then: the next tick of its timers, the time of a
-    /// reservation, a begin time; at once, when a job that has just started lets others start. `now` is the moment of the
-    /// last pass.
+    /// When the next pass is due even if nothing else happens: at the next timer, reservation or begin time. It is due
+    /// immediately if a job that just started makes others eligible. `now` is the time of the last pass.
     pub fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         let switch_timeout = self.room.topology.next_switch_timeout(cluster, now);
         let turns = [cluster.next_opening(now), self.again, self.booked.wake_at(now), switch_timeout];

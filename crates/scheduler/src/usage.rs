@@ -1,13 +1,14 @@
-//! What each account and user has used, fading with time: the ledger behind fair shares.
+//! The decaying usage of each account and user, from which fair-share factors are computed.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{SimDuration, SimTime};
 
-/// CPU-seconds, or [billed](crate::Policy::billing_on) seconds, per account and user. All amounts halve in each half-life, so old use is forgiven.
+/// CPU-seconds, or [billed](crate::Policy::billing_on) seconds, per account and user. All amounts halve every
+/// half-life, so older usage counts less.
 ///
-/// Only the driver charges: it alone may know how long a job ran (or, for the seed lab's first version, will run).
+/// Only the driver charges: it alone knows how long a job ran (or, when charging at dispatch, will run).
 #[derive(Clone, Debug)]
 pub struct Usage {
     half_life: SimDuration,
@@ -23,7 +24,7 @@ impl Usage {
         Usage { half_life, as_of: SimTime::ZERO, by_account: BTreeMap::new(), amounts: Vec::new() }
     }
 
-    /// Puts a user of `account` on the books, so that both count among those who share. Returns their slot.
+    /// Adds a user of `account` to the ledger, so that both take part in fair share. Returns the user's slot.
     pub(crate) fn know(&mut self, account: &Arc<str>, user: &Arc<str>) -> usize {
         *self.by_account.entry(Arc::clone(account)).or_default().entry(Arc::clone(user)).or_insert_with(
             || {
@@ -39,7 +40,7 @@ impl Usage {
         self.add(account, user, cpu_seconds);
     }
 
-    /// Adds `cpu_seconds` as they count at the moment as of which the ledger stands.
+    /// Adds `cpu_seconds` that are already decayed to the ledger's current time.
     pub(crate) fn add(&mut self, account: &Arc<str>, user: &Arc<str>, cpu_seconds: f64) {
         let slot = self.know(account, user);
         self.add_at(slot, cpu_seconds);
@@ -52,14 +53,14 @@ impl Usage {
         }
     }
 
-    /// Lets all amounts fade until `now`.
+    /// Decays all amounts up to `now`.
     pub(crate) fn fade(&mut self, now: SimTime) {
         let left = self.left_after(now.since(self.as_of));
         self.as_of = self.as_of.max(now);
         self.amounts.iter_mut().for_each(|used| *used *= left);
     }
 
-    /// Forgets all amounts, but not who is on the books.
+    /// Resets all amounts to zero, but keeps the users.
     pub(crate) fn reset(&mut self) {
         self.amounts.fill(0.0);
     }
@@ -72,27 +73,27 @@ impl Usage {
         libm::exp2(-(passed.as_secs_f64() / self.half_life.as_secs_f64()))
     }
 
-    /// The accounts with their CPU-seconds, as they stood at the last charge. Fading touches all alike, so that shares of
-    /// the whole stay right between charges.
+    /// Each account's CPU-seconds as of the last charge. Decay affects all accounts equally, so their ratios stay
+    /// correct between charges.
     pub fn accounts(&self) -> impl Iterator<Item = (&Arc<str>, f64)> {
         self.by_account
             .iter()
             .map(|(account, users)| (account, users.values().map(|slot| self.at(*slot)).sum()))
     }
 
-    /// The same for each user of each account: account, user, CPU-seconds.
+    /// The account, user and CPU-seconds of each user in each account, as of the last charge.
     pub fn users(&self) -> impl Iterator<Item = (&Arc<str>, &Arc<str>, f64)> {
         self.by_account.iter().flat_map(move |(account, users)| {
             users.iter().map(move |(user, &slot)| (account, user, self.at(slot)))
         })
     }
 
-    /// The sum over all accounts, as it stood at the last charge.
+    /// The total over all accounts, as of the last charge.
     pub fn total(&self) -> f64 {
         self.accounts().map(|(_, used)| used).sum()
     }
 
-    /// In how much time an amount halves.
+    /// The half-life of recorded usage.
     pub const fn half_life(&self) -> SimDuration {
         self.half_life
     }
@@ -101,7 +102,7 @@ impl Usage {
         self.half_life = half_life;
     }
 
-    /// How many users are on the books.
+    /// The number of users in the ledger.
     pub(crate) const fn known(&self) -> usize {
         self.amounts.len()
     }

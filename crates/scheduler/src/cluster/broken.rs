@@ -1,4 +1,4 @@
-//! GPUs that don't work: nobody is placed on them, and whoever held one gives back the rest.
+//! Failed GPUs. No job is placed on one, and a job that held one releases only its working GPUs.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,8 +8,8 @@ use switchyard_model::{GpuSet, NodeId, Resources};
 use super::{Change, Cluster, Running};
 
 impl Cluster {
-    /// From now on these GPUs of a node don't work, and all others of it do. Jobs on broken ones stay until they finish or are
-    /// requeued.
+    /// Marks `gpus` as failed and all other GPUs of the node as working. Jobs on failed GPUs stay there until they
+    /// finish or are requeued.
     pub fn set_broken(&mut self, node: NodeId, gpus: GpuSet) {
         let Some(machine) = self.fleet.node(node) else { return };
         let all = GpuSet::first(machine.capacity.gpus);
@@ -36,17 +36,17 @@ impl Cluster {
         self.journal.note(Change::Service(node));
     }
 
-    /// The GPUs of a node that don't work.
+    /// The node's failed GPUs.
     pub fn broken(&self, node: NodeId) -> GpuSet {
         self.broken.get(&node).copied().unwrap_or_default()
     }
 
-    /// How many GPUs don't work on nodes that are in service.
+    /// The number of failed GPUs on nodes that are in service.
     pub fn broken_in_service(&self) -> u32 {
         self.broken.iter().filter(|(node, _)| self.is_available(**node)).map(|(_, gpus)| gpus.len()).sum()
     }
 
-    /// Whether every node is in service, with all that it has.
+    /// Whether every node is in service and has no failed GPUs.
     pub(crate) fn is_whole(&self) -> bool {
         self.unavailable == 0 && self.broken.is_empty()
     }
@@ -68,7 +68,8 @@ pub(crate) const fn without(capacity: Resources, broken: GpuSet) -> Resources {
 }
 
 impl Running {
-    /// It keeps the GPUs of a node that it was given, but for broken ones; tells which it was given.
+    /// Removes the node's failed GPUs from what the job will release, and returns the GPUs that it was originally given
+    /// there.
     fn renounce(&mut self, node: NodeId, broken: GpuSet) -> GpuSet {
         let given = self.was_given.as_ref().unwrap_or(&self.placement);
         let Some(given) = given.share_of(node).map(|share| share.gpus) else { return GpuSet::default() };

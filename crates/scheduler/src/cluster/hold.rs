@@ -1,14 +1,14 @@
-//! Jobs that are held back: they keep their place in line, and don't start before they are released.
+//! Holds and begin times. A held job keeps its place in the queue, but doesn't start until it is released.
 
 use switchyard_model::{JobId, SimTime};
 
 use super::{Cluster, ClusterError};
 
-/// The begin time of a job that is held: none.
+/// The begin time of a held job, which never comes.
 pub(crate) const HELD: SimTime = SimTime::MAX;
 
 impl Cluster {
-    /// Holds a job that waits.
+    /// Holds a pending job, so that it can't start until it is released.
     ///
     /// # Errors
     /// When it isn't pending.
@@ -16,7 +16,7 @@ impl Cluster {
         self.put_off(job, HELD)
     }
 
-    /// Lets a job that was held wait for its turn like any other.
+    /// Releases a held job, so that it can be scheduled again.
     ///
     /// # Errors
     /// When it isn't pending.
@@ -26,7 +26,7 @@ impl Cluster {
         self.put_off(job, begin)
     }
 
-    /// A job that waits may not start before this moment.
+    /// Keeps a pending job from starting before `not_before`.
     ///
     /// # Errors
     /// When it isn't pending.

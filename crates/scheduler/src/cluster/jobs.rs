@@ -1,4 +1,4 @@
-//! A job as the cluster keeps it: while it waits, and while it runs.
+//! The cluster's records of pending and running jobs.
 
 use std::sync::Arc;
 
@@ -8,34 +8,34 @@ use super::{Machines, NamedNeeds, Options, Rules};
 use crate::Request;
 use crate::consumables::LicenceNeed;
 
-/// Finds a waiting job without a search. Another job gets it when this one has left.
+/// An index that finds a pending job without a search. It is reused after the job leaves the queue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Handle(pub(super) usize);
 
 impl Handle {
-    /// Small numbers, used again: a place in a list.
+    /// The handle as a small, reusable list index.
     pub(crate) const fn index(self) -> usize {
         self.0
     }
 }
 
-/// A job that waits.
+/// A pending job.
 #[derive(Clone, Debug)]
 pub struct Pending {
-    /// What its user asked for.
+    /// The job as it was requested.
     pub spec: Arc<JobSpec>,
-    /// Its place in the queue: when it arrived here, or was requeued if that sends it to the end.
+    /// The submit time that orders the queue. A requeue resets it if the job goes to the back of the queue.
     pub submitted: SimTime,
-    /// It may not start before this: its begin time, or the end of its requeue delay.
+    /// The earliest allowed start: the job's begin time, or the end of its requeue delay.
     pub not_before: SimTime,
-    /// Which attempt this is going to be, from 1.
+    /// The number of the next attempt, starting at 1.
     pub attempt: u32,
-    /// What it asks for, measured against the machines that it may use.
+    /// The job's request, checked against the nodes that it may use.
     pub request: Request,
-    /// The machines that it may use.
+    /// The nodes that the job may use.
     pub machines: Arc<Machines>,
     pub(crate) handle: Handle,
-    /// What the site's rules mean for it; `None` where nothing but room can hold it back.
+    /// The site rules that apply to the job. `None` if only a lack of resources can keep it pending.
     pub(crate) rules: Option<Arc<Rules>>,
     /// `None` for a job without node features, named resources or options.
     pub(super) extras: Option<Arc<JobExtras>>,
@@ -44,17 +44,17 @@ pub struct Pending {
 }
 
 impl Pending {
-    /// When it could have started at the earliest: its arrival, or the end of what held it back.
+    /// When the job became eligible to start: its arrival, or the end of whatever made it ineligible.
     pub fn eligible(&self) -> SimTime {
         self.submitted.max(self.not_before)
     }
 
-    /// Whether it shares its nodes with nobody.
+    /// Whether the job needs exclusive use of its nodes.
     pub fn is_exclusive(&self) -> bool {
         self.rules.as_ref().is_some_and(|rules| rules.exclusive)
     }
 
-    /// Whether its GPUs must be of a single NVSwitch domain.
+    /// Whether all of the job's GPUs must be in one NVSwitch domain.
     pub fn wants_one_domain(&self) -> bool {
         self.rules.as_ref().is_some_and(|rules| rules.one_domain)
     }
@@ -69,12 +69,12 @@ impl Pending {
         self.rules.as_ref().map_or(0, |rules| rules.tier)
     }
 
-    /// The place of the advance reservation that it runs in.
+    /// The index of the advance reservation that the job runs in.
     pub(crate) fn reservation(&self) -> Option<usize> {
         self.rules.as_ref().and_then(|rules| rules.reservation)
     }
 
-    /// The licences that it holds while it runs.
+    /// The licenses that it holds while it runs.
     pub(crate) fn licences(&self) -> &[LicenceNeed] {
         self.rules.as_ref().map_or(&[], |rules| &rules.licences)
     }
@@ -89,26 +89,26 @@ impl Pending {
         Rules::named(&self.rules)
     }
 
-    /// Whether all that it needs is room on any nodes, with others.
+    /// Whether the job only needs free resources, on any nodes, which it can share with other jobs.
     pub(crate) fn is_plain(&self) -> bool {
         self.rules.is_none() && self.machines.only.is_none()
     }
 }
 
-/// A job that runs.
+/// A running job.
 #[derive(Clone, Debug)]
 pub struct Running {
-    /// What its user asked for.
+    /// The job as it was requested.
     pub spec: Arc<JobSpec>,
-    /// Its place in the queue while it waited.
+    /// The submit time that ordered the job in the queue.
     pub submitted: SimTime,
-    /// Which attempt this is, from 1.
+    /// The attempt number, starting at 1.
     pub attempt: u32,
     /// When it started.
     pub start: SimTime,
-    /// Start plus time limit: the latest end that its user promised.
+    /// The latest time that the job is expected to end: its start plus its time limit.
     pub expected_end: SimTime,
-    /// Where it runs, without the GPUs that have broken under it: what it is going to give back.
+    /// The resources that the job will release when it ends. GPUs that failed while it was running are left out.
     pub placement: Placement,
     /// Where it was started, if GPUs have broken under it since.
     pub(super) was_given: Option<Placement>,
@@ -122,7 +122,7 @@ impl Running {
         self.extras.as_deref().unwrap_or(JobExtras::NONE)
     }
 
-    /// The licences that it holds.
+    /// The licenses that it holds.
     pub(crate) fn licences(&self) -> &[LicenceNeed] {
         self.rules.as_ref().map_or(&[], |rules| &rules.licences)
     }

@@ -1,4 +1,4 @@
-//! The machines that jobs of one kind may use, and how much those could hold if they were empty.
+//! The nodes that jobs with the same constraints may use, and the capacity of those nodes when idle.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,7 +17,7 @@ pub struct NodeSet {
 }
 
 impl NodeSet {
-    /// The nodes of `fleet` that `may`.
+    /// The nodes of `fleet` for which `may` returns true.
     pub(crate) fn of(fleet: &Fleet, mut may: impl FnMut(NodeId) -> bool) -> NodeSet {
         let mut set = NodeSet { bits: vec![0; fleet.nodes().len().div_ceil(64)], len: 0 };
         for node in fleet.nodes().iter().map(|node| node.id).filter(|&node| may(node)) {
@@ -29,7 +29,7 @@ impl NodeSet {
         set
     }
 
-    /// Whether `node` is in it.
+    /// Whether `node` is in the set.
     pub fn contains(&self, node: NodeId) -> bool {
         self.bits.get(node.index() / 64).is_some_and(|word| word >> (node.index() % 64) & 1 == 1)
     }
@@ -55,12 +55,12 @@ impl NodeSet {
         })
     }
 
-    /// How many.
+    /// The number of nodes.
     pub const fn len(&self) -> u32 {
         self.len
     }
 
-    /// Whether there is none.
+    /// Whether the set is empty.
     pub const fn is_empty(&self) -> bool {
         self.len == 0
     }
@@ -71,7 +71,7 @@ impl NodeSet {
     }
 }
 
-/// The nodes that some jobs may use, counted by what they have.
+/// The nodes that a job may use, grouped by their resources.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Machines {
     /// Which nodes; `None` means all.
@@ -82,7 +82,7 @@ pub struct Machines {
     pub(crate) total: Resources,
     /// Each kind of NVSwitch domain: what each node of it has, with the GPUs of the domain alone, and how many nodes it has.
     domains: Vec<(Resources, u32)>,
-    /// Different for different sets of one cluster; 0 are all nodes.
+    /// An ID that is unique among this cluster's node sets. 0 is the set of all nodes.
     pub(crate) number: u32,
     /// The named resources of those jobs. The amounts above are what is left of each node beside them.
     pub(crate) named: Option<Arc<NamedNeeds>>,
@@ -114,17 +114,17 @@ impl Machines {
         self.domains.iter().map(room).max().unwrap_or(0)
     }
 
-    /// Whether `node` is one of them.
+    /// Whether `node` is in the set.
     pub fn contains(&self, node: NodeId) -> bool {
         self.only.as_ref().is_none_or(|only| only.contains(node))
     }
 
-    /// How many they are.
+    /// The number of nodes.
     pub fn count(&self) -> u32 {
         self.kinds.iter().map(|(_, count)| count).sum()
     }
 
-    /// Whether someone could use nodes of both.
+    /// Whether the two sets have a node in common.
     pub(crate) fn meets(&self, other: &Machines) -> bool {
         match (&self.only, &other.only) {
             (Some(a), Some(b)) => a.meets(b),
@@ -139,7 +139,8 @@ impl Machines {
         request.parts().div_ceil(most.unwrap_or(1).max(1))
     }
 
-    /// What a job takes at least that gets whole nodes. Of GPUs that is what it asks for: others of its nodes may be broken.
+    /// The minimum resources that a whole-node job takes. For GPUs, this is its request, because its nodes' other GPUs
+    /// may have failed.
     pub(crate) fn least_whole(&self, request: &Request) -> Resources {
         let fitting = || self.kinds.iter().filter(|(capacity, _)| parts_on(&request.shape, capacity) > 0);
         let smallest = fitting().map(|(capacity, _)| *capacity).reduce(|a, b| a.min(&b));
@@ -169,7 +170,7 @@ fn domains(fleet: &Fleet, idle: impl Fn(NodeId) -> Option<(Resources, GpuSet)>) 
     kinds
 }
 
-/// Which nodes a job's terms leave.
+/// The job constraints that decide which nodes it may use.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct NodeRequirements {
     partition: Option<usize>,

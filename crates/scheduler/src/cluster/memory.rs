@@ -1,4 +1,4 @@
-//! What a cluster is told of the time before it was watched, by a driver that comes later than the jobs.
+//! History from before the simulation began, for drivers that start from an existing cluster's state.
 
 use std::sync::Arc;
 
@@ -7,20 +7,20 @@ use switchyard_model::{JobId, JobSpec, Outcome, SimTime};
 use super::{Cluster, ClusterError};
 
 impl Cluster {
-    /// Tells the Unix time at which the clock stood at zero.
+    /// Sets the Unix time that corresponds to simulated time zero.
     pub const fn set_unix_start(&mut self, unix_start: Option<u64>) {
         self.unix_start = unix_start;
     }
 
-    /// A job ended before this cluster was watched. Others may depend on it.
+    /// Records the outcome of a job that ended before the simulation began, because other jobs may depend on it.
     pub fn remember(&mut self, job: JobId, outcome: Outcome) {
         self.past.ended(job, outcome);
     }
 
-    /// Puts a job into the queue that has started `attempts` times before this cluster was watched.
+    /// Queues a job that already started `attempts` times before the simulation began.
     ///
     /// # Errors
-    /// When a live job has the same number.
+    /// When a pending or running job has the same ID.
     #[inline]
     pub fn resubmit(
         &mut self,

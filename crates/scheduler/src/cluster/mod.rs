@@ -1,7 +1,8 @@
-//! The live state that a policy may know, kept up to date by whoever drives.
+//! The cluster state that a policy may see. The driver (a replay or the simulated leader) keeps it up to date.
 //!
-//! The replay loop tells it about submissions, starts and ends as they happen; the leader rebuilds it from the
-//! replicated state. It knows time limits, never true runtimes: a running job is expected to end at its start plus its limit.
+//! A replay reports submissions, starts and ends as they happen, while the leader rebuilds it from the replicated
+//! state. It holds time limits but never true runtimes, so a running job is expected to end at its start plus its
+//! limit.
 
 mod broken;
 mod dependencies;
@@ -50,12 +51,12 @@ use options::{Options, OptionsSeen};
 pub(crate) use reserved_window::ReservedWindow;
 pub(crate) use rules::Rules;
 
-/// What one node has left.
+/// The free resources and availability of one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NodeState {
-    /// What no job holds.
+    /// The unallocated resources.
     pub free: Resources,
-    /// Which GPUs no job holds; `free.gpus` is their number.
+    /// The unallocated GPUs. `free.gpus` is their count.
     pub free_gpus: GpuSet,
     /// Whether new jobs may start here: not down, suspect, drained or fenced.
     pub available: bool,
@@ -68,7 +69,7 @@ enum Place {
     Running { expected_end: SimTime },
 }
 
-/// Nodes, queue and running jobs.
+/// The scheduler's view of a cluster: its nodes, pending jobs and running jobs.
 #[derive(Clone, Debug)]
 pub struct Cluster {
     fleet: Arc<Fleet>,
@@ -78,7 +79,7 @@ pub struct Cluster {
     queues: Arc<Queues>,
     /// For the random choices of Kueue, Volcano and KAI.
     seed: u64,
-    /// The Unix time at which its clock stood at zero, if anybody knows.
+    /// The Unix time that corresponds to simulated time zero, if known.
     pub(crate) unix_start: Option<u64>,
     nodes: Vec<NodeState>,
     /// Sum of `free` over available nodes.
@@ -87,25 +88,25 @@ pub struct Cluster {
     unavailable: u32,
     /// GPUs that don't work, by node; nodes without any are left out.
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
-    /// The waiting jobs by arrival, ties by number.
+    /// The pending jobs by arrival, ties by number.
     queue: BTreeMap<(SimTime, JobId), Handle>,
-    /// The waiting jobs themselves.
+    /// The pending jobs themselves.
     pending: Slab<Pending>,
     /// By expected end, ties by number.
     running: BTreeMap<(SimTime, JobId), Running>,
     places: BTreeMap<JobId, Place>,
-    /// What became of jobs, as far as others may wait for that.
+    /// The job history that dependencies need.
     past: Past,
-    /// Waiting jobs that have a moment before which they may not start.
+    /// Pending jobs that have an earliest start time.
     later: BTreeSet<(SimTime, JobId)>,
-    /// The machines for each kind of terms that has been seen.
+    /// The usable nodes for each set of constraints seen so far.
     machines: MachineSetCache,
     caps: CapTable,
-    /// What the running jobs hold beside their nodes.
+    /// What running jobs hold in addition to node resources.
     held: Holdings,
     /// The nodes of the site's advance reservations.
     kept: Arc<[ReservedWindow]>,
-    /// Whether no rule of the site applies to anybody.
+    /// Whether the site has no rules that apply to any job.
     plain_site: bool,
     options_seen: OptionsSeen,
     journal: Journal,
@@ -117,7 +118,7 @@ impl Cluster {
         Cluster::with_site(fleet, Arc::default())
     }
 
-    /// An idle cluster with all nodes in service, run as `site` says.
+    /// An idle cluster with all nodes in service, and with the partitions, limits and other settings of `site`.
     pub fn with_site(fleet: Arc<Fleet>, site: Arc<Site>) -> Self {
         let idle = |capacity: Resources| NodeState {
             free: capacity,
@@ -171,19 +172,20 @@ impl Cluster {
         self.seed
     }
 
-    /// Puts a job into the queue. One that can never run on this fleet is kept, and blocks no one. One without a time limit
-    /// (a limit of zero) gets that of its partition.
+    /// Adds a job to the queue. A job that can never run on this cluster stays pending without blocking others. A job
+    /// with a time limit of zero gets its partition's limit.
     ///
     /// # Errors
-    /// When a live job has the same number.
+    /// When a pending or running job has the same ID.
     pub fn submit(&mut self, spec: Arc<JobSpec>, now: SimTime) -> Result<(), ClusterError> {
         self.resubmit(spec, now, 0)
     }
 
-    /// Moves a job from the queue to where it runs.
+    /// Starts a pending job on `placement`.
     ///
     /// # Errors
-    /// When it isn't pending, or the placement is not free or not in service, or licences are short. Nothing is changed then.
+    /// When the job isn't pending, the placement isn't free or in service, or too few licenses are free. The cluster is
+    /// then unchanged.
     pub fn start(&mut self, job: JobId, placement: Placement, now: SimTime) -> Result<(), ClusterError> {
         let handle = self.handle_of(job)?;
         self.check(job, &placement)?;
@@ -210,7 +212,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Takes a job that ended off its nodes and returns it.
+    /// Ends a running job, frees its resources and returns its record.
     ///
     /// # Errors
     /// When it isn't running.
@@ -220,7 +222,7 @@ impl Cluster {
         Ok(running)
     }
 
-    /// Puts a running job back into the queue, at the place that its arrival gives it.
+    /// Requeues a running job with its original submit time.
     ///
     /// # Errors
     /// When it isn't running.
@@ -230,7 +232,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Puts a running job back into the queue as if it had arrived at `submitted`, to start at `not_before` at the earliest.
+    /// Requeues a running job with `submitted` as its submit time. It can't start again before `not_before`.
     ///
     /// # Errors
     /// When it isn't running.
@@ -245,7 +247,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// A running job is going to end at `at` at the latest, if that is before what its limit says.
+    /// Moves a running job's expected end to `at`, if that is earlier.
     ///
     /// # Errors
     /// When it isn't running.
@@ -262,7 +264,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Takes a job out of the queue and returns it.
+    /// Removes a pending job from the queue and returns it.
     ///
     /// # Errors
     /// When it isn't pending.
@@ -274,7 +276,7 @@ impl Cluster {
         Ok(pending)
     }
 
-    /// Takes a node out of service or back. Jobs on it stay until they finish or are requeued.
+    /// Takes a node out of service, or returns it to service. Jobs on it stay until they finish or are requeued.
     pub fn set_available(&mut self, node: NodeId, available: bool) {
         let Some(state) = self.nodes.get_mut(node.index()) else { return };
         if state.available == available {

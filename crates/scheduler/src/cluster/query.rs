@@ -14,27 +14,27 @@ use crate::consumables::Consumables;
 use crate::limits::RUN_MINUTES_PERIOD;
 
 impl Cluster {
-    /// The machines.
+    /// The cluster's node inventory.
     pub fn fleet(&self) -> &Arc<Fleet> {
         &self.fleet
     }
 
-    /// The jobs that wait, by arrival.
+    /// The pending jobs, in order of arrival.
     pub fn pending(&self) -> impl Iterator<Item = &Pending> {
         self.queue.values().filter_map(|handle| self.pending_by(*handle))
     }
 
-    /// How many jobs wait.
+    /// The number of pending jobs.
     pub fn waiting(&self) -> usize {
         self.queue.len()
     }
 
-    /// The jobs that run, by expected end.
+    /// The running jobs, in order of expected end.
     pub fn running(&self) -> impl ExactSizeIterator<Item = &Running> {
         self.running.values()
     }
 
-    /// The waiting job with this number.
+    /// The pending job with this ID.
     pub fn pending_job(&self, job: JobId) -> Option<&Pending> {
         match self.places.get(&job)? {
             &Place::Pending(handle) => self.pending_by(handle),
@@ -42,17 +42,17 @@ impl Cluster {
         }
     }
 
-    /// The waiting job with this number that is queued at this moment.
+    /// The pending job with this number that is queued at this moment.
     pub(crate) fn pending_at(&self, submitted: SimTime, job: JobId) -> Option<&Pending> {
         self.pending_by(*self.queue.get(&(submitted, job))?)
     }
 
-    /// The waiting job with this handle.
+    /// The pending job with this handle.
     pub(crate) fn pending_by(&self, Handle(place): Handle) -> Option<&Pending> {
         self.pending.get(place)
     }
 
-    /// The running job with this number.
+    /// The running job with this ID.
     pub fn running_job(&self, job: JobId) -> Option<&Running> {
         match self.places.get(&job)? {
             &Place::Running { expected_end } => self.running.get(&(expected_end, job)),
@@ -60,7 +60,7 @@ impl Cluster {
         }
     }
 
-    /// What a node has left.
+    /// The free resources and availability of a node.
     pub fn node(&self, node: NodeId) -> Option<&NodeState> {
         self.nodes.get(node.index())
     }
@@ -70,17 +70,17 @@ impl Cluster {
         self.node(node).is_some_and(|state| state.available)
     }
 
-    /// What each node has left, in node order.
+    /// The state of every node, in node order.
     pub fn nodes(&self) -> &[NodeState] {
         &self.nodes
     }
 
-    /// What is free on the nodes that are in service.
+    /// The total free resources of the nodes that are in service.
     pub const fn free(&self) -> Resources {
         self.free
     }
 
-    /// What all nodes have, in service or not.
+    /// The total resources of all nodes, whether or not they are in service.
     pub fn capacity(&self) -> Resources {
         self.fleet.capacity()
     }
@@ -90,7 +90,7 @@ impl Cluster {
         self.unavailable
     }
 
-    /// How the site is run.
+    /// The site's configuration, such as its partitions and limits.
     pub fn site(&self) -> &Arc<Site> {
         &self.site
     }
@@ -100,29 +100,29 @@ impl Cluster {
         &self.qos_table
     }
 
-    /// How a job ended, if it did.
+    /// The job's outcome, if it has ended.
     pub fn outcome(&self, job: JobId) -> Option<Outcome> {
         self.past.outcome(job)
     }
 
-    /// The licences that no running job holds, by place in the site's list.
+    /// The licenses that no running job holds, by place in the site's list.
     pub(crate) fn licences(&self) -> Consumables {
         self.licences_beside(&Holdings::default())
     }
 
-    /// The same without what jobs hold that are about to start.
+    /// The free licenses, minus those of the jobs that are about to start.
     pub(crate) fn licences_beside(&self, taken: &Holdings) -> Consumables {
         let held = |kind| self.held.licences(kind).saturating_add(taken.licences(kind));
         let counts = (0..).zip(self.site.licences.values());
         Consumables::new(counts.map(|(kind, count)| count.saturating_sub(held(kind))))
     }
 
-    /// Whether the whole fleet could run a job of this shape if it were empty.
+    /// Whether the whole cluster could run a job of this shape if it were empty.
     pub(crate) fn fits_whole_fleet(&self, shape: &Shape) -> bool {
         Request::new(*shape, self.machines.all()).fits_fleet()
     }
 
-    /// What the running jobs hold beside their nodes.
+    /// What running jobs hold in addition to node resources.
     pub(crate) const fn held(&self) -> &Holdings {
         &self.held
     }
@@ -137,7 +137,7 @@ impl Cluster {
         self.kept.is_empty() && self.machines.is_uniform()
     }
 
-    /// The first moment after `now` at which someone who waits may become eligible, or lose or regain the right to nodes.
+    /// The first time after `now` at which a pending job may become eligible, or gain or lose access to nodes.
     pub(crate) fn next_opening(&self, now: SimTime) -> Option<SimTime> {
         let after = (Excluded((now, JobId(u64::MAX))), Unbounded);
         let begins = self.later.range(after).next().map(|&(begin, _)| begin);
@@ -158,7 +158,7 @@ impl Cluster {
         self.journal.bookmark()
     }
 
-    /// What changed since then, or `None` when that can't be told.
+    /// The changes since `bookmark`, or `None` if they aren't known.
     pub(crate) fn changes_since(&self, bookmark: &Bookmark) -> Option<impl Iterator<Item = Change> + '_> {
         self.journal.since(bookmark)
     }

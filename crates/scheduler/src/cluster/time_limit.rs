@@ -7,11 +7,11 @@ use switchyard_model::{JobId, SimDuration};
 use super::{Change, Cluster, ClusterError, Place};
 
 impl Cluster {
-    /// Gives a job another time limit. One that waits keeps its submission time; one that runs is expected to end at its start plus
-    /// the new limit.
+    /// Changes a job's time limit. A pending job keeps its submit time, and a running job is expected to end at its
+    /// start plus the new limit.
     ///
     /// # Errors
-    /// When it neither waits nor runs.
+    /// When the job is neither pending nor running.
     pub fn set_limit(&mut self, job: JobId, limit: SimDuration) -> Result<(), ClusterError> {
         match *self.places.get(&job).ok_or(ClusterError::NotPending { job })? {
             Place::Pending(_) if self.pending_job(job).is_some_and(|old| old.spec.limit == limit) => {}

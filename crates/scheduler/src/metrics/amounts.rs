@@ -1,16 +1,16 @@
-//! Amounts of resources without an upper bound, and their integrals over time.
+//! Resource totals, and their integrals over time.
 
 use std::iter::Sum;
 use std::ops::{Add, AddAssign, Sub};
 
 use switchyard_model::{CompactPlacement, NodeShare, Resources, SimDuration};
 
-/// An amount held for a time, exact: CPU-seconds, GPU-seconds, MiB-seconds, node-seconds.
+/// An exact amount of resource time, such as CPU-seconds, GPU-seconds, MiB-seconds or node-seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ResourceTime(u128);
 
 impl ResourceTime {
-    /// `amount` for `length`.
+    /// The resource time of holding `amount` for `length`.
     pub const fn of(amount: u64, length: SimDuration) -> ResourceTime {
         ResourceTime(amount as u128 * length.as_micros() as u128)
     }
@@ -30,7 +30,7 @@ impl ResourceTime {
         self.0 as f64 / 3.6e9
     }
 
-    /// Its part of `whole`; 0 of nothing.
+    /// This amount as a fraction of `whole`, or 0 if `whole` is zero.
     pub fn share_of(self, whole: ResourceTime) -> f64 {
         if whole.0 == 0 { 0.0 } else { self.0 as f64 / whole.0 as f64 }
     }
@@ -63,10 +63,10 @@ impl Sum for ResourceTime {
     }
 }
 
-/// A resource of which nodes give jobs amounts.
+/// A kind of resource that nodes allocate to jobs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Resource {
-    /// Processors.
+    /// CPUs.
     Cpus,
     /// GPUs.
     Gpus,
@@ -75,15 +75,15 @@ pub enum Resource {
 }
 
 impl Resource {
-    /// All.
+    /// Every resource.
     pub const ALL: [Resource; 3] = [Resource::Cpus, Resource::Gpus, Resource::Memory];
 
-    /// What a cluster of this capacity is measured in: GPUs if it has any, otherwise CPUs.
+    /// The resource by which a cluster with this capacity is measured: GPUs if it has any, and otherwise CPUs.
     pub const fn main(capacity: &Resources) -> Resource {
         if capacity.gpus > 0 { Resource::Gpus } else { Resource::Cpus }
     }
 
-    /// What it is called in exports.
+    /// The name used in exports.
     pub const fn name(self) -> &'static str {
         match self {
             Resource::Cpus => "cpus",
@@ -92,7 +92,7 @@ impl Resource {
         }
     }
 
-    /// How much of it is in these.
+    /// The amount of this resource in `resources`.
     pub const fn amount(self, resources: &Resources) -> u64 {
         match self {
             Resource::Cpus => resources.cpus as u64,

@@ -12,14 +12,14 @@ use super::amounts::{Resource, ResourceTime};
 pub struct CutOff {
     /// Jobs that hit their time limit.
     pub jobs: u64,
-    /// Their amounts times their true runtimes beyond the limit.
+    /// The sum of each such job's requested amount times its runtime beyond the limit.
     pub time: ResourceTime,
     /// Amount times true runtime, summed over all jobs considered.
     pub demanded: ResourceTime,
 }
 
 impl CutOff {
-    /// What will be cut off if all these jobs run at this site. It needs no run.
+    /// The work that time limits would cut off if all of `jobs` ran at `site`. It is computed without a replay.
     pub fn of(jobs: &[Job], site: &Site, resource: Resource) -> CutOff {
         let mut all = CutOff::default();
         for job in jobs {

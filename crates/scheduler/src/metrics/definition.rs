@@ -1,13 +1,13 @@
-//! What a figure means, in one text for the docs, the head of an export and the page.
+//! Metric definitions, shared by the manual, export headers and the web page.
 
 use super::Better;
 
-/// What a figure is counted in.
+/// The unit of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Unit {
     /// Seconds.
     Seconds,
-    /// A part of a whole, 0 to 1.
+    /// A fraction from 0 to 1.
     Share,
     /// A number without a unit.
     Ratio,
@@ -15,12 +15,12 @@ pub enum Unit {
     Jobs,
     /// Attempts to run a job.
     Attempts,
-    /// Hours times an amount: CPU-hours, GPU-hours, MiB-hours.
+    /// CPU-hours, GPU-hours or MiB-hours.
     ResourceHours,
 }
 
 impl Unit {
-    /// How it is written; empty for a plain number.
+    /// The unit's symbol. It is empty for a plain number.
     pub const fn symbol(self) -> &'static str {
         match self {
             Unit::Seconds => "s",
@@ -32,21 +32,21 @@ impl Unit {
     }
 }
 
-/// The meaning of a figure.
+/// The definition of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Definition {
-    /// A name for machines, as in a column of an export.
+    /// The machine-readable name, as used for a column in an export.
     pub key: &'static str,
-    /// What it is counted in.
+    /// The metric's unit.
     pub unit: Unit,
     /// How it is computed.
     pub formula: &'static str,
-    /// Who defined it so.
+    /// The source of the definition.
     pub source: &'static str,
 }
 
 impl Definition {
-    /// Which way it should go; `None` where neither is better by itself.
+    /// Whether lower or higher is better. `None` if neither is better by itself.
     pub fn better(&self) -> Option<Better> {
         match self.key {
             "never_started"
@@ -83,7 +83,7 @@ macro_rules! definitions {
             pub const $name: Definition =
                 Definition { key: $key, unit: Unit::$unit, formula: $formula, source: $source };
         )*
-        /// All definitions, in the order in which figures are listed.
+        /// All definitions, in the order in which metrics are listed.
         pub const ALL: &[Definition] = &[$($name),*];
     };
 }

@@ -224,7 +224,7 @@ pub struct Goodput {
     pub goodput: f64,
     /// An estimate of the energy that the nodes used, without network and cooling. `None` without a hardware description.
     pub energy_kwh: Option<f64>,
-    /// The sums behind these figures.
+    /// The sums behind these metrics.
     pub tally: GoodputTally,
 }
 

@@ -1,4 +1,4 @@
-//! Accounts and users side by side: who waited how long, and who got which part of what they asked for.
+//! Wait times, demand and delivered resource time, by account and by user.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,14 +12,14 @@ use super::specs::Specs;
 use super::statistics::TimeStats;
 use crate::Span;
 
-/// What an account or a user asked for and got.
+/// The wait times, demand and delivered resource time of one account or user.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Group {
-    /// Its name.
+    /// The name of the account or user.
     pub name: Arc<str>,
-    /// Its jobs.
+    /// The number of jobs.
     pub jobs: u64,
-    /// Those with an attempt.
+    /// The number of jobs that started at least once.
     pub started: u64,
     /// See [`WAIT`](super::definition::WAIT); over those that started.
     pub wait: TimeStats,
@@ -27,12 +27,12 @@ pub struct Group {
     pub cpus: Demand,
     /// GPU time.
     pub gpus: Demand,
-    /// Memory x time.
+    /// Memory times duration.
     pub memory: Demand,
 }
 
 impl Group {
-    /// Of one resource.
+    /// The demand for one resource.
     pub const fn demand(&self, resource: Resource) -> &Demand {
         match resource {
             Resource::Cpus => &self.cpus,
@@ -42,17 +42,17 @@ impl Group {
     }
 }
 
-/// What was asked for of one resource, and delivered within the window.
+/// The resource time that jobs requested, and how much of it was delivered within the window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Demand {
-    /// Amount x runtime, to the end or the time limit, over all jobs.
+    /// The sum over all jobs of the requested amount times the runtime, up to the time limit.
     pub demanded: ResourceTime,
     /// See [`DELIVERED`](super::definition::DELIVERED).
     pub delivered: ResourceTime,
 }
 
 impl Demand {
-    /// Delivered / demanded.
+    /// Delivered resource time divided by demanded resource time.
     pub fn ratio(&self) -> f64 {
         self.delivered.share_of(self.demanded)
     }
@@ -71,7 +71,7 @@ impl Demand {
     }
 }
 
-/// How long a job runs if it is let, and the window that counts.
+/// A job's uninterrupted runtime, and the window that is measured.
 #[derive(Clone, Copy)]
 struct Length {
     alone: SimDuration,
@@ -107,7 +107,7 @@ pub(super) fn groups(
     groups.into_values().map(finish).collect()
 }
 
-/// See [`FAIRNESS`](super::definition::FAIRNESS); `None` when nobody was delivered any.
+/// See [`FAIRNESS`](super::definition::FAIRNESS); `None` if none of the resource was delivered.
 pub fn fairness(groups: &[Group], resource: Resource) -> Option<f64> {
     let ratios = || groups.iter().map(|group| group.demand(resource).ratio()).filter(|&ratio| ratio > 0.0);
     let (least, most) = (ratios().reduce(f64::min)?, ratios().reduce(f64::max)?);

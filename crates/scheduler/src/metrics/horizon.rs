@@ -1,31 +1,31 @@
-//! The stretch of time over which a share is taken; percentages differ when another one is used.
+//! The time window over which metrics are measured. Percentages depend on the choice of window.
 
 use switchyard_model::{SimDuration, SimTime};
 
 use crate::Span;
 
-/// A stretch of time, half open.
+/// A half-open time interval.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Window {
-    /// Its first moment.
+    /// The start (inclusive).
     pub from: SimTime,
-    /// The first moment after it.
+    /// The end (exclusive).
     pub to: SimTime,
 }
 
 impl Window {
-    /// How long it is.
+    /// The window's duration.
     pub const fn length(&self) -> SimDuration {
         self.to.since(self.from)
     }
 
-    /// How much of the interval from `from` to `to` is inside.
+    /// How much of the interval from `from` to `to` lies inside the window.
     pub fn overlap(&self, from: SimTime, to: SimTime) -> SimDuration {
         self.to.min(to).since(self.from.max(from))
     }
 }
 
-/// Which stretch of a schedule counts. What lies outside is cut off.
+/// The part of a schedule that metrics cover. Time outside it is ignored.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Horizon {
     /// From the first submission to the last end: the makespan.
@@ -33,14 +33,14 @@ pub enum Horizon {
     FirstSubmitToLastEnd,
     /// From the first start to the last end.
     FirstStartToLastEnd,
-    /// From the first submission to the last: without the time in which the queue only drains.
+    /// From the first submission to the last submission, which leaves out the time when the queue is only draining.
     FirstSubmitToLastSubmit,
-    /// From moment 0 to the last end.
+    /// From time zero to the last end.
     ZeroToLastEnd,
 }
 
 impl Horizon {
-    /// All.
+    /// Every horizon.
     pub const ALL: [Horizon; 4] = [
         Horizon::FirstSubmitToLastEnd,
         Horizon::FirstStartToLastEnd,
@@ -58,7 +58,7 @@ impl Horizon {
         }
     }
 
-    /// The stretch of this schedule.
+    /// The window that this horizon selects from `spans`.
     pub fn window(self, spans: &[Span]) -> Window {
         let submits = || spans.iter().map(|span| span.submit);
         let first_submit = submits().min().unwrap_or_default();

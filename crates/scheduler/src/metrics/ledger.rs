@@ -1,4 +1,4 @@
-//! Where the capacity went: delivered, idle, lost, locked. Nothing else can have become of it.
+//! Capacity accounting. All capacity is either delivered, idle, lost or locked.
 
 use switchyard_model::{Fleet, SimDuration};
 
@@ -9,7 +9,7 @@ use super::sweep::{Change, Observer};
 use super::usage_ledger::UsageLedger;
 use crate::Span;
 
-/// What became of the capacity of one resource within a window: delivered + idle + lost + locked = capacity.
+/// How the capacity of one resource was used within a window: delivered + idle + lost + locked = capacity.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Ledger {
     /// Capacity x length of the window.
@@ -48,23 +48,23 @@ impl Ledger {
     }
 }
 
-/// What became of the machine within a window.
+/// How the cluster's capacity was used within a window, for each resource.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Ledgers {
-    /// Processors.
+    /// CPUs.
     pub cpus: Ledger,
     /// GPUs.
     pub gpus: Ledger,
     /// Memory.
     pub memory: Ledger,
-    /// Time in which nodes had at least one job.
+    /// The node time during which a node had at least one job.
     pub nodes_in_use: ResourceTime,
     /// Nodes x length of the window.
     pub nodes: ResourceTime,
 }
 
 impl Ledgers {
-    /// That of one resource.
+    /// The ledger of one resource.
     pub const fn of(&self, resource: Resource) -> &Ledger {
         match resource {
             Resource::Cpus => &self.cpus,

@@ -1,7 +1,7 @@
-//! Figures about a schedule, each with its formula, its unit and its source.
+//! Metrics of a schedule, each with a formula, a unit and a source.
 //!
-//! [`Summary`] has the usual ones and needs the run alone; [`Metrics`] has all and needs the fleet and the jobs too. The
-//! texts of [`definition`] are what docs, exports and the page say of a figure.
+//! [`Summary`] has the common metrics and needs only the run. [`Metrics`] has all of them, and also needs the cluster
+//! and the jobs. [`definition`] holds the descriptions that the manual, exports and the web page show.
 
 mod amounts;
 mod attempts;

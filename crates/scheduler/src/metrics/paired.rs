@@ -1,35 +1,35 @@
-//! Whether one policy really does better than another: figures of both on the same workloads, compared pair by pair.
+//! Paired comparison of two policies on the same workloads.
 //!
-//! Workloads of one kind differ far more among each other than policies do on one of them, so the differences within pairs
-//! are looked at, and how often they have which sign; one workload alone says nothing about the next one.
+//! A metric varies far more between workloads than between policies on one workload, so a single workload proves
+//! little. The comparison therefore uses the difference within each pair, and counts how often each sign occurs.
 
 use rand::RngExt as _;
 use switchyard_model::{Stream, stream};
 
-/// How many times the differences are drawn again.
+/// The number of bootstrap resamples.
 const RESAMPLES: usize = 4000;
-/// How many of the sorted means are cut off at each end: 2.5 % of them.
+/// How many of the sorted means are cut off at each end: 2.5% of them.
 const CUT: usize = 100;
 
-/// How the interval is found; programs differ in this.
+/// The method for the confidence interval, stated because tools differ.
 pub const INTERVAL_RULE: &str = "95% percentile bootstrap interval for the mean difference, from 4,000 resamples with the lowest and highest 100 dropped";
 
-/// How the probability of the signs is found.
+/// The method for the sign test's p-value.
 pub const SIGN_TEST_RULE: &str = "exact two-sided sign test: the probability of a split at least this uneven if better and worse were equally likely, ignoring ties";
 
-/// Values of one figure, one for each workload.
+/// Summary statistics of one metric, with one value per workload.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Sample {
-    /// How many.
+    /// The number of values.
     pub n: u64,
-    /// Their mean; 0 of none.
+    /// The mean, or 0 for an empty sample.
     pub mean: f64,
-    /// Their standard deviation: the root of (sum of squared deviations / (n - 1)). `None` of fewer than two.
+    /// The sample standard deviation, with n - 1 in the denominator. `None` for fewer than two values.
     pub sd: Option<f64>,
 }
 
 impl Sample {
-    /// Of these.
+    /// Summarizes `values`.
     pub fn of(values: &[f64]) -> Sample {
         let n = values.len() as u64;
         let mean = mean(values);
@@ -39,17 +39,17 @@ impl Sample {
     }
 }
 
-/// Which way a figure should go.
+/// The direction in which a metric improves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Better {
-    /// Waits, slowdowns.
+    /// Lower is better, as for wait time and slowdown.
     Lower,
-    /// Utilisation.
+    /// Higher is better, as for utilization.
     Higher,
 }
 
 impl Better {
-    /// In a word.
+    /// The direction as one word.
     pub const fn name(self) -> &'static str {
         match self {
             Better::Lower => "lower",
@@ -57,7 +57,7 @@ impl Better {
         }
     }
 
-    /// What a difference of this size means.
+    /// Whether `difference` is an improvement, a regression or no change.
     pub fn judge(self, difference: f64) -> Verdict {
         let gain = match self {
             Better::Lower => -difference,
@@ -73,18 +73,18 @@ impl Better {
     }
 }
 
-/// What became of a figure.
+/// How a metric changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It went the way it should.
+    /// The metric improved.
     Better,
-    /// It went the other way.
+    /// The metric got worse.
     Worse,
-    /// It is the same.
+    /// The metric didn't change.
     Equal,
 }
 
-/// From a lower end to an upper one.
+/// An interval of values, such as a confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Interval {
     /// The lower end.
@@ -94,13 +94,13 @@ pub struct Interval {
 }
 
 impl Interval {
-    /// Whether a value is outside.
+    /// Whether `value` lies outside the interval.
     pub fn excludes(&self, value: f64) -> bool {
         value < self.low || value > self.high
     }
 }
 
-/// A figure under one policy against the same figure under another, pair by pair.
+/// A paired comparison of one metric between a policy and a baseline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Paired {
     /// The differences, policy - baseline.
@@ -111,16 +111,17 @@ pub struct Paired {
     pub worse: u64,
     /// Pairs without a difference.
     pub equal: u64,
-    /// Of the mean difference, by [`INTERVAL_RULE`] (Efron: Bootstrap methods, Annals of Statistics 7, 1979; the numbers
-    /// are k8s-gpu-scheduler-lab's). `None` of fewer than two pairs. With fewer than five it is too narrow to rely on.
+    /// The confidence interval of the mean difference, by [`INTERVAL_RULE`] (Efron: Bootstrap methods, Annals of
+    /// Statistics 7, 1979, with the parameters of k8s-gpu-scheduler-lab). `None` for fewer than two pairs. With fewer
+    /// than five, it is too narrow to rely on.
     pub interval: Option<Interval>,
-    /// By [`SIGN_TEST_RULE`]; `None` where no pair differs.
+    /// The p-value by [`SIGN_TEST_RULE`]. `None` if no pair differs.
     pub sign_p: Option<f64>,
 }
 
 impl Paired {
-    /// `values` and `baseline` belong together in their order; what has no partner is left out. `figure` names the stream that
-    /// the resamples are drawn from, so that one figure's draws don't depend on which others there are.
+    /// Compares `values` with `baseline`, pairing them by position and ignoring unpaired values. `figure` names the
+    /// random stream for resampling, so that one metric's interval doesn't depend on which other metrics are compared.
     pub fn of(baseline: &[f64], values: &[f64], better: Better, figure: &str) -> Paired {
         let differences: Vec<f64> = values.iter().zip(baseline).map(|(value, base)| value - base).collect();
         let count = |change| {
@@ -230,8 +231,8 @@ mod tests {
         assert!(interval.excludes(0.0) && !interval.excludes(5.5));
     }
 
-    /// By hand, of the 256 ways to draw four of 1, 2, 4, 8: a sum of at most 5 has 5 of them (2.0 %), of at most 6 has 11
-    /// (4.3 %), so the lower end is 6 / 4; above 26 are 5 again, so the upper end is 26 / 4.
+    /// By hand, of the 256 ways to draw four of 1, 2, 4, 8: a sum of at most 5 has 5 of them (2.0%), of at most 6 has 11
+    /// (4.3%), so the lower end is 6 / 4; above 26 are 5 again, so the upper end is 26 / 4.
     #[test]
     fn the_draws_are_fixed_and_depend_on_the_figure() {
         let interval =

@@ -1,4 +1,4 @@
-//! All figures of a schedule.
+//! All metrics of a schedule.
 
 use switchyard_model::{Fleet, Job, Outcome, SimDuration};
 
@@ -19,15 +19,15 @@ use crate::Run;
 /// Which definitions to use.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MetricsOptions {
-    /// Which bounded slowdown.
+    /// The definition of bounded slowdown.
     pub slowdown: SlowdownRule,
-    /// The stretch of time for all shares and integrals.
+    /// The time window for all fractions and integrals.
     pub horizon: Horizon,
-    /// What makes a job large; `None` is GPUs where the fleet has any, else CPUs.
+    /// How job size is measured. `None` means GPUs if the cluster has any, and otherwise CPUs.
     pub size: Option<SizeOf>,
 }
 
-/// How many.
+/// Counts of jobs, attempts and events.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// See [`JOBS`](super::definition::JOBS).
@@ -97,14 +97,14 @@ impl Waits {
     }
 }
 
-/// All figures of a schedule; [`rows`](Self::rows) lists them with their definitions.
+/// All metrics of a schedule; [`rows`](Self::rows) lists them with their definitions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Metrics {
     /// The definitions used.
     pub options: MetricsOptions,
-    /// The stretch of time for all shares and integrals.
+    /// The time window for all fractions and integrals.
     pub window: Window,
-    /// How many jobs and attempts.
+    /// Counts of jobs, attempts and events.
     pub counts: Counts,
     /// See [`MAKESPAN`](super::definition::MAKESPAN).
     pub makespan: SimDuration,
@@ -114,15 +114,15 @@ pub struct Metrics {
     pub bounded_slowdown: f64,
     /// Where the capacity went.
     pub ledgers: Ledgers,
-    /// Which part of what was free was of no use.
+    /// The fraction of free capacity that was unusable.
     pub fragmentation: Fragmentation,
-    /// How far the parts of jobs were apart.
+    /// How widely jobs were spread across the topology.
     pub placements: Placements,
     /// By account, in the order of their names.
     pub accounts: Vec<Group>,
     /// By user, in the order of their names.
     pub users: Vec<Group>,
-    /// See [`FAIRNESS`](super::definition::FAIRNESS), in GPUs where the fleet has any, else CPUs.
+    /// See [`FAIRNESS`](super::definition::FAIRNESS), in GPUs where the cluster has any, else CPUs.
     pub fairness: Option<f64>,
     /// Whether large jobs wait longer.
     pub sizes: Sizes,
@@ -131,7 +131,7 @@ pub struct Metrics {
 }
 
 impl Metrics {
-    /// The figures of `run`, which is a schedule of `jobs` on `fleet`.
+    /// Computes the metrics of `run`, which is a schedule of `jobs` on `fleet`.
     pub fn of(run: &Run, fleet: &Fleet, jobs: &[Job], options: MetricsOptions) -> Metrics {
         let window = options.horizon.window(&run.spans);
         let attempts = Attempts::of(&run.spans);
@@ -177,7 +177,7 @@ mod tests {
     use super::*;
     use crate::Span;
 
-    /// The victim of the seed lab's pair with grace time: submitted at 0, runs [0, 60), selected at 10, eligible again at 181,
+    /// The victim of slurm-scheduler-lab's pair with grace time: submitted at 0, runs [0, 60), selected at 10, eligible again at 181,
     /// waits until 200.
     #[test]
     fn attempts_and_jobs_have_waits_of_their_own() {

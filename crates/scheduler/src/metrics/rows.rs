@@ -1,4 +1,4 @@
-//! All figures as a list, each with its definition, for tables and exports.
+//! All metrics as a list, each with its definition, for tables and exports.
 
 use switchyard_model::Tier;
 
@@ -9,14 +9,14 @@ use super::fragmentation::{Counted, Structural};
 use super::report::Metrics;
 use super::statistics::TimeStats;
 
-/// A figure.
+/// One metric with its value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// What it means.
+    /// The metric's definition.
     pub definition: &'static Definition,
-    /// Of what: a statistic, a resource, a level; empty where there is only one such figure.
+    /// The statistic, resource or level that the row is for. It is empty if the metric has only one row.
     pub of: String,
-    /// Its value in the unit of its definition; `None` where there is nothing to tell.
+    /// The value, in the definition's unit. `None` if the metric is undefined for this run.
     pub value: Option<f64>,
 }
 
@@ -25,7 +25,7 @@ impl Row {
         Row { definition, of: of.to_owned(), value: value.into() }
     }
 
-    /// A name for machines: `wait_mean`, `fragmentation_c_gpus_rack`.
+    /// The machine-readable name, such as `wait_mean` or `fragmentation_c_gpus_rack`.
     pub fn key(&self) -> String {
         if self.of.is_empty() {
             self.definition.key.to_owned()
@@ -36,7 +36,7 @@ impl Row {
 }
 
 impl Metrics {
-    /// All figures but those of single accounts, users and sizes.
+    /// All metrics, except those of individual accounts, users and job sizes.
     pub fn rows(&self) -> Vec<Row> {
         let mut rows = self.counted();
         rows.push(Row::new(&d::MAKESPAN, "", self.makespan.as_secs_f64()));

@@ -1,4 +1,4 @@
-//! Figures that change in time: amounts in use, running and pending jobs, as steps for curves.
+//! Time series of allocated resources, running jobs and pending jobs, for charts.
 
 use switchyard_model::{Job, SimTime};
 
@@ -9,10 +9,10 @@ use super::specs::Specs;
 use super::sweep::{Change, starts_and_ends};
 use crate::{Run, Span};
 
-/// A value from a moment on, until the next one.
+/// A value that holds until the next step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The moment.
+    /// When the value takes effect.
     pub at: SimTime,
     /// The value.
     pub value: u64,
@@ -25,8 +25,8 @@ pub struct Series {
 }
 
 impl Series {
-    /// From what is added or taken at moments in any order. Of all that happens at one moment only the sum shows, so that a
-    /// job that ends when the next one starts leaves no peak.
+    /// Builds a series from increments and decrements in any order. Changes at the same time are summed, so a job that
+    /// ends exactly when the next one starts causes no spike.
     pub fn of_changes(mut changes: Vec<(SimTime, i64)>) -> Series {
         changes.sort_unstable_by_key(|(at, _)| *at);
         let mut steps: Vec<Step> = Vec::new();
@@ -47,7 +47,7 @@ impl Series {
         &self.steps
     }
 
-    /// The value at a moment.
+    /// The value at time `at`.
     pub fn at(&self, at: SimTime) -> u64 {
         let after = self.steps.partition_point(|step| step.at <= at);
         after.checked_sub(1).and_then(|index| self.steps.get(index)).map_or(0, |step| step.value)
@@ -68,31 +68,32 @@ impl Series {
             .sum()
     }
 
-    /// The mean within a window; 0 of an empty one.
+    /// The time-weighted mean within `window`, or 0 if the window is empty.
     pub fn mean(&self, window: Window) -> f64 {
         self.integral(window).share_of(ResourceTime::of(1, window.length()))
     }
 }
 
-/// The course of a schedule.
+/// The time series of a schedule.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Curves {
-    /// CPUs that jobs hold.
+    /// Allocated CPUs.
     pub cpus: Series,
-    /// GPUs that jobs hold.
+    /// Allocated GPUs.
     pub gpus: Series,
-    /// Memory that jobs hold, in MiB.
+    /// Allocated memory, in MiB.
     pub memory: Series,
     /// Nodes with at least one job.
     pub nodes: Series,
-    /// Jobs that run.
+    /// Running jobs.
     pub running: Series,
-    /// Jobs that were submitted and neither run nor have ended, whether eligible or not.
+    /// Pending jobs, including those that aren't eligible to start yet.
     pub pending: Series,
 }
 
 impl Curves {
-    /// Of a schedule. `jobs` say when those that never started were submitted; they stay pending. Costs n log n.
+    /// Computes the time series of `run` in O(n log n). `jobs` supplies the submit times of jobs that never started,
+    /// which stay pending.
     pub fn of(run: &Run, jobs: &[Job]) -> Curves {
         let held = |resource: Resource| {
             changes(run, |span| i64::try_from(resource.held(&span.placement)).unwrap_or(i64::MAX))
@@ -165,7 +166,7 @@ mod tests {
         series.steps().iter().map(|step| (step.at.as_micros() / 1_000_000, step.value)).collect()
     }
 
-    /// Batsim's report of 200 % utilisation: one job ends exactly when another one starts on the same node.
+    /// Batsim's report of 200% utilization: one job ends exactly when another one starts on the same node.
     #[test]
     fn a_job_that_starts_when_another_one_ends_makes_no_peak() {
         let fleet = fleet(&[(1, 2, 4)], 0);

@@ -7,24 +7,24 @@ use super::attempts::{Attempts, queue_time};
 use super::specs::Specs;
 use super::statistics::TimeStats;
 
-/// What makes a job large. Jobs of size 0 are left out.
+/// How job size is measured. Jobs of size 0 are left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SizeOf {
-    /// Its GPUs; large is what the largest node has.
+    /// By GPUs. A job is large if it requests at least as many as the largest node has.
     Gpus,
-    /// Its CPUs; large is what the largest node has.
+    /// By CPUs. A job is large if it requests at least as many as the largest node has.
     Cpus,
-    /// Its nodes or tasks; large are 8.
+    /// By nodes or tasks. A job is large if it has at least 8.
     Parts,
 }
 
 impl SizeOf {
-    /// GPUs where there are any.
+    /// GPUs if the cluster has any, and otherwise CPUs.
     pub const fn natural(fleet: &Fleet) -> SizeOf {
         if fleet.has_gpus() { SizeOf::Gpus } else { SizeOf::Cpus }
     }
 
-    /// What it is called in exports.
+    /// The name used in exports.
     pub const fn name(self) -> &'static str {
         match self {
             SizeOf::Gpus => "gpus",
@@ -53,26 +53,26 @@ impl SizeOf {
     }
 }
 
-/// The jobs of about one size.
+/// The jobs in one range of sizes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Bucket {
-    /// The smallest size in it.
+    /// The smallest size in the range.
     pub from: u64,
-    /// The largest; `None` is open.
+    /// The largest size in the range. `None` means no upper bound.
     pub to: Option<u64>,
-    /// Its jobs.
+    /// The number of jobs in the range.
     pub jobs: u64,
-    /// See [`QUEUE_TIME`](super::definition::QUEUE_TIME); over those that started, which `count` says. Jobs that never started
-    /// are not in it, so that a starved size can look good: compare with `jobs`.
+    /// See [`QUEUE_TIME`](super::definition::QUEUE_TIME). It covers only the jobs that started, so a starved size can
+    /// look good. Compare its `count` with `jobs`.
     pub queue_time: TimeStats,
 }
 
-/// Waits by size.
+/// Wait times by job size.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sizes {
-    /// What makes a job large here.
+    /// How size is measured.
     pub of: SizeOf,
-    /// From this size a job is large.
+    /// The smallest size that counts as large.
     pub large: u64,
     /// Sizes 1, 2, 3-4, 5-8, 9-16, 17 and more.
     pub buckets: [Bucket; 6],

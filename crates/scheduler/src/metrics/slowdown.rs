@@ -5,7 +5,8 @@ use switchyard_model::SimDuration;
 use super::attempts::Attempts;
 use crate::Span;
 
-/// Which bounded slowdown. Very short jobs would dominate a plain slowdown, so that their length counts as a threshold.
+/// A definition of bounded slowdown. Very short jobs would dominate plain slowdown, so runtimes below a threshold count
+/// as the threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SlowdownRule {
     threshold: SimDuration,
@@ -13,26 +14,27 @@ pub struct SlowdownRule {
 }
 
 impl SlowdownRule {
-    /// max(1, (end - submit) / max(end - start, 10 s)): Feitelson et al., 1997; the figures of the classical logs.
+    /// max(1, (end - submit) / max(end - start, 10 s)), from Feitelson et al., 1997. Published results for the classic
+    /// logs use it.
     pub const CLASSICAL: SlowdownRule =
         SlowdownRule { threshold: SimDuration::from_secs(10), at_least_one: true };
-    /// (end - submit) / max(end - start, 60 s), not raised to 1: the seed lab's.
+    /// (end - submit) / max(end - start, 60 s), with no lower bound of 1, as in slurm-scheduler-lab.
     pub const SEED_LAB: SlowdownRule =
         SlowdownRule { threshold: SimDuration::from_secs(60), at_least_one: false };
 
-    /// The same rule with another threshold; one of 0 becomes 1 µs, so that nothing is divided by 0.
+    /// The same rule with another threshold. A threshold of 0 becomes 1 µs, to avoid dividing by zero.
     #[must_use]
     pub const fn with_threshold(self, threshold: SimDuration) -> SlowdownRule {
         let threshold = if threshold.is_zero() { SimDuration::from_micros(1) } else { threshold };
         SlowdownRule { threshold, ..self }
     }
 
-    /// The shortest length that counts.
+    /// The threshold. Shorter runtimes are raised to it.
     pub const fn threshold(self) -> SimDuration {
         self.threshold
     }
 
-    /// Whether jobs that would be below 1 count as 1.
+    /// Whether slowdowns below 1 are raised to 1.
     pub const fn at_least_one(self) -> bool {
         self.at_least_one
     }
@@ -44,7 +46,7 @@ impl SlowdownRule {
         if self.at_least_one { format!("mean of max(1, {ratio})") } else { format!("mean of {ratio}") }
     }
 
-    /// Of one attempt.
+    /// The bounded slowdown of one attempt.
     pub fn of(self, span: &Span) -> f64 {
         let length = span.end.since(span.start).max(self.threshold);
         let slowdown = span.end.since(span.submit).as_secs_f64() / length.as_secs_f64();

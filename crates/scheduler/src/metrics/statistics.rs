@@ -1,33 +1,33 @@
-//! Mean, median and percentiles of lengths of time. Sums are integers, so that their order doesn't matter.
+//! The mean, median and percentiles of durations. Sums use integers, so the order of the values doesn't matter.
 
 use switchyard_model::SimDuration;
 
-/// How the 95th percentile is picked; programs differ in this.
+/// The method for the 95th percentile, stated because tools differ.
 pub const P95_RULE: &str =
     "the sorted value with index round(0.95 n) - 1, counted from 0, halves rounded to even";
 
-/// The other way to pick it.
+/// The nearest-rank method for the 95th percentile.
 pub const NEAREST_RANK_RULE: &str = "the value at zero-based index ceil(0.95 n) - 1 in sorted order";
 
-/// The usual statistics of some lengths of time, in seconds. All are 0 when there are none.
+/// Summary statistics of durations, in seconds. All are 0 for an empty sample.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct TimeStats {
-    /// How many.
+    /// The number of values.
     pub count: u64,
-    /// Their mean.
+    /// The mean.
     pub mean_secs: f64,
-    /// The one in the middle; of the two in the middle the mean.
+    /// The median. For an even count, it is the mean of the two middle values.
     pub median_secs: f64,
     /// 95th percentile by [`P95_RULE`].
     pub p95_secs: f64,
     /// 95th percentile by [`NEAREST_RANK_RULE`].
     pub p95_nearest_secs: f64,
-    /// The longest.
+    /// The maximum.
     pub max_secs: f64,
 }
 
 impl TimeStats {
-    /// Of these, in any order.
+    /// Summarizes `values`, which can be in any order.
     pub fn of(values: impl IntoIterator<Item = SimDuration>) -> TimeStats {
         let mut values: Vec<SimDuration> = values.into_iter().collect();
         values.sort_unstable();

@@ -1,4 +1,4 @@
-//! The usual figures of a schedule, as the command line prints them.
+//! The usual metrics of a schedule, as the command line prints them.
 
 use super::attempts::Attempts;
 use super::horizon::Horizon;
@@ -11,22 +11,22 @@ use switchyard_model::Outcome;
 /// Which definitions to use.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SummaryOptions {
-    /// Which bounded slowdown.
+    /// The definition of bounded slowdown.
     pub slowdown: SlowdownRule,
-    /// Which resource's utilisation.
+    /// The resource whose utilization is reported.
     pub utilisation: UtilisationOf,
 }
 
-/// The usual figures of a schedule, over all jobs that ran. All are 0 when none did.
+/// The usual metrics of a schedule, over all jobs that ran. All are 0 when none did.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Summary {
     /// Number of jobs that ran.
     pub jobs: usize,
-    /// Number of jobs that never could.
+    /// Number of jobs that never started.
     pub never_started: usize,
     /// Mean of start - submit, in seconds; the start is that of a job's last attempt.
     pub mean_wait_secs: f64,
-    /// Median of start - submit (of the two in the middle the mean), in seconds.
+    /// Median of start - submit, in seconds. For an even count, it is the mean of the two middle values.
     pub median_wait_secs: f64,
     /// 95th percentile of start - submit by [`P95_RULE`](super::P95_RULE), in seconds.
     pub p95_wait_secs: f64,
@@ -34,20 +34,20 @@ pub struct Summary {
     pub max_wait_secs: f64,
     /// Mean bounded slowdown by `options.slowdown`, over the jobs that were not preempted for good.
     pub mean_bounded_slowdown: f64,
-    /// Share of the machine that did what it was asked for, 0 to 1, by `options.utilisation`.
+    /// Utilization of the resource in `options.utilisation`, from 0 to 1.
     pub utilisation: f64,
     /// Last end - first submit, in seconds.
     pub makespan_secs: f64,
-    /// Number of jobs that passed another one.
+    /// Number of backfilled jobs.
     pub backfilled: usize,
-    /// Number of attempts that ended to make room for another job.
+    /// Number of attempts that were preempted.
     pub preemptions: usize,
     /// The definitions used.
     pub options: SummaryOptions,
 }
 
 impl Summary {
-    /// The figures of `run`.
+    /// The metrics of `run`.
     pub fn of(run: &Run, options: SummaryOptions) -> Summary {
         let attempts = Attempts::of(&run.spans);
         let waits = TimeStats::of(attempts.last().map(|span| span.start.since(span.submit)));
@@ -99,7 +99,7 @@ mod tests {
         near(summary.utilisation, 200.0 / (4.0 * 104.0));
     }
 
-    /// The pair of the seed lab with grace time: the victim runs [0, 60), is requeued and runs [181, 1181); the preemptor
+    /// slurm-scheduler-lab's pair with grace time: the victim runs [0, 60), is requeued and runs [181, 1181); the preemptor
     /// runs [60, 160). What the victim did first was for nothing.
     #[test]
     fn a_requeued_job_counts_once_with_its_last_attempt() {

@@ -1,12 +1,12 @@
-//! How far the parts of jobs were apart.
+//! How widely jobs were spread across the topology.
 
 use switchyard_model::{Fleet, Tier};
 
 use super::attempts::Attempts;
 use super::specs::Specs;
 
-/// How much longer a job of several parts takes when it is spread so far, in tenths. ASSUMED, not measured: the table of the
-/// repository k8s-gpu-scheduler-lab. Figures that use it have to say so.
+/// The runtime factor, in tenths, of a job whose nodes or tasks span each tier. The values are assumed, not measured,
+/// and come from k8s-gpu-scheduler-lab. Any metric that uses them must say so.
 pub const ASSUMED_PENALTY_TENTHS: [(Tier, u32); 5] =
     [(Tier::Domain, 10), (Tier::Node, 12), (Tier::Rack, 14), (Tier::Switch, 18), (Tier::Fleet, 22)];
 
@@ -15,7 +15,7 @@ pub const ASSUMED_PENALTY_TENTHS: [(Tier, u32); 5] =
 pub struct Placements {
     /// How many jobs of several parts (nodes or tasks) span each tier, in the order of [`Tier::ALL`].
     pub jobs: [u64; 5],
-    /// How many GPUs the jobs of more than one GPU asked for that span each tier: those whose GPUs talk to each other.
+    /// The GPUs requested by multi-GPU jobs that span each tier. Only these jobs have GPUs that communicate.
     pub gpus: [u64; 5],
 }
 

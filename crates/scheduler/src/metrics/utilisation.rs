@@ -1,4 +1,4 @@
-//! Utilisation of one resource over the makespan, as the summary shows it.
+//! Utilization of one resource over the makespan, as the summary shows it.
 
 use super::amounts::Resource;
 use super::horizon::Horizon;
@@ -11,7 +11,7 @@ use crate::Run;
 /// where the makespan is from the first submit to the last end. Percentages differ when another denominator is used.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum UtilisationOf {
-    /// Processors.
+    /// CPUs.
     #[default]
     Cpus,
     /// GPUs.

@@ -1,4 +1,4 @@
-//! The calendar by which usage is reset. It counts from 1 January 1967, a Sunday on which a year began, so that one offset
+//! The calendar for usage resets. It counts from January 1, 1967, a year that began on a Sunday, so that one offset
 //! serves days, weeks and months.
 
 use switchyard_model::{SimDuration, SimTime, calendar};
@@ -23,13 +23,13 @@ pub(super) fn next_period(months: u32, now: SimTime, offset: SimDuration) -> Opt
 }
 
 impl Policy {
-    /// Whether it forgets usage on certain days.
+    /// Whether the policy resets usage on calendar dates.
     pub fn follows_calendar(&self) -> bool {
         let reset = self.order.multifactor().map(|rules| rules.usage_reset);
         matches!(reset, Some(UsageReset::Daily | UsageReset::Weekly)) || self.order.options().reset_months > 0
     }
 
-    /// The same policy for a run that begins so many seconds after 1970-01-01T00:00:00 by the cluster's local time.
+    /// The same policy for a run that begins `seconds` after 1970-01-01T00:00:00 in the cluster's local time.
     #[must_use]
     pub fn beginning_at(mut self, seconds: u64) -> Policy {
         if self.follows_calendar()

@@ -1,4 +1,4 @@
-//! What speaks for a job: each factor of its priority, weighted.
+//! The weighted factors of a job's priority.
 
 use std::sync::Arc;
 
@@ -9,30 +9,30 @@ use switchyard_model::{
 use super::{Amounts, Flag, Multifactor, PriorityOptions, SizeRule};
 use crate::Pending;
 
-/// Why a job has the priority that it has (Slurm: `sprio`).
+/// The components of a job's priority, as Slurm's `sprio` shows them.
 ///
-/// Each part is weight times factor, as it was when the priority was last calculated.
+/// Each component is a weight times a factor, as of the last priority calculation.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct PriorityBreakdown {
-    /// The priority: the sum of the parts less `nice`, rounded as the policy says.
+    /// The sum of the components minus `nice`, rounded as the policy specifies.
     pub priority: f64,
-    /// What comes before the priority: jobs of a partition with a higher tier go first.
+    /// The partition's priority tier. A higher tier goes first, regardless of priority.
     pub tier: u16,
     /// When it was calculated.
     pub as_of: SimTime,
-    /// For waiting.
+    /// The age component, which grows while the job is pending.
     pub age: f64,
-    /// For having used less than one's share.
+    /// The fair-share component, which is higher for users that have used less than their share.
     pub fairshare: f64,
-    /// For its size.
+    /// The job size component.
     pub job_size: f64,
-    /// For its partition.
+    /// The partition component.
     pub partition: f64,
-    /// For its quality of service.
+    /// The QOS component.
     pub qos: f64,
-    /// For what it asks for of single resources.
+    /// The component for requested trackable resources (TRES).
     pub tres: f64,
-    /// What its user took off.
+    /// The nice value, which is subtracted from the priority.
     pub nice: i32,
 }
 
@@ -46,7 +46,7 @@ pub(super) struct Scale {
     largest_partition: u16,
     highest_qos: u32,
     tiered: bool,
-    /// What each partition has, and last what the fleet has.
+    /// What each partition has, and last what the cluster has.
     capacities: Vec<Amounts>,
     pub(super) options: Arc<PriorityOptions>,
 }
@@ -119,7 +119,7 @@ impl Scale {
     }
 }
 
-/// What the fleet has.
+/// What the cluster has.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Whole {
     pub(super) nodes: u32,
@@ -127,7 +127,7 @@ pub(super) struct Whole {
 }
 
 impl Multifactor {
-    /// The parts of a job's priority that stay what they are while it waits.
+    /// The priority components that don't change while the job is pending.
     pub(super) fn static_factors(&self, job: &Pending, scale: &Scale, whole: Whole) -> PriorityBreakdown {
         let (weights, spec) = (&self.weights, &job.spec);
         PriorityBreakdown {
@@ -220,7 +220,7 @@ fn weigh(weight: u32, factor: f64) -> f64 {
     f64::from(weight) * factor
 }
 
-/// `amount` as a part of `whole`, at most all of it; nothing of nothing.
+/// `amount` as a fraction of `whole`, capped at 1. It is 0 if `whole` is 0.
 fn part(amount: u64, whole: u64) -> f64 {
     if whole == 0 { 0.0 } else { (amount as f64 / whole as f64).min(1.0) }
 }
@@ -251,7 +251,7 @@ mod tests {
         cluster.pending_job(id).unwrap().clone()
     }
 
-    /// Four of the 16 nodes with half of their CPUs and all of their GPUs, for 90 s, at half the best quality of service.
+    /// Four of the 16 nodes with half of their CPUs and all of their GPUs, for 90 s, at half the best QOS.
     fn four_nodes() -> JobSpec {
         let per_node = Resources { cpus: 4, gpus: 2, memory_mib: 16 * GIB };
         let shape = Shape::Nodes { nodes: 4, per_node };

@@ -25,7 +25,7 @@ pub(crate) use ranker::Ranker;
 pub use shares::ShareRow;
 pub(crate) use tres::Amounts;
 
-/// How the queue is ordered. Ties by arrival, then by job number.
+/// The order of the queue. Ties are broken by arrival, then by job ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Order {
@@ -34,7 +34,7 @@ pub enum Order {
     Fifo,
     /// The shortest time limit first.
     Shortest,
-    /// The most processors first (GPUs, where the fleet has any and the job wants some).
+    /// The most processors first (GPUs, where the cluster has any and the job wants some).
     Largest,
     /// The fewest processors first.
     Smallest,
@@ -52,7 +52,7 @@ pub enum Order {
     F4,
     /// By a weighted sum of factors (Slurm: `priority/multifactor`).
     Multifactor(Multifactor),
-    /// The same where a setting needs more; [`Order::multifactor`] gives the rules of either.
+    /// Multifactor priority with additional options. [`Order::multifactor`] returns the settings of either variant.
     MultifactorWith(Multifactor, Arc<PriorityOptions>),
 }
 
@@ -69,7 +69,7 @@ impl Order {
             .find(|order| order.name() == name)
     }
 
-    /// What people call it.
+    /// The order's name.
     pub const fn name(&self) -> &'static str {
         match self {
             Order::Fifo => "fifo",

@@ -1,4 +1,4 @@
-//! Multifactor priority as data: what counts how much, how usage is kept, and when all of it is calculated anew.
+//! The settings of multifactor priority: weights, usage decay and the recalculation period.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,83 +9,87 @@ use thiserror::Error;
 
 const DAY: SimDuration = SimDuration::from_secs(24 * 3600);
 
-/// The parts of a multifactor priority (Slurm: `priority/multifactor`).
+/// The settings of multifactor priority (Slurm: `priority/multifactor`).
 ///
-/// P = age·A + fairshare·F + job_size·Z + partition·P + qos·Q + Σ tres·T - nice, each factor in [0, 1]:
-/// - A: how long the job could have started, over `max_age`, at most 1;
-/// - F: the fair-share factor of the job's account and user, from usage in CPU-seconds ([`FairShare`]);
-/// - Z: the job's size ([`SizeRule`]);
-/// - P: the `job_factor` of its partition over the largest of all partitions;
-/// - Q: the priority of its quality of service over the highest of all, where the site lists it; else what the job says;
-/// - T: what the job asks for of a resource over what its partition has.
+/// Priority = age·A + fairshare·F + job_size·Z + partition·P + qos·Q + Σ tres·T - nice, with each factor in [0, 1]:
+/// - A: the time since the job became eligible, divided by `max_age` and capped at 1.
+/// - F: the fair-share factor of the job's account and user, from usage in CPU-seconds ([`FairShare`]).
+/// - Z: the job's size ([`SizeRule`]).
+/// - P: the `job_factor` of its partition, divided by the largest of any partition.
+/// - Q: the priority of its QOS divided by the highest of any QOS, or the job's own value if the site doesn't list its
+///   QOS.
+/// - T: the job's request for a resource, divided by its partition's total.
 ///
-/// Higher first, after the partition's tier; ties by arrival, then by number. What a job has is a snapshot: taken when it
-/// arrives and at every tick of `calc_period`.
+/// Jobs are ordered by partition tier, then by descending priority, then by arrival and job ID. A job's priority is
+/// calculated when it arrives and then once every `calc_period`.
 ///
-/// Fields that are left out are as the seed lab's first version has them; [`Multifactor::slurm`] has Slurm's own defaults.
+/// Omitted fields default to the values in the first version of slurm-scheduler-lab. [`Multifactor::slurm`] has Slurm's
+/// own defaults.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Multifactor {
-    /// What each factor counts.
+    /// The weight of each factor.
     pub weights: Weights,
-    /// When age stops to count more (`PriorityMaxAge`).
+    /// The age at which the age factor reaches its maximum (`PriorityMaxAge`).
     pub max_age: SimDuration,
     /// How the size of a job is measured.
     #[serde(default)]
     pub size: SizeRule,
-    /// Small jobs get the large factor (`PriorityFavorSmall`).
+    /// Whether smaller jobs get the larger size factor (`PriorityFavorSmall`).
     #[serde(default)]
     pub favour_small: bool,
-    /// Priorities are whole numbers from 1 to 2^32 - 1, rounded down, as in Slurm. Otherwise they are not rounded at all.
+    /// Whether priorities are rounded down to integers from 1 to 2^32 - 1, as in Slurm. Otherwise they aren't rounded.
     #[serde(default)]
     pub integer: bool,
-    /// How usage becomes a factor.
+    /// The algorithm that turns usage into a fair-share factor.
     #[serde(default)]
     pub fair_share: FairShare,
-    /// In how much time usage halves; zero means never (`PriorityDecayHalfLife`).
+    /// The half-life of recorded usage. Zero means no decay (`PriorityDecayHalfLife`).
     pub half_life: SimDuration,
-    /// When usage is forgotten at once (`PriorityUsageResetPeriod`).
+    /// When usage is reset to zero (`PriorityUsageResetPeriod`).
     #[serde(default)]
     pub usage_reset: UsageReset,
-    /// How long after a Sunday's midnight the run begins; usage is reset by that calendar. Where months matter, that is
-    /// the Sunday 1 January 1967; [`Policy::beginning_at`](crate::Policy::beginning_at) sets it from a date.
+    /// The time from a Sunday at 00:00 to the start of the run, which fixes when usage is reset. For resets that depend
+    /// on months, that Sunday is January 1, 1967. [`Policy::beginning_at`](crate::Policy::beginning_at) sets it from a
+    /// date.
     #[serde(default)]
     pub calendar_offset: SimDuration,
-    /// After how much time usage and priorities are calculated anew, counted from the first submission; zero means at
-    /// everything that happens (`PriorityCalcPeriod`).
+    /// The interval between recalculations of usage and priorities, counted from the first submission. Zero
+    /// recalculates at every event (`PriorityCalcPeriod`).
     #[serde(default)]
     pub calc_period: SimDuration,
     /// When an account is charged.
     pub charge: Charge,
-    /// Shares of accounts right under the root, beside those that the site lists; any other account has one. If any are given
-    /// here, as in the seed lab, the users of an account share one factor unless the site lists them. Otherwise each has their own.
+    /// The shares of top-level accounts, in addition to those that the site lists. Any other account has one share. If
+    /// this map isn't empty, the users of an account share one factor unless the site lists them, as in
+    /// slurm-scheduler-lab. Otherwise each user has a separate factor.
     #[serde(default)]
     pub shares: BTreeMap<Arc<str>, u32>,
 }
 
-/// What each factor counts (Slurm: `PriorityWeight…`).
+/// The weight of each priority factor (Slurm: `PriorityWeight…`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Weights {
-    /// For waiting.
+    /// The weight of the age factor.
     pub age: u32,
-    /// For having used less than one's share.
+    /// The weight of the fair-share factor.
     pub fairshare: u32,
-    /// For being large.
+    /// The weight of the job size factor.
     pub job_size: u32,
-    /// For a better partition.
+    /// The weight of the partition factor.
     pub partition: u32,
-    /// For a better quality of service.
+    /// The weight of the QOS factor.
     pub qos: u32,
-    /// For asking for much of one resource.
+    /// The weights of the requested resources.
     pub tres: TresWeights,
 }
 
-/// What each resource counts (Slurm: `PriorityWeightTRES`).
+/// The priority weight of each trackable resource (Slurm: `PriorityWeightTRES`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct TresWeights {
-    /// Processors.
+    /// CPUs.
     pub cpus: u32,
     /// GPUs.
     pub gpus: u32,
@@ -93,28 +97,28 @@ pub struct TresWeights {
     pub memory: u32,
 }
 
-/// How the size of a job is measured. Each is cut off at 1; N nodes and C processors are what the fleet has.
+/// How the job size factor is computed. The cluster has N nodes and C CPUs, and the factor is capped at 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SizeRule {
-    /// cpus / C: the seed lab's first version.
+    /// cpus / C, as in the first version of slurm-scheduler-lab.
     #[default]
     Cpus,
-    /// (nodes / N + cpus / C) / 2. A job that doesn't say how many nodes it wants counts as one of one node.
+    /// (nodes / N + cpus / C) / 2. A job without a node count is treated as a one-node job.
     NodesAndCpus,
     /// The larger of cpus / C and nodes / N, divided by the time limit in minutes, rounded up
     /// (`PriorityFlags=SMALL_RELATIVE_TO_TIME`).
     RelativeToTime,
 }
 
-/// How usage becomes a factor.
+/// The algorithm that turns usage into a fair-share factor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FairShare {
-    /// F = 2^(-U/S), where S is the part of all shares and U the part of all usage (`PriorityFlags=NO_FAIR_TREE`). Without
-    /// any usage F is 1 for everyone; without shares it is 0; who used exactly their share has 0.5. Below the root, U also
-    /// holds a part of what the siblings used. At a tick F is taken before usage is brought up to date, so that it trails by
-    /// one period.
+    /// F = 2^(-U/S), where S is the fraction of all shares and U is the fraction of all usage
+    /// (`PriorityFlags=NO_FAIR_TREE`). F is 1 before there is any usage, 0 without shares, and 0.5 when usage exactly
+    /// matches the share. Below the root, U also includes part of the siblings' usage. Each recalculation computes F
+    /// before it updates usage, so F lags by one period.
     #[default]
     Classic,
     /// Siblings are sorted by S/U within their parent, and users ranked in that order from the top of the tree down: F is
@@ -122,7 +126,7 @@ pub enum FairShare {
     FairTree,
 }
 
-/// When all usage is forgotten.
+/// When all usage is reset to zero.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "UPPERCASE")]
 pub enum UsageReset {
@@ -154,27 +158,27 @@ impl UsageReset {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Charge {
-    /// The whole job as it starts, for as long as it is really going to run. This leaks the future into the priorities,
-    /// and only a replay can do it; it is what the seed lab's first version did, and its figures need it.
+    /// Charges the job's whole true runtime when it starts. This leaks the future into priorities, so only a replay can
+    /// do it. It exists to reproduce the results of the first version of slurm-scheduler-lab.
     AtDispatch,
-    /// As it ends, for as long as it ran.
+    /// Charges the job's runtime when it ends.
     AtEnd,
-    /// At every tick for what it ran since the last, and the rest as it ends: what Slurm does.
+    /// Charges the time since the last recalculation at each one, and the remainder when the job ends, as Slurm does.
     Periodic,
 }
 
-/// Why priorities can't be calculated like this.
+/// The reason that multifactor settings are invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum PriorityError {
-    /// Usage would only ever grow.
+    /// Usage never decays and is never reset, so it would grow without bound.
     #[error(
         "usage never decays (half_life is 0) and is never reset (usage_reset is NONE); set one of the two, for example a half_life of 7 days"
     )]
     NeverForgets,
-    /// The ticks would leave no time for anything else.
+    /// The recalculation period is shorter than one second.
     #[error("a calc_period of {period} is too short; use at least 1 s, or 0 to recalculate at every event")]
     ShortPeriod {
-        /// What was asked for.
+        /// The requested period.
         period: SimDuration,
     },
 }
@@ -183,8 +187,8 @@ impl Multifactor {
     /// The shortest period there is, except for none.
     pub(crate) const SHORTEST_PERIOD: SimDuration = SimDuration::from_secs(1);
 
-    /// Slurm's own defaults: nothing counts, so that the first to come is the first to go; Fair Tree, ages up to 7 days,
-    /// a half-life of 7 days, a tick every 5 minutes.
+    /// Slurm's defaults: Fair Tree, a maximum age and half-life of 7 days, and recalculation every 5 minutes. All
+    /// weights are zero, so jobs are ordered by arrival.
     pub fn slurm() -> Multifactor {
         Multifactor {
             weights: Weights::default(),
@@ -202,12 +206,12 @@ impl Multifactor {
         }
     }
 
-    /// The seed lab as it is now: Slurm's defaults with the lab's demo weights and three accounts with equal shares.
+    /// slurm-scheduler-lab as it is now: Slurm's defaults with the lab's demo weights and three accounts with equal shares.
     pub(crate) fn seed_lab() -> Multifactor {
         Multifactor { weights: DEMO_WEIGHTS, shares: demo_shares(), ..Multifactor::slurm() }
     }
 
-    /// The seed lab's first version: the same weights and shares, usage with a half-life of 5 days charged at dispatch,
+    /// slurm-scheduler-lab's first version: the same weights and shares, usage with a half-life of 5 days charged at dispatch,
     /// everything calculated at every event and nothing rounded.
     pub(crate) fn seed_lab_v01() -> Multifactor {
         Multifactor {
@@ -222,10 +226,10 @@ impl Multifactor {
         }
     }
 
-    /// Whether priorities can be calculated like this.
+    /// Validates the settings.
     ///
     /// # Errors
-    /// When usage would only ever grow, or the ticks are closer than a second.
+    /// When usage would grow without bound, or the recalculation period is shorter than one second.
     pub fn check(&self) -> Result<(), PriorityError> {
         if self.half_life.is_zero() && self.usage_reset == UsageReset::None {
             return Err(PriorityError::NeverForgets);
@@ -237,7 +241,7 @@ impl Multifactor {
     }
 }
 
-/// The weights of the seed lab's demonstrations.
+/// The weights of slurm-scheduler-lab's demonstrations.
 const DEMO_WEIGHTS: Weights = Weights {
     age: 1_000,
     fairshare: 10_000,

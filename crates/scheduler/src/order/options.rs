@@ -1,4 +1,4 @@
-//! The settings of multifactor priorities that few policies have: billing, weights of any sign, flags, resets by the month.
+//! Less common multifactor settings: billing, signed weights, flags and month-based usage resets.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,7 +10,8 @@ use super::{Multifactor, Order};
 /// Weights by the names of resources in lower case: `cpu`, `mem` (per MiB), `node`, `gres/gpu:a100`, `license/ansys`.
 pub(crate) type ByResource = BTreeMap<String, f64>;
 
-/// What a `slurm.conf` may say about priorities beyond [`Multifactor`]. [`Policy::set`](crate::Policy::set) sets them.
+/// The priority settings in `slurm.conf` that [`Multifactor`] doesn't cover. Set them with
+/// [`Policy::set`](crate::Policy::set).
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PriorityOptions {
@@ -48,7 +49,7 @@ impl PriorityOptions {
 }
 
 impl Order {
-    /// The rules of its priorities, if it has any.
+    /// The multifactor settings, if this is a multifactor order.
     pub const fn multifactor(&self) -> Option<&Multifactor> {
         match self {
             Order::Multifactor(rules) | Order::MultifactorWith(rules, _) => Some(rules),
@@ -56,7 +57,7 @@ impl Order {
         }
     }
 
-    /// The same, to change them.
+    /// Mutable access to the multifactor settings, if this is a multifactor order.
     pub const fn multifactor_mut(&mut self) -> Option<&mut Multifactor> {
         match self {
             Order::Multifactor(rules) | Order::MultifactorWith(rules, _) => Some(rules),

@@ -1,4 +1,4 @@
-//! Who shares the cluster with whom: accounts under accounts, users under accounts, each with shares and usage.
+//! The fair-share tree of accounts and users, each with its shares and usage.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,15 +15,15 @@ pub struct ShareRow {
     pub account: Arc<str>,
     /// The user; `None` for the account itself.
     pub user: Option<Arc<str>>,
-    /// How far below the root it is.
+    /// The depth below the root.
     pub depth: usize,
-    /// Its shares.
+    /// The assigned shares.
     pub raw_shares: u32,
-    /// Its part of the shares of it and its siblings.
+    /// Its shares as a fraction of the total for it and its siblings.
     pub norm_shares: f64,
-    /// What it and all below it have [used](Usage).
+    /// The [usage](Usage) of this entry and its descendants.
     pub raw_usage: f64,
-    /// Its part of its parent's usage.
+    /// Its usage as a fraction of its parent's.
     pub effective_usage: f64,
     /// The fair-share factor of its jobs, if it can have any.
     pub factor: Option<f64>,
@@ -52,15 +52,14 @@ impl Member {
     }
 }
 
-/// The tree of those who share. Who can have jobs is a leaf of it: a user of an account, or an account without users and
-/// accounts below it.
+/// The fair-share tree. Jobs belong to its leaves, which are users, or accounts without users or subaccounts.
 #[derive(Clone, Debug)]
 pub(super) struct Shares {
     /// The root first, parents before their children.
     pub(super) members: Vec<Member>,
     accounts: BTreeMap<Arc<str>, Place>,
     users: BTreeMap<Place, BTreeMap<Arc<str>, Place>>,
-    /// The leaves of those who are on the books, in the order of the books.
+    /// The leaf of each user in the usage ledger, in the ledger's order.
     on_the_books: Vec<Place>,
     /// Whether users whom the site doesn't list are leaves of their own.
     by_user: bool,
@@ -155,7 +154,8 @@ impl Shares {
         }
     }
 
-    /// Slurm knows a user before their first job. Having used nothing they lead their account, but don't escape its usage.
+    /// Slurm knows a user before their first job. With no usage, they rank first in their account, but the account's
+    /// usage still counts.
     fn add_newcomer(&mut self, account: Place, user: &Arc<str>) -> Place {
         let siblings =
             self.users.get(&account).filter(|_| self.by_user).into_iter().flat_map(BTreeMap::values);
@@ -208,7 +208,7 @@ impl Shares {
         owner.and_then(|owner| self.members.get(owner)).map_or(1.0, |member| member.factor)
     }
 
-    /// Takes over what everyone has used.
+    /// Copies each member's usage from the ledger.
     pub(super) fn settle(&mut self, usage: &Usage) {
         self.members.iter_mut().for_each(|member| member.used = 0.0);
         // Nobody is ever taken off the books.

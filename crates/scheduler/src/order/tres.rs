@@ -106,13 +106,13 @@ impl PriorityOptions {
 }
 
 impl Policy {
-    /// What each second of a job on these nodes adds to its user's [usage](crate::Scheduler::charge): its CPUs, or what the
-    /// `TRESBillingWeights` of its partition make of its resources.
+    /// The [usage](crate::Scheduler::charge) charged for each second that the job runs on `placement`. This is its CPU
+    /// count, or its resources weighted by the partition's `TRESBillingWeights`.
     pub fn billing_on(&self, job: &JobSpec, site: &Site, fleet: &Fleet, placement: &Placement) -> f64 {
         self.order.options().billing_on(job, site, fleet, placement)
     }
 
-    /// The same for a job that held `total` on so many nodes, where it is not known on which.
+    /// The usage charged per second for a job that held `total` on `nodes` nodes, when its exact placement is unknown.
     pub fn billing(&self, job: &JobSpec, site: &Site, total: Resources, nodes: u32) -> f64 {
         self.order.options().billing_of(job, site, &Amounts::of_job(job, total, nodes))
     }

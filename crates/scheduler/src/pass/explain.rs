@@ -17,7 +17,7 @@ use crate::request::parts_on;
 use crate::shape_memo::ShapeMemo;
 use crate::{Cluster, Reason, Request, TopologyProblem};
 
-/// What the pass found out.
+/// The reason that a pass didn't start a job, before evidence is added.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum PassOutcome {
     NeverFits,
@@ -26,9 +26,9 @@ pub(crate) enum PassOutcome {
     NoSuitableTopology,
     /// It fits, but this other component of its heterogeneous job does not.
     Component(JobId),
-    /// Something beside room holds it back.
+    /// The job is ineligible for a reason other than a lack of free resources.
     Held(Ineligible),
-    /// Neither nodes nor licences are short for ever, but now.
+    /// Too few nodes or licenses are free right now, but the job could run later.
     NoRoom,
     WouldDelay {
         head: JobId,
@@ -37,11 +37,11 @@ pub(crate) enum PassOutcome {
     BehindHead {
         head: JobId,
     },
-    /// The same where nobody may pass, but there is room for it.
+    /// The job fits now, but is behind the head and the policy has no backfill.
     FitsBehindHead {
         head: JobId,
     },
-    /// It fits, and nobody is before it.
+    /// The job fits and no job is ahead of it, but the scheduler hasn't reached it.
     NotReached,
     /// The discipline has given the reason itself.
     Given,
@@ -56,7 +56,7 @@ struct Free {
 }
 
 impl Free {
-    /// `left` has what nodes have left, and how many have just that.
+    /// `left` lists each distinct amount of free resources, with the number of nodes that have it.
     fn of(ask: &Request, left: &[(Resources, u32)]) -> Free {
         let total =
             left.iter().fold(Resources::default(), |sum, (free, nodes)| sum.plus(&free.scaled(*nodes)));
@@ -81,7 +81,7 @@ fn alike(amounts: impl Iterator<Item = Resources>) -> Vec<(Resources, u32)> {
 pub(crate) struct Explainer<'a> {
     cluster: &'a Cluster,
     room: &'a FreeCapacity,
-    /// What the jobs take that start, beside their nodes.
+    /// What the starting jobs take in addition to node resources.
     taken: Holdings,
     now: SimTime,
     passing: PassingBy,
@@ -101,7 +101,7 @@ pub(crate) struct Explainer<'a> {
 type Access = (u32, bool, Vec<usize>, Option<(Arc<str>, Exclusivity)>);
 
 struct Usable {
-    /// What nodes have left, and how many have just that.
+    /// Each distinct amount of free resources, with the number of nodes that have it.
     left: Vec<(Resources, u32)>,
     counts: ShapeMemo<Free>,
 }
@@ -309,7 +309,7 @@ impl<'a> Explainer<'a> {
         problem
     }
 
-    /// The job's user and whom it keeps away, if any job keeps others away.
+    /// The job's user and exclusivity, if any job excludes others.
     fn owner(&self, job: &Pending) -> Option<(Arc<str>, Exclusivity)> {
         let matters = self.cluster.options_seen().exclusivity != Exclusivity::default();
         matters.then(|| (Arc::clone(&job.spec.user), job.options().exclusivity))

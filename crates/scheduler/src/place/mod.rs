@@ -1,7 +1,7 @@
 //! Placement: which nodes and GPUs a job gets.
 //!
-//! A rule chooses from candidates: the nodes that could take at least one part of the job now. Whether a job finds room
-//! doesn't depend on the rule, except under Slurm's topology plugins; only where it goes does.
+//! A rule chooses among the nodes that have room for at least one part of the job. It decides only where the job runs,
+//! not whether it fits, except under Slurm's topology plugins.
 
 mod blocks;
 mod candidate;

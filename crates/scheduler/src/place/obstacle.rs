@@ -1,4 +1,4 @@
-//! Why the topology keeps a job from starting: now, until nodes return to service, or for good.
+//! Why the topology keeps a job from starting: for now, until nodes return to service, or permanently.
 
 use std::cmp::Reverse;
 

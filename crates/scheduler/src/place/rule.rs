@@ -13,57 +13,60 @@ use crate::pass::free_capacity::FreeCapacity;
 
 /// How nodes are chosen.
 ///
-/// A part of a job is one of its nodes or tasks. What is *left* on a node is counted in the scarcest resource that a part asks
-/// for: GPUs if it asks for any, else CPUs, else memory; where that is equal, in the others, in the order GPUs, CPUs, memory.
-/// All remaining ties go to the lowest node number.
+/// A part of a job is one of its nodes or tasks. The capacity *left* on a node is measured in the scarcest resource
+/// that a part asks for: GPUs if it asks for any, else CPUs, else memory; ties are broken by the other resources, in
+/// the order GPUs, CPUs, memory. All remaining ties go to the lowest node number.
 ///
-/// A job that must have its GPUs in [one NVSwitch domain](switchyard_model::JobConstraints::one_domain) gets them so under every rule. Any other
-/// job finds room under one rule if and only if it does under all others, except for [`Block`](Self::Block) and [`Tree`](Self::Tree).
+/// A job that must have its GPUs in [one NVSwitch domain](switchyard_model::JobConstraints::one_domain) gets that under
+/// every rule. Any other job fits either under all rules or under none, except for [`Block`](Self::Block) and
+/// [`Tree`](Self::Tree).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PlacementRule {
-    /// The lowest node numbers with room, each filled as far as it goes; on each node the lowest GPUs.
+    /// Fills the lowest-numbered nodes that have room, and takes the lowest-numbered free GPUs on each.
     #[default]
     FirstFit,
-    /// Bin packing: each part goes to the node that has the least left then. Within a node, to the NVSwitch domain with the fewest
-    /// free GPUs that are enough.
+    /// Bin packing: each part goes to the node with the least capacity left. Within a node, it goes to the NVSwitch
+    /// domain with the fewest free GPUs that still fits it.
     BestFit,
-    /// Spreading: each part goes to the node that has the most left then. Within a node, to the NVSwitch domain with the most free
-    /// GPUs.
+    /// Spreading: each part goes to the node with the most capacity left. Within a node, it goes to the NVSwitch domain
+    /// with the most free GPUs.
     WorstFit,
-    /// The smallest subtree that holds the job now: one node, else one rack, else one switch above
-    /// the racks, else all.
+    /// The smallest subtree that has room for the job: one node, or else one rack, one switch above the racks, or the
+    /// whole cluster.
     ///
-    /// Among several nodes the one that has the least left; among several racks or switches the one that has room for the
-    /// fewest parts of the job, then the one that has the least free; then whichever lies in the smallest rack or switch so measured.
-    /// A job that takes several switches or racks gets as few as can be: the largest first, and for the rest the smallest that
-    /// is enough. Within a rack, and within a node, as [`BestFit`](Self::BestFit).
-    Topology,
-    /// One NVSwitch domain if any holds the job: the one with the fewest free GPUs, in the smallest rack and switch where that
-    /// is equal. Within it as [`Topology`](Self::Topology).
-    ///
-    /// A job that no domain holds goes to the smallest rack or switch that does, and there to as few domains as can be (where a
-    /// node has several domains, to as few nodes). A job without GPUs goes where `Topology` puts it.
-    Domain,
-    /// The fragmentation gradient (Weng et al. 2023, FGD), with whole GPUs: each part goes to the node where the expected number of free
-    /// GPUs that the next job can't use grows least; where that is equal, to the one that has the least left.
-    ///
-    /// With shares p(m) of the shapes m of all parts of the jobs that wait and run now, and g free GPUs on node n: F(n) = g x the sum of
-    /// p(m) over all m that ask for no GPU, or don't fit on n (too few GPUs or CPUs, or another GPU model; memory is not
-    /// looked at). The most frequent shapes count until they make up 95 % of the parts, at most 64 of them. Within a node as
+    /// Among nodes, it picks the one with the least capacity left. Among racks or switches, it picks the one with room
+    /// for the fewest parts of the job, and then the one with the least free capacity. Remaining ties go to the
+    /// smallest enclosing rack or switch by the same measure. A job that spans several racks or switches gets as few as
+    /// possible: the largest first, and then the smallest that fits the remainder. Within a rack or node, it works like
     /// [`BestFit`](Self::BestFit).
-    LeastFragmentation,
-    /// Neighbours by number (Slurm: `select/cons_tres` where no topology is configured): the tightest run of consecutive nodes
-    /// with room that is enough, and in it the lowest numbers; a job of one node goes to the one with the fewest free CPUs
-    /// there.
+    Topology,
+    /// The NVSwitch domain with the fewest free GPUs that fits the job, with ties going to the smallest rack and
+    /// switch. Within the domain, it works like [`Topology`](Self::Topology).
     ///
-    /// If no run is enough, the one with the most free CPUs is used up, and so on. Tasks that one node of the run holds go to
-    /// that node alone.
+    /// A job that fits in no domain goes to the smallest rack or switch that fits it, and uses as few domains as
+    /// possible (or as few nodes, if nodes have several domains). A job without GPUs is placed as under `Topology`.
+    Domain,
+    /// Fragmentation gradient descent (FGD, Weng et al. 2023) with whole GPUs. Each part goes to the node where the
+    /// expected number of free GPUs that the next job can't use grows least. Ties go to the node with the least
+    /// capacity left.
+    ///
+    /// Let p(m) be the frequency of shape m among the parts of all pending and running jobs, and let node n have g free
+    /// GPUs. Then F(n) is g times the sum of p(m) over the shapes that request no GPU or don't fit on n (too few GPUs
+    /// or CPUs, or the wrong GPU model; memory is ignored). Only the most frequent shapes count, until they cover 95%
+    /// of the parts or number 64. Within a node, it works like [`BestFit`](Self::BestFit).
+    LeastFragmentation,
+    /// Consecutively numbered nodes, as Slurm's `select/cons_tres` chooses them when no topology is configured. It
+    /// takes the lowest-numbered nodes of the tightest run that fits the job. A one-node job goes to the node with the
+    /// fewest free CPUs in that run.
+    ///
+    /// If no run is large enough, it uses up the run with the most free CPUs and repeats. Tasks that fit on one node of
+    /// the run all go to that node.
     Consecutive,
     /// Slurm's `topology/block`: the job, or each of its [segments](switchyard_model::JobOption::SEGMENT), goes into the smallest of the
     /// fleet's [blocks](Fleet::blocks) that holds it, and waits if none does.
     Block,
-    /// Slurm's `topology/tree`: one leaf switch of the fleet's [tree](Fleet::tree) after the other. A job can wait for
+    /// Slurm's `topology/tree`: one leaf switch of the cluster's [tree](Fleet::tree) after the other. A job can wait for
     /// [few switches](switchyard_model::JobOption::SWITCHES).
     Tree,
 }
@@ -80,7 +83,7 @@ impl PlacementRule {
         PlacementRule::Consecutive,
     ];
 
-    /// Their names.
+    /// The names of those rules.
     pub const NAMES: [&str; 7] =
         ["first-fit", "best-fit", "worst-fit", "topology", "domain", "least-fragmentation", "consecutive"];
 
@@ -89,7 +92,7 @@ impl PlacementRule {
         PlacementRule::ALL.into_iter().chain([PlacementRule::Block, PlacementRule::Tree])
     }
 
-    /// The blocks or switches that it schedules by on this fleet; `None` unless it is one of Slurm's topology plugins.
+    /// The blocks or switches that it schedules by on this cluster; `None` unless it is one of Slurm's topology plugins.
     pub fn topology(self, fleet: &Fleet) -> Option<Topology> {
         match self {
             PlacementRule::Block => Some(fleet.blocks()),
@@ -103,7 +106,7 @@ impl PlacementRule {
         PlacementRule::all().find(|rule| rule.name() == name)
     }
 
-    /// What people call it.
+    /// The rule's name.
     pub const fn name(self) -> &'static str {
         match self {
             PlacementRule::FirstFit => "first-fit",
@@ -118,7 +121,7 @@ impl PlacementRule {
         }
     }
 
-    /// The rule in a sentence, with the resource that counts.
+    /// A one-sentence description of the rule, including the resource that it compares.
     pub const fn sentence(self) -> &'static str {
         match self {
             PlacementRule::FirstFit => "The lowest-numbered nodes that have room.",

@@ -1,4 +1,4 @@
-//! A cluster while pods come in: what is free where, and which node a policy chooses.
+//! The free resources of a cluster as pods arrive, and the policy's choice of node.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,15 +14,14 @@ use super::score_table::ScoreTable;
 use super::shape::{NodeRoom, PodShape};
 use super::typical::{Fragments, TypicalPods};
 
-/// Which node is taken among equally good ones.
+/// How ties between equally good nodes are broken.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Ties {
     /// The first in the list of nodes.
     AsGiven,
-    /// The one with the smallest name.
+    /// The node whose name sorts first.
     ByName,
-    /// The first in a random order of the nodes, which depends on the seed and stays the same for the whole run: what the
-    /// published experiments do.
+    /// The first in a random node order that the seed fixes for the whole run, as in the published experiments.
     #[default]
     Shuffled,
 }
@@ -40,7 +39,7 @@ struct Host {
     fragments: Fragments,
 }
 
-/// What is free on all nodes, and the policy that fills them.
+/// The free resources of all nodes, and the policy that places pods on them.
 #[derive(Clone, Debug)]
 pub struct PodCluster {
     rule: Rule,
@@ -60,7 +59,7 @@ struct Rule {
 }
 
 impl PodCluster {
-    /// Empty nodes.
+    /// Creates a cluster whose nodes are all idle.
     pub fn new(
         nodes: &[PodNode],
         typical: Arc<TypicalPods>,
@@ -87,21 +86,20 @@ impl PodCluster {
         }
     }
 
-    /// How the free GPUs of all nodes divide, to be divided by [`TypicalPods::total`].
+    /// The fragmentation breakdown, summed over all nodes. Divide it by [`TypicalPods::total`].
     pub const fn fragments(&self) -> Fragments {
         self.fragments
     }
 
-    /// What is free on each node, in the order in which they are preferred among equals, with their places in the list of
-    /// nodes.
+    /// Each node's index and free resources, in tie-breaking order.
     pub fn rooms(&self) -> impl Iterator<Item = (u32, &NodeRoom)> {
         self.hosts.iter().map(|host| (host.place, &host.room))
     }
 
-    /// Puts `pod` where the policy says.
+    /// Places `pod` on the node that the policy chooses.
     ///
     /// # Errors
-    /// The reason when no node can take it; nothing changes then.
+    /// When the pod fits on no node. The cluster is then unchanged.
     pub fn place(&mut self, pod: &PodRecord) -> Result<PodPlacement, PodReason> {
         let shape = PodShape::of(pod);
         let chosen = match self.rule.policy {
@@ -113,8 +111,8 @@ impl PodCluster {
         Ok(self.take(at, &shape, pod.memory_mib, gpus))
     }
 
-    /// Puts `pod` there without asking the policy, for schedules that were decided elsewhere. `None` when it doesn't fit;
-    /// nothing changes then.
+    /// Places `pod` at `to` without consulting the policy, to follow a schedule that was decided elsewhere. Returns
+    /// `None` and changes nothing if the pod doesn't fit.
     pub fn place_at(&mut self, pod: &PodRecord, to: PodPlacement) -> Option<()> {
         let shape = PodShape::of(pod);
         let at = self.hosts.iter().position(|host| host.place == to.node)?;
@@ -129,8 +127,9 @@ impl PodCluster {
         Some(())
     }
 
-    /// The nodes that the policy finds equally good and best for `pod`, the preferred one first, each with the GPUs that it would give.
-    /// For [`PodPolicy::Random`], which draws both, these are all nodes that can take it, each without GPUs.
+    /// The nodes that tie for the best score for `pod`, in tie-breaking order, each with the GPUs that the pod would
+    /// get. For [`PodPolicy::Random`], it returns every node that fits, without GPUs, because that policy draws both at
+    /// random.
     pub fn best_nodes(&mut self, pod: &PodRecord) -> Vec<PodPlacement> {
         let shape = PodShape::of(pod);
         let Some((_, most)) = self.best(pod, &shape) else { return Vec::new() };

@@ -1,7 +1,7 @@
-//! Pods on GPU nodes, one at a time, with parts of GPUs: where each goes, and how fragmented that leaves the cluster.
+//! Placement of pods that can share GPUs, one pod at a time, and the fragmentation that results.
 //!
-//! [`run_pods`] places a list of pods under a [`PodPolicy`]; [`PodCluster`] does it step by step. [`TypicalPods::fragments`] is the
-//! metric: how much of a node's free GPU typical pods can't use, F(n).
+//! [`run_pods`] places a list of pods under a [`PodPolicy`], and [`PodCluster`] does so step by step.
+//! [`TypicalPods::fragments`] computes the metric F(n): how much of a node's free GPU capacity typical pods can't use.
 //!
 //! ```
 //! use switchyard_model::{PodNode, PodRecord};

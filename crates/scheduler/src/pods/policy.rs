@@ -7,40 +7,45 @@ use thiserror::Error;
 
 /// Which node, and which of its GPUs, a pod gets.
 ///
-/// Each policy gives every node that the pod fits on a score and takes the highest. They are the six of the FGD paper's
-/// evaluation, as its simulator computes them: scores are whole numbers, rounded towards zero, and the first node in the
-/// order of [`Ties`](super::Ties) wins among equals. A part of a GPU comes from the GPU with the least free that is enough, unless
+/// Each policy gives every node that the pod fits on a score and takes the highest. These are the six policies in the
+/// FGD paper's evaluation, as its simulator computes them: scores are integers, rounded toward zero, and the first node
+/// in the order of [`Ties`](super::Ties) wins a tie. A fractional request goes to the fullest GPU that fits it, unless
 /// the policy says otherwise; whole GPUs are the first free ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum PodPolicy {
     /// Any node that fits, and any of its GPUs.
     Random,
-    /// 100 (1 - d), d half the dot product of demand and free amounts in CPU and GPU, both as fractions of the largest node:
-    /// where little is left. (The alignment score of Tetris with its sign reversed, as the paper's simulator has it.)
+    /// Prefers nodes with little capacity left. The score is 100 (1 - d), where d is half the dot product of the
+    /// request and the free CPU and GPU, both as fractions of the largest node. This is the Tetris alignment score with
+    /// its sign reversed, as in the paper's simulator.
     DotProd,
-    /// Keeps kinds of pods together, so that they pack well: parts of a GPU, 1 GPU, 2 GPUs, and so on are kinds. First nodes that have
-    /// this kind only, then nodes that have it among others, then nodes without GPU pods, then the rest; among these the fuller one.
+    /// Keeps pods of the same kind (fractional GPU, 1 GPU, 2 GPUs, and so on) together, so that they pack well. It
+    /// prefers nodes with only this kind, then nodes with this kind and others, then nodes without GPU pods, and then
+    /// the rest. Within each group, it prefers the fuller node.
     Clustering,
-    /// First GPUs in use (the fuller one), then free GPUs of nodes in use (the fewer of them), then free nodes (the smaller one).
+    /// Prefers partly used GPUs (fullest first), then free GPUs on nodes in use (fewest first), and then idle nodes
+    /// (smallest first).
     Packing,
-    /// What is left on the node afterwards, half CPU and half GPU, both as fractions of the largest node: the least.
+    /// Prefers the node with the least capacity left afterward. CPU and GPU count equally, both as fractions of the
+    /// largest node.
     BestFit,
-    /// Fragmentation gradient descent: where F(n) grows least or falls most, as 100 times a sigmoid of the fall in GPUs. Every
-    /// GPU that a part fits on is tried; the first of the best is taken.
+    /// Fragmentation gradient descent: prefers the node where F(n) grows least or falls most. The score is 100 times a
+    /// sigmoid of the decrease, in GPUs. A fractional request is tried on every GPU that fits it, and the first best
+    /// one wins.
     Fgd,
 }
 
-/// Nobody called a pod policy that.
+/// The error for an unknown pod policy name.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("unknown pod policy \"{name}\"; choose one of {}", PodPolicy::NAMES.join(", "))]
 pub struct UnknownPodPolicy {
-    /// What was asked for.
+    /// The name that was given.
     pub name: String,
 }
 
 impl PodPolicy {
-    /// All of them.
+    /// Every pod policy.
     pub const ALL: [PodPolicy; 6] = [
         PodPolicy::Random,
         PodPolicy::DotProd,
@@ -50,10 +55,10 @@ impl PodPolicy {
         PodPolicy::Fgd,
     ];
 
-    /// What people call them, in the same order.
+    /// The policies' names, in the same order.
     pub const NAMES: [&str; 6] = ["random", "dotprod", "clustering", "packing", "bestfit", "fgd"];
 
-    /// The policy that people call `name`.
+    /// Looks up a policy by name.
     ///
     /// # Errors
     /// When it is none of [`PodPolicy::NAMES`].
@@ -62,7 +67,7 @@ impl PodPolicy {
         named.ok_or_else(|| UnknownPodPolicy { name: name.to_owned() })
     }
 
-    /// What people call it.
+    /// The policy's name.
     pub const fn name(self) -> &'static str {
         PodPolicy::NAMES[self as usize]
     }

@@ -1,36 +1,36 @@
-//! Why a pod has no node: one dominant reason, with counts that can be checked.
+//! The main reason that a pod is unschedulable, with the counts that support it.
 
 use std::fmt;
 
-/// Why no node took a pod.
+/// The reason that a pod fits on no node.
 ///
-/// [`Display`](fmt::Display) says it in a sentence, [`PodReason::evidence`] says what that rests on.
+/// [`Display`](fmt::Display) gives a one-sentence summary, and [`PodReason::evidence`] gives the supporting counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PodReason {
     /// No node of the cluster could hold it, even when empty.
     NeverFits(Refusals),
-    /// Less is free than it asks for, even in sum over all nodes whose GPUs will do.
+    /// The pod requests more than the total that is free on all nodes with an acceptable GPU model.
     Resources(Refusals),
-    /// Enough is free in sum, but on no single node.
+    /// Enough is free in total, but not on any single node.
     Fragmented(Refusals),
 }
 
-/// How many nodes refused a pod for what; each counts once, for the first in the order of the fields.
+/// The number of nodes that rejected a pod, by cause. Each node counts once, under the first field that applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Refusals {
-    /// GPU model.
+    /// Nodes with the wrong GPU model.
     pub model: u32,
-    /// Neither GPU nor CPU (Q1).
+    /// Nodes with too little GPU and too little CPU (Q1).
     pub both: u32,
-    /// GPU (Q2).
+    /// Nodes with too little GPU (Q2).
     pub gpu: u32,
-    /// CPU (Q4).
+    /// Nodes with too little CPU (Q4).
     pub cpu: u32,
-    /// Memory alone.
+    /// Nodes that only lack memory.
     pub memory: u32,
-    /// Free GPU on nodes whose model will do, in thousandths.
+    /// The free GPU capacity on nodes with an acceptable model, in thousandths of a GPU.
     pub free_gpu_milli: u64,
-    /// What it asks for.
+    /// The pod's request, in thousandths of a GPU.
     pub ask_gpu_milli: u64,
 }
 
@@ -53,7 +53,7 @@ impl PodReason {
         }
     }
 
-    /// What the reason rests on: "0 of 3 nodes can take it: 1 lacks GPU, 2 lack CPU."
+    /// The supporting counts as a sentence, such as "0 of 3 nodes can take it: 1 lacks GPU, 2 lack CPU."
     pub fn evidence(&self) -> String {
         let refusals = self.refusals();
         let parts = [

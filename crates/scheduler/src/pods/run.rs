@@ -1,4 +1,4 @@
-//! A list of pods against a policy, one after the other, and the curves of the result.
+//! Places a list of pods in order under one policy, and computes the allocation and fragmentation curves.
 
 use std::sync::Arc;
 
@@ -9,73 +9,73 @@ use super::policy::PodPolicy;
 use super::reason::PodReason;
 use super::typical::{Fragments, TypicalPods};
 
-/// How to run.
+/// Options for [`run_pods`].
 #[derive(Clone, Debug, Default)]
 pub struct PodOptions {
-    /// Where chance is involved: it orders the nodes for [`Ties::Shuffled`] and draws for [`PodPolicy::Random`].
+    /// The seed for the node order of [`Ties::Shuffled`] and the choices of [`PodPolicy::Random`].
     pub seed: u64,
-    /// Which node is taken among equally good ones.
+    /// How ties between equally good nodes are broken.
     pub ties: Ties,
-    /// For whom fragmentation is measured; the pods themselves when not given. The published experiments take the original
-    /// pods, not the inflated ones.
+    /// The pods for which fragmentation is measured. By default, these are the pods being placed. The published
+    /// experiments use the original pods, not the inflated list.
     pub typical: Option<Arc<TypicalPods>>,
 }
 
-/// What became of a list of pods.
+/// The result of placing a list of pods.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PodRun {
     /// The policy.
     pub policy: PodPolicy,
     /// All GPUs of the cluster, in thousandths.
     pub capacity_gpu_milli: u64,
-    /// What became of each pod, in the order in which they came.
+    /// Each pod's placement, or the reason that it has none, in order of arrival.
     pub outcomes: Vec<Result<PodPlacement, PodReason>>,
-    /// The cluster after each of them.
+    /// The cluster's totals after each pod.
     pub steps: Vec<PodStep>,
     /// The cluster at the end.
     pub end: PodEnd,
 }
 
-/// The cluster after a pod was placed or not.
+/// The cluster's totals after one placement attempt.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PodStep {
-    /// What all pods so far asked for, in thousandths of a GPU.
+    /// The total request of all pods so far, in thousandths of a GPU.
     pub arrived_gpu_milli: u64,
-    /// What those that were placed have.
+    /// The total allocated to the pods that were placed, in thousandths of a GPU.
     pub used_gpu_milli: u64,
     /// The sum of F(n) over all nodes.
     pub fragmented_gpu_milli: f64,
 }
 
-/// A point of the curves over demand, all in per cent.
+/// One point on the allocation and fragmentation curves. All values are percentages.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PodPoint {
-    /// GPU in use, of all GPUs.
+    /// Allocated GPU capacity, as a percentage of the total.
     pub allocated: f64,
-    /// Sum of F(n), of all GPUs.
+    /// The sum of F(n), as a percentage of the total GPU capacity.
     pub fragmented: f64,
-    /// Sum of F(n), of the GPUs that aren't in use.
+    /// The sum of F(n), as a percentage of the unallocated GPU capacity.
     pub fragmented_of_idle: f64,
 }
 
-/// The cluster when all pods have come.
+/// The cluster's totals after the last pod.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PodEnd {
-    /// CPU in use and in all, in thousandths of a core.
+    /// Allocated and total CPU, in thousandths of a core.
     pub cpu_milli: (u64, u64),
-    /// Memory in use and in all, in MiB.
+    /// Allocated and total memory, in MiB.
     pub memory_mib: (u64, u64),
-    /// GPUs of which something is in use, and all.
+    /// The number of GPUs that are at least partly allocated, and the total number.
     pub gpus: (u64, u64),
-    /// GPU in use and in all, in thousandths.
+    /// Allocated and total GPU capacity, in thousandths of a GPU.
     pub gpu_milli: (u64, u64),
-    /// How the rest divides, to be divided by `typical`.
+    /// The breakdown of the free GPU capacity. Divide it by `typical`.
     pub fragments: Fragments,
-    /// How many pods the typical ones stand for.
+    /// The number of pods that have a typical shape.
     pub typical: u64,
 }
 
-/// Places `pods` in their order on empty `nodes`; nobody leaves.
+/// Places `pods` in order on idle `nodes`. No pod ever ends.
 pub fn run_pods(nodes: &[PodNode], pods: &[PodRecord], policy: PodPolicy, options: &PodOptions) -> PodRun {
     let typical = options.typical.clone().unwrap_or_else(|| Arc::new(TypicalPods::of(pods)));
     let total = typical.total().max(1) as f64;
@@ -126,13 +126,14 @@ impl PodRun {
         self.outcomes.iter().filter(|outcome| outcome.is_ok()).count()
     }
 
-    /// Why the others weren't, in the order in which they came.
+    /// The reason for each pod that wasn't placed, in order of arrival.
     pub fn refused(&self) -> impl Iterator<Item = &PodReason> {
         self.outcomes.iter().filter_map(|outcome| outcome.as_ref().err())
     }
 
-    /// The curves over demand: for each whole per cent of all GPUs the mean over the pods at whose arrival the demand so far
-    /// rounds to it; per cents that no arrival rounds to are left out. Nothing for a cluster without GPUs.
+    /// The curves by cumulative demand, as a whole percentage of GPU capacity. Each point is the mean over the pods
+    /// whose arrival brought the rounded demand to that percentage. Percentages without such a pod are left out, and a
+    /// cluster without GPUs has no points.
     pub fn curve(&self) -> Vec<(u64, PodPoint)> {
         let capacity = self.capacity_gpu_milli as f64;
         if self.capacity_gpu_milli == 0 {

@@ -1,21 +1,21 @@
-//! Pods that ask for the same thing, and GPU models as small numbers.
+//! Pod shapes, which group pods with the same request, and compact IDs for GPU models.
 
 use std::sync::Arc;
 
 use switchyard_model::{GpuSet, PodNode, PodRecord, WHOLE_GPU};
 
-/// What a pod asks for without its memory, which neither the fragmentation metric nor any score looks at.
+/// A pod's request without its memory, which neither the fragmentation metric nor any score uses.
 ///
-/// The order is by CPU, share of a GPU, number of GPUs, models.
+/// Shapes sort by CPU, GPU fraction, GPU count and then models.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PodShape {
     /// CPU in thousandths of a core.
     pub cpu_milli: u64,
-    /// How much of each GPU, in thousandths.
+    /// The fraction of each GPU, in thousandths.
     pub gpu_milli: u32,
-    /// On how many GPUs.
+    /// The number of GPUs.
     pub gpus: u32,
-    /// The models that will do; empty when all do.
+    /// The acceptable GPU models. An empty list accepts any model.
     pub models: Vec<Arc<str>>,
 }
 
@@ -26,37 +26,37 @@ impl PodShape {
         PodShape { cpu_milli, gpu_milli, gpus, models: pod.models.clone() }
     }
 
-    /// What it asks of all its GPUs together.
+    /// The total GPU request, in thousandths of a GPU.
     pub const fn total_gpu_milli(&self) -> u64 {
         self.gpus as u64 * self.gpu_milli as u64
     }
 
-    /// Whether it asks for a part of a single GPU.
+    /// Whether it requests a fraction of one GPU.
     pub const fn shares_a_gpu(&self) -> bool {
         self.gpus == 1 && self.gpu_milli < WHOLE_GPU
     }
 
-    /// Whether GPUs of `model` will do.
+    /// Whether `model` is an acceptable GPU model.
     pub fn accepts(&self, model: &str) -> bool {
         self.models.is_empty() || self.models.iter().any(|accepted| &**accepted == model)
     }
 }
 
-/// What is free on a node.
+/// The free resources of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeRoom {
     /// CPU in thousandths of a core.
     pub cpu_milli: u64,
     /// Memory in MiB.
     pub memory_mib: u64,
-    /// Of each GPU, in thousandths.
+    /// The free capacity of each GPU, in thousandths.
     pub gpu_milli: Vec<u32>,
     /// The model of the GPUs.
     pub model: Arc<str>,
 }
 
 impl NodeRoom {
-    /// All of `node`.
+    /// The free resources of `node` when it is idle.
     pub fn all_of(node: &PodNode) -> NodeRoom {
         NodeRoom {
             cpu_milli: node.cpu_milli,
@@ -66,17 +66,17 @@ impl NodeRoom {
         }
     }
 
-    /// What is free of all GPUs together.
+    /// The total free GPU capacity, in thousandths of a GPU.
     pub fn total_gpu_milli(&self) -> u64 {
         self.gpu_milli.iter().copied().map(u64::from).sum()
     }
 
-    /// On how many GPUs at least `milli` is free.
+    /// The number of GPUs with at least `milli` thousandths free.
     pub fn gpus_with(&self, milli: u32) -> u32 {
         self.gpu_milli.iter().fold(0, |count, &free| count + u32::from(free >= milli))
     }
 
-    /// Whether the GPUs that `shape` asks for are free; true for a shape without.
+    /// Whether the GPUs that `shape` requests are free. It is true for a shape without GPUs.
     pub fn has_gpus(&self, shape: &PodShape) -> bool {
         self.gpus_with(shape.gpu_milli) >= shape.gpus
     }
@@ -88,7 +88,7 @@ impl NodeRoom {
             && (shape.gpus == 0 || (self.has_gpus(shape) && shape.accepts(&self.model)))
     }
 
-    /// GPUs of which something is in use.
+    /// The number of GPUs that are at least partly allocated.
     pub fn gpus_touched(&self) -> u64 {
         self.gpu_milli.iter().filter(|&&free| free < WHOLE_GPU).count() as u64
     }

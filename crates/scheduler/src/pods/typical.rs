@@ -21,7 +21,7 @@ pub struct TypicalPods {
 }
 
 impl TypicalPods {
-    /// The share of all pods that the typical ones make up at least, in per cent.
+    /// The minimum percentage of all pods that the typical shapes cover.
     pub const POPULARITY_PERCENT: u64 = 95;
 
     /// The most frequent shapes of `pods` until they make up [`Self::POPULARITY_PERCENT`] of all.
@@ -48,19 +48,21 @@ impl TypicalPods {
         self.shapes.iter().map(|(shape, count)| (shape, *count))
     }
 
-    /// How many pods have one of the shapes: what [`Fragments`] are divided by.
+    /// The number of pods that have a typical shape. Divide [`Fragments`] by it.
     pub const fn total(&self) -> u64 {
         self.total
     }
 
-    /// How the free GPUs of a node divide into what typical pods could use and what they couldn't.
+    /// Splits a node's free GPU capacity by whether typical pods could use it.
     ///
-    /// For each shape, with the share of pods that have it as weight:
-    /// - without GPUs: all free GPU is lost on it ([`xl`](Fragments::xl), or [`xr`](Fragments::xr) where the CPU is short too);
-    /// - of another GPU model: all free GPU is lost ([`no_access`](Fragments::no_access));
-    /// - fits: what is free on GPUs with less than the shape's share is lost and counts as lack of GPU
-    ///   ([`q2`](Fragments::q2)), the rest can be used ([`q3`](Fragments::q3));
-    /// - doesn't fit: all free GPU is lost, for lack of both ([`q1`](Fragments::q1)), GPU (`q2`) or CPU ([`q4`](Fragments::q4)).
+    /// Each shape is weighted by the number of pods that have it:
+    /// - If it needs no GPU, all free capacity is unusable ([`xl`](Fragments::xl), or [`xr`](Fragments::xr) if CPU is
+    ///   short too).
+    /// - If it needs another GPU model, all free capacity is unusable ([`no_access`](Fragments::no_access)).
+    /// - If it fits, GPUs with less free than its fraction are unusable ([`q2`](Fragments::q2)), and the rest is usable
+    ///   ([`q3`](Fragments::q3)).
+    /// - If it doesn't fit, all free capacity is unusable for lack of GPU and CPU ([`q1`](Fragments::q1)), GPU (`q2`)
+    ///   or CPU ([`q4`](Fragments::q4)).
     pub fn fragments(&self, room: &NodeRoom) -> Fragments {
         let free = room.total_gpu_milli();
         let mut sum = Fragments::default();
@@ -74,7 +76,7 @@ impl TypicalPods {
     }
 }
 
-/// How a shape and a node go together.
+/// Whether a pod shape fits on a node, in the categories of the FGD paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// Q1: neither GPU nor CPU suffices.
@@ -89,12 +91,12 @@ pub enum Verdict {
     CpuOnlyFits,
     /// XR: it needs no GPU, and the CPU doesn't suffice.
     CpuOnlyLacks,
-    /// The node's GPUs are of a model that won't do.
+    /// The node has the wrong GPU model.
     NoAccess,
 }
 
 impl Verdict {
-    /// The verdict about `shape` on a node with this `room`. Memory doesn't count.
+    /// Classifies `shape` on a node whose free resources are `room`. Memory is ignored.
     pub fn of(shape: &PodShape, room: &NodeRoom) -> Verdict {
         let cpu = room.cpu_milli >= shape.cpu_milli;
         if shape.gpus == 0 {
@@ -112,24 +114,26 @@ impl Verdict {
     }
 }
 
-/// Free GPU by what typical pods can do with it: thousandths of a GPU, times how many pods that is said of.
+/// Free GPU capacity, split by whether typical pods can use it. Each field is in thousandths of a GPU times a number of
+/// pods.
 ///
-/// Divided by [`TypicalPods::total`] it is an expectation over typical pods. All seven together are the free GPU.
+/// Dividing by [`TypicalPods::total`] gives the expected value for a typical pod. The seven fields then add up to the
+/// free capacity.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Fragments {
-    /// Lacks both.
+    /// The node lacks both GPU and CPU for the pod.
     pub q1: u64,
-    /// Lacks GPU.
+    /// The node lacks GPU for the pod.
     pub q2: u64,
-    /// Can be used.
+    /// The pod can use this capacity.
     pub q3: u64,
-    /// Lacks CPU.
+    /// The node lacks CPU for the pod.
     pub q4: u64,
     /// The pod needs no GPU and fits.
     pub xl: u64,
     /// The pod needs no GPU and lacks CPU.
     pub xr: u64,
-    /// The GPU model won't do.
+    /// The node has the wrong GPU model for the pod.
     pub no_access: u64,
 }
 
@@ -139,7 +143,7 @@ impl Fragments {
         self.fragmented() + self.q3
     }
 
-    /// What can't be used: the F(n) of the paper.
+    /// The unusable capacity, which the paper calls F(n).
     pub const fn fragmented(&self) -> u64 {
         self.q1 + self.q2 + self.q4 + self.xl + self.xr + self.no_access
     }

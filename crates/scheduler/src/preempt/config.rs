@@ -1,4 +1,4 @@
-//! From a site's configuration to rules of preemption, or to a refusal.
+//! Builds and validates preemption rules from a site's configuration.
 
 use std::sync::Arc;
 
@@ -20,37 +20,37 @@ const REQUEUE_DELAY: Number<Preempt> = Number::count(
     |rules, secs| rules.requeue_delay = SimDuration::from_secs(secs.unsigned_abs()),
 );
 
-/// Why preemption can't work like this.
+/// The reason that preemption settings are invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum PreemptError {
-    /// Nobody may preempt, but a mode is set.
+    /// `PreemptMode` is set, but `PreemptType` allows no preemption.
     #[error("PreemptType=preempt/none requires PreemptMode=OFF; set another type, or remove the mode")]
     ModeWithoutType,
-    /// Someone may preempt, but nothing would happen.
+    /// `PreemptType` allows preemption, but `PreemptMode` is off.
     #[error("{type_name} needs a PreemptMode other than OFF; set REQUEUE or CANCEL")]
     TypeWithoutMode {
-        /// What `PreemptType` says.
+        /// The value of `PreemptType`.
         type_name: &'static str,
     },
-    /// No such type.
+    /// An unknown `PreemptType`.
     #[error("unknown PreemptType \"{text}\"; choose preempt/none, preempt/qos or preempt/partition_prio")]
     UnknownType {
-        /// What was given.
+        /// The value that was given.
         text: String,
     },
     /// Jobs would preempt each other in turn without end.
     #[error("the QOS preempt lists form a loop: {}; remove one of the entries", chain.join(" preempts "))]
     Loop {
-        /// The loop, from a name back to the same.
+        /// The names in the loop. The first is repeated at the end.
         chain: Vec<String>,
     },
 }
 
 impl Preempt {
-    /// The rules that `PreemptType` and `PreemptMode` set; `None` when nobody may preempt.
+    /// The rules for a `PreemptType` and `PreemptMode`, or `None` if preemption is disabled.
     ///
     /// # Errors
-    /// When the two don't go together, or the type is not known.
+    /// When the two conflict, or the type is unknown.
     pub fn configured(type_name: &str, mode: &PreemptSetting) -> Result<Option<Preempt>, PreemptError> {
         let (by, type_name) = match type_name.trim().to_ascii_lowercase().as_str() {
             "" | "none" | "preempt/none" => {
@@ -70,11 +70,11 @@ impl Preempt {
         Ok(Some(Preempt { by, mode: base, within, priority, ..Preempt::default() }))
     }
 
-    /// Sets one of the parameters of preemption that stand in `SchedulerParameters` or, without their first word, in
-    /// `PreemptParameters`: `preempt_youngest_first`, `preempt_strict_order`, `preempt_reorder_count`, `requeue_delay`.
+    /// Sets one preemption parameter: `preempt_youngest_first`, `preempt_strict_order`, `preempt_reorder_count` or
+    /// `requeue_delay`. These appear in `SchedulerParameters` or, without their first word, in `PreemptParameters`.
     ///
     /// # Errors
-    /// When it is not taken as it stands. If the value is out of range, the default is set.
+    /// When the parameter can't be applied as written. A value that is out of range sets the default.
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), ParamProblem> {
         let lower = key.trim().to_ascii_lowercase();
         let name = lower.strip_prefix("preempt_").unwrap_or(&lower);
@@ -91,10 +91,10 @@ impl Preempt {
         Ok(())
     }
 
-    /// Whether the lists of who may preempt whom can work.
+    /// Validates the lists of which QOS may preempt which.
     ///
     /// # Errors
-    /// When they form a loop, which Slurm's database refuses as well.
+    /// When they form a loop, which Slurm's database also rejects.
     pub fn check(qos: &[Qos]) -> Result<(), PreemptError> {
         // Takes away, again and again, those that may preempt nobody who is left.
         let mut left: Vec<&Qos> = qos.iter().collect();

@@ -1,4 +1,4 @@
-//! Who has to make room for whom: the rules of preemption.
+//! Preemption rules: which jobs may preempt which, and what happens to the victims.
 
 mod config;
 mod mode;
@@ -13,14 +13,14 @@ pub use mode::{PreemptSetting, PreemptSettingError};
 pub(crate) use rights::{Claim, Rights};
 pub(crate) use select::{Candidate, Need, select};
 
-/// Which right to preempt counts (Slurm: `PreemptType`).
+/// What allows one job to preempt another (Slurm: `PreemptType`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PreemptBy {
-    /// A quality of service that lists the victim's (`preempt/qos`).
+    /// The job's QOS lists the victim's QOS as preemptable (`preempt/qos`).
     #[default]
     Qos,
-    /// A partition of a higher tier (`preempt/partition_prio`).
+    /// The job's partition has a higher priority tier (`preempt/partition_prio`).
     PartitionPriority,
 }
 
@@ -28,29 +28,30 @@ pub enum PreemptBy {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Preempt {
-    /// Which right counts.
+    /// What allows one job to preempt another.
     pub by: PreemptBy,
-    /// What happens to victims, where quality of service or partition say nothing else (`PreemptMode`).
+    /// What happens to victims, unless their QOS or partition overrides it (`PreemptMode`).
     pub mode: PreemptMode,
-    /// Also within one quality of service, for a strictly higher priority (`PreemptMode=…,WITHIN`).
+    /// Whether a job may also preempt jobs of strictly lower priority in its own QOS (`PreemptMode=…,WITHIN`).
     pub within: bool,
-    /// Only for a higher job priority (`PreemptMode=…,PRIORITY`).
+    /// Whether a job must also have a higher priority than its victim (`PreemptMode=…,PRIORITY`).
     pub priority: bool,
     /// A job can't be preempted before it has run this long (`PreemptExemptTime`).
     pub exempt: SimDuration,
-    /// How long a victim may still run, where quality of service or partition say nothing else.
+    /// How long a victim may keep running, unless its QOS or partition overrides it.
     pub grace: SimDuration,
-    /// The latest start first (`preempt_youngest_first`).
+    /// Whether the most recently started jobs are preempted first (`preempt_youngest_first`).
     pub youngest_first: bool,
-    /// Put only the completing candidate first when searching again (`preempt_strict_order`).
+    /// Whether a repeated victim search moves only the candidate that made the job fit to the front
+    /// (`preempt_strict_order`).
     pub strict_order: bool,
-    /// How often to search again in a better order (`preempt_reorder_count`).
+    /// How many times the victim search is repeated with reordered candidates (`preempt_reorder_count`).
     pub reorder_count: u32,
-    /// A requeued job waits this long, and a second (Slurm waits 2 minutes).
+    /// A requeued job is ineligible for this long plus one second. Slurm uses 2 minutes.
     pub requeue_delay: SimDuration,
-    /// No second request for the same job before this has passed (`KillWait` + `MessageTimeout`).
+    /// The minimum time between two preemption requests for the same job (`KillWait` + `MessageTimeout`).
     pub repeat_after: SimDuration,
-    /// The part of a victim's work that is kept.
+    /// The fraction of a victim's work that is kept.
     pub checkpoint: PerMille,
 }
 

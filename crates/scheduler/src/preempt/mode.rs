@@ -5,60 +5,60 @@ use std::str::FromStr;
 use switchyard_model::PreemptMode;
 use thiserror::Error;
 
-/// What `PreemptMode` says (Slurm: `PreemptMode=REQUEUE,WITHIN`).
+/// A parsed `PreemptMode` value, such as `REQUEUE,WITHIN`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PreemptSetting {
     /// What happens to victims; `None` for `OFF` and for its other name `CLUSTER`.
     pub base: Option<PreemptMode>,
-    /// `WITHIN`: also within one quality of service.
+    /// `WITHIN`: jobs may also preempt within their own QOS.
     pub within: bool,
-    /// `PRIORITY`: only for a higher priority.
+    /// `PRIORITY`: a job must have a higher priority than its victim.
     pub priority: bool,
-    /// `GANG`: jobs take turns on the same nodes. It is read, but not modelled.
+    /// `GANG`: jobs take turns on the same nodes. It is read, but not modeled.
     pub gang: bool,
 }
 
-/// Why a text is no `PreemptMode`.
+/// The reason that a `PreemptMode` value is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum PreemptSettingError {
     /// More than one mode.
     #[error("PreemptMode={text} sets two modes, {first} and {second}; keep one of them")]
     TwoModes {
-        /// What was given.
+        /// The value that was given.
         text: String,
         first: String,
-        /// The other.
+        /// The second mode.
         second: String,
     },
-    /// Two that exclude each other.
+    /// `GANG` is combined with a flag that excludes it.
     #[error("PreemptMode={text} combines GANG with {flag}; keep one of them")]
     GangWith {
-        /// What was given.
+        /// The value that was given.
         text: String,
         /// `WITHIN` or `PRIORITY`.
         flag: &'static str,
     },
-    /// Jobs would be suspended, which isn't modelled.
+    /// Jobs would be suspended, which isn't modeled.
     #[error("PreemptMode={text} suspends jobs, which is not modeled; use REQUEUE or CANCEL")]
     Suspends {
-        /// What was given.
+        /// The value that was given.
         text: String,
     },
-    /// No such word.
+    /// An unknown mode or flag.
     #[error(
         "PreemptMode={text}: unknown mode \"{word}\"; use OFF, CANCEL or REQUEUE, optionally with WITHIN or PRIORITY"
     )]
     Unknown {
-        /// What was given.
+        /// The value that was given.
         text: String,
         word: String,
     },
 }
 
 impl PreemptSetting {
-    /// What a quality of service says with this about its own jobs: nothing, if nothing at all is set; a flag alone counts as
-    /// set, and then its jobs are protected.
+    /// The mode for jobs of a QOS that has this setting, or `None` if nothing is set. A flag without a mode counts as
+    /// set, and protects the jobs from preemption.
     pub const fn of_qos(&self) -> Option<PreemptMode> {
         match self.base {
             Some(mode) => Some(mode),

@@ -1,10 +1,11 @@
 //! Queue disciplines: FCFS, EASY, conservative, Slurm, Kubernetes, and the Kubernetes schedulers with quotas.
 //!
-//! The first job in the queue that doesn't fit is the *head*. Strictly, nobody passes it. Under EASY (Lifka 1995) others
-//! may, as long as the head still starts by its *shadow time*: when there is room for it if all jobs before it run to their
-//! time limits. The variants differ in what must still be left for the head then.
+//! The first job in the queue that doesn't fit is the *head*. Under strict FCFS, no later job starts before it. Under
+//! EASY backfill (Lifka 1995), later jobs may start as long as the head can still start at its *shadow time*, which is
+//! when it fits if all jobs before it run to their time limits. The EASY variants differ in what they reserve for the
+//! head.
 //!
-//! Where jobs may use different nodes, a job that no head so far can be in the way of becomes a further head.
+//! When jobs may use different nodes, a job that can't conflict with any earlier head becomes another head.
 
 mod conservative;
 mod easy;
@@ -36,44 +37,49 @@ pub(crate) use reserve::reservation;
 pub(crate) use slurm::{Number, Partitions};
 pub use slurm::{ParamProblem, PlanOn, SlurmOptions, SlurmParams};
 
-/// Who may pass the first job in the queue that doesn't fit.
+/// The queue discipline, which decides whether later jobs may start before the *head*: the first job in the queue that
+/// doesn't fit. The head's *shadow time* is when it fits if all jobs before it run to their time limits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Discipline {
-    /// Nobody.
+    /// No backfill. The head blocks the jobs behind it.
     #[default]
     Strict,
-    /// A job that ends by the shadow time, or needs no more than is then free beyond the head's need; both in sums
-    /// over all nodes in service. Exact where any free piece will do, optimistic where jobs need whole nodes. A head that shares
-    /// with nobody, wants a single NVSwitch domain or may not have many nodes is treated as by [`Discipline::EasyMachine`].
+    /// EASY backfill by resource totals. A job is backfilled if it ends by the shadow time, or needs no more than the
+    /// head leaves free at that time, summed over all nodes in service. This is exact when any free resources will do,
+    /// and optimistic when jobs need whole nodes. A head that is exclusive, needs one NVSwitch domain or has a maximum
+    /// node count is handled as in [`Discipline::EasyMachine`].
     EasyCount,
-    /// A job that ends by the shadow time, or leaves the head's reserved nodes enough for it then. The head reserves the
-    /// nodes that the placement rule chooses at the shadow time.
+    /// EASY backfill with reserved nodes. A job is backfilled if it ends by the shadow time, or leaves enough for the
+    /// head on the nodes that the placement rule reserved for it.
     EasyMachine,
-    /// As [`Discipline::EasyCount`], but what a longer job may use is what is free *now* beyond the head's need: the seed
-    /// lab's first version. Memory is not looked at.
+    /// Like [`Discipline::EasyCount`], but a job that runs past the shadow time may only use what is free *now* beyond
+    /// the head's request. Memory is ignored. This matches the first version of slurm-scheduler-lab.
     EasyAggregate,
-    /// Every job has a reservation, and a job may pass others if it delays none of them. When something becomes free, each
-    /// job in queue order moves up to its earliest slot. In sums where any free piece will do for everyone in the queue;
-    /// else on certain nodes.
+    /// Conservative backfill. Every job has a reservation, and a job is backfilled only if it delays none of them. When
+    /// resources are freed, each job moves up to its earliest slot, in queue order. Reservations are resource totals if
+    /// any free resources will do forevery pending job, and specific nodes otherwise.
     Conservative,
-    /// As [`Discipline::Conservative`], but all reservations are made anew in queue order at every event. A job may lose an
-    /// early slot to one ahead of it.
+    /// Like [`Discipline::Conservative`], but all reservations are rebuilt in queue order at every event, so a job can
+    /// lose an early slot to one ahead of it.
     ConservativeReplan,
-    /// As [`Discipline::Conservative`], but on certain nodes always: the lowest-numbered that are free over the whole slot.
+    /// Like [`Discipline::Conservative`], but it always reserves specific nodes: the lowest-numbered ones that are free
+    /// for the whole slot.
     ConservativeMachine,
-    /// Slurm's two schedulers: a strict main pass on each event, backfill cycles on a timer that plan everyone.
+    /// Slurm's two schedulers: a main pass without backfill after each event, and periodic backfill cycles that plan
+    /// the queue.
     Slurm(SlurmParams),
-    /// As [`Discipline::Slurm`], with options that are not the defaults. [`Discipline::slurm`] chooses between the two.
+    /// Like [`Discipline::Slurm`], but with non-default options. [`Discipline::slurm`] chooses between the two.
     SlurmWith {
-        /// What [`Discipline::Slurm`] has.
+        /// The same parameters as in [`Discipline::Slurm`].
         #[serde(default)]
         params: SlurmParams,
-        /// The rest.
+        /// The additional options.
         options: SlurmOptions,
     },
-    /// kube-scheduler with this profile: each pod of a job is bound by itself, as soon as it is tried and fits, and holds its share
-    /// until the last one is. A job whose first pod has waited for the job's time limit starts over. Nobody has a reservation.
+    /// kube-scheduler with this profile. Each pod of a job is bound separately as soon as it is tried and fits, and
+    /// holds its resources until the last one is bound. A job starts over if its first pod has waited for the job's
+    /// time limit. There are no reservations.
     Kubernetes(Profile),
     /// kube-scheduler with this profile, where each pod works [on its own](Discipline::is_per_pod) and may preempt others.
     #[serde(skip_deserializing)]
@@ -81,8 +87,8 @@ pub enum Discipline {
     /// A simple baseline for pods, each of which works [on its own](Discipline::is_per_pod).
     #[serde(skip_deserializing)]
     FirstFit(FirstFit),
-    /// Kueue, Volcano or KAI, on the [cluster's queues](Cluster::queues). A job starts once all its pods are bound. An evicted job
-    /// is requeued whole, at once and with its original submit time. Nobody has a reservation.
+    /// Kueue, Volcano or KAI, on the [cluster's queues](Cluster::queues). A job starts once all its pods are bound. An
+    /// evicted job is requeued whole, at once and with its original submit time. There are no reservations.
     Queues(Kind),
 }
 
@@ -133,7 +139,7 @@ impl Discipline {
     }
 }
 
-/// A discipline at work, with what it keeps from pass to pass.
+/// A discipline together with the state that it keeps between passes.
 #[derive(Clone, Debug)]
 pub(crate) enum DisciplineState {
     Easy(EasyBackfill),
@@ -165,7 +171,7 @@ impl DisciplineState {
         }
     }
 
-    /// The yardstick of a discipline that has one.
+    /// The unoptimized reference implementation of a discipline, if it has one.
     #[cfg(test)]
     pub(crate) fn plain(discipline: &Discipline) -> DisciplineState {
         match discipline {
@@ -191,7 +197,7 @@ impl DisciplineState {
         }
     }
 
-    /// When it wants to make a pass even if nothing happens.
+    /// When the next pass is due even if nothing else happens.
     pub(crate) fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         match self {
             DisciplineState::Easy(_) => None,

@@ -1,4 +1,4 @@
-//! What people call the disciplines, and what each does in a sentence.
+//! The names and one-sentence descriptions of the disciplines.
 
 use switchyard_queues::Kind;
 
@@ -17,7 +17,7 @@ impl Discipline {
         "slurm",
     ];
 
-    /// The discipline with this name, with Slurm's defaults where it has parameters. `_` does for `-`.
+    /// The discipline with this name, using Slurm's defaults for any parameters. `_` is accepted in place of `-`.
     pub fn named(name: &str) -> Option<Discipline> {
         Some(match name.replace('_', "-").as_str() {
             "strict" => Discipline::Strict,
@@ -32,7 +32,7 @@ impl Discipline {
         })
     }
 
-    /// What people call it.
+    /// The discipline's name.
     pub const fn name(&self) -> &'static str {
         match self {
             Discipline::Strict => "strict",
@@ -50,7 +50,7 @@ impl Discipline {
         }
     }
 
-    /// What it does, in a sentence.
+    /// A one-sentence description.
     pub const fn sentence(&self) -> &'static str {
         match self {
             Discipline::Strict => "No backfill: jobs start strictly in queue order.",

@@ -1,4 +1,4 @@
-//! What each reason rests on, with its numbers.
+//! The numbers that support each pending reason.
 
 use super::sentence::{amount, are, ended};
 use super::{PassingBy, Predecessor, Reason, ReservationProblem, Wording};
@@ -9,7 +9,7 @@ const MOVING_UP: &str =
     "Each time resources free up, the scheduler makes one pass in queue order to move reservations earlier.";
 
 impl Reason {
-    /// What the reason rests on, as a sentence.
+    /// A sentence with the numbers that support this reason.
     pub fn evidence(&self) -> String {
         self.evidence_in(&Wording::default())
     }

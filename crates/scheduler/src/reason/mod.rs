@@ -1,4 +1,4 @@
-//! Pending reasons: the one dominant reason why a job waits, in words that can be checked.
+//! Pending reasons: the main reason that a job hasn't started, with evidence that can be checked.
 
 mod evidence;
 mod remedy;
@@ -20,44 +20,44 @@ pub use shortage::Shortage;
 pub use topology::TopologyProblem;
 pub use wording::Wording;
 
-/// The one reason that matters most, with its evidence.
+/// The main reason that a job is pending, with its evidence.
 ///
-/// [`Display`](std::fmt::Display) says it in a sentence, [`Reason::evidence`] says what that rests on, and
+/// [`Display`](std::fmt::Display) gives a one-sentence summary, [`Reason::evidence`] gives the supporting numbers, and
 /// [`Reason::slurm_code`] is what `squeue` would show.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Reason {
-    /// Not enough is free, even in sum.
+    /// Too few resources are free, even in total.
     Resources(Shortage),
-    /// Enough is free in sum, but not in pieces that the job could use.
+    /// Enough resources are free in total, but they are too fragmented for the job.
     FragmentedResources(Shortage),
-    /// Enough is free in sum, but not in one NVSwitch domain.
+    /// Enough GPUs are free in total, but not in one NVSwitch domain.
     ScatteredDomains {
-        /// What the job asks for.
+        /// The job's request.
         ask: Request,
         /// How many GPUs are free on the nodes that it may use.
         free: u32,
-        /// In how many domains.
+        /// The number of domains that those GPUs are in.
         domains: u32,
-        /// The most in one domain.
+        /// The most free GPUs in any one domain.
         most: u32,
     },
-    /// It shares with nobody, and too few nodes are idle.
+    /// The job is exclusive, and too few nodes are idle.
     NotIdle {
-        /// How many nodes it needs at least.
+        /// The minimum number of nodes that the job needs.
         nodes: u32,
-        /// How many that could hold some of it are idle.
+        /// The number of idle nodes that could hold part of the job.
         idle: u32,
-        /// How many it may use.
+        /// The number of nodes that the job may use.
         among: u32,
     },
-    /// Enough is free, but on more nodes than it may have.
+    /// Enough resources are free, but they are spread over more nodes than the job allows.
     TooSpread {
-        /// What the job asks for.
+        /// The job's request.
         ask: Request,
-        /// How many nodes it would take now at least.
+        /// The fewest nodes that the job would fit on now.
         nodes: u32,
-        /// How many it may have.
+        /// The job's maximum node count.
         most: u32,
     },
     /// Too little of one of its named resources is free.
@@ -65,167 +65,167 @@ pub enum Reason {
     NamedResource {
         /// Such as `rdma/ib` or `gpu:a100`.
         name: Arc<str>,
-        /// What the job asks for.
+        /// The job's request.
         ask: Request,
         /// How many of its nodes or tasks fit now.
         fits: u32,
     },
-    /// Too few of its licences are free.
+    /// Too few of its licenses are free.
     Licences {
         name: Arc<str>,
-        /// How many it needs.
+        /// The number of licenses that the job needs.
         asked: u32,
         /// How many are free.
         free: u32,
         /// How many the site has.
         total: u32,
     },
-    /// It fits now, but might still run when the first in line is to start, on what that one needs.
+    /// The job fits now, but backfilling it could delay the reservation of the first job in the queue.
     WouldDelayReservation {
-        /// The first in line.
+        /// The first job in the queue.
         head: JobId,
-        /// When that one is to start.
+        /// The start of that job's reservation.
         until: SimTime,
-        /// How long is left until then.
+        /// The time left until the reservation.
         left: SimDuration,
-        /// How long this job asks for.
+        /// This job's time limit.
         limit: SimDuration,
     },
-    /// The first in line comes before it.
+    /// The job is behind the first job in the queue, which can't start yet.
     BehindHead {
-        /// The first in line.
+        /// The first job in the queue.
         head: JobId,
-        /// What it takes to pass that one.
+        /// What would let this job start first.
         passing: PassingBy,
     },
-    /// It fits now, and nobody is before it, but it has not been its turn.
+    /// The job fits and no job is ahead of it, but the scheduler hasn't reached it yet.
     NotReached {
-        /// What gives it its turn.
+        /// What will let the scheduler reach it.
         passing: PassingBy,
     },
     /// It would fit if all nodes were in service, with all their GPUs.
     NodesUnavailable {
-        /// What the job asks for.
+        /// The job's request.
         ask: Request,
         /// How many of its nodes or tasks the nodes in service could hold if they were empty.
         in_service: u32,
         /// How many nodes are out of service.
         unavailable: u32,
-        /// How many GPUs of the others don't work.
+        /// The number of failed GPUs on the nodes in service.
         broken_gpus: u32,
     },
-    /// It would fit if no nodes were kept for others.
+    /// The job would fit if an advance reservation didn't block nodes.
     ReservedNodes {
-        /// What the job asks for.
+        /// The job's request.
         ask: Request,
         /// How many of its nodes or tasks the other nodes could hold if they were empty.
         open: u32,
         /// The advance reservation.
         reservation: Arc<str>,
-        /// When that begins.
+        /// When the reservation begins.
         start: SimTime,
         end: SimTime,
-        /// Whether it is for nobody.
+        /// Whether the reservation is for maintenance, so that no job may use it.
         maintenance: bool,
     },
-    /// This fleet can't run it, even when it is empty.
+    /// The job wouldn't fit even on the idle cluster.
     NeverFits {
-        /// What the job asks for.
+        /// The job's request.
         ask: Request,
     },
-    /// The nodes that its terms leave can't run it, even when they are empty.
+    /// The job wouldn't fit on the nodes that match its constraints, even if they were idle.
     BadConstraints {
-        /// What the job asks for.
+        /// The job's request.
         ask: Request,
-        /// What it wants of its nodes: "in partition \"gpu\" with feature \"ib\"".
+        /// The job's constraints, such as "in partition \"gpu\" with feature \"ib\"".
         wants: String,
-        /// How many nodes are so.
+        /// The number of nodes that match.
         nodes: u32,
     },
     /// No NVSwitch domain can hold it, even when it is empty.
     NoSuchDomain {
-        /// What the job asks for.
+        /// The job's request.
         ask: Request,
         /// The most GPUs that a domain has.
         most: u32,
     },
-    /// Its begin time has not come, or it was sent back to the queue a moment ago.
+    /// The job's begin time hasn't come, or its requeue delay hasn't ended.
     BeginTime {
         /// When it may start.
         at: SimTime,
         /// Whether it has run before.
         requeued: bool,
     },
-    /// Somebody holds it back.
+    /// The job is held.
     Held,
     /// Another job has to start or end first.
     Dependency {
-        /// The other one.
+        /// The job that it depends on.
         on: JobId,
-        /// What has to become of it.
+        /// The type of dependency.
         kind: DependencyKind,
-        /// What it does now.
+        /// The current state of that job.
         state: Predecessor,
     },
-    /// Another job did not end as it had to.
+    /// A dependency can never be satisfied, because of how the other job ended.
     DependencyNeverSatisfied {
-        /// The other one.
+        /// The job that it depends on.
         on: JobId,
-        /// What had to become of it.
+        /// The type of dependency.
         kind: DependencyKind,
         /// How it ended; `None` if it left the queue without running.
         outcome: Option<Outcome>,
     },
-    /// As many tasks of its array run as may at once.
+    /// The job's array has reached its limit on simultaneously running tasks.
     ArrayTaskLimit {
         array: JobId,
-        /// How many run.
+        /// The number of running tasks.
         running: u32,
-        /// How many may.
+        /// The array's limit.
         throttle: u32,
     },
-    /// Its partition starts no jobs.
+    /// The job's partition is down, so it starts no jobs.
     PartitionDown { partition: Arc<str> },
     /// There is no such partition.
     UnknownPartition { partition: Arc<str> },
-    /// It asks for more time than its partition gives.
+    /// The job's time limit exceeds its partition's maximum.
     PartitionTimeLimit {
         partition: Arc<str>,
-        /// How long it asks for.
+        /// This job's time limit.
         limit: SimDuration,
-        /// How long it may.
+        /// The partition's maximum time limit.
         most: SimDuration,
     },
-    /// It needs more nodes than its partition gives.
+    /// The job needs more nodes than its partition allows.
     PartitionNodeLimit {
         partition: Arc<str>,
-        /// How many it needs.
+        /// The number of nodes that the job needs.
         nodes: u32,
-        /// How many it may have.
+        /// The partition's maximum node count.
         most: u32,
     },
-    /// It would exceed a limit of its quality of service, account or user.
+    /// It would exceed a limit of its QOS, account or user.
     Limit {
-        /// Whose limit.
+        /// The QOS, account or user that the limit belongs to.
         of: LimitOf,
-        /// Over what it sums up.
+        /// The jobs whose usage counts toward the limit.
         scope: LimitScope,
-        /// By how much.
+        /// The limit, the current usage and the job's request.
         excess: Excess,
     },
-    /// The advance reservation that it asks for doesn't let it start.
+    /// The job can't start in the advance reservation that it requests.
     Reservation {
         name: Arc<str>,
-        /// Why not.
+        /// The problem with the reservation.
         problem: ReservationProblem,
     },
     /// Under Kubernetes, not all of its pods are bound.
     PodsPending {
-        /// How many it has.
+        /// The job's total number of pods.
         pods: u32,
         /// How many of them are bound and wait for the others.
         bound: u32,
-        /// What those hold.
+        /// The resources that the bound pods hold.
         held: Resources,
         /// The scheduler's message for the next one; `None` if that fits and waits for its attempt.
         message: Option<Arc<str>>,
@@ -276,35 +276,35 @@ impl Reason {
     }
 }
 
-/// What it takes to pass the first in line.
+/// What would let a job start before the first job in the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PassingBy {
-    /// Nobody may.
+    /// Nothing, because the policy has no backfill.
     Nobody,
-    /// Nobody may, but there is room for it now: backfill, which is off, could let it pass.
+    /// The job fits now and might be backfilled, but backfill is off.
     Backfill,
-    /// A backfill cycle lets jobs pass, and none has let this one so far.
+    /// A backfill cycle could start the job, but none has so far.
     Cycle,
-    /// It has a reservation, which moves up when something becomes free and it is its turn.
+    /// The job has a reservation, which moves up in queue order when resources are freed.
     MovingUp,
 }
 
-/// What a job does that others wait for.
+/// The state of a job that another job depends on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Predecessor {
-    /// Nobody knows it: it has not come yet, or its number is wrong.
+    /// The job is unknown. Either it hasn't been submitted yet, or the ID is wrong.
     Unknown,
-    /// It waits.
+    /// The job is pending.
     Waits,
-    /// It runs.
+    /// The job is running.
     Runs,
 }
 
-/// Whose limit it is.
+/// The QOS, account or user that the limit belongs to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum LimitOf {
-    /// A quality of service.
+    /// A QOS.
     Qos(Arc<str>),
     /// An account.
     Account(Arc<str>),
@@ -312,33 +312,33 @@ pub enum LimitOf {
     User { user: Arc<str>, account: Arc<str> },
 }
 
-/// Why an advance reservation does not let a job start that asks for it.
+/// The reason that a job can't start in the advance reservation that it requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum ReservationProblem {
-    /// It begins later.
+    /// The reservation hasn't begun.
     Ahead { start: SimTime },
-    /// There is none of that name.
+    /// No reservation has that name.
     Unknown,
-    /// It is over.
+    /// The reservation has ended.
     Over {
-        /// Since when.
+        /// When it ended.
         end: SimTime,
     },
-    /// It is for others.
+    /// The job isn't allowed to use the reservation.
     Denied,
-    /// It is shorter than the job's limit.
+    /// The reservation is shorter than the job's time limit.
     TooShort {
-        /// How long it is.
+        /// The reservation's duration.
         length: SimDuration,
-        /// How long the job asks for.
+        /// This job's time limit.
         limit: SimDuration,
     },
-    /// What is left of it is shorter than the job's limit.
+    /// The time left in the reservation is shorter than the job's time limit.
     Closing {
-        /// How long is left.
+        /// The time left in the reservation.
         left: SimDuration,
-        /// How long the job asks for.
+        /// This job's time limit.
         limit: SimDuration,
     },
 }

@@ -1,4 +1,4 @@
-//! What would let a job start that waits.
+//! What would let a pending job start.
 
 use switchyard_queues::StepKind;
 
@@ -6,7 +6,7 @@ use super::sentence::{amount, required};
 use super::{PassingBy, Reason, ReservationProblem, Wording};
 use crate::amount::counted;
 
-/// What no clock and no end of a job changes.
+/// The remedy for a job that waiting can never help.
 const NEVER: &str = "Waiting will not help. The job's request or the cluster has to change.";
 
 impl Reason {

@@ -1,4 +1,4 @@
-//! Too little room, in words.
+//! Describes a shortage of resources.
 
 use std::fmt;
 
@@ -8,18 +8,18 @@ use super::sentence::are;
 use crate::Request;
 use crate::amount::{Kind, counted, list};
 
-/// What is asked for, and what there is of it.
+/// A job's request, compared with the resources that are free.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shortage {
-    /// What the job asks for.
+    /// The job's request.
     pub ask: Request,
     /// How many of its nodes or tasks there is room for now.
     pub fits: u32,
-    /// What is free in sum on the nodes in service that it may use.
+    /// The total free resources of the nodes in service that the job may use.
     pub free: Resources,
-    /// On how many nodes something is free of what the job is short of.
+    /// The number of nodes that have some of the scarce resource free.
     pub on_nodes: u32,
-    /// How many nodes it may use, where those are not all.
+    /// The number of nodes that the job may use, or `None` if it may use all of them.
     pub among: Option<u32>,
 }
 

@@ -1,4 +1,4 @@
-//! The policy played forward as far as time limits tell: what a scheduler can promise at a moment.
+//! Forecasts start times by running the policy forward, with time limits in place of runtimes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,9 +10,11 @@ use super::driver::Driver;
 use super::overrun::Planned;
 use crate::{Cluster, Scheduler};
 
-/// When each waiting job starts if all jobs run to their time limits and nobody else arrives: exact for every policy.
+/// The start time of each pending job if all jobs run to their time limits and no new ones arrive. It is exact for
+/// every policy.
 ///
-/// It costs a replay of the queue, so the caller moves it on and may stop. Starts become known in the order of time.
+/// A forecast costs as much as replaying the queue, so the caller advances it step by step and can stop early. Start
+/// times become known in chronological order.
 #[derive(Debug)]
 pub struct Forecast {
     driver: Driver,
@@ -21,9 +23,10 @@ pub struct Forecast {
 }
 
 impl Forecast {
-    /// Copies a scheduler whose last pass was at `now`, and the cluster on which that pass was carried out.
+    /// Starts a forecast from copies of a scheduler whose last pass was at `now`, and of the cluster with that pass
+    /// applied.
     ///
-    /// `lag` is how much longer than its runtime a job keeps its nodes: the time to launch it and to hear of its end.
+    /// `lag` is how long a job holds its nodes beyond its runtime, to cover its launch and the report of its end.
     pub fn new(scheduler: &Scheduler, cluster: &Cluster, now: SimTime, lag: SimDuration) -> Self {
         let by_limit = |spec: &Arc<JobSpec>| Planned::unlimited(Arc::clone(spec), spec.limit + lag);
         let specs = cluster.pending().map(|job| &job.spec).chain(cluster.running().map(|job| &job.spec));
@@ -43,20 +46,20 @@ impl Forecast {
         }
     }
 
-    /// The cluster has changed since the last pass; the next one is at `at`.
+    /// Schedules the next pass for `at`, because the cluster has changed since the last one.
     pub fn next_pass_at(&mut self, at: SimTime) {
         self.driver.first_pass = Some(at.max(self.driver.now));
     }
 
-    /// A running job was chosen to make room at `at`, and is in its grace time.
+    /// Records that a running job was preempted at `at` and is in its grace time.
     pub fn preempted(&mut self, job: JobId, mode: PreemptMode, at: SimTime) {
         self.driver.mark_preempted(job, mode, at);
     }
 
-    /// Plays the next instant; `false` when all is known.
+    /// Advances to the next event. Returns `false` when the forecast is complete.
     ///
     /// # Errors
-    /// When the policy makes an impossible choice.
+    /// When the policy returns a plan that the cluster rejects.
     pub fn advance(&mut self) -> Result<bool, ReplayError> {
         let seen = self.driver.spans.len();
         let goes_on = !self.unknown.is_empty() && self.driver.advance(SimTime::MAX)?;
@@ -68,7 +71,7 @@ impl Forecast {
         Ok(goes_on && !self.unknown.is_empty())
     }
 
-    /// The first starts that are known so far. A job that is missing when all is known never starts.
+    /// Each job's first start, as far as it is known. A job that is missing from a complete forecast never starts.
     pub const fn starts(&self) -> &BTreeMap<JobId, SimTime> {
         &self.starts
     }

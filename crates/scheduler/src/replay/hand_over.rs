@@ -1,4 +1,4 @@
-//! Lets another driver go on where a replay stands.
+//! Lets another driver continue from a replay's current state.
 
 use switchyard_model::{JobId, PreemptMode};
 
@@ -13,7 +13,7 @@ impl StepwiseReplay<'_> {
         (scheduler, cluster)
     }
 
-    /// What becomes of a job that is in its grace time.
+    /// The preemption mode of a job that is in its grace time.
     pub fn preempt_mode(&self, job: JobId) -> Option<PreemptMode> {
         self.driver.live.get(&job)?.preempted
     }

@@ -1,7 +1,7 @@
-//! A trace against a policy, as fast as the machine goes: no control plane and no messages.
+//! Replays a trace under a policy as fast as possible, without a control plane or messages.
 //!
-//! At one instant all ends come first, then all submissions, then one scheduling pass (rule 1 of the reference rules); another
-//! one if that pass freed nodes at once by preemption. Under [`Conditions`], repairs and failures come between the ends and the
+//! Within one instant, job ends come first, then submissions, and then one scheduling pass. Another pass follows if
+//! preemption freed nodes immediately. Under [`Conditions`], repairs and failures come between the ends and the
 //! submissions, and speeds are updated after the pass.
 
 mod conditions;
@@ -39,16 +39,16 @@ pub use run::{Run, Span};
 pub use snapshot::Snapshot;
 pub use stepwise::StepwiseReplay;
 
-/// How to replay.
+/// Options for a replay.
 #[derive(Default)]
 pub struct ReplayOptions<'a> {
-    /// What becomes of a job that would run longer than its limit.
+    /// What happens to a job whose runtime exceeds its time limit.
     pub overrun: Overrun,
-    /// Partitions, limits, licences and so on.
+    /// Partitions, limits, licenses and so on.
     pub site: Arc<Site>,
-    /// The Unix time at which the trace's clock stood at zero, if that is known: Slurm's plans depend on it a little.
+    /// The Unix time that corresponds to time zero in the trace, if known. It has a small effect on Slurm's plans.
     pub unix_start: Option<u64>,
-    /// Is told now and then how far it is.
+    /// A callback that periodically receives the replay's progress.
     pub progress: Option<&'a mut dyn FnMut(Progress)>,
 }
 
@@ -58,22 +58,22 @@ impl fmt::Debug for ReplayOptions<'_> {
     }
 }
 
-/// How far a replay is.
+/// The progress of a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// Jobs that have started.
     pub started: usize,
-    /// Jobs in all.
+    /// The total number of jobs.
     pub jobs: usize,
 }
 
 /// Why a trace can't be replayed.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ReplayError {
-    /// Two jobs have one number.
+    /// Two jobs have the same ID.
     #[error("job {job} appears twice in the workload; job IDs must be unique")]
     DuplicateJob {
-        /// The number.
+        /// The duplicate ID.
         job: JobId,
     },
     /// The policy doesn't start whole jobs: see [`Discipline::is_per_pod`](crate::Discipline::is_per_pod).
@@ -81,27 +81,27 @@ pub enum ReplayError {
         "policy \"{policy}\" schedules each pod independently, which is not supported here; use kubernetes instead"
     )]
     PerPod {
-        /// Its name.
+        /// The policy's name.
         policy: Arc<str>,
     },
-    /// The scheduler chose what the cluster can't do.
+    /// The scheduler returned a plan that the cluster rejected.
     #[error("policy \"{policy}\" made an invalid decision: {source}; please report this as a bug")]
     ImpossiblePlan {
-        /// Its name.
+        /// The policy's name.
         policy: Arc<str>,
-        /// What was wrong with it.
+        /// The cluster's error.
         source: ClusterError,
     },
-    /// The settings for failures and checkpoints are impossible.
+    /// The failure or checkpoint settings are invalid.
     #[error(transparent)]
     Reliability(#[from] ReliabilityError),
-    /// The cluster can't be made of the hardware.
+    /// The hardware description doesn't fit the cluster.
     #[error(transparent)]
     Hardware(#[from] HardwareError),
     /// A fault names a part that doesn't exist.
     #[error(transparent)]
     Part(#[from] PartError),
-    /// There are faults of parts, but no hardware that has parts.
+    /// The conditions include part faults, but no hardware description.
     #[error("faults in individual parts require a hardware description")]
     PartFaultsWithoutHardware,
     /// The queues are invalid, or a job's account has none.
@@ -140,11 +140,10 @@ pub fn replay_with_ledger(
     Ok((replay.finish(), ledger))
 }
 
-/// Runs `jobs` on `fleet` under `policy` until everything that happens up to `at` has happened, and gives a reason for every job
-/// that waits then. The schedule is the one of [`replay`].
+/// Like [`replay`], but stops after the events at `at` and gives a reason forevery job that is pending then.
 ///
 /// # Errors
-/// When two jobs have the same number.
+/// When two jobs have the same ID.
 pub fn replay_until(
     fleet: Arc<Fleet>,
     jobs: &[Job],
@@ -155,7 +154,7 @@ pub fn replay_until(
     Snapshot::take(StepwiseReplay::new(fleet, jobs, policy, options)?, at)
 }
 
-/// The same by the yardstick of each discipline that has one: by the letter of its rules, without any cleverness.
+/// The same replay with the unoptimized reference implementation of each discipline that has one.
 #[cfg(test)]
 pub(crate) fn replay_plainly(
     fleet: Arc<Fleet>,

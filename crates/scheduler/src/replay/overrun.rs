@@ -1,21 +1,21 @@
-//! What becomes of a job that would run longer than it asked for.
+//! What happens to a job whose runtime exceeds its time limit.
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{Job, JobSpec, Oracle, Outcome, Progress, Rate, SimDuration, SimTime};
 
-/// Rules for jobs whose true runtime exceeds their limit; programs differ in this, and their figures with it.
+/// The rule for jobs whose true runtime exceeds their time limit. Simulators differ in this, and so do their results.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Overrun {
     /// The job is stopped at its limit.
     #[default]
     Kill,
-    /// The job runs to its end, and the scheduler plans with that from the start: the limit becomes the runtime.
+    /// The time limit is raised to the runtime, so the job completes and the scheduler plans with the longer time.
     Extend,
-    /// As the simulator pyss has it: the scheduler plans with the longer one, and the job is stopped at its limit all the
-    /// same. A runtime of 0 becomes 1 s.
+    /// The scheduler plans with the longer of the two, but the job is still stopped at its limit, as in the simulator
+    /// pyss. A runtime of 0 becomes 1 s.
     Both,
 }
 

@@ -6,32 +6,32 @@ use switchyard_model::{CompactPlacement, JobId, Outcome, Resources, SimTime};
 
 use crate::Reason;
 
-/// A schedule: who ran when and where.
+/// The schedule from a replay: when and where each job ran.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
     /// The policy's name.
     pub policy: Arc<str>,
-    /// What the fleet has.
+    /// The cluster's total resources.
     pub capacity: Resources,
-    /// What ran, in the order in which it started: one span for each attempt of a job.
+    /// One span for each attempt of a job, in order of start time.
     pub spans: Vec<Span>,
-    /// The jobs that never could, each with the reason.
+    /// The jobs that never started, each with its reason.
     pub never_started: Vec<(JobId, Reason)>,
 }
 
-/// A job's stretch on its nodes: the half-open interval from start to end.
+/// One attempt of a job, over the half-open interval from its start to its end.
 ///
-/// A job that was requeued has several, with the same submission.
+/// A requeued job has several spans, all with the same submit time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Span {
     /// The job.
     pub job: JobId,
-    /// Which attempt, from 1.
+    /// The attempt number, starting at 1.
     pub attempt: u32,
     /// When the job was submitted.
     pub submit: SimTime,
-    /// When this attempt could have started at the earliest: its submission, begin time, the end of what it depends on, or
-    /// the end of its requeue delay.
+    /// When this attempt became eligible to start: at submission, at its begin time, when its dependencies were
+    /// satisfied, or when its requeue delay ended.
     pub eligible: SimTime,
     /// When it started.
     pub start: SimTime,
@@ -39,11 +39,11 @@ pub struct Span {
     pub end: SimTime,
     /// Where it ran.
     pub placement: CompactPlacement,
-    /// Whether it passed another job.
+    /// Whether the attempt was backfilled.
     pub backfilled: bool,
-    /// How it ended. Only the last attempt of a job ends with something else than [`Outcome::Preempted`] or
-    /// [`Outcome::NodeFail`], if it ended at all.
+    /// How the attempt ended. Every attempt except a job's last ends with [`Outcome::Preempted`] or
+    /// [`Outcome::NodeFail`].
     pub outcome: Outcome,
-    /// When it was chosen to make room, if it was; from then to its end its nodes were locked by its grace time.
+    /// When the attempt was preempted, if it was. It kept its nodes from then until its end, for its grace time.
     pub preempted_at: Option<SimTime>,
 }

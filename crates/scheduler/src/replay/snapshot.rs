@@ -1,21 +1,22 @@
-//! A replay stopped at one moment, for those who ask why.
+//! The state of a replay at one time, for explaining why jobs are pending.
 
 use switchyard_model::{JobId, SimDuration, SimTime};
 
 use super::{Forecast, ReplayError, Span, StepwiseReplay};
 use crate::{Cluster, Plan, PriorityBreakdown, Scheduler};
 
-/// What is known at a moment: nothing in it depends on how long running jobs are going to run.
+/// The state of a replay at one time. Nothing in it depends on the true runtimes of running jobs.
 #[derive(Clone, Debug)]
 pub struct Snapshot {
-    /// The moment.
+    /// The time of the snapshot.
     pub at: SimTime,
     /// When the last scheduling pass was; `None` if there was none yet.
     pub pass_at: Option<SimTime>,
     /// The machines and the jobs, after that pass.
     pub cluster: Cluster,
-    /// What that pass decided. Its starts have happened. When others are expected to start is not what the pass could tell, but
-    /// what comes of this very moment if all jobs run to their time limits and nobody else arrives: exact for every policy.
+    /// The result of that pass, whose starts have already been applied. The expected starts come from a full forecast
+    /// at the time of the snapshot. They are exact forevery policy if all jobs run to their time limits and no new
+    /// ones arrive.
     pub plan: Plan,
     /// The attempts that have ended, in the order in which they started.
     pub ended: Vec<Span>,
@@ -47,12 +48,12 @@ impl Snapshot {
         Ok(Snapshot { at, pass_at, cluster, plan, ended, scheduler })
     }
 
-    /// Why a waiting job has its priority, where the policy orders by priority.
+    /// The components of a pending job's priority, if the policy orders by priority.
     pub fn priority_of(&self, job: JobId) -> Option<PriorityBreakdown> {
         self.scheduler.priority_of(&self.cluster, job, self.pass_at?)
     }
 
-    /// The jobs that were ahead of this one in the queue and wait, too, in order; `None` if it doesn't wait.
+    /// The pending jobs ahead of `job`, in queue order. `None` if `job` isn't pending.
     pub fn ahead_of(&self, job: JobId) -> Option<Vec<JobId>> {
         let place = self.plan.waiting.iter().position(|waiting| waiting.job == job)?;
         Some(self.plan.waiting.iter().take(place).map(|waiting| waiting.job).collect())

@@ -1,4 +1,4 @@
-//! A replay that its caller moves on, so that the work can be spread over frames or given up.
+//! A replay that the caller advances step by step, so that the work can be spread over frames or canceled.
 
 use std::fmt;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{Cluster, Plan, Policy, Throttle, Work};
 
-/// After so many starts the progress is told.
+/// The number of job starts between progress reports.
 const STARTS_PER_REPORT: usize = 256;
 
 /// The schedule of [`replay`](super::replay), one instant at a time.
@@ -21,7 +21,7 @@ pub struct StepwiseReplay<'a> {
 }
 
 impl<'a> StepwiseReplay<'a> {
-    /// Nothing has happened yet.
+    /// Creates a replay that hasn't processed any events yet.
     ///
     /// # Errors
     /// When two jobs have the same number, or the policy doesn't start whole jobs.
@@ -83,7 +83,7 @@ impl<'a> StepwiseReplay<'a> {
         self.driver.stopped()
     }
 
-    /// Runs a replay in which nothing has happened yet up to `at`, as [`replay_until`](super::replay_until) does.
+    /// Runs a new replay up to `at`, as [`replay_until`](super::replay_until) does.
     ///
     /// # Errors
     /// When the policy makes an impossible choice.
@@ -91,10 +91,11 @@ impl<'a> StepwiseReplay<'a> {
         Snapshot::take(self, at)
     }
 
-    /// The cluster is as `initial` says. The first pass comes a second later, when jobs end that are overdue.
+    /// Creates a replay that starts from the cluster state in `initial`. The first pass runs one second later, when
+    /// overdue jobs end.
     ///
     /// # Errors
-    /// When two jobs have the same number, or a running job is unknown or has no room where it is said to run.
+    /// When two jobs have the same ID, or a running job is unknown or doesn't fit on its recorded nodes.
     pub fn resume(
         fleet: Arc<Fleet>,
         jobs: &[Job],
@@ -107,7 +108,7 @@ impl<'a> StepwiseReplay<'a> {
         Ok(replay)
     }
 
-    /// Goes to the next moment up to `until` at which something happens; `false` when there is none.
+    /// Advances to the next event at or before `until`. Returns `false` if there is none.
     ///
     /// # Errors
     /// When the policy makes an impossible choice.
@@ -150,22 +151,23 @@ impl<'a> StepwiseReplay<'a> {
         &self.driver.cluster
     }
 
-    /// What a pass would decide at this moment, with the waiting jobs in order and their reasons. Nothing is carried out.
+    /// The plan that a pass would return now, with the pending jobs in queue order and their reasons. The plan isn't
+    /// applied.
     pub fn explain(&self) -> Plan {
         self.driver.scheduler.explain(&self.driver.cluster, self.driver.now)
     }
 
-    /// The schedule so far. Jobs that still wait count as never started.
+    /// The schedule so far. Jobs that are still pending count as never started.
     pub fn finish(self) -> Run {
         self.driver.finish()
     }
 
-    /// The last moment at which something happened.
+    /// The time of the last event.
     pub const fn now(&self) -> SimTime {
         self.driver.now
     }
 
-    /// In the order of their starts. Preemption or a new rate may yet change those that have not ended.
+    /// The attempts so far, in order of start time. Preemption or a new rate can still change those that haven't ended.
     pub fn spans(&self) -> &[Span] {
         &self.driver.spans
     }

@@ -8,11 +8,11 @@ use crate::{
     SlurmOptions, SlurmParams,
 };
 
-/// Takes the settings of a `slurm.conf` one by one, in any order, and makes a policy of them.
+/// Builds a policy from the settings of a `slurm.conf`, which can be given in any order.
 ///
-/// What isn't set has Slurm's default: multifactor priorities without weights, which is the order of arrival; main passes and
-/// backfill cycles; no preemption. Plans are made [as Slurm makes them](PlanOn::WillRun), since that is what whoever has a
-/// `slurm.conf` asks for.
+/// Anything that isn't set has Slurm's default: multifactor priority with zero weights (order of arrival), main passes
+/// and backfill cycles, and no preemption. Backfill chooses nodes [as Slurm does](PlanOn::WillRun), to match the real
+/// cluster.
 #[derive(Clone, Debug)]
 pub struct SlurmSettings {
     priority: Multifactor,
@@ -27,7 +27,7 @@ pub struct SlurmSettings {
     builtin: bool,
     preempt_type: String,
     mode: PreemptSetting,
-    /// `PreemptMode=SUSPEND`: only jobs whose partition or quality of service has a mode of its own are preempted.
+    /// `PreemptMode=SUSPEND`: only jobs whose partition or QOS has a mode of its own are preempted.
     suspends: bool,
     rules: Preempt,
 }
@@ -51,10 +51,11 @@ impl Default for SlurmSettings {
 }
 
 impl SlurmSettings {
-    /// Takes a setting; the key in any case. What Slurm would only warn about comes back as notes.
+    /// Applies one setting. The key is case-insensitive. Problems that Slurm would only warn about are returned as
+    /// notes.
     ///
     /// # Errors
-    /// When it is no setting of the scheduler, or the value makes no sense.
+    /// When the key isn't a scheduler setting, or the value is invalid.
     pub fn set(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
         let lower = value.trim().to_ascii_lowercase();
         let wrong = |key, expected| SettingError::Value { key, expected, found: value.to_owned() };
@@ -114,10 +115,10 @@ impl SlurmSettings {
         notes
     }
 
-    /// The policy, named `slurm`.
+    /// Builds the policy, which is named `slurm`.
     ///
     /// # Errors
-    /// When settings don't go together.
+    /// When settings conflict.
     pub fn policy(self) -> Result<Policy, SettingError> {
         let (mut priority, mut options) = (self.priority, self.priority_options);
         // Slurm lets usage grow for ever if NONE is spelled out (`read_config.c`).

@@ -1,5 +1,4 @@
-//! A policy's parts and parameters in words, for all who let people change them: each part by its name, each parameter as
-//! `slurm.conf(5)` spells it.
+//! Changes a policy from text. Components are chosen by name, and parameters are spelled as in `slurm.conf(5)`.
 
 mod conf;
 mod note;
@@ -25,49 +24,49 @@ pub use parts::PartError;
 /// Why a parameter can't be set.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum SettingError {
-    /// Nobody knows it.
+    /// An unknown parameter.
     #[error("unknown parameter \"{key}\"; check its spelling in slurm.conf(5)")]
     Unknown {
-        /// What was given.
+        /// The key that was given.
         key: String,
     },
-    /// It belongs to a part that the policy doesn't have.
+    /// The parameter belongs to a component that the policy doesn't have.
     #[error("{key} is a parameter of {part}, which policy {policy} does not use; choose {remedy}")]
     NoPart {
         /// The parameter.
         key: String,
-        /// What it belongs to.
+        /// The component that the parameter belongs to.
         part: &'static str,
         /// The policy's name.
         policy: String,
-        /// What to choose.
+        /// What to choose instead.
         remedy: &'static str,
     },
-    /// Not what it should be.
+    /// The value is invalid.
     #[error("{key} must be {expected}; found \"{found}\"")]
     Value {
         /// The parameter.
         key: &'static str,
-        /// What would have been right.
+        /// A description of the valid values.
         expected: &'static str,
-        /// What was given.
+        /// The value that was given.
         found: String,
     },
-    /// Not a whole number in its range.
+    /// The value isn't an integer in the allowed range.
     #[error("{key} must be an integer from {least} to {most}{}; found \"{found}\"", if *.off { ", or -1 to disable it" } else { "" })]
     Number {
         /// The parameter.
         key: &'static str,
-        /// The smallest number.
+        /// The minimum.
         least: i64,
-        /// The largest one.
+        /// The maximum.
         most: i64,
         /// Whether -1 is allowed as well.
         off: bool,
-        /// What was given.
+        /// The value that was given.
         found: String,
     },
-    /// kube-scheduler would not look at them.
+    /// The policy sets an order, placement or preemption, which a Kubernetes scheduler would ignore.
     #[error(
         "policy {policy} does its own ordering and placement, and does not preempt; remove order, placement and preempt"
     )]
@@ -75,13 +74,13 @@ pub enum SettingError {
         /// The policy's name.
         policy: String,
     },
-    /// Priorities that can't be calculated.
+    /// The priority settings are invalid.
     #[error(transparent)]
     Priority(#[from] PriorityError),
-    /// Rights to preempt that don't go together.
+    /// The preemption settings are invalid.
     #[error(transparent)]
     Preempt(#[from] PreemptError),
-    /// Not a `PreemptMode`.
+    /// The `PreemptMode` value is invalid.
     #[error(transparent)]
     PreemptMode(#[from] PreemptSettingError),
 }
@@ -94,14 +93,14 @@ const FLAGS: [(&str, &[&str]); 3] = [
 ];
 
 impl Policy {
-    /// Sets one parameter from text, and says so in the policy's name. Keys are those of `slurm.conf(5)` and of its
-    /// `SchedulerParameters`, in any case.
+    /// Sets one parameter from text, and records the change in the policy's name. The keys are those of `slurm.conf(5)`
+    /// and its `SchedulerParameters`, and are case-insensitive.
     ///
-    /// Numbers have to be numbers, unlike in a [`slurm.conf`](SlurmSettings), where what isn't stands for a default. What changes nothing
-    /// comes back as notes.
+    /// An invalid number is an error here, whereas a [`slurm.conf`](SlurmSettings) falls back to the default. Settings
+    /// that have no effect are returned as notes.
     ///
     /// # Errors
-    /// When there is no such parameter, the policy has no part that it belongs to, or the value makes no sense.
+    /// When the parameter is unknown, belongs to a component that the policy doesn't have, or has an invalid value.
     pub fn set(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
         let notes = self.set_quietly(key, value)?;
         self.name = format!("{}+{key}={value}", self.name).into();
@@ -177,10 +176,10 @@ impl Policy {
         SettingError::NoPart { key: key.to_owned(), part, policy: self.name.to_string(), remedy }
     }
 
-    /// Whether its parameters go together.
+    /// Checks that the policy's parameters are consistent.
     ///
     /// # Errors
-    /// When priorities can't be calculated with them, or Kubernetes is given a part that it has itself.
+    /// When the priority settings are invalid, or a Kubernetes policy is given an order, placement or preemption.
     pub fn check(&self) -> Result<(), SettingError> {
         let has_parts =
             self.order != Order::Fifo || self.placement != PlacementRule::FirstFit || self.preempt.is_some();

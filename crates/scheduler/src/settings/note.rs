@@ -1,13 +1,13 @@
-//! What is not taken as it stands.
+//! Warnings about settings that aren't applied as written.
 
 use std::fmt;
 
 use crate::ParamProblem;
 
-/// A remark about a parameter. None of these stops Slurm.
+/// A warning about a parameter. None of these stops Slurm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SettingNote {
-    /// Slurm knows it, and it would change the schedule or may do so.
+    /// A valid Slurm parameter that may affect the schedule, but isn't modeled.
     NotModelled {
         /// The parameter.
         key: &'static str,
@@ -21,7 +21,7 @@ pub enum SettingNote {
         /// What it was set to.
         value: String,
     },
-    /// Another remark about one of `SchedulerParameters`.
+    /// A warning about an entry in `SchedulerParameters`.
     Scheduler(ParamProblem),
 }
 

@@ -1,35 +1,35 @@
-//! A policy with one of its parts replaced by another, chosen by its name.
+//! Replaces one component of a policy by name.
 
 use thiserror::Error;
 
 use crate::{Discipline, Multifactor, Order, PlacementRule, Policy};
 
-/// Nobody called a part that.
+/// The error for an unknown order, discipline or placement name.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum PartError {
     /// No such order.
     #[error("unknown order \"{name}\"; choose one of {}, multifactor", Order::NAMES.join(", "))]
     Order {
-        /// What was asked for.
+        /// The name that was given.
         name: String,
     },
     /// No such discipline.
     #[error("unknown discipline \"{name}\"; choose one of {}", Discipline::NAMES.join(", "))]
     Discipline {
-        /// What was asked for.
+        /// The name that was given.
         name: String,
     },
     /// No such placement.
     #[error("unknown placement \"{name}\"; choose one of {}", PlacementRule::all().map(PlacementRule::name).collect::<Vec<_>>().join(", "))]
     Placement {
-        /// What was asked for.
+        /// The name that was given.
         name: String,
     },
 }
 
 impl Policy {
-    /// The same policy with another order. `multifactor` stands for the policy's own priorities if it has any, else for those of
-    /// the seed lab.
+    /// The same policy with another order. `multifactor` keeps the policy's own multifactor settings if it has any, and
+    /// otherwise uses those of slurm-scheduler-lab.
     ///
     /// # Errors
     /// When the name is neither `multifactor` nor one of [`Order::NAMES`].
@@ -81,7 +81,7 @@ impl Policy {
 }
 
 impl Order {
-    /// What it does, in a sentence.
+    /// A one-sentence description.
     pub const fn sentence(&self) -> &'static str {
         match self {
             Order::Fifo => "Submission order.",

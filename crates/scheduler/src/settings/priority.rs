@@ -6,7 +6,7 @@ use super::{SettingError, SettingNote, items};
 use crate::{FairShare, Multifactor, SizeRule, UsageReset};
 
 const MINUTE_MICROS: u64 = 60_000_000;
-/// Flags that Slurm knows and that are not modelled.
+/// Flags that Slurm knows and that are not modeled.
 const FLAGS_NOT_MODELLED: [&str; 9] = [
     "ACCRUE_ALWAYS",
     "CALCULATE_RUNNING",
@@ -37,11 +37,11 @@ impl Multifactor {
         "PriorityFlags",
     ];
 
-    /// Sets one of [`KEYS`](Self::KEYS) from text, as `slurm.conf` does; keys in any case. Lengths of time are rounded up to
-    /// whole minutes, as in Slurm.
+    /// Sets one of [`KEYS`](Self::KEYS) from text, as `slurm.conf` does. Keys are case-insensitive, and durations are
+    /// rounded up to whole minutes, as in Slurm.
     ///
     /// # Errors
-    /// When there is no such key, or the value makes no sense for it.
+    /// When the key is unknown, or the value is invalid.
     pub fn set(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
         let wrong = |key, expected| SettingError::Value { key, expected, found: value.to_owned() };
         let weight = |key| whole(value.trim()).ok_or_else(|| wrong(key, "an integer from 0 to 4294967295"));

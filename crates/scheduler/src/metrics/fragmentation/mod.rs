@@ -1,9 +1,12 @@
-//! Fragmentation: the part of what is free that is of no use, by three definitions that can disagree.
+//! Fragmentation: the fraction of free capacity that is unusable, under three definitions that can disagree.
 //!
-//! A asks the queue, B the largest request of the workload, C only where jobs are. A low A doesn't mean good packing: while
-//! somebody small is always pending, nothing counts as stranded. B has a floor on fleets whose nodes differ, since a small
-//! node never has room for the largest request. C never falls from node to rack to switch.
-//! Source of all three: the repository k8s-gpu-scheduler-lab.
+//! - A compares free capacity with the requests of pending jobs. A low A doesn't imply good packing, because nothing
+//!   counts as stranded while a small enough job is pending.
+//! - B compares it with the workload's largest request. B has a floor on clusters with different node sizes, because a
+//!   small node never has room for that request.
+//! - C depends only on where jobs are placed. It never decreases from the node level to the rack and switch levels.
+//!
+//! All three come from the repository k8s-gpu-scheduler-lab.
 
 mod prefix_sums;
 mod stranded;
@@ -26,15 +29,15 @@ pub enum Counted {
     Cpus,
     /// Free GPUs, where GPUs are in use.
     Gpus,
-    /// Free GPUs, where anything is in use: an exclusive job can't have a node whose CPUs are busy.
+    /// Free GPUs, where any resource is in use, because an exclusive job can't use a node whose CPUs are busy.
     Any,
 }
 
 impl Counted {
-    /// All.
+    /// Every way of counting.
     pub const ALL: [Counted; 3] = [Counted::Cpus, Counted::Gpus, Counted::Any];
 
-    /// What it is called in exports.
+    /// The name used in exports.
     pub const fn name(self) -> &'static str {
         match self {
             Counted::Cpus => "cpus",
@@ -54,13 +57,13 @@ impl Counted {
 /// Integrals of definition C. See [`FRAGMENTATION_C`](super::definition::FRAGMENTATION_C).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Structural {
-    /// Of what is free on nodes with something in use.
+    /// Free resource time on nodes that are partly in use.
     pub node: ResourceTime,
-    /// In racks with something in use.
+    /// Free resource time in racks that are partly in use.
     pub rack: ResourceTime,
-    /// Under switches with something in use.
+    /// Free resource time under switches whose nodes are partly in use.
     pub switch: ResourceTime,
-    /// Of all that is free.
+    /// All free resource time.
     pub free: ResourceTime,
 }
 
@@ -77,15 +80,16 @@ impl Structural {
 /// Integrals of the definitions A and B.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stranded {
-    /// Of what is free on nodes that have too little for all who are pending: the numerator of A.
+    /// Free resource time on nodes that have too little free for any pending job. This is the numerator of A.
     pub queue: ResourceTime,
-    /// Of what is free on nodes that have too little for the largest request of the workload: the numerator of B.
+    /// Free resource time on nodes that have too little free for the workload's largest request. This is the numerator
+    /// of B.
     pub largest: ResourceTime,
-    /// That largest request per node.
+    /// The workload's largest request per node.
     pub reference: u32,
-    /// Of all that is free.
+    /// All free resource time.
     pub free: ResourceTime,
-    /// Of all there is.
+    /// The total capacity, as resource time.
     pub capacity: ResourceTime,
 }
 
@@ -106,20 +110,20 @@ impl Stranded {
     }
 }
 
-/// All definitions of a schedule within a window.
+/// A schedule's fragmentation within a time window, under all three definitions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Fragmentation {
-    /// A and B of CPUs.
+    /// Definitions A and B for CPUs.
     pub cpus: Stranded,
-    /// A and B of GPUs.
+    /// Definitions A and B for GPUs.
     pub gpus: Stranded,
-    /// C, in the order of [`Counted::ALL`].
+    /// Definition C, in the order of [`Counted::ALL`].
     pub structural: [Structural; 3],
 }
 
 impl Fragmentation {
-    /// Of a schedule within a window. Costs the logarithm of the number of attempts for each of them, and the logarithm of
-    /// the largest node for each node touched.
+    /// Measures the fragmentation of `run` within `window`. Each attempt costs O(log attempts), plus O(log largest node
+    /// size) for each of its nodes.
     pub fn of(run: &Run, fleet: &Fleet, jobs: &[Job], window: Window) -> Fragmentation {
         let specs = Specs::of(jobs);
         let mut fragments = Fragments::new(fleet, &specs);
@@ -127,7 +131,7 @@ impl Fragmentation {
         fragments.result()
     }
 
-    /// C of one way of counting.
+    /// Definition C for one way of counting.
     pub fn structural(&self, counted: Counted) -> Structural {
         let found = Counted::ALL.iter().zip(self.structural).find(|(each, _)| **each == counted);
         found.map(|(_, structural)| structural).unwrap_or_default()

@@ -1,7 +1,8 @@
-//! kube-scheduler as a discipline: a job's pods are bound one by one, and the job starts with the last.
+//! kube-scheduler as a discipline: a job's pods are bound one by one, and the job starts when the last is bound.
 //!
-//! The decisions are those of [`switchyard_kube`]. A job has pods only while nothing but room holds it back, as if a gate stood
-//! before the scheduler. No pass is asked for the attempts that fail: the next pass makes up for them, on the cluster as it was.
+//! [`switchyard_kube`] makes the decisions. As with a scheduling gate, a job has pods only while it is waiting for
+//! resources and nothing else. Attempts that would fail don't trigger a pass. The next pass catches up on them, against
+//! the cluster as it was then.
 
 mod named;
 pub(super) mod pods;
@@ -22,7 +23,7 @@ pub use pods::BoundPod;
 const SUSPENDED: &str =
     "It was partially scheduled too many times, so it is suspended until all its pods fit at once.";
 
-/// A waiting job that has pods.
+/// A pending job that has pods.
 #[derive(Clone, Debug, Default)]
 struct Admitted {
     attempt: u32,
@@ -34,7 +35,7 @@ struct Admitted {
     starts: bool,
 }
 
-/// kube-scheduler at work.
+/// The running state of kube-scheduler.
 #[derive(Clone, Debug)]
 pub(crate) struct Kubernetes {
     profile: Profile,
@@ -267,7 +268,7 @@ impl Admitted {
     }
 }
 
-/// What holds a job back beside room.
+/// The reason, other than a lack of free resources, that the job can't be scheduled.
 pub(super) fn gate(job: &Pending, pass: &mut Pass<'_>) -> Option<PassOutcome> {
     let lacks_licences = !job.licences().is_empty() && !pass.licences().covers(job.licences());
     pass.out_of_the_plan(job).or(lacks_licences.then_some(PassOutcome::NoRoom))

@@ -1,4 +1,4 @@
-//! Jobs as pods, and the fleet as the nodes of Kubernetes.
+//! Jobs as pods, and the cluster as the nodes of Kubernetes.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::{Cluster, Pending};
 /// A pod that holds its share of a node while it waits for the other pods of its job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BoundPod {
-    /// What it holds.
+    /// The resources that the pod holds.
     pub share: NodeShare,
     /// When it was bound.
     pub since: SimTime,
@@ -35,7 +35,7 @@ pub(crate) fn sizes(job: &Pending) -> Vec<Resources> {
     pod_sizes(job.spec.shape, &job.machines.kinds).collect()
 }
 
-/// The job's quality of service is its priority class.
+/// The job's QOS is its priority class.
 pub(crate) fn priority(job: &JobSpec, cluster: &Cluster) -> i32 {
     let own = job.terms.qos.as_ref().and_then(|name| cluster.qos_table().get(name));
     own.map_or(job.qos.0.into(), |qos| qos.priority.try_into().unwrap_or(i32::MAX))

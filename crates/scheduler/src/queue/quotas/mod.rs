@@ -1,7 +1,8 @@
 //! Kueue, Volcano and KAI as a discipline. The decisions are those of [`QueueScheduler`].
 //!
-//! It sees a job only while nothing but quota and room holds the job back. A job starts once all its pods are bound, and losing
-//! one pod requeues the whole job. Cycles take no simulated time, so a pass repeats them until nothing more is decided.
+//! It sees a job only while the job is waiting for quota or resources and nothing else. A job starts once all its pods
+//! are bound, and losing one pod requeues the whole job. Cycles take no simulated time, so a pass repeats them until
+//! nothing more is decided.
 
 mod cycle;
 mod dump;

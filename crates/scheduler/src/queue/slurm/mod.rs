@@ -1,19 +1,20 @@
-//! Slurm's two schedulers: a strict main pass on each event, and backfill cycles on a timer of their own.
+//! Slurm's two schedulers: a main pass without backfill after each event, and periodic backfill cycles.
 //!
-//! - A *main pass* follows each submission and end. It starts what fits, in order, and in each partition stops at the first
-//!   job that doesn't fit. It looks at a limited number of jobs, but for one pass in `sched_interval`.
-//! - A *backfill cycle* comes every `bf_interval` while jobs wait. It plans each of them as early as it can start without
-//!   moving those before it, and starts those that can start now.
+//! - A *main pass* follows each submission and job end. It starts jobs in order, and stops in each partition at the
+//!   first job that doesn't fit. It examines a limited number of jobs, except for one full pass every `sched_interval`.
+//! - A *backfill cycle* runs every `bf_interval` while jobs are pending. It plans each job at the earliest time that
+//!   doesn't delay those before it, and starts the ones that can start now.
 //!
-//! Where the timers fire every second or so, no pass follows an event: see [`SlurmParams::ticks`].
+//! If the timers fire about every second, events don't trigger a pass. See [`SlurmParams::ticks`].
 //!
-//! Timers are on grids from the first submission. At one moment: ends, submissions, main pass, cycle; after a preemption that
-//! frees nodes at once, the cycle waits for the main pass that follows from that.
+//! Timers are aligned to the first submission. Within one instant, the order is job ends, submissions, the main pass
+//! and the cycle. If a preemption frees nodes immediately, the cycle waits for the main pass that this triggers.
 //!
-//! Where nobody asks for reasons, a pass or cycle that would repeat one that did nothing is left out, and no timer wakes for it.
+//! When pending reasons aren't needed, a pass or cycle that would repeat one that did nothing is skipped, and no timer
+//! is set for it.
 //!
-//! Sources: Slurm's Scheduling Configuration Guide and `slurm.conf(5)`; the public repository slurm-scheduler-lab for what
-//! they leave open.
+//! The sources are Slurm's Scheduling Configuration Guide and `slurm.conf(5)`, and the public repository
+//! slurm-scheduler-lab for what they leave open.
 
 #[cfg(test)]
 mod against_plain;
@@ -81,7 +82,7 @@ pub(crate) use partitions::Partitions;
 pub(crate) use settings::Number;
 pub use settings::ParamProblem;
 
-/// Slurm's schedulers at work.
+/// The running state of Slurm's two schedulers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Slurm {
     params: SlurmParams,
@@ -89,9 +90,9 @@ pub(crate) struct Slurm {
     timers: Option<Timers>,
     /// The jobs that may not start before a certain moment.
     held: Held,
-    /// Waiting jobs that a cycle may have to pass over.
+    /// Pending jobs that a cycle may have to pass over.
     odd: BTreeSet<JobId>,
-    /// Waiting jobs that need no processor, and whether they need GPUs.
+    /// Pending jobs that need no processor, and whether they need GPUs.
     light: BTreeMap<JobId, bool>,
     /// As long as nothing happens, a main pass before this does nothing.
     main_settled: SimTime,
@@ -104,9 +105,9 @@ pub(crate) struct Slurm {
     completing: Completing,
     indexed_timeline: IndexedTimeline,
     will_run: WillRun,
-    /// What the last cycle planned, for onlookers.
+    /// The last cycle's planned slots, for display.
     planned: BTreeMap<JobId, Slot>,
-    /// Cycles look at everything and plan without cleverness.
+    /// Whether cycles use the unoptimized reference implementation.
     #[cfg(test)]
     plain: bool,
 }
@@ -122,7 +123,7 @@ impl Slurm {
         Slurm { params, will_run: WillRun::new(params.resolution()), ..Slurm::default() }
     }
 
-    /// The one that follows the rules to the letter.
+    /// The unoptimized reference implementation.
     #[cfg(test)]
     pub(crate) fn plain(params: SlurmParams) -> Self {
         Slurm { plain: true, ..Slurm::new(params) }
@@ -182,7 +183,7 @@ impl Slurm {
         }
     }
 
-    /// When it wants to make a pass even if nothing happens.
+    /// When the next pass is due even if nothing else happens.
     pub(crate) fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         if cluster.waiting() == 0 {
             return None;
@@ -276,7 +277,7 @@ impl Slurm {
         self.planned.remove(&job);
     }
 
-    /// The same as it was in the beginning.
+    /// A copy in its initial state.
     fn fresh(&self) -> Slurm {
         Slurm {
             #[cfg(test)]
@@ -334,7 +335,7 @@ impl Slurm {
         }
     }
 
-    /// Whether cycles are made by the yardstick, which leaves none out.
+    /// Whether cycles use the reference implementation, which never skips one.
     const fn is_plain_cycle(&self) -> bool {
         #[cfg(test)]
         return self.plain;

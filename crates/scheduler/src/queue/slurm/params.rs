@@ -6,30 +6,32 @@ use switchyard_model::SimDuration;
 use crate::Order;
 use crate::pass::ranking::Key;
 
-/// Slurm's `SchedulerParameters`, as far as they are modelled. Names, units and defaults are Slurm's.
+/// Slurm's `SchedulerParameters`, as far as they are modeled. Names, units and defaults are Slurm's.
 ///
 /// Meaning and ranges: `slurm.conf(5)`. [`SlurmParams::set`] and [`SlurmParams::parse`] read them as Slurm does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct SlurmParams {
-    /// A main pass that follows an event looks at this many jobs and one more. Default 100.
+    /// An event-triggered main pass examines this many jobs plus one. Default 100.
     pub default_queue_depth: u32,
-    /// Seconds between full main passes, which know no depth. 0: every pass is a full one; -1: no main passes at all, so that
-    /// only backfill starts jobs. Default 60.
+    /// Seconds between full main passes, which have no depth limit. 0 makes every pass a full one, and -1 disables main
+    /// passes, so that only backfill starts jobs. Default 60.
     pub sched_interval: i32,
     /// How many jobs of one partition a main pass looks at; 0 means all.
     pub partition_job_depth: u32,
     /// Seconds between backfill cycles; -1: no backfill. Default 30.
     pub bf_interval: i32,
-    /// How far ahead a cycle plans, in minutes: a job that can't start within gets no reservation. Default 1440.
+    /// How far ahead a cycle plans, in minutes. A job that can't start within this window gets no reservation. Default
+    /// 1440.
     pub bf_window: u32,
-    /// The grain of reservations, in seconds: they begin and end on multiples of it, rounded outwards. Default 60.
+    /// The resolution of reservations, in seconds. Their starts and ends are rounded outward to multiples of it.
+    /// Default 60.
     pub bf_resolution: u32,
     /// How many jobs a cycle tries. Default 500.
     pub bf_max_job_test: u32,
     /// How many jobs a cycle starts; 0 means any number.
     pub bf_max_job_start: u32,
-    /// How many jobs of one user a cycle tries; 0 means all. Not looked at where `bf_max_job_assoc` is set.
+    /// How many jobs of one user a cycle tries; 0 means all. It is ignored if `bf_max_job_assoc` is set.
     pub bf_max_job_user: u32,
     /// How many jobs of one partition a cycle tries; 0 means all.
     pub bf_max_job_part: u32,
@@ -37,16 +39,16 @@ pub struct SlurmParams {
     pub bf_max_job_user_part: u32,
     /// How many jobs of one user and account a cycle tries; 0 means all.
     pub bf_max_job_assoc: u32,
-    /// A job of lower priority than this gets no reservation and blocks nobody.
+    /// A job with a lower priority than this gets no reservation, so it blocks no other job.
     pub bf_min_prio_reserve: u32,
-    /// Cycles plan licences, too: a job that lacks some gets a reservation that holds them, and nobody behind it takes them before.
-    /// Without this, a job that lacks licences now is passed over.
+    /// Whether backfill plans licenses too. If so, a job that is waiting for licenses reserves them against later jobs.
+    /// Otherwise, a cycle skips that job.
     pub bf_licenses: bool,
-    /// Which of several nodes a plan takes; no parameter of Slurm's.
+    /// How backfill chooses among suitable nodes. This is not a Slurm parameter.
     pub plan_on: PlanOn,
 }
 
-/// The `SchedulerParameters` that [`SlurmParams`], whose fields are fixed, has no place for.
+/// Additional `SchedulerParameters`. They are separate because the fields of [`SlurmParams`] can't change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
@@ -68,26 +70,26 @@ impl Default for SlurmOptions {
     }
 }
 
-/// Which of the nodes that would do a plan takes.
+/// How backfill chooses among the nodes that could run a job.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PlanOn {
-    /// Those that `select/cons_tres` names when the cycle asks it when and where a job will run, with all that follows from the way in
-    /// which Slurm asks. Jobs go to the nodes that it would choose, too, unless the policy has another placement than first fit:
-    /// see [`PlacementRule::Consecutive`](crate::PlacementRule::Consecutive).
+    /// The nodes that `select/cons_tres` returns from Slurm's will-run test, including the side effects of how Slurm
+    /// calls it. Jobs also start on the nodes that it would choose, unless the policy's placement isn't first fit. See
+    /// [`PlacementRule::Consecutive`](crate::PlacementRule::Consecutive).
     WillRun,
-    /// Those that become free first, and of these the lowest numbers, at the earliest time that there is.
+    /// At the earliest possible start, the nodes that become free first. Ties go to the lowest node number.
     #[default]
     FirstFree,
-    /// The lowest numbers, at the earliest time that there is: the seed lab.
+    /// At the earliest possible start, the lowest-numbered nodes, as in slurm-scheduler-lab.
     Lowest,
 }
 
 impl PlanOn {
-    /// The name of this parameter, which no `slurm.conf` knows.
+    /// The name of this parameter, which doesn't exist in a real `slurm.conf`.
     pub const KEY: &'static str = "plan_on";
 
-    /// All, by name.
+    /// Every choice, with its name.
     pub const ALL: [(&'static str, PlanOn); 3] =
         [("will_run", PlanOn::WillRun), ("first_free", PlanOn::FirstFree), ("lowest", PlanOn::Lowest)];
 }

@@ -1,70 +1,70 @@
-//! Reads `SchedulerParameters` as Slurm does: leniently, and out loud where something is not taken as it stands.
+//! Parses `SchedulerParameters` leniently, as Slurm does, and reports anything that isn't applied as written.
 
 use thiserror::Error;
 
 use super::{SlurmOptions, SlurmParams};
 
-/// Why a parameter was not taken as it stands. None of these stops Slurm, which goes on with the default.
+/// The reason that a parameter wasn't applied as written. None of these stops Slurm, which continues with the default.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ParamProblem {
-    /// No number, or none that is allowed.
+    /// The value isn't a number, or is out of range.
     #[error("{key}={value} is {}, so the default of {default} applies; use a number from {least} to {most}{or_off}", if lenient(.value).is_some() { "out of range" } else { "not a number" }, or_off = if *.off { ", or -1 to disable it" } else { "" })]
     OutOfRange {
         /// The parameter.
         key: &'static str,
-        /// What was given.
+        /// The value that was given.
         value: String,
-        /// The smallest number.
+        /// The minimum.
         least: i64,
-        /// The largest one.
+        /// The maximum.
         most: i64,
         /// Whether -1 is allowed as well.
         off: bool,
-        /// What it is now.
+        /// The default, which is used instead.
         default: i64,
     },
-    /// Something stands behind the number.
+    /// The number is followed by other characters.
     #[error("{key}={value} is not an integer; Slurm reads it as {read}")]
     Trailing {
         /// The parameter.
         key: &'static str,
-        /// What was given.
+        /// The value that was given.
         value: String,
-        /// What counts.
+        /// The number that is used.
         read: i64,
     },
-    /// It has no value.
+    /// The parameter has no value.
     #[error("{key} has no value, so the default of {default} applies; write {key}=NUMBER")]
     NoValue {
         /// The parameter.
         key: &'static str,
-        /// What it is now.
+        /// The default, which is used instead.
         default: i64,
     },
-    /// Slurm knows it, and it would change the schedule or may do so.
+    /// A valid Slurm parameter that may affect the schedule, but isn't modeled.
     #[error("{key} is a Slurm parameter that is not modeled; the real schedule may differ")]
     NotModelled {
         /// The parameter.
         key: String,
     },
-    /// Nobody knows it.
+    /// An unknown parameter.
     #[error("unknown scheduler parameter \"{key}\"; check its spelling in slurm.conf(5)")]
     Unknown {
-        /// What was given.
+        /// The key that was given.
         key: String,
     },
-    /// It is there twice.
+    /// The parameter appears more than once.
     #[error("{key} is set more than once; the first value is used")]
     Repeated {
         /// The parameter.
         key: String,
     },
-    /// Two that exclude each other.
+    /// `bf_max_job_user` and `bf_max_job_assoc` are both set, but are mutually exclusive.
     #[error("bf_max_job_user and bf_max_job_assoc are both set; bf_max_job_user is ignored")]
     UserAndAssoc,
 }
 
-/// Parameters that are not modelled: all others of the manual and the source of Slurm 22.05, and some of older and newer releases.
+/// Parameters that are not modeled: all others of the manual and the source of Slurm 22.05, and some of older and newer releases.
 const NOT_MODELLED: &[&str] = &[
     "allow_zero_lic",
     "assoc_limit_continue",
@@ -204,16 +204,16 @@ impl SlurmParams {
         NUMBERS.iter().map(|number| number.key).chain(["bf_licenses"])
     }
 
-    /// Sets one parameter from text, as `key=value` in `SchedulerParameters` does. Upper and lower case are the same; a number
-    /// ends at the first character that is no digit.
+    /// Sets one parameter, as `key=value` does in `SchedulerParameters`. Case is ignored, and a number ends at the
+    /// first character that isn't a digit.
     ///
     /// # Errors
-    /// When it is not taken as it stands. If the value is no number or out of range, the default is set.
+    /// When the parameter can't be applied as written. A value that isn't a number or is out of range sets the default.
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), ParamProblem> {
         self.set_one(None, key, Some(value))
     }
 
-    /// The same for a parameter that may be one of the `options`.
+    /// Like [`set`](Self::set), but also accepts the parameters in `options`.
     ///
     /// # Errors
     /// As [`set`](Self::set).
@@ -226,13 +226,13 @@ impl SlurmParams {
         self.set_one(Some(options), key, Some(value))
     }
 
-    /// Reads the text of `SchedulerParameters`: a list with commas of `key=value` and `flag`. What isn't taken as it stands is
-    /// reported; reading never fails.
+    /// Parses `SchedulerParameters`, a comma-separated list of `key=value` pairs and flags. It never fails, and returns
+    /// a problem for anything that isn't applied as written.
     pub fn parse(text: &str) -> (SlurmParams, Vec<ParamProblem>) {
         SlurmParams::read(text, None)
     }
 
-    /// The same with the options, which [`parse`](Self::parse) reports as not modelled.
+    /// Like [`parse`](Self::parse), but also reads the options that `parse` reports as not modeled.
     pub fn parse_with_options(text: &str) -> (SlurmParams, SlurmOptions, Vec<ParamProblem>) {
         let mut options = SlurmOptions::default();
         let (params, problems) = SlurmParams::read(text, Some(&mut options));
