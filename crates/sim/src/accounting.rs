@@ -1,13 +1,16 @@
-//! The accounting beside the control plane: a daemon (slurmdbd) that writes to its database who ran what, and when.
+//! Job accounting: a daemon (slurmdbd) that records in its database who ran what, and when.
 //!
-//! The leader sends each start and end once it is committed. While the database is frozen or the daemon is down, records wait at
-//! the controller (`sdiag` calls that the DBD agent's queue), scheduling goes on, and the leader tries again every
+//! The leader sends each start and end once it is committed. While the database is frozen or the daemon is down,
+//! records queue at the controller (the DBD agent queue in `sdiag`). Scheduling continues, and the leader retries every
 //! [`Timing::accounting_retry_micros`](crate::Timing::accounting_retry_micros).
 //!
-//! What is simplified: the two talk over a cable of their own that no cut of the network concerns. All that waits goes in one message,
-//! however much it is, and nothing is ever dropped from the queue (slurmctld drops records beyond `MaxDBDMsgs`, 10,000 or more). Jobs
-//! that wait aren't told of. A try at a frozen database fails at once instead of after a timeout. Only the faults of
-//! [`operations`](crate::operations) also slow the controller down, as a real stall does.
+//! The model makes these simplifications:
+//! - The controller and the daemon have a dedicated link that network faults don't affect.
+//! - The whole backlog is sent in one message, and no record is ever dropped. slurmctld drops records beyond
+//!   `MaxDBDMsgs`, which is 10,000 or more.
+//! - Pending jobs aren't recorded.
+//! - A write to a frozen database fails immediately, not after a timeout.
+//! - Only the faults in [`operations`](crate::operations) also slow down the controller, as a real stall does.
 
 use imbl::Vector;
 
@@ -20,11 +23,11 @@ pub struct Accounting {
     records: Vector<AccountingRecord>,
     /// What the daemon is writing to it.
     writing: Option<Vector<AccountingRecord>>,
-    /// Counts writes, so that the end of one that was given up is known for what it is.
+    /// Numbers the writes, so that the completion of an abandoned write can be recognized.
     write: u32,
     frozen: bool,
     down: bool,
-    /// Whether the leader has tried in vain since the last write.
+    /// Whether an attempt to send has failed since the last write.
     behind: bool,
 }
 
@@ -33,17 +36,17 @@ pub struct Accounting {
 pub(crate) enum Sent {
     /// This write has begun.
     Begun(u32),
-    /// Nobody answers, for the first time since the last write or not.
+    /// The send failed. `news` is true for the first failure since the last write.
     InVain { news: bool },
 }
 
 impl Accounting {
-    /// What the database holds, in the order in which it happened.
+    /// The records in the database, in chronological order.
     pub const fn records(&self) -> &Vector<AccountingRecord> {
         &self.records
     }
 
-    /// Whether the database answers nobody.
+    /// Whether the database is unresponsive.
     pub const fn is_frozen(&self) -> bool {
         self.frozen
     }
@@ -53,7 +56,7 @@ impl Accounting {
         self.down
     }
 
-    /// How many records of this cluster state the database lacks.
+    /// The number of records in `cluster_state` that the database doesn't have yet.
     pub fn lacks(&self, cluster_state: &ClusterState) -> usize {
         cluster_state.accounting().len().saturating_sub(self.records.len())
     }
@@ -79,7 +82,7 @@ impl Accounting {
         Sent::Begun(self.write)
     }
 
-    /// A write is done, unless something has come between. How many records it brought, if some had to wait for it.
+    /// Completes a write, unless it was abandoned. Returns its number of records if some of them had been queued.
     pub(crate) fn written(&mut self, write: u32) -> Option<usize> {
         let new = self.writing.take_if(|_| write == self.write)?;
         if self.frozen {
@@ -90,12 +93,12 @@ impl Accounting {
         std::mem::take(&mut self.behind).then_some(count)
     }
 
-    /// The database stands still from now on, or goes on; false if it does already.
+    /// Freezes or unfreezes the database. Returns `false` if it is already in that state.
     pub(crate) const fn set_frozen(&mut self, frozen: bool) -> bool {
         std::mem::replace(&mut self.frozen, frozen) != frozen
     }
 
-    /// The daemon dies, and what it was writing is not written; or it starts again. False if that is so already.
+    /// Kills the daemon, which loses its current write, or restarts it. Returns `false` if it is already in that state.
     pub(crate) fn set_down(&mut self, down: bool) -> bool {
         let changes = self.down != down;
         self.down = down;

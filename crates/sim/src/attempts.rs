@@ -1,4 +1,5 @@
-//! Who ran when and who waits, kept in order as it happens, so that an onlooker never has to go through the whole cluster state.
+//! Indexes of job attempts and pending jobs. They are updated incrementally, so that views don't have to scan the
+//! cluster state.
 
 use std::sync::Arc;
 
@@ -8,32 +9,33 @@ use switchyard_model::{JobId, JobSpec, Placement, SimDuration, SimTime};
 /// One attempt to run a job, from its start to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attempt {
-    /// Which job.
+    /// The job's ID.
     pub job: JobId,
-    /// Its how-manieth attempt this is, from 1.
+    /// The attempt number, starting at 1.
     pub number: u32,
     /// When the start was decided.
     pub from: SimTime,
-    /// When it was over; none while it runs.
+    /// When the attempt ended, or `None` while it is running.
     pub until: Option<SimTime>,
-    /// Whether the job passed one that waited before it.
+    /// Whether the job was backfilled.
     pub backfilled: bool,
-    /// On what it ran, if the job went back to the queue: the cluster state has only the last placement.
+    /// The attempt's placement, if the job was requeued. It is kept here because the cluster state only has the latest
+    /// placement.
     pub lost: Option<Arc<Placement>>,
 }
 
-/// All attempts, in the order in which they began. Copies share what doesn't change any more.
+/// All attempts, in order of start time. Clones share the attempts that can no longer change.
 #[derive(Clone, Debug, Default)]
 pub struct Attempts {
     all: Vector<Attempt>,
-    /// The places of those that run.
+    /// The indexes of the running attempts.
     running: OrdMap<JobId, usize>,
-    /// No attempt that is over took longer.
+    /// The duration of the longest finished attempt.
     longest: SimDuration,
 }
 
 impl Attempts {
-    /// How many there are.
+    /// The number of attempts.
     pub fn len(&self) -> usize {
         self.all.len()
     }
@@ -43,12 +45,12 @@ impl Attempts {
         self.all.is_empty()
     }
 
-    /// The attempt at this place.
+    /// The attempt at index `place`.
     pub fn get(&self, place: usize) -> Option<&Attempt> {
         self.all.get(place)
     }
 
-    /// How many began before `at`.
+    /// The number of attempts that started before `at`.
     pub fn begun_before(&self, at: SimTime) -> usize {
         let side = |attempt: &Attempt| match attempt.from < at {
             true => std::cmp::Ordering::Less,
@@ -57,8 +59,8 @@ impl Attempts {
         self.all.binary_search_by(side).unwrap_or_else(|place| place)
     }
 
-    /// The places of all that ran at `since` or later, in order. The cost grows with them and with what began shortly before, not
-    /// with the length of the run.
+    /// The indexes of all attempts that were running at or after `since`, in order. The cost depends on their number
+    /// and on the attempts that started shortly before, not on the length of the run.
     pub fn since(&self, since: SimTime) -> Vec<usize> {
         // Whatever began before this has ended by `since`, or runs.
         let earliest = SimTime::ZERO + since.since(SimTime::ZERO + self.longest);
@@ -93,7 +95,7 @@ impl Attempts {
     }
 }
 
-/// The jobs that wait, by the moment of their submission, and what they ask for in sum.
+/// The pending jobs in order of submit time, and their total request.
 #[derive(Clone, Debug, Default)]
 pub struct PendingQueue {
     order: OrdSet<(SimTime, JobId)>,
@@ -102,32 +104,32 @@ pub struct PendingQueue {
 }
 
 impl PendingQueue {
-    /// How many wait.
+    /// The number of pending jobs.
     pub fn len(&self) -> usize {
         self.order.len()
     }
 
-    /// Whether nobody waits.
+    /// Whether no job is pending.
     pub fn is_empty(&self) -> bool {
         self.order.is_empty()
     }
 
-    /// All that wait, the oldest first.
+    /// The pending jobs, oldest first.
     pub fn iter(&self) -> impl Iterator<Item = JobId> {
         self.order.iter().map(|(_, job)| *job)
     }
 
-    /// When the oldest was submitted.
+    /// The submit time of the oldest pending job.
     pub fn oldest(&self) -> Option<SimTime> {
         self.order.get_min().map(|(submitted, _)| *submitted)
     }
 
-    /// The processors that they ask for in sum.
+    /// The total CPUs that pending jobs request.
     pub const fn cpus(&self) -> u64 {
         self.cpus
     }
 
-    /// The GPUs that they ask for in sum.
+    /// The total GPUs that pending jobs request.
     pub const fn gpus(&self) -> u64 {
         self.gpus
     }

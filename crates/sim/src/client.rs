@@ -1,6 +1,7 @@
-//! The login host: sends submissions and orders, one at a time. Requests are numbered, so that retries are idempotent.
+//! The login host, which sends submissions and operator requests one at a time.
 //!
-//! A request is repeated, elsewhere if need be, until it is answered. Its number makes the repetition harmless.
+//! It retries each request, at another replica if necessary, until it gets a reply. Requests are numbered, so retries
+//! are idempotent.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -19,11 +20,11 @@ use crate::wire::Wire;
 /// The session that all requests of the login host belong to.
 const SESSION: u64 = 1;
 
-/// How a replica makes sure that its answer shows everything that was acknowledged before the question.
+/// How a replica ensures that a read reflects everything that was acknowledged before the read began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReadConsistency {
-    /// The leader asks a quorum whether it still leads.
+    /// The leader confirms its leadership with a quorum.
     #[default]
     Quorum,
     /// The leader trusts its lease, if it has one.
@@ -60,23 +61,23 @@ impl Login {
         }
     }
 
-    /// Requests that are not answered yet.
+    /// The number of requests without a reply.
     pub fn unanswered(&self) -> usize {
         self.waiting.len() + usize::from(self.asking.is_some())
     }
 
-    /// What is asked for and not answered yet, in the order of asking.
+    /// The requests without a reply, oldest first.
     pub fn asked(&self) -> impl Iterator<Item = &Op> {
         self.asking.iter().map(|request| &request.op).chain(&self.waiting)
     }
 
-    /// Requests that were answered with a refusal (a job number that exists already, a script that could not be saved, an order
-    /// about a job that has ended).
+    /// The number of requests that were rejected, for example for a duplicate job ID, a script that couldn't be saved,
+    /// or an order for a job that has ended.
     pub const fn refused(&self) -> u32 {
         self.refused
     }
 
-    /// What the submitter of this job was told, and when; `None` while there is no answer.
+    /// The reply to this job's submission, and when it arrived. `None` until then.
     pub fn reply_to(&self, job: JobId) -> Option<(Reply, SimTime)> {
         self.replies.get(&job).copied()
     }
@@ -103,12 +104,12 @@ impl Login {
         context.send(Endpoint::Login, Endpoint::Replica(at), Wire::Ask { question: self.questions, by });
     }
 
-    /// How many questions were not answered, or not yet.
+    /// The number of reads that haven't been answered.
     pub fn unanswered_questions(&self) -> usize {
         self.curious.len()
     }
 
-    /// How many questions were answered.
+    /// The number of reads that were answered.
     pub fn answered_questions(&self) -> u64 {
         self.questions - self.curious.len() as u64
     }

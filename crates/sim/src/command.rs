@@ -25,112 +25,112 @@ use crate::scenario_syntax::{self, Link};
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Command {
-    /// A replica's process dies; what its disk had not synced is lost.
+    /// Kills a replica's process. Writes that its disk hasn't synced are lost.
     CrashReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
-    /// It starts again from its disk.
+    /// Restarts a replica from its disk.
     RestartReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
-    /// Something befalls a replica's disk.
+    /// Injects a fault into a replica's disk.
     BreakDisk {
         #[serde(with = "scenario_syntax::replica")]
         replica: ReplicaId,
         fault: DiskFault,
     },
-    /// All lasting faults of a replica's disk are over; what was destroyed stays so.
+    /// Clears all ongoing faults of a replica's disk. Lost data stays lost.
     MendDisk(#[serde(with = "scenario_syntax::replica")] ReplicaId),
-    /// A compute node loses power; what runs there is gone.
+    /// Cuts a compute node's power, which kills everything on it.
     CrashNode(#[serde(with = "scenario_syntax::node")] NodeId),
-    /// It boots, without jobs.
+    /// Boots a node, without any jobs.
     RestartNode(#[serde(with = "scenario_syntax::node")] NodeId),
-    /// A GPU breaks, and what runs on it dies.
+    /// Fails a GPU, which kills the processes on it.
     BreakGpu {
         #[serde(with = "scenario_syntax::node")]
         node: NodeId,
-        /// Its place in the node, from 0.
+        /// The GPU's index in the node, starting at 0.
         gpu: u32,
-        /// What befalls it.
+        /// The GPU's fault.
         #[serde(deserialize_with = "own_gpu_fault")]
         fault: GpuFault,
     },
-    /// A GPU with a memory error is reset, and works again (`nvidia-smi --gpu-reset`).
+    /// Resets a GPU to clear a memory error (`nvidia-smi --gpu-reset`).
     ResetGpu {
         #[serde(with = "scenario_syntax::node")]
         node: NodeId,
-        /// Its place in the node, from 0.
+        /// The GPU's index in the node, starting at 0.
         gpu: u32,
     },
-    /// The network splits: those named on one side, all others on the other.
+    /// Partitions the network, with these endpoints on one side and all others on the other.
     Partition(BTreeSet<Endpoint>),
     /// These links stop carrying messages.
     CutLink(Link),
-    /// Nothing that these say reaches anyone else; they still hear the others.
+    /// Drops the messages that these endpoints send to the others. They can still receive messages.
     Mute(BTreeSet<Endpoint>),
-    /// The links among the replicas break into a shape of this name, around the one that leads.
+    /// Cuts the links between replicas into this pattern, relative to the current leader.
     Topology(Topology),
-    /// The leaf switch of this rack fails: its hosts reach nobody, not even each other.
+    /// Fails the rack's leaf switch. Its hosts can't reach any host, including each other.
     FailLeaf(RackId),
-    /// It works again.
+    /// Repairs the rack's leaf switch.
     RestoreLeaf(RackId),
-    /// The cut that has just these on one side is mended.
+    /// Heals the partition that has exactly these endpoints on one side.
     HealSide(BTreeSet<Endpoint>),
-    /// These links are mended.
+    /// Heals these links.
     HealLink(Link),
-    /// Everything that was done to the network is taken back; what was held back arrives.
+    /// Undoes all network faults, and delivers all held messages.
     Heal,
-    /// The conditions on these links change: what isn't named stays as it is.
+    /// Changes the conditions on these links. Parameters that aren't listed keep their values.
     Weather {
         /// The links.
         on: Link,
         set: BTreeMap<LinkParameter, u64>,
     },
-    /// These links let nothing through for a time, and then everything.
+    /// Blocks these links for a while, and then delivers everything that was sent.
     Clog {
         /// The links.
         on: Link,
-        /// How long.
+        /// How long the links are blocked.
         #[serde(rename = "for", with = "scenario_syntax::duration")]
         lasts: SimDuration,
     },
-    /// These messages are held back from now on when they arrive.
+    /// Starts holding matching messages when they arrive.
     Hold(MessageFilter),
-    /// They go through from now on; those that are held stay so.
+    /// Stops holding matching messages. Those already held stay held.
     Pass(MessageFilter),
-    /// The held ones arrive now, in their old order.
+    /// Delivers the matching held messages in their original order.
     Release(MessageFilter),
-    /// They arrive, and are kept to arrive again.
+    /// Delivers the matching held messages, and keeps them so that they can be delivered again.
     Replay(MessageFilter),
-    /// The held ones are gone.
+    /// Drops the matching held messages.
     Drop(MessageFilter),
     /// A power feed fails: replicas and nodes in its racks go down.
     FailFeed(u32),
-    /// It is back, and everything on it boots.
+    /// Restores a power feed, which boots everything on it.
     RestoreFeed(u32),
-    /// A process stands still; its timers and messages wait.
+    /// Pauses a process. Its timers and messages wait until it resumes.
     Pause(Endpoint),
-    /// It goes on.
+    /// Resumes a paused process.
     Resume(Endpoint),
-    /// The clock by which a host measures time drifts from now on.
+    /// Sets the drift of a host's clock, and can move the clock forward.
     SetClock {
         of: Endpoint,
-        /// Microseconds that it gains in a second.
+        /// The microseconds that the clock gains per second.
         #[serde(default)]
         drift_ppm: i32,
-        /// It jumps ahead by this.
+        /// How far the clock jumps forward.
         #[serde(default, with = "scenario_syntax::duration")]
         ahead: SimDuration,
     },
-    /// The accounting's database stands still: it answers nobody, without an error.
+    /// Freezes the accounting database, so that it stops responding without reporting an error.
     FreezeDatabase,
-    /// It goes on.
+    /// Unfreezes the accounting database.
     ThawDatabase,
-    /// The accounting daemon dies; its database stays.
+    /// Kills the accounting daemon. Its database is kept.
     CrashAccounting,
-    /// It starts again.
+    /// Restarts the accounting daemon.
     RestartAccounting,
-    /// The shared file system, where the controller keeps the scripts of jobs, takes no writes any more.
+    /// Makes the shared file system read-only. The controller saves job scripts there.
     MakeStorageReadOnly,
-    /// It takes writes again.
+    /// Makes the shared file system writable again.
     MakeStorageWritable,
-    /// The leader hands over to this replica.
+    /// Transfers leadership to this replica.
     Transfer(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// A replica's election timer fires now.
     Campaign(#[serde(with = "scenario_syntax::replica")] ReplicaId),
@@ -138,13 +138,13 @@ pub enum Command {
     Ask {
         #[serde(with = "scenario_syntax::replica")]
         at: ReplicaId,
-        /// How it makes sure that it isn't behind.
+        /// How the replica ensures that its answer isn't stale.
         #[serde(default)]
         by: ReadConsistency,
     },
-    /// From now on nobody keeps this rule: a bug on purpose.
+    /// Deliberately breaks this rule everywhere, to show what it prevents.
     BreakRule(Sabotage),
-    /// Everyone keeps it again; what came of it stays.
+    /// Restores a broken rule. Any damage remains.
     MendRule(Sabotage),
     /// The operator asks the control plane to switch backfill on or off.
     SetBackfill(bool),
@@ -152,15 +152,16 @@ pub enum Command {
     SetPolicy(Arc<str>),
     /// The operator asks the control plane to do something about one job or node.
     Order(Order),
-    /// Waiting and later jobs get their time limits by this [`LimitModel`](switchyard_workload::LimitModel): `exact`, `padded:3`.
+    /// Sets the time limits of pending and future jobs with this [`LimitModel`](switchyard_workload::LimitModel):
+    /// `exact`, `padded:3`.
     SetLimits(Arc<str>),
-    /// A job of whole nodes is submitted, with the number after the highest of the workload.
+    /// Submits a whole-node job. Its ID is one more than the highest in the workload.
     Submit {
         nodes: u32,
-        /// How long it runs, if it is let.
+        /// The job's true runtime.
         #[serde(with = "scenario_syntax::duration")]
         runs: SimDuration,
-        /// How long it asks for.
+        /// The job's time limit.
         #[serde(with = "scenario_syntax::duration")]
         limit: SimDuration,
     },
@@ -176,11 +177,11 @@ pub enum Command {
     },
     /// A fault from the [catalog](crate::faults) begins.
     Inject(Fault),
-    /// It ends; what came of it stays.
+    /// Repairs a fault from the catalog. Any damage remains.
     Repair(Fault),
-    /// A daemon is switched on or off, and forgets what it has seen.
+    /// Sets a daemon's mode, and clears what it has observed.
     SetDaemon { daemon: Daemon, mode: Mode },
-    /// The daemons take a missing reading for a bad one from now on, or no longer do.
+    /// Sets whether the daemons treat a missing reading as a bad one.
     ActOnAbsentEvidence(bool),
     /// Like [`Submit`](Self::Submit), with all the options of a listed job. It is submitted now, so its `at` is ignored.
     SubmitJob(#[serde(serialize_with = "without_time")] Box<DetailedJob>),
@@ -247,10 +248,10 @@ fn own_gpu_fault<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Gp
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Intervention {
-    /// When, since the start.
+    /// When the command is applied, counted from the start of the run.
     #[serde(with = "scenario_syntax::moment")]
     pub at: SimTime,
-    /// What.
+    /// The command to apply.
     #[serde(rename = "do")]
     pub command: Command,
 }
@@ -259,13 +260,13 @@ pub struct Intervention {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum CommandError {
-    /// It is dead already.
+    /// The replica is already down.
     #[error("Replica {} is already down.", .0.letter())]
     ReplicaIsDown(ReplicaId),
-    /// It runs already.
+    /// The replica is already running.
     #[error("Replica {} is already running.", .0.letter())]
     ReplicaIsUp(ReplicaId),
-    /// Nothing was ever installed there.
+    /// The host is a spare, on which no replica was ever installed.
     #[error("Replica {} is a spare; add it to the control plane first.", .0.letter())]
     IsSpare(ReplicaId),
     /// No such replica.
@@ -276,20 +277,20 @@ pub enum CommandError {
     )]
     NoSuchReplica {
         replica: ReplicaId,
-        /// How many there are.
+        /// The number of replicas.
         replicas: usize,
     },
-    /// It is dead already.
+    /// The node is already down.
     #[error("Node {0} is already down.")]
     NodeIsDown(String),
-    /// It runs already.
+    /// The node is already running.
     #[error("Node {0} is already running.")]
     NodeIsUp(String),
     /// No such node.
     #[error("Node index {} is out of range; the number of nodes is {nodes}.", .node.0)]
     NoSuchNode {
         node: NodeId,
-        /// How many there are.
+        /// The number of nodes.
         nodes: usize,
     },
     /// No such GPU.
@@ -298,71 +299,71 @@ pub enum CommandError {
         /// The node's name.
         node: String,
         gpu: u32,
-        /// How many there are.
+        /// The number of GPUs in the node.
         gpus: u32,
     },
-    /// A node without power has no GPU that could break or be reset.
+    /// The node has no power, so its GPUs can't be failed or reset.
     #[error("Node {0} is down; restart it first.")]
     GpuHasNoPower(String),
-    /// It has a memory error already.
+    /// The GPU already has a memory error.
     #[error("This GPU already has a memory error.")]
     GpuIsBroken,
-    /// Nothing reaches it.
+    /// The GPU has fallen off the bus.
     #[error("This GPU has fallen off the bus; restart its node to recover it.")]
     GpuIsOffBus,
-    /// Nothing to mend.
+    /// The GPU has no fault to reset.
     #[error("This GPU is healthy and does not need a reset.")]
     GpuIsSound,
-    /// Everyone would be on one side.
+    /// The partition would leave every endpoint on the same side.
     #[error("A network partition needs at least one host on each side.")]
     OneSided,
-    /// No cut anywhere.
+    /// There is no matching network fault to heal.
     #[error("The network is not partitioned, so there is nothing to heal.")]
     NothingToHeal,
-    /// The job or the node is not in a state for that.
+    /// The order isn't valid in the current state.
     #[error(transparent)]
     Order(#[from] OrderError),
-    /// Nothing to mend.
+    /// The disk has no fault to repair.
     #[error("The disk of replica {} has no fault that can be repaired.", .0.letter())]
     DiskIsSound(ReplicaId),
-    /// A shape that needs more replicas.
+    /// The topology needs more replicas than there are.
     #[error("This topology needs {needed} replicas, but the control plane has {replicas}.")]
     TooFewReplicas {
-        /// How many it takes.
+        /// The number of replicas that it needs.
         needed: u32,
-        /// How many there are.
+        /// The number of replicas.
         replicas: u32,
     },
-    /// Shapes are laid around the leader.
+    /// The command needs a leader, and there is none.
     #[error("There is no leader right now; wait for an election.")]
     NobodyLeads,
     /// Only another voter can take over.
     #[error("Cannot transfer leadership to replica {}; choose a running voter other than the leader.", .0.letter())]
     CantLead(ReplicaId),
-    /// Link conditions that can't be.
+    /// The link conditions are invalid.
     #[error("Invalid link conditions: {0}.")]
     Weather(&'static str),
-    /// No clock is as wrong as that.
+    /// The clock setting is out of range.
     #[error("Clock drift cannot exceed 50% (a `drift_ppm` of 500000).")]
     Clock,
-    /// No message to let go.
+    /// No matching message is held.
     #[error("No matching message is being held.")]
     NothingHeld,
     /// No such rack.
     #[error("Rack index {} is out of range; the number of racks is {racks}.", .rack.0)]
     NoSuchRack {
         rack: RackId,
-        /// How many there are.
+        /// The number of racks.
         racks: u32,
     },
     /// No such power feed.
     #[error("Power feed {feed} does not exist; this cluster has {feeds}.")]
     NoSuchFeed {
         feed: u32,
-        /// How many there are.
+        /// The number of power feeds.
         feeds: u32,
     },
-    /// The switch or feed failed before.
+    /// The switch or power feed has already failed.
     #[error("It is already down.")]
     IsOut,
     /// The switch or feed works.
@@ -374,52 +375,52 @@ pub enum CommandError {
         /// The feed of that host.
         feed: u32,
     },
-    /// No running process of a replica or a node.
+    /// The endpoint has no running replica or agent process.
     #[error("There is no running process to pause on that host.")]
     NothingToPause,
     /// It is not paused.
     #[error("That process is not paused.")]
     NothingToResume,
-    /// The database stands still already.
+    /// The database is already frozen.
     #[error("The database is already frozen.")]
     DatabaseIsFrozen,
-    /// The database runs.
+    /// The database isn't frozen.
     #[error("The database is not frozen.")]
     DatabaseRuns,
-    /// The accounting daemon is dead already.
+    /// The accounting daemon is already down.
     #[error("The accounting daemon is already down.")]
     AccountingIsDown,
-    /// The accounting daemon runs.
+    /// The accounting daemon is already running.
     #[error("The accounting daemon is already running.")]
     AccountingIsUp,
-    /// The storage takes no writes already.
+    /// The storage is already read-only.
     #[error("The storage is already read-only.")]
     StorageIsReadOnly,
-    /// The storage takes writes.
+    /// The storage is already writable.
     #[error("The storage is already writable.")]
     StorageIsWritable,
-    /// It is broken already.
+    /// The rule is already broken.
     #[error("This safety rule is already disabled.")]
     RuleIsBroken,
-    /// It is not broken.
+    /// The rule isn't broken.
     #[error("This safety rule is already enabled.")]
     RuleIsKept,
-    /// No such policy, or none for a world like this.
+    /// The policy is unknown, or can't be used in this world.
     #[error("{}", sentence(.0))]
     Policy(PolicyProblem),
-    /// No such limit model, or a job that this fleet can't run.
+    /// No such limit model, or a job that this cluster can't run.
     #[error("{}", sentence(.0))]
     Workload(String),
-    /// A note on a node that no listing could show.
+    /// The drain reason isn't a single line of at most 1,000 characters.
     #[error("The reason must be a single line of at most 1,000 characters, without control characters.")]
     Reason,
-    /// A fault names too much, or too little.
+    /// The fault's target doesn't match its kind.
     #[error("The fault {} takes {}.", .0.word(), .0.scope().needs())]
     FaultTarget(FaultKind),
-    /// It was injected before.
+    /// The fault is already active.
     #[error("This fault is already active.")]
     FaultStands,
-    /// Nothing to repair.
+    /// The fault isn't active, so there is nothing to repair.
     #[error("This fault is not active, so there is nothing to repair.")]
     NoSuchFault,
     /// A hardware fault needs a scenario with `hardware`.
@@ -430,7 +431,7 @@ pub enum CommandError {
     GpuIsUnavailable,
 }
 
-/// Half a sentence, made whole.
+/// Turns a phrase into a full sentence.
 fn sentence(problem: &dyn std::fmt::Display) -> String {
     let said = problem.to_string();
     let mut letters = said.chars();

@@ -62,13 +62,13 @@ pub(crate) enum ScheduledEvent {
 /// A message that was lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loss {
-    /// The message, as it was under way.
+    /// The message that was in flight.
     pub flight: Flight,
-    /// When.
+    /// When it was lost.
     pub at: SimTime,
 }
 
-/// How many lost messages are remembered for the picture.
+/// The number of lost messages that are kept for display.
 const LOSSES_KEPT: usize = 64;
 
 /// The shared part of the world; components get it as an argument and keep no hold of it.
@@ -106,7 +106,7 @@ pub(crate) struct SimContext {
     pub(crate) operations: Operations,
     /// Power feeds that are out.
     pub(crate) dark_feeds: BTreeSet<u32>,
-    /// Processes that stand still, and what waits for them, with the moments when it was due.
+    /// Paused processes, each with its deferred events and their original times.
     pub(crate) paused: BTreeMap<Endpoint, Vec<(SimTime, ScheduledEvent)>>,
     /// The replicas as the scenario has them at the start.
     pub(crate) roster: Arc<Roster>,
@@ -197,7 +197,8 @@ impl SimContext {
         self.queue.push_last(at, ScheduledEvent::Pass { replica, epoch });
     }
 
-    /// Whether decisions take no time now. With a rule broken they do take time: the same one could be made for ever.
+    /// Whether decisions take no time. They always take time while a rule is broken, or the same one could repeat
+    /// forever.
     pub(crate) fn is_instant(&self) -> bool {
         self.environment.is_instant() && self.broken == Broken::default()
     }
@@ -288,7 +289,7 @@ impl SimContext {
         }
     }
 
-    /// Whether this is for a process that stands still; it waits then.
+    /// Whether the event is for a paused process, in which case it is deferred.
     pub(crate) fn waits(&mut self, scheduled: ScheduledEvent) -> bool {
         let host = match scheduled {
             ScheduledEvent::Arrives { flight } => self.net.flight(flight).map(|in_flight| in_flight.to),
@@ -313,8 +314,8 @@ impl SimContext {
         waits
     }
 
-    /// A process doesn't stand still any more: what waited for it comes now, in its old order. Only the tick comes first, which
-    /// completes what the process knows of the time.
+    /// Resumes a paused process and delivers its deferred events in order. The tick goes first, so that the process
+    /// knows the time.
     pub(crate) fn wake(&mut self, host: Endpoint) {
         let mut waited = self.paused.remove(&host).unwrap_or_default();
         waited.sort_by_key(|(_, scheduled)| !matches!(scheduled, ScheduledEvent::Tick { .. }));

@@ -1,4 +1,4 @@
-//! Faults of the network by chance, for whoever searches for trouble: which side a cut takes, and clogs that swizzle.
+//! Random network faults for the fault search: the sides of a partition, and overlapping clogs.
 
 use std::collections::BTreeSet;
 
@@ -10,22 +10,22 @@ use crate::command::{Command, Intervention};
 use crate::endpoint::Endpoint;
 use crate::scenario_syntax::{End, Link};
 
-/// How the side of a cut is drawn.
+/// How one side of a network partition is chosen at random.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Split {
-    /// First how many, each number as likely as the others; then which.
+    /// Picks the size uniformly, and then the endpoints.
     UniformSize,
-    /// A coin for each.
+    /// Flips a coin for each endpoint.
     PerEndpoint,
-    /// One alone.
+    /// Isolates a single endpoint.
     IsolateOne,
 }
 
 impl Split {
-    /// All of them.
+    /// Every method.
     pub const ALL: [Split; 3] = [Split::UniformSize, Split::PerEndpoint, Split::IsolateOne];
 
-    /// One side of a cut through `all`: neither empty nor everyone, if there are two at least.
+    /// Draws one side of a partition of `all`. With at least two endpoints, neither side is empty.
     pub fn side(self, all: &[Endpoint], chance: &mut Stream) -> BTreeSet<Endpoint> {
         let most = all.len().saturating_sub(1).max(1);
         let size = match self {
@@ -43,8 +43,8 @@ fn shuffled(all: &[Endpoint], chance: &mut Stream) -> Vec<Endpoint> {
     all
 }
 
-/// Clogs a random part of `all` one after the other within `span` from `start`, and lets them go in another order within
-/// the span after that.
+/// Clogs a random subset of `all` one by one within `span` after `start`, and unclogs them in a different order during
+/// the next `span`.
 pub fn swizzle(
     all: &[Endpoint],
     start: SimTime,

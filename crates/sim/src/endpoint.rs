@@ -4,7 +4,7 @@ use std::fmt;
 
 use switchyard_model::{NodeId, ReplicaId};
 
-/// Something with an address.
+/// A host on the simulated network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Endpoint {
     /// A replica of the control plane, on a host of its own.

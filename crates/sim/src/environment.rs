@@ -12,9 +12,9 @@ use switchyard_scheduler::ReplayOptions;
 pub struct Environment {
     /// Partitions, QOS, limits, licenses and advance reservations.
     pub site: Arc<Site>,
-    /// The Unix time at which the clock stood at zero.
+    /// The Unix time that corresponds to simulated time zero.
     pub unix_start: Option<u64>,
-    /// The run begins in this state, at its moment. Implies [`instant`](Self::instant).
+    /// The state, and therefore the time, at which the run begins. Implies [`instant`](Self::instant).
     pub initial: Option<Arc<InitialState>>,
     /// Jobs start exactly as in a replay while nothing fails: a leader is elected as the run begins, and submissions, commits, starts and
     /// ends take no time. Heartbeats, elections and reports keep their latencies, as do disturbed links and disks.

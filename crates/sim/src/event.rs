@@ -1,4 +1,4 @@
-//! What happened, as an onlooker would tell it: a closed list.
+//! The events that a run records for its event log.
 
 use std::sync::Arc;
 
@@ -11,21 +11,21 @@ use crate::command::Command;
 use crate::disk::{Damage, WriteError};
 use crate::operations::Finding;
 
-/// Something worth telling.
+/// An event in a run's event log.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Event {
-    /// Someone from outside did this.
+    /// An external command was applied.
     Intervened(Command),
     /// A replica won an election.
     LeaderElected { replica: ReplicaId, term: Term },
-    /// A leader gave up: it lost touch with the majority, or another one took over.
+    /// A leader stepped down, because it lost contact with a quorum or another leader took over.
     LeaderStoodDown { replica: ReplicaId, term: Term },
-    /// Other replicas take part from now on.
+    /// The control plane's membership changed.
     Regrouped {
-        /// Those whose votes count.
+        /// The voting members.
         voters: Vec<ReplicaId>,
-        /// Those that are catching up.
+        /// The non-voting members, which are catching up.
         learners: Vec<ReplicaId>,
     },
     /// A replica answered the operator's question.
@@ -33,44 +33,45 @@ pub enum Event {
         replica: ReplicaId,
         /// How many jobs it has accepted.
         accepted: u32,
-        /// The last one.
+        /// The job that was accepted last.
         newest: Option<JobId>,
     },
     /// A replica's process stopped because it can't write any more.
     DiskFailed {
-        /// Whose disk.
+        /// The replica whose disk failed.
         replica: ReplicaId,
-        /// What it was told.
+        /// The write error.
         error: WriteError,
     },
-    /// A replica cut off the end of its log: a write that was under way when power was lost, and never acknowledged.
+    /// A replica truncated a torn write from the end of its log. The write was in progress at a power loss, and was
+    /// never acknowledged.
     TornTailCut {
         replica: ReplicaId,
-        /// How much.
+        /// The number of bytes removed.
         bytes: u64,
     },
-    /// A replica can't trust its disk, and stays down.
+    /// A replica found damage on its disk, and stays down.
     DiskDistrusted {
         replica: ReplicaId,
         /// What it found.
         damage: Damage,
     },
-    /// A job is in the cluster state for good.
+    /// A job's submission was committed.
     JobAccepted(JobId),
     /// The control plane decided to start a job.
     JobPlaced {
         job: JobId,
-        /// Its how-manieth attempt.
+        /// The attempt number, starting at 1.
         attempt: u32,
-        /// Whether it passed a job that waits before it.
+        /// Whether the job was backfilled.
         backfilled: bool,
     },
-    /// A job has ended on all its nodes, and that is in the cluster state.
+    /// A job ended on all its nodes, and its end was committed.
     JobFinished { job: JobId, outcome: Outcome },
-    /// A job goes back to the queue.
+    /// The job is requeued.
     JobRequeued {
         job: JobId,
-        /// The attempt that is over.
+        /// The number of the attempt that ended.
         attempt: u32,
         cause: Cause,
     },
@@ -86,30 +87,30 @@ pub enum Event {
     NodeSuspect(NodeId),
     /// A node's lease has ended.
     NodeDown(NodeId),
-    /// GPUs of a node broke or came back, and the control plane knows it.
+    /// The control plane learned that GPUs of a node failed or recovered.
     GpusChanged {
         node: NodeId,
-        /// Those that broke, with their faults.
+        /// The GPUs that failed, with their faults.
         broke: GpuFaults,
-        /// Those that work again.
+        /// The GPUs that recovered.
         mended: GpuSet,
     },
-    /// The operator's order about one job or node is in the cluster state for good.
+    /// An operator's order was committed.
     Ordered(Order),
     /// Backfill is on or off from now on.
     BackfillSet(bool),
     /// Jobs are scheduled by the policy of this name from now on.
     PolicySet(Arc<str>),
-    /// The leader can't reach the accounting: records wait from now on.
+    /// The leader can't reach accounting, so records start to queue.
     AccountingSilent,
-    /// What had to wait is in the accounting's database.
+    /// The queued records were written to the accounting database.
     AccountingCaughtUp {
         /// How many records.
         records: u32,
     },
-    /// The user who submitted this job was told of an I/O error; it isn't in the cluster state.
+    /// A submission was rejected with an I/O error, so the job isn't in the cluster state.
     SubmissionRefused(JobId),
-    /// A running job has to make room for another.
+    /// A running job was preempted.
     JobPreempted { job: JobId, attempt: u32, terms: Preempted },
     /// Under Kubernetes, more pods of a job are bound, and wait for the others.
     PodsBound {
@@ -136,7 +137,7 @@ pub enum Event {
 }
 
 impl Event {
-    /// Whether people find their way in the story by it: what was done from outside, and who leads. There are few of these.
+    /// Whether this is one of the few events that mark the timeline: external commands and changes of leadership.
     pub const fn is_landmark(&self) -> bool {
         matches!(
             self,
@@ -151,11 +152,11 @@ impl Event {
     }
 }
 
-/// An event and its moment.
+/// An event with its time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Record {
-    /// When.
+    /// When the event happened.
     pub at: SimTime,
-    /// What.
+    /// The event that happened.
     pub event: Event,
 }

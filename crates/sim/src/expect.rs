@@ -1,4 +1,4 @@
-//! What a scenario expects to see, and what was seen instead.
+//! A scenario's expectations, and what was observed when they weren't met.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{ReplicaId, SimTime};
@@ -12,25 +12,25 @@ use crate::world::World;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Expected {
-    /// This invariant has broken. One that breaks and isn't expected to is a failure in any scenario.
+    /// This invariant has been violated. A violation that isn't expected fails any scenario.
     Breaks(Invariant),
-    /// There is a leader that acts.
+    /// There is an active leader.
     SomebodyLeads,
-    /// There is none.
+    /// There is no active leader.
     NobodyLeads,
-    /// This replica leads and acts.
+    /// This replica is the active leader.
     Leads(#[serde(with = "scenario_syntax::replica")] ReplicaId),
-    /// At least so many jobs were accepted.
+    /// At least this many jobs were accepted.
     Accepted(u32),
-    /// At most so many jobs were accepted.
+    /// At most this many jobs were accepted.
     AcceptedAtMost(u32),
-    /// At least so many jobs have ended.
+    /// At least this many jobs have ended.
     Finished(u32),
     /// No replica has seen a higher term.
     TermAtMost(u64),
-    /// Just so many replicas have a vote, by what is committed.
+    /// The committed membership has exactly this many voters.
     Voters(u32),
-    /// Just so many of the operator's questions were answered.
+    /// Exactly this many of the operator's reads were answered.
     Answered(u32),
 }
 
@@ -38,21 +38,21 @@ pub enum Expected {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Expectation {
-    /// At this moment, after all that happens then; without it, at the end of the run.
+    /// When to check, after all events at that time. `None` checks at the end of the run.
     #[serde(default, with = "scenario_syntax::perhaps_moment", skip_serializing_if = "Option::is_none")]
     pub by: Option<SimTime>,
-    /// What.
+    /// The condition that must be true.
     pub that: Expected,
 }
 
 /// An expectation that wasn't met.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unmet {
-    /// When it was looked at.
+    /// When it was checked.
     pub at: SimTime,
     /// What was expected.
     pub expected: Expected,
-    /// What was seen, in a sentence.
+    /// A sentence that describes what was observed.
     pub seen: String,
 }
 

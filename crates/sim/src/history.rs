@@ -1,7 +1,7 @@
-//! The past of a run: copies of the world at regular moments, from which any other moment is a short replay.
+//! A run's history: periodic copies of the world, from which any other time can be reached with a short replay.
 //!
-//! What was done to the world is part of a copy and of every later one, so a replay does the same again and comes to the
-//! same digest. Whoever acts in the past begins a branch: the old future stays as it was.
+//! Copies include the commands that were applied, so a replay repeats them and reaches the same digest. Applying a
+//! command in the past starts a new branch, and leaves the original timeline unchanged.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use switchyard_model::{SimDuration, SimTime};
 use crate::command::{Command, CommandError};
 use crate::world::{Progress, World};
 
-/// A run with its past, and with the other runs that began in it.
+/// A run with its past, and the branches that fork from it.
 #[derive(Clone, Debug)]
 pub struct History {
     /// In the order in which they began; never empty.
@@ -20,7 +20,7 @@ pub struct History {
     most: usize,
 }
 
-/// One course of events.
+/// One timeline of a run.
 #[derive(Clone, Debug)]
 pub struct Branch {
     name: Arc<str>,
@@ -31,12 +31,12 @@ pub struct Branch {
     world: World,
 }
 
-/// Where a branch left another one.
+/// The point at which a branch forked from its parent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ForkPoint {
-    /// The place of the other in [`History::branches`].
+    /// The parent's index in [`History::branches`].
     pub branch: usize,
-    /// When.
+    /// The time of the fork.
     pub at: SimTime,
 }
 
@@ -46,17 +46,17 @@ impl Branch {
         &self.name
     }
 
-    /// Where it left which other branch; the first one left none.
+    /// Where this branch forked from its parent. `None` for the first branch.
     pub const fn left(&self) -> Option<ForkPoint> {
         self.left
     }
 
-    /// The world as far as this branch has come.
+    /// The latest state of the world in this branch.
     pub const fn world(&self) -> &World {
         &self.world
     }
 
-    /// The moments of its copies, in order.
+    /// The times of the branch's stored copies, in order.
     pub fn copies(&self) -> impl ExactSizeIterator<Item = SimTime> {
         self.copies.iter().map(World::now)
     }
@@ -71,7 +71,7 @@ impl Branch {
         past
     }
 
-    /// The copy that will be missed least, and how much: by the gap that it leaves, measured by how long ago that is.
+    /// The copy that is cheapest to drop, and its cost: the gap that it would leave, relative to its age.
     fn most_dispensable(&self) -> Option<(u64, usize)> {
         let missed = |(before, around): (usize, &[World])| {
             let [previous, copy, next] = around else { return None };
@@ -84,8 +84,8 @@ impl Branch {
 }
 
 impl History {
-    /// The past of `world` begins now. It will have a copy for each `interval`, and `most` in all: when there are more, older
-    /// ones are thinned out. See `docs/performance.md` for what one weighs.
+    /// Starts recording the history of `world`. It stores a copy every `interval`, and thins out older copies to keep
+    /// at most `most`. `docs/performance.md` gives the memory cost of a copy.
     pub fn new(name: &str, world: World, interval: SimDuration, most: usize) -> Self {
         let first = Branch { name: name.into(), left: None, copies: vec![world.clone()], world };
         let interval = interval.max(SimDuration::from_micros(1));
@@ -97,17 +97,17 @@ impl History {
         &self.branches
     }
 
-    /// The place of the branch that goes on.
+    /// The index of the current branch.
     pub const fn current(&self) -> usize {
         self.current
     }
 
-    /// The world as far as the current branch has come.
+    /// The latest state of the world in the current branch.
     pub fn world(&self) -> &World {
         &self.branches[self.current].world
     }
 
-    /// Goes on with another branch; false if there is none at this place.
+    /// Makes the branch at this index current. Returns `false` if there is none.
     pub const fn switch_to(&mut self, branch: usize) -> bool {
         let exists = branch < self.branches.len();
         if exists {
@@ -116,25 +116,25 @@ impl History {
         exists
     }
 
-    /// Keeps so many copies from now on. The first one of each branch stays in any case.
+    /// Sets the maximum number of copies. The first copy of each branch is always kept.
     pub fn keep(&mut self, most: usize) {
         self.most = most;
         self.thin_out();
     }
 
-    /// How many copies are kept, of all branches.
+    /// The number of stored copies across all branches.
     pub fn copies(&self) -> usize {
         self.branches.iter().map(|branch| branch.copies.len()).sum()
     }
 
-    /// The longest time between two copies of the current branch: so much is played again at most to show a moment of it.
+    /// The longest gap between two copies of the current branch. Reaching any past time replays at most this much.
     pub fn widest_gap(&self) -> SimDuration {
         let branch = &self.branches[self.current];
         let moments = branch.copies().skip(1).chain([branch.world.now()]);
         branch.copies().zip(moments).map(|(copy, next)| next.since(copy)).max().unwrap_or_default()
     }
 
-    /// Moves the current branch on, as [`World::run_until`] does.
+    /// Advances the current branch, as [`World::run_until`] does.
     pub fn run_until(&mut self, until: SimTime, budget: u64) -> Progress {
         let mut left = budget;
         loop {
@@ -155,33 +155,34 @@ impl History {
         }
     }
 
-    /// Lets the next thing happen in the current branch.
+    /// Processes the next event in the current branch.
     pub fn step(&mut self) {
         self.branches[self.current].world.step();
     }
 
-    /// Does something to the world as far as the current branch has come.
+    /// Applies a command at the latest time of the current branch.
     ///
     /// # Errors
-    /// When it can't be done; nothing is changed then.
+    /// When the command can't be applied. Nothing changes in that case.
     pub fn apply(&mut self, command: Command) -> Result<(), CommandError> {
         self.branches[self.current].world.apply(command)
     }
 
-    /// The world as it was at `time`, or as it is if the current branch hasn't come so far: to look at, or to go on with.
+    /// A copy of the world at `time`, or at its latest state if the current branch hasn't reached `time`.
     pub fn at(&self, time: SimTime) -> World {
         self.branches[self.branch_at(time)].at(time)
     }
 
-    /// The world as it was at `time`. As it goes on, everything is done again that was done since, up to where the current branch
-    /// has come.
+    /// A copy of the world at `time` that, as it advances, repeats the commands that the current branch applied since
+    /// then.
     pub fn again(&self, time: SimTime) -> World {
         let mut past = self.at(time);
         past.follow(self.world().interventions(), self.world().now());
         past
     }
 
-    /// The moment of the latest copy before `time`, or of the very first: [`History::again`] gets there without a replay.
+    /// The time of the latest copy before `time`, or else of the first copy. [`History::again`] reaches it without a
+    /// replay.
     pub fn copy_before(&self, time: SimTime) -> SimTime {
         let before = SimTime::from_micros(time.as_micros().saturating_sub(1));
         let branch = &self.branches[self.branch_at(before)];
@@ -189,7 +190,7 @@ impl History {
         branch.copies.get(earlier.saturating_sub(1)).unwrap_or(&branch.world).now()
     }
 
-    /// Copies are this far apart from now on: fast runs need them less often.
+    /// Sets the interval between future copies. Fast runs need them less often.
     pub fn space_copies(&mut self, interval: SimDuration) {
         self.interval = interval.max(SimDuration::from_micros(1));
     }
@@ -203,10 +204,10 @@ impl History {
         branch
     }
 
-    /// Does something at `time` in the past. A new branch begins there, which goes on from now on; the old one stays.
+    /// Applies a command at `time` in the past. This starts a new branch and makes it current, and keeps the old one.
     ///
     /// # Errors
-    /// When it can't be done; nothing is changed then.
+    /// When the command can't be applied. Nothing changes in that case.
     pub fn branch(&mut self, name: &str, time: SimTime, command: Command) -> Result<(), CommandError> {
         let first = self.at(time);
         let mut world = first.clone();
@@ -215,8 +216,8 @@ impl History {
         Ok(())
     }
 
-    /// Begins a branch at the moment of intervention `n` (from 0) of the current one, with only the `n` before it done. What the
-    /// scenario plans for later moments still comes. False if this history has no such intervention.
+    /// Starts a branch at the time of the current branch's intervention `n` (from 0), with only the first `n` applied.
+    /// The scenario's later planned commands still happen. Returns `false` if there is no such intervention.
     pub fn branch_before(&mut self, name: &str, n: usize) -> bool {
         let done = self.world().interventions();
         let parent = |branch: &&Branch| self.branches.get(branch.left?.branch);

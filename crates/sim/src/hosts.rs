@@ -1,4 +1,4 @@
-//! What endpoints stand on: each on a host in a rack, under the rack's leaf switch and on a power feed.
+//! The physical location of endpoints: each host's rack, leaf switch and power feed.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use crate::endpoint::Endpoint;
 const RACKS_PER_FEED: u32 = 2;
 const MILLION: u64 = 1_000_000;
 
-/// Who stands where.
+/// The rack and power feed of every host.
 #[derive(Clone, Debug)]
 pub struct Hosts {
     fleet: Arc<Fleet>,
@@ -23,7 +23,7 @@ impl Hosts {
         Hosts { fleet, replicas }
     }
 
-    /// How many racks there are, and so leaf switches.
+    /// The number of racks, each of which has one leaf switch.
     pub fn racks(&self) -> u32 {
         self.fleet.racks().len() as u32
     }
@@ -33,7 +33,8 @@ impl Hosts {
         self.racks().div_ceil(RACKS_PER_FEED)
     }
 
-    /// The rack that its host stands in. Replicas are spread over the racks; the login host stands apart, by the spine.
+    /// The rack of the endpoint's host. Replicas are spread over the racks. The login host connects to the spine and
+    /// has no rack.
     pub fn rack(&self, endpoint: Endpoint) -> Option<RackId> {
         match endpoint {
             Endpoint::Node(id) => self.fleet.node(id).map(|node| node.rack),
@@ -59,9 +60,9 @@ impl Hosts {
 /// The clock by which a host measures how long things take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Clock {
-    /// It was set at this moment …
+    /// When the clock was last set.
     set: SimTime,
-    /// … and showed this then.
+    /// What the clock showed then.
     showed: SimTime,
     /// It shows so many microseconds more for each second that passes.
     drift_ppm: i32,

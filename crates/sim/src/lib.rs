@@ -1,8 +1,30 @@
-//! The deterministic world that joins scheduler, consensus, network, disks and machines.
+//! A deterministic simulation of a whole cluster: a Raft-replicated control plane, its scheduler, the network, disks
+//! and compute nodes.
 //!
-//! [`World::new`] sets it up from a [`Scenario`], [`World::run_until`] moves time, [`World::apply`] does something to
-//! it, and everything else looks. The same scenario, seed and interventions give the same [`World::digest`] on every
-//! platform, however the time was cut into steps.
+//! - A [`Scenario`] describes a run, and [`World::from_scenario`] or [`World::new`] sets it up.
+//! - [`World::run_until`] advances simulated time.
+//! - [`World::apply`] applies a [`Command`], such as a fault or an operator's request.
+//! - Queries such as [`World::cluster_state`], [`World::events`] and [`World::violations`] show what happened.
+//! - [`History`] rewinds and branches a run, and [`search`] runs randomized fault injection.
+//!
+//! The same scenario, seed and commands produce the same [`World::digest`] on every platform, regardless of how the run
+//! is divided into steps.
+//!
+//! This example kills the leader, and checks that the remaining replicas elect a new one:
+//!
+//! ```
+//! use switchyard_model::SimTime;
+//! use switchyard_sim::{Command, Scenario, World};
+//!
+//! let (mut world, _) = World::from_scenario(&Scenario::yard(5), None)?;
+//! world.run_until(SimTime::from_secs(60), u64::MAX);
+//! let (leader, term) = world.leader().ok_or("no leader")?;
+//!
+//! world.apply(Command::CrashReplica(leader.id()))?;
+//! world.run_until(SimTime::from_secs(90), u64::MAX);
+//! assert!(world.leader().is_some_and(|(_, new_term)| new_term > term));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 
 mod accounting;
 mod agent;

@@ -9,12 +9,12 @@ use thiserror::Error;
 
 use crate::cluster_state::Op;
 
-/// How the operator has set the scheduler.
+/// The operator's choice of policy and backfill.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setting {
     /// The name of the policy that was chosen.
     pub policy: Arc<str>,
-    /// Whether jobs may pass a job that waits. A policy that is chosen brings its own mind about this along.
+    /// Whether backfill is on. Choosing a policy resets this to that policy's own setting.
     pub backfill: bool,
 }
 
@@ -22,31 +22,31 @@ pub struct Setting {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum PolicyProblem {
-    /// Nobody called one that.
+    /// No policy has this name.
     #[error("unknown policy \"{name}\"; choose one of {known}")]
     Unknown {
-        /// What was asked for.
+        /// The name that was given.
         name: Arc<str>,
         known: String,
     },
-    /// Two have one name.
+    /// Two policies have the same name.
     #[error("the policy name \"{name}\" is already taken; choose a unique name")]
     Taken { name: Arc<str> },
-    /// Its parameters don't go together.
+    /// The policy's parameters are inconsistent.
     #[error("policy \"{name}\": {problem}")]
     Parameters {
         name: Arc<str>,
         /// What is wrong with them.
         problem: String,
     },
-    /// Running jobs would have to make room, and no site says for whom.
+    /// The policy uses preemption, but the scenario has no partitions or QOS to say which jobs may preempt.
     #[error(
         "policy \"{name}\" uses preemption, which needs partitions or QOS, and this run has neither; use replay with a site, or remove preempt"
     )]
     Preempts { name: Arc<str> },
 }
 
-/// The policies that a run can choose from: the published names, and the scenario's own.
+/// The policies that a run can choose from: the built-in ones and the scenario's own.
 #[derive(Clone, Debug)]
 pub struct Policies {
     own: Vec<Policy>,
@@ -56,10 +56,10 @@ pub struct Policies {
 }
 
 impl Policies {
-    /// The published ones and `own`; the run begins with the one called `first`.
+    /// The built-in policies plus `own`. The run starts with the one named `first`.
     ///
     /// # Errors
-    /// When there is none of that name, or one of them can't be had.
+    /// When no policy is named `first`, or a policy is invalid.
     pub fn new(own: &[Policy], first: &Arc<str>) -> Result<Policies, PolicyProblem> {
         let policies = Policies::at_site(own, first)?;
         match own.iter().find(|policy| policy.preempt.is_some()) {
@@ -87,15 +87,15 @@ impl Policies {
         Ok(Policies { own: known, first, start })
     }
 
-    /// Their names: the published ones, then the scenario's own.
+    /// The names of the built-in policies, followed by the scenario's own.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         names(&self.own)
     }
 
-    /// The policy of this name.
+    /// The policy with this name.
     ///
     /// # Errors
-    /// When there is none, or it can't be had here.
+    /// When there is none, or it can't be used in this world.
     pub fn get(&self, name: &Arc<str>) -> Result<Policy, PolicyProblem> {
         usable(&self.own, name)
     }
@@ -105,7 +105,7 @@ impl Policies {
         &self.first
     }
 
-    /// What `setting` comes to: the policy as it was chosen, or with backfill switched on or off.
+    /// The effective policy for `setting`: the chosen policy, with backfill turned on or off if necessary.
     pub fn in_force(&self, setting: &Setting) -> Policy {
         // No setting names a policy that is not there: neither a scenario nor a command could.
         let chosen = find(&self.own, &setting.policy).unwrap_or_else(|| self.start.clone());

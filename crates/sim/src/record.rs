@@ -17,34 +17,34 @@ use crate::sabotage::Broken;
 use crate::stranding::Stranded;
 use crate::usage_totals::UsageTotals;
 
-/// The story keeps this many events; older ones are dropped, and their number is told.
+/// The maximum length of the event log. Older events are dropped and counted.
 const EVENTS_KEPT: usize = 20_000;
 /// The curves keep this many samples; when they are full, every second one goes and the step doubles.
 const SAMPLES_KEPT: usize = 4_096;
 
-/// The figures of one moment.
+/// The cluster's metrics at one time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sample {
-    /// When.
+    /// The time of the sample.
     pub at: SimTime,
-    /// GPUs (processors, in a fleet without GPUs) on which a job runs.
+    /// The number of allocated GPUs (CPUs, on a cluster without GPUs).
     pub busy: u32,
-    /// Jobs that are started and have not ended.
+    /// The number of running jobs.
     pub running: u32,
-    /// Jobs that wait.
+    /// The number of pending jobs.
     pub pending: u32,
-    /// Free GPUs (processors) on nodes where a job has some.
+    /// The number of free GPUs (or CPUs) on partly allocated nodes, which only smaller jobs can use.
     pub carved: u32,
     /// Mean time from submission to start, over all starts so far.
     pub mean_wait: SimDuration,
 }
 
-/// What of the machines is in use.
+/// The cluster's current allocation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Usage {
-    /// GPUs (processors, in a fleet without GPUs) on which a job runs.
+    /// The number of allocated GPUs (CPUs, on a cluster without GPUs).
     pub busy: u32,
-    /// Those that are free on nodes where a job has some: only smaller jobs fit between.
+    /// The number of free GPUs (or CPUs) on partly allocated nodes, which only smaller jobs can use.
     pub carved: u32,
 }
 
@@ -56,27 +56,27 @@ impl Usage {
     }
 }
 
-/// How many jobs stand where, by what is committed.
+/// The number of jobs in each state, according to the committed log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// They wait.
+    /// The number of pending jobs.
     pub pending: u32,
-    /// They are started and have not ended.
+    /// The number of running jobs.
     pub running: u32,
-    /// They have ended.
+    /// The number of jobs that have ended.
     pub finished: u32,
-    /// How often a job went back to the queue.
+    /// The number of requeues.
     pub requeued: u32,
-    /// How often a job was started past one that waits before it.
+    /// The number of backfilled starts.
     pub backfilled: u32,
 }
 
-/// The job that another one was started past.
+/// The pending job that a backfilled job started ahead of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OvertakenJob {
-    /// Which job.
+    /// The job's ID.
     pub job: JobId,
-    /// When that was to start at the latest, by the plan of then.
+    /// The job's latest planned start at the time of the backfill.
     pub due: SimTime,
 }
 
@@ -174,7 +174,8 @@ impl Recorder {
         applied
     }
 
-    /// A leader starts this attempt of a job, past another one or in turn. What an earlier pass said of the attempt came to nothing.
+    /// Records that a leader starts this attempt, possibly by backfill. It replaces anything that an earlier pass
+    /// recorded for the attempt.
     pub(crate) fn starts(&mut self, job: JobId, attempt: u32, passed: Option<OvertakenJob>) {
         match passed {
             Some(passed) => drop(self.passed.insert((job, attempt), passed)),
@@ -294,13 +295,13 @@ impl Recorder {
         self.next_sample < now
     }
 
-    /// The figures as they stand.
+    /// The metrics as they stand.
     pub(crate) fn figures(&self, at: SimTime, usage: Usage) -> Sample {
         let (Counts { running, pending, .. }, Usage { busy, carved }) = (self.counts, usage);
         Sample { at, busy, running, pending, carved, mean_wait: self.mean_wait().unwrap_or_default() }
     }
 
-    /// Takes the samples that are due before `now`, with the figures as they stand.
+    /// Takes the samples that are due before `now`, with the metrics as they stand.
     pub(crate) fn sample(&mut self, now: SimTime, usage: Usage) {
         while self.next_sample < now {
             if self.samples.len() == SAMPLES_KEPT {

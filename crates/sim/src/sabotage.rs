@@ -1,7 +1,8 @@
-//! Bugs on purpose: a closed list of rules, each of which can be broken, and the invariant that must notice.
+//! Deliberate bugs: the rules that can be broken, each with the invariant that must detect it.
 //!
-//! A check that can't fail is worthless. `switchyard check --sabotage all` breaks one rule after the other, and has to
-//! find the invariant that is named here. A rule that another one [backs](Sabotage::backed_by) is broken together with it.
+//! They prove that the checker can fail. `switchyard check --sabotage all` breaks each rule in turn, and must find a
+//! violation of the invariant that is named here. If another rule [backs it up](Sabotage::backed_by), both are broken
+//! together.
 
 use std::str::FromStr;
 
@@ -12,14 +13,14 @@ use crate::check::Invariant;
 use crate::disk::DiskRule;
 use crate::scenario_syntax::{SpellingError, Word};
 
-/// Whose rule it is.
+/// The layer that a rule belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
-    /// The consensus core's.
+    /// The Raft core.
     Consensus(Rule),
-    /// That of a replica's disk.
+    /// A replica's disk.
     Disk(DiskRule),
-    /// That of the cluster around them.
+    /// The rest of the cluster.
     Cluster,
 }
 
@@ -32,7 +33,7 @@ macro_rules! sabotages {
         }
 
         impl Sabotage {
-            /// All of them, from the log upwards.
+            /// Every rule, from the log layer upward.
             pub const ALL: [Sabotage; [$($word),+].len()] = [$(Sabotage::$variant),+];
 
             /// The word for it in scenario files and on the command line.
@@ -45,12 +46,12 @@ macro_rules! sabotages {
                 match self { $(Sabotage::$variant => $rule),+ }
             }
 
-            /// Whose rule it is.
+            /// The layer that a rule belongs to.
             pub const fn layer(self) -> Layer {
                 match self { $(Sabotage::$variant => $layer),+ }
             }
 
-            /// The invariant that must notice.
+            /// The invariant that must detect the broken rule.
             pub const fn caught_by(self) -> Invariant {
                 match self { $(Sabotage::$variant => Invariant::$catcher),+ }
             }

@@ -1,7 +1,7 @@
-//! How scenario files write what they name: endpoints, links, moments and durations.
+//! The syntax of endpoints, links, times and durations in scenario files.
 //!
-//! Everything is one short word, so that a scenario can be written by hand and read aloud: `"A"`, `"n7"`, `"A > *"`,
-//! `"2.5 s"`. What can't be read gets a sentence that says what is possible; the reader adds line and column.
+//! Each is a short string, so that scenarios are easy to write by hand: `"A"`, `"n7"`, `"A > *"`, `"2.5 s"`. An error
+//! lists the valid forms, and the JSON parser adds the line and column.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -14,32 +14,32 @@ use thiserror::Error;
 
 use crate::endpoint::Endpoint;
 
-/// A word that is none of these.
+/// An error from parsing an endpoint, link, time or keyword.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum SpellingError {
-    /// Nobody has such a name.
+    /// An invalid endpoint.
     #[error(
         "invalid endpoint \"{0}\"; use \"A\" for a replica, \"n7\" for a node (numbered from 0), or \"login\""
     )]
     Endpoint(String),
-    /// No two ends with a direction.
+    /// An invalid link.
     #[error(
         "invalid link \"{0}\"; use \"A > B\" for one direction, \"A - B\" for both, and \"*\" for all other hosts"
     )]
     Link(String),
-    /// No length of time.
+    /// An invalid time or duration.
     #[error(
         "invalid time \"{0}\"; use a number with us, ms, s, min, h or d, such as \"2.5 s\", or a whole number of microseconds"
     )]
     Time(String),
-    /// Not one of a closed list.
+    /// An unknown keyword.
     #[error("unknown {what} \"{word}\"; choose one of {all}")]
     Choice {
-        /// What it should be.
+        /// The kind of keyword that was expected.
         what: &'static str,
-        /// What stood there.
+        /// The word that was given.
         word: String,
-        /// What is possible.
+        /// The valid keywords.
         all: String,
     },
 }
@@ -60,7 +60,7 @@ impl SpellingError {
 }
 
 impl Endpoint {
-    /// The word for it in a scenario file.
+    /// The keyword in scenario files.
     pub fn word(self) -> String {
         match self {
             Endpoint::Replica(replica) => replica.letter().to_string(),
@@ -93,9 +93,9 @@ impl FromStr for Endpoint {
 /// One end of a [`Link`], as it is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum End {
-    /// This one.
+    /// A single endpoint.
     One(Endpoint),
-    /// `*`: everyone but the other end.
+    /// `*`: every endpoint except the other end.
     Everyone,
 }
 
@@ -108,11 +108,11 @@ impl End {
 /// Links of the network by their ends: `"A > B"`, `"A - B"`, `"A > *"`, `"* > login"`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Link {
-    /// From here …
+    /// The sender.
     pub from: End,
-    /// … to here.
+    /// The receiver.
     pub to: End,
-    /// And back.
+    /// Whether the reverse direction is included.
     pub both: bool,
 }
 
@@ -122,13 +122,13 @@ impl Link {
         Link { from: End::One(from), to: End::One(to), both: false }
     }
 
-    /// Whether a message from one to the other goes over it.
+    /// Whether the link includes messages from `from` to `to`.
     pub fn covers(self, from: Endpoint, to: Endpoint) -> bool {
         from != to
             && (self.from.is(from) && self.to.is(to) || self.both && self.from.is(to) && self.to.is(from))
     }
 
-    /// Those that are named.
+    /// The endpoints that the link names explicitly.
     pub fn named(self) -> impl Iterator<Item = Endpoint> {
         [self.from, self.to].into_iter().filter_map(|end| match end {
             End::One(endpoint) => Some(endpoint),
@@ -136,7 +136,7 @@ impl Link {
         })
     }
 
-    /// All directed pairs that it stands for, among these.
+    /// The directed pairs of endpoints from `all` that the link includes.
     pub fn pairs(self, all: &[Endpoint]) -> impl Iterator<Item = (Endpoint, Endpoint)> {
         all.iter()
             .flat_map(move |from| all.iter().map(move |to| (*from, *to)))
@@ -275,16 +275,16 @@ impl Visitor<'_> for Micros {
     }
 }
 
-/// For `#[serde(with = "spelling::duration")]` on a [`SimDuration`].
+/// For `#[serde(with = "scenario_syntax::duration")]` on a [`SimDuration`].
 pub mod duration {
     use super::*;
 
-    /// As words.
+    /// Writes the value as a string with a unit.
     pub fn serialize<S: Serializer>(duration: &SimDuration, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&words_for(duration.as_micros()))
     }
 
-    /// From words, or from microseconds.
+    /// Reads a string with a unit, or a number of microseconds.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SimDuration, D::Error> {
         // The log's format does not describe itself.
         match deserializer.is_human_readable() {
@@ -312,26 +312,26 @@ pub(crate) mod perhaps_duration {
     }
 }
 
-/// For `#[serde(with = "spelling::moment")]` on a [`SimTime`].
+/// For `#[serde(with = "scenario_syntax::moment")]` on a [`SimTime`].
 pub mod moment {
     use super::*;
 
-    /// As words.
+    /// Writes the value as a string with a unit.
     pub fn serialize<S: Serializer>(moment: &SimTime, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&words_for(moment.as_micros()))
     }
 
-    /// From words, or from microseconds.
+    /// Reads a string with a unit, or a number of microseconds.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SimTime, D::Error> {
         deserializer.deserialize_any(Micros).map(SimTime::from_micros)
     }
 }
 
-/// For `#[serde(default, with = "spelling::perhaps_moment")]` on an `Option<SimTime>`.
+/// For `#[serde(default, with = "scenario_syntax::perhaps_moment")]` on an `Option<SimTime>`.
 pub mod perhaps_moment {
     use super::*;
 
-    /// As words.
+    /// Writes the value as a string with a unit.
     pub fn serialize<S: Serializer>(moment: &Option<SimTime>, serializer: S) -> Result<S::Ok, S::Error> {
         match moment {
             Some(moment) => moment::serialize(moment, serializer),
@@ -339,13 +339,13 @@ pub mod perhaps_moment {
         }
     }
 
-    /// From words, or from microseconds.
+    /// Reads a string with a unit, or a number of microseconds.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<SimTime>, D::Error> {
         moment::deserialize(deserializer).map(Some)
     }
 }
 
-/// For `#[serde(with = "spelling::replica")]` on a [`ReplicaId`].
+/// For `#[serde(with = "scenario_syntax::replica")]` on a [`ReplicaId`].
 pub mod replica {
     use super::*;
 
@@ -363,7 +363,7 @@ pub mod replica {
     }
 }
 
-/// For `#[serde(with = "spelling::node")]` on a [`NodeId`].
+/// For `#[serde(with = "scenario_syntax::node")]` on a [`NodeId`].
 pub mod node {
     use super::*;
 

@@ -1,4 +1,4 @@
-//! What half-started jobs hold without working, now and over time.
+//! The resources that partially scheduled jobs hold without running, now and over time.
 
 use switchyard_model::{Fleet, SimTime};
 use switchyard_scheduler::BoundPod;
@@ -7,11 +7,11 @@ use switchyard_scheduler::metrics::ResourceTime;
 /// GPUs (processors, in a fleet without GPUs) that pods hold while they wait for the other pods of their jobs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stranded {
-    /// Jobs that are half-started now.
+    /// The number of jobs that are partially scheduled now.
     pub jobs: u32,
-    /// What they hold.
+    /// The GPUs (or CPUs) that their pods hold.
     pub units: u32,
-    /// What all pods have held in this way so far, times for how long.
+    /// The total resource time that pods have held in this way.
     pub time: ResourceTime,
 }
 

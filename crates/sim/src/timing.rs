@@ -1,73 +1,74 @@
-//! Every duration of the world in one place, with the reason for its size.
+//! The simulation's latencies and timeouts, and the reasons for their defaults.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
 
 use crate::net::LinkConditions;
 
-/// No duration in a computer room is longer, and sums of such stay far from where numbers end.
+/// The upper bound on any duration: one day. No realistic value is longer, and sums of such values can't overflow.
 const DAY_MICROS: u64 = 86_400_000_000;
-/// More ticks than this are no election timeout.
+/// The upper bound on the election timeout, in ticks.
 const TICKS_MAX: u32 = 10_000;
-/// With worse clocks [`Timing::lease_outlasted`] doesn't hold.
+/// The maximum clock drift for which [`Timing::lease_outlasted`] is safe.
 const DRIFT_PPM_MAX: u32 = 333_333;
 
-/// How long things take and how long they are waited for. All values in microseconds where written as data.
+/// The simulation's latencies, timeouts and related limits. Durations are in microseconds unless they are in ticks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Timing {
     /// One tick of a replica's Raft clock.
     pub tick_micros: u64,
-    /// A follower waits this many ticks, plus up to as many again, before it stands for election.
+    /// The minimum election timeout, in ticks. A follower waits between this and twice this before it starts an
+    /// election.
     pub election_ticks: u32,
-    /// A leader speaks at least this often, in ticks.
+    /// The interval between a leader's heartbeats, in ticks.
     pub heartbeat_ticks: u32,
-    /// A leader puts at most so many entries into one message.
+    /// The maximum number of log entries in one message.
     pub entries_per_message: u32,
-    /// Shortest time of a message through leaf, spine and the software on both ends.
+    /// The minimum latency of a message, including the leaf and spine switches and the software at both ends.
     pub latency_micros: u64,
-    /// Added to it, drawn evenly for each message.
+    /// The maximum extra latency, in microseconds. Each message draws it uniformly.
     pub jitter_micros: u64,
     /// Share of messages lost on every link, in millionths.
     pub loss_ppm: u32,
     /// Share of messages in the heavy tail, in millionths.
     pub tail_ppm: u32,
-    /// What those take in addition, at the least; one in `k` of them takes `k` times as long.
+    /// The minimum extra latency of a message in the heavy tail. One in `k` of them takes `k` times as long.
     pub tail_micros: u64,
     /// Share of messages that arrive twice, in millionths.
     pub duplicate_ppm: u32,
-    /// The second one comes up to this much later.
+    /// The maximum delay of a duplicate after the original, in microseconds.
     pub replay_micros: u64,
     /// Share of messages that may overtake those sent before them, in millionths.
     pub reorder_ppm: u32,
-    /// Messages that can be under way on a link at once; what is sent beyond that is dropped. 0 for any number.
+    /// The maximum number of messages in flight on a link. Further messages are dropped. 0 means no limit.
     pub capacity: u32,
-    /// Chance that a message finds its link clogged from now on, in millionths.
+    /// The probability that a message triggers a clog of its link, in millionths.
     pub clog_ppm: u32,
-    /// A clogged link lets nothing through for up to this long, and then everything.
+    /// The maximum duration of a clog, in microseconds. A clogged link delays all messages until the clog ends.
     pub clog_micros: u64,
-    /// Shortest time until a write is on the disk for good (fsync).
+    /// The minimum duration of an fsync.
     pub fsync_micros: u64,
-    /// Added to it, drawn evenly for each write.
+    /// The maximum extra duration of an fsync. Each write draws it uniformly.
     pub fsync_jitter_micros: u64,
     /// A node agent reports to the leader this often.
     pub report_micros: u64,
     /// A node may run jobs this long after it sent a report that the leader answered.
     pub lease_micros: u64,
-    /// No host's clock gains or loses more than this in a second, in microseconds. Leases hold within it: the leader
-    /// waits longer than a node may run jobs by what both clocks together can be off.
+    /// The maximum drift of any host's clock, in microseconds per second. Leases are safe within this bound, because
+    /// the leader waits longer than a lease by the combined drift of both clocks.
     pub drift_ppm: u32,
     /// A node that was silent this long gets no new jobs.
     pub suspect_micros: u64,
     /// A client asks again, elsewhere, after this long without an answer.
     pub client_retry_micros: u64,
-    /// The leader gathers changes this long before it runs a scheduling pass.
+    /// How long the leader batches changes before it runs a scheduling pass.
     pub pass_delay_micros: u64,
-    /// Until records that the accounting daemon takes are in its database.
+    /// The time that the accounting daemon takes to write records to its database.
     pub accounting_micros: u64,
     /// A leader that can't reach the accounting tries again after this long.
     pub accounting_retry_micros: u64,
-    /// A replica puts a snapshot of its cluster state in place of its log whenever it has applied this many more entries.
+    /// The number of applied entries after which a replica takes a snapshot and compacts its log.
     pub snapshot_entries: u32,
 }
 
@@ -136,7 +137,7 @@ impl Timing {
             && self.report_micros + round_trip < self.suspect_micros
     }
 
-    /// The lease that an answered report is worth.
+    /// The duration of the lease that a node gets when its report is answered.
     pub const fn lease(&self) -> SimDuration {
         SimDuration::from_micros(self.lease_micros)
     }
@@ -158,7 +159,7 @@ impl Timing {
         (3 * self.drift_ppm).div_ceil(1_000)
     }
 
-    /// How messages fare on a link to which nothing was done.
+    /// The default conditions of a link.
     pub fn conditions(&self) -> LinkConditions {
         // In the order of the parameters.
         LinkConditions::new([
@@ -181,7 +182,7 @@ impl Timing {
         SimDuration::from_micros(self.tick_micros * 2 * self.election_ticks as u64)
     }
 
-    /// The first value that makes no sense, as a sentence.
+    /// A sentence that describes the first invalid value, if any.
     pub(crate) fn problem(&self) -> Option<&'static str> {
         let durations = [
             self.tick_micros,

@@ -1,4 +1,4 @@
-//! What travels over the network.
+//! The messages of the simulated network.
 
 use std::sync::Arc;
 
@@ -24,11 +24,11 @@ pub(crate) enum Wire {
     Ask { question: u64, by: ReadMode },
     /// To the login host: the answer to that.
     Answer { question: u64, accepted: u32, newest: Option<JobId> },
-    /// To the host of a replica: format its disk, and begin this life, unless that has begun.
+    /// To a replica's host: format the disk and start this generation, unless it has already started.
     Join { life: u32 },
     /// From a new leader to every node: report to me.
     Greeting { term: Term },
-    /// From a node: I live, and this is what I have.
+    /// From a node: a heartbeat with its current state.
     Report(Report),
     /// To a node: its report was heard.
     ReportHeard(ReportHeard),
@@ -48,7 +48,7 @@ pub(crate) enum Wire {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct LaunchOrder {
     pub part: Part,
-    /// The life of the node that the order is for; an agent in another life ignores it.
+    /// The node incarnation that the order is for. An agent in another incarnation ignores it.
     pub incarnation: u32,
     pub share: NodeShare,
     pub limit: SimDuration,
@@ -106,9 +106,9 @@ pub(crate) struct ReportHeard {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LeaseDecision {
     Granted,
-    /// Its new life is not in the cluster state yet.
+    /// The node's new incarnation isn't in the cluster state yet.
     Wait,
-    /// The cluster state holds this life for over: its last lease has ended.
+    /// The cluster state has marked this incarnation as over, because its last lease expired.
     Over,
 }
 
@@ -129,20 +129,20 @@ pub(crate) struct Report {
     pub gpus: GpuFaults,
 }
 
-/// What kind of message is on its way: what an onlooker can tell from outside.
+/// The kind of a message, as views show it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageKind {
     /// Log entries, with how many.
     Append(u32),
-    /// The state that the forgotten beginning of the log led to.
+    /// A snapshot, which replaces the compacted start of the log.
     Snapshot,
-    /// A leader's sign of life.
+    /// A leader's heartbeat.
     Heartbeat,
-    /// Answer of a follower.
+    /// A follower's response to the leader.
     Answer,
-    /// Asking for a vote, or for the promise of one.
+    /// A vote or pre-vote request.
     VoteRequest,
-    /// A vote, or its refusal.
+    /// A response that grants or denies a vote.
     Vote,
     /// A client's request.
     Request,
@@ -150,7 +150,7 @@ pub enum MessageKind {
     Reply,
     /// A node's report.
     Report,
-    /// An answer to a report: a lease.
+    /// The reply to a node's report, which grants a lease.
     Lease,
     /// A start order.
     Launch,
@@ -158,13 +158,13 @@ pub enum MessageKind {
     Stop,
     /// The end of a job's part.
     Ended,
-    /// Anything else that keeps the parts acquainted.
+    /// Any other control message.
     Notice,
 }
 
 impl Wire {
-    /// Whether a start waits for it when nothing fails. Refusals are not among these: without latency they could go back and forth
-    /// for ever.
+    /// Whether a job's start waits for this message when nothing fails. Rejections don't count, because without latency
+    /// they could bounce forever.
     pub(crate) const fn carries_schedule(&self) -> bool {
         use switchyard_raft::{AppendOutcome, Body};
         match self {
@@ -205,7 +205,8 @@ impl Wire {
         }
     }
 
-    /// What the run's digest takes in of a message beside its ends: enough to tell two runs apart where they part.
+    /// The message's contribution to the run's digest, apart from its endpoints. It is enough to tell where two runs
+    /// diverge.
     pub(crate) fn fingerprint(&self) -> [u64; 2] {
         let of = |part: &Part| part.job.0 ^ u64::from(part.attempt) << 48;
         match self {

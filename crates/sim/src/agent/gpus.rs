@@ -1,6 +1,6 @@
-//! The GPUs of a node: what befalls them, and what the agent makes of it.
+//! GPU faults on a node, and how its agent handles them.
 //!
-//! The processes on a GPU die with it, at once. That the control plane hears of it takes an agent that runs.
+//! A GPU's processes die as soon as it fails, but the control plane only finds out if the agent is running.
 
 use switchyard_model::{GpuFault, GpuFaults, GpuSet, SimDuration};
 
@@ -10,7 +10,7 @@ use crate::endpoint::Endpoint;
 use crate::wire::{DeadGpu, Part, Wire};
 
 impl Agent {
-    /// What is wrong with its GPUs.
+    /// The current faults of the node's GPUs.
     pub const fn gpus(&self) -> GpuFaults {
         self.gpus.with_unavailable(self.unavailable)
     }

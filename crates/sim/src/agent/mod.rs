@@ -48,7 +48,7 @@ enum PartState {
 pub struct Agent {
     node: NodeId,
     up: bool,
-    /// Counts boots, so that timers of an earlier boot are known for what they are.
+    /// Counts boots, so that timers from an earlier boot can be ignored.
     boot: u32,
     booted_at: SimTime,
     incarnation: u32,
@@ -70,16 +70,16 @@ pub struct Agent {
     died: Vec<(Part, DeadGpu)>,
 }
 
-/// A part that runs on a node now.
+/// The part of a job that is running on one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RunningPart {
-    /// Of which job.
+    /// The job's ID.
     pub job: JobId,
-    /// Which attempt.
+    /// The attempt number, starting at 1.
     pub attempt: u32,
-    /// On what.
+    /// The resources that the part holds.
     pub share: NodeShare,
-    /// Since when.
+    /// When the part started.
     pub since: SimTime,
 }
 
@@ -114,18 +114,18 @@ impl Agent {
         self.booted_at
     }
 
-    /// Whether the agent has stopped everything because its lease ended, and has no new one yet.
+    /// Whether the agent has fenced itself: its lease expired, it stopped all jobs, and it has no new lease yet.
     pub const fn is_fenced(&self) -> bool {
         self.fenced
     }
 
-    /// Until when it may run jobs, by the clock of its host. On a large cluster this lags behind
+    /// When the agent's lease expires, by its host's clock. On a large cluster this lags behind
     /// [`World::lease_until`](crate::World::lease_until).
     pub const fn lease_until(&self) -> Option<SimTime> {
         self.lease_until
     }
 
-    /// What runs here now.
+    /// The job parts that are running on this node.
     pub fn running(&self) -> impl Iterator<Item = RunningPart> {
         self.parts.iter().filter_map(|(part, state)| match *state {
             PartState::Running { share, since, .. } => {
@@ -145,7 +145,7 @@ impl Agent {
         self.report_after(SimDuration::from_micros(spread), context);
     }
 
-    /// The next report is due when its own clock has counted so much.
+    /// Schedules the next report after `wait` on the host's own clock.
     fn report_after(&self, wait: SimDuration, context: &mut SimContext) {
         let wait = context.clocks.until(self.endpoint(), wait);
         context.after(wait, ScheduledEvent::ReportDue { node: self.node, boot: self.boot });
@@ -156,7 +156,7 @@ impl Agent {
         context.clocks.reading(self.endpoint(), context.now)
     }
 
-    /// Power is gone, and all that ran with it.
+    /// Cuts the power, which kills everything on the node.
     pub(crate) fn crash(&mut self, context: &mut SimContext) {
         self.stop_running(context);
         self.parts = Arc::default();
@@ -169,7 +169,7 @@ impl Agent {
         context.checker.gpus_are(self.node, self.gpus().all());
     }
 
-    /// Boots into a new life, with all its GPUs.
+    /// Boots into a new incarnation, with all its GPUs.
     pub(crate) fn restart(&mut self, context: &mut SimContext) {
         self.up = true;
         self.boot += 1;
@@ -276,7 +276,7 @@ impl Agent {
         }
     }
 
-    /// Looks whether the lease has ended, at the moment when it should have.
+    /// Checks whether the lease has expired, at the time that it was due to.
     pub(crate) fn look_at_lease(&self, context: &mut SimContext) {
         if let Some(until) = self.lease_until {
             let left = context.clocks.until(self.endpoint(), until.since(self.clock(context)));

@@ -11,7 +11,7 @@ use crate::scenario_syntax::{SpellingError, Word};
 
 macro_rules! invariants {
     ($($variant:ident $word:literal $name:literal $statement:literal $formula:literal)+) => {
-        /// A rule that holds at every moment of every run.
+        /// A property that must hold at all times in every run.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Invariant {
             $(
@@ -23,25 +23,25 @@ macro_rules! invariants {
         }
 
         impl Invariant {
-            /// All of them, in the order in which they are shown.
+            /// Every invariant, in display order.
             pub const ALL: [Invariant; [$($word),+].len()] = [$(Invariant::$variant),+];
 
-            /// Its name in the field.
+            /// The invariant's conventional name.
             pub const fn name(self) -> &'static str {
                 match self { $(Invariant::$variant => $name),+ }
             }
 
-            /// The word for it in scenario files.
+            /// The keyword in scenario files.
             pub const fn word(self) -> &'static str {
                 match self { $(Invariant::$variant => $word),+ }
             }
 
-            /// What it says.
+            /// The invariant as a sentence.
             pub const fn statement(self) -> &'static str {
                 match self { $(Invariant::$variant => $statement),+ }
             }
 
-            /// What it says, in symbols.
+            /// The invariant as a formula.
             pub const fn formula(self) -> &'static str {
                 match self { $(Invariant::$variant => $formula),+ }
             }

@@ -1,7 +1,7 @@
-//! The invariant checker: is told what happens, keeps a history of its own, and records violations.
+//! The invariant checker, which observes events, keeps its own history and records violations.
 //!
-//! It never asks the components what they believe. What it knows of jobs on nodes it heard from their starts and ends,
-//! what it knows of logs it heard from their writes, and what it knows of the cluster state it adds up itself.
+//! It never relies on a component's own view. It tracks jobs on nodes from their starts and ends, tracks logs from
+//! their writes, and derives the cluster state independently.
 
 mod chain;
 mod consensus;
@@ -35,18 +35,18 @@ use crate::environment::Environment;
 use crate::timing::Timing;
 use crate::wire::Part;
 
-/// An invariant that did not hold, and when.
+/// A violation of an invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// When.
+    /// When the violation occurred.
     pub at: SimTime,
-    /// Which.
+    /// The invariant that was violated.
     pub invariant: Invariant,
-    /// What was seen, in a sentence.
+    /// A sentence that describes what was observed.
     pub seen: String,
 }
 
-/// Keeps at most this many violations of each invariant; the first ones tell the story.
+/// The maximum number of violations kept per invariant. The first ones are the most informative.
 const KEPT: usize = 5;
 
 /// What was found.
@@ -127,7 +127,7 @@ impl InvariantChecker {
         }
     }
 
-    /// It watches no more: for speed. There is no way back, since it would have missed something.
+    /// Stops checking, for speed. It can't resume, because it would have missed events.
     pub(crate) fn fall_asleep(&mut self) {
         *self = InvariantChecker {
             asleep: true,
@@ -153,7 +153,7 @@ impl InvariantChecker {
         self.findings.now = now;
     }
 
-    /// Somebody from outside did something.
+    /// Records that an external command was applied.
     pub(crate) fn disturbed(&mut self) {
         self.contact.disturbed(self.findings.now);
     }
@@ -183,18 +183,18 @@ impl InvariantChecker {
         self.contact.disk(replica, false);
     }
 
-    /// Something befell a replica's disk.
+    /// Records a fault in a replica's disk.
     pub(crate) fn disk_fails(&mut self, replica: ReplicaId) {
         self.contact.disk(replica, true);
     }
 
-    /// It works again, if it wasn't destroyed, and will have done by then what it was slow to do.
+    /// Records that a disk was repaired. Unless it was destroyed, its delayed writes finish by `busy_until`.
     pub(crate) fn disk_is_mended(&mut self, replica: ReplicaId, destroyed: bool, busy_until: SimTime) {
         self.contact.disk(replica, destroyed);
         self.contact.disturbed(self.findings.now.max(busy_until));
     }
 
-    /// A replica's clock ticks; `linked` tells whether all is well between two.
+    /// Records a replica's clock tick. `linked` says whether the link between two endpoints is healthy.
     pub(crate) fn replica_ticks(&mut self, replica: ReplicaId, linked: impl Fn(Endpoint, Endpoint) -> bool) {
         if !self.asleep {
             let linked = |a, b| linked(Endpoint::Replica(a), Endpoint::Replica(b));
@@ -223,7 +223,7 @@ impl InvariantChecker {
         }
     }
 
-    /// A replica has dealt with something.
+    /// Checks a replica's state after it has processed an input.
     pub(crate) fn stands<R: Rng>(&mut self, replica: ReplicaId, node: &RawNode<R>) {
         if !self.asleep {
             self.consensus.stands(replica, node, &mut self.findings);
@@ -237,7 +237,7 @@ impl InvariantChecker {
         }
     }
 
-    /// A replica has made up its mind. What it says may have to wait for its disk.
+    /// Records a replica's decisions. Its messages may still have to wait for its disk.
     pub(crate) fn decides(&mut self, ready: &Ready) {
         if !self.asleep {
             let later = ready.persist.iter().flat_map(|persist| &persist.messages);
@@ -268,7 +268,7 @@ impl InvariantChecker {
         }
     }
 
-    /// A leader acts in the belief that nobody else can lead.
+    /// Records that a leader acts on its lease, assuming that there is no other leader.
     pub(crate) fn claims_lease(&mut self, term: Term) {
         let last = self.consensus.last_elected();
         if !self.asleep && last > term {
@@ -324,7 +324,7 @@ impl InvariantChecker {
         self.promised.len()
     }
 
-    /// A replica answers a question that was asked when there were so many promises.
+    /// Checks a replica's answer to a read that began when clients knew of `promises` accepted jobs.
     pub(crate) fn shows(&mut self, replica: ReplicaId, accepted: usize, promises: usize) {
         if accepted < promises {
             self.findings.broken(Invariant::FreshReads, || {

@@ -1,23 +1,23 @@
-//! What the accounting is told of jobs: one record for each start and each end.
+//! Accounting records: one for each job start and end.
 //!
-//! All records stay in the cluster state, as all jobs do. So every leader has the same ones in the same order, and the place of a record is
-//! its name: whoever leads sends on from where the database stands, and none is lost or written twice.
+//! All records stay in the cluster state, so every leader has the same records in the same order, and a record's index
+//! identifies it. A leader resumes from the database's last record, so none is lost or written twice.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, Outcome, SimTime};
 
 use super::{Entry, JobState, Jobs, Op, Order};
 
-/// A start or an end.
+/// The record of a job starting, ending or being requeued.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountingRecord {
-    /// Of which job.
+    /// The job's ID.
     pub job: JobId,
-    /// When.
+    /// When the change happened.
     pub at: SimTime,
-    /// Of its how-manieth attempt; 0 if it ended without a start.
+    /// The attempt number, or 0 if the job ended without starting.
     pub attempt: u32,
-    /// Processors that it holds, or held.
+    /// The number of CPUs that the job holds or held.
     pub cpus: u32,
     /// What happened to it.
     pub change: Change,

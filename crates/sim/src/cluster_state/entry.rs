@@ -1,4 +1,5 @@
-//! The entries of the replicated log. New variants go last: the log and the digest know them by their places.
+//! The entries of the replicated log. Add new variants at the end, because the log and the digest identify them by
+//! position.
 
 use std::sync::Arc;
 
@@ -15,21 +16,21 @@ use super::{Eviction, NodeReason, NodeState, Order, Preempted, queues_as_text};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Op {
-    /// Take this job.
+    /// Submit this job.
     Submit(Arc<JobSpec>),
     /// Switch backfill on or off.
     SetBackfill(bool),
     /// Schedule by the policy of this name.
     SetPolicy(Arc<str>),
-    /// Do something about one job or node.
+    /// Carry out an operator's order.
     Order {
         order: Order,
-        /// When it was asked.
+        /// When the order was given.
         at: SimTime,
     },
-    /// From the leader, in place of [`Op::Submit`]: it could not save the script of this job, and refuses it.
+    /// The leader logs this in place of [`Op::Submit`] when it can't save the job's script, which rejects the job.
     Unsaved(JobId),
-    /// Give these time limits to those of these jobs that still wait.
+    /// Set the time limits of those of these jobs that are still pending.
     SetLimits(Vec<(JobId, SimDuration)>),
     /// Take this node out of service, and note why.
     Drain { node: NodeId, reason: NodeReason },
@@ -43,78 +44,78 @@ pub enum Op {
     SetReclaim(bool),
 }
 
-/// A request with its name: `seq` counts up within a session, so that a retry is known for what it is.
+/// A client request. `session` and `seq` identify it, so that a retry can be recognized.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Request {
-    /// Who asks.
+    /// The client's session.
     pub session: u64,
-    /// Its how-manieth request this is, from 1.
+    /// The request's sequence number within the session, starting at 1.
     pub seq: u64,
-    /// What is asked.
+    /// The requested operation.
     pub op: Op,
 }
 
-/// What a client is told.
+/// The reply to a client request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reply {
-    /// It is in the cluster state for good.
+    /// The request was committed.
     Accepted,
-    /// There is a job with this number already.
+    /// A job with this ID already exists.
     DuplicateJob,
     /// There is no policy of this name.
     NoSuchPolicy,
-    /// The cluster state has an [`OrderError`].
+    /// The cluster state rejected the order with an [`OrderError`].
     NotPossible,
-    /// An I/O error: the script could not be saved, and the job has no number.
+    /// The job's script couldn't be saved because of an I/O error, so the job wasn't accepted.
     NotSaved,
 }
 
-/// Why a node's state is changed, or a job requeued: silence alone is never enough.
+/// The evidence for changing a node's state or requeuing a job. Silence alone never justifies a requeue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Evidence {
     /// The node reported.
     Report,
-    /// Nothing was heard since then. Good for suspicion, not for more.
+    /// The node has been silent. This is enough to mark it suspect, but not down.
     Silence {
         /// When its last report came in, or when this leader began to listen.
         since: SimTime,
     },
-    /// Its lease must have ended: an agent stops its jobs by then at the latest.
+    /// The node's lease must have expired, so its agent has stopped its jobs.
     LeaseEnded {
         /// The end of the last lease that it can hold.
         at: SimTime,
     },
-    /// It came back as a new incarnation, which starts without jobs.
+    /// The node came back as a new incarnation, which starts without jobs.
     NewIncarnation {
         /// The new incarnation.
         incarnation: u32,
     },
     /// The node reported that the process died with one of its GPUs.
     DeadGpu {
-        /// The GPU's place in the node.
+        /// The GPU's index in the node, starting at 0.
         slot: u32,
-        /// What befell it.
+        /// The GPU's fault.
         fault: GpuFault,
     },
 }
 
-/// Why a job that runs goes back to the queue.
+/// The reason that a running job is requeued.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Cause {
-    /// A node under it was lost.
+    /// One of the job's nodes was lost.
     Lost {
         node: NodeId,
-        /// How that is known.
+        /// The evidence for the loss.
         evidence: Evidence,
     },
     /// The operator ordered it.
     Ordered,
-    /// It had to make room for another job.
+    /// The job was preempted.
     Preempted,
 }
 
-/// One line of the replicated log.
+/// An entry in the replicated log.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Entry {
@@ -123,12 +124,12 @@ pub enum Entry {
     /// The leader's scheduler starts a job.
     Start {
         job: JobId,
-        /// Its how-manieth attempt, from 1.
+        /// The attempt number, starting at 1.
         attempt: u32,
         placement: Placement,
         /// When this was decided.
         at: SimTime,
-        /// Whether it passed a job that waits before it.
+        /// Whether the job was backfilled.
         backfilled: bool,
     },
     /// All parts of a job have ended.
@@ -143,7 +144,7 @@ pub enum Entry {
     /// A running job goes back to the queue.
     Requeue {
         job: JobId,
-        /// The attempt that is over.
+        /// The number of the attempt that ended.
         attempt: u32,
         cause: Cause,
         /// When this was decided.
@@ -152,7 +153,7 @@ pub enum Entry {
     /// A node changes its state.
     Node {
         node: NodeId,
-        /// The life that this is about: a node's restarts and self-fencings are counted.
+        /// The node's incarnation, which increases each time that it restarts or fences itself.
         incarnation: u32,
         /// Its state from now on.
         state: NodeState,
@@ -161,19 +162,19 @@ pub enum Entry {
         /// When this was decided.
         at: SimTime,
     },
-    /// Just these GPUs of a node are broken, as it reported: nobody starts on them.
+    /// A node reported its complete set of failed GPUs. No job starts on them.
     Gpus {
         node: NodeId,
-        /// The life in which it reported.
+        /// The incarnation that sent the report.
         incarnation: u32,
         /// What is wrong with them.
         faults: GpuFaults,
         /// When this was decided.
         at: SimTime,
     },
-    /// A running job has to make room. It holds its nodes until all its parts have ended.
+    /// A running job is preempted. It holds its nodes until all its parts have ended.
     Preempt { job: JobId, attempt: u32, terms: Preempted },
-    /// Under Kubernetes, just these pods of a waiting job are bound. They are given back before it starts.
+    /// Under Kubernetes, sets which pods of a pending job are bound. They are released before the job starts.
     Bind {
         job: JobId,
         pods: Vec<BoundPod>,
@@ -198,12 +199,12 @@ pub enum Entry {
 }
 
 impl Entry {
-    /// As bytes for the log.
+    /// Encodes the entry for the Raft log.
     pub fn encode(&self) -> Option<Arc<[u8]>> {
         postcard::to_stdvec(self).ok().map(Into::into)
     }
 
-    /// From the bytes of the log.
+    /// Decodes an entry from the Raft log.
     pub fn decode(data: &[u8]) -> Option<Entry> {
         postcard::from_bytes(data).ok()
     }

@@ -1,11 +1,11 @@
-//! What the cluster state holds of single GPUs: which are broken, as their nodes reported.
+//! The failed GPUs in the cluster state, as their nodes reported them.
 
 use switchyard_model::{GpuFaults, NodeId};
 
 use super::{Applied, ClusterState};
 
 impl ClusterState {
-    /// What is wrong with the GPUs of a node, as far as that is committed.
+    /// The committed faults of a node's GPUs.
     pub fn gpu_faults(&self, node: NodeId) -> GpuFaults {
         self.gpus.get(&node).copied().unwrap_or_default()
     }

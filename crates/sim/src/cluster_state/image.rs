@@ -1,4 +1,4 @@
-//! The cluster state as bytes: for a snapshot, which takes the place of the log that led to it, and for the run's digest.
+//! Serializes the cluster state, for Raft snapshots and for the run's digest.
 
 use std::sync::Arc;
 
@@ -40,7 +40,7 @@ impl ClusterState {
         Some(cluster_state)
     }
 
-    /// Lets a digest take in what stands here.
+    /// Adds this state to `digest`.
     pub fn add_to(&self, digest: &mut RunDigest) {
         let ClusterState { jobs, nodes, sessions, setting, roster, .. } = self;
         match postcard::to_stdvec(&(jobs, nodes, sessions, setting)) {

@@ -1,5 +1,5 @@
-//! The jobs of a cluster state, which copies share but for those that have changed: the cluster states of all replicas go into every copy of the
-//! world.
+//! The job records of a cluster state. Clones share unchanged records, because every copy of the world includes the
+//! state of every replica.
 
 use std::sync::Arc;
 
@@ -9,33 +9,33 @@ use switchyard_model::JobId;
 
 use super::JobRecord;
 
-/// Jobs by number.
+/// Job records by ID.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Jobs(OrdMap<JobId, Arc<JobRecord>>);
 
 impl Jobs {
-    /// All jobs, in the order of their numbers.
+    /// All job IDs and records, in order of ID.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&JobId, &JobRecord)> {
         self.0.iter().map(|(job, record)| (job, &**record))
     }
 
-    /// What stands about each, in the order of their numbers.
+    /// All job records, in order of ID.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &JobRecord> {
         self.iter().map(|(_, record)| record)
     }
 
-    /// How many there are.
+    /// The number of jobs.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there are none.
+    /// Whether there are no jobs.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// One job.
+    /// The record of one job.
     pub fn get(&self, job: JobId) -> Option<&JobRecord> {
         self.0.get(&job).map(|record| &**record)
     }

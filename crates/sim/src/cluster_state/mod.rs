@@ -1,7 +1,7 @@
-//! The replicated state machine: all replicas keep it alike by applying the same entries in the same order.
+//! The replicated state machine. Replicas stay identical by applying the same entries in the same order.
 //!
-//! An entry is a proposal until it is applied. [`ClusterState::apply`] checks each against the cluster state as it stands then, because a
-//! proposal may be old by the time it commits: its leader may have been deposed, its job requeued, its node gone.
+//! An entry is only a proposal until it is applied. [`ClusterState::apply`] checks each one against the current state,
+//! because it may be stale by the time it commits: its leader may have been deposed, its job requeued or its node lost.
 
 mod accounting;
 mod entry;
@@ -48,51 +48,51 @@ pub(crate) use quotas::as_text as queues_as_text;
 pub use reasons::NodeReason;
 pub use roster::{HostAssignment, Roster, peer_id, replica_of};
 
-/// Where a job stands.
+/// The state of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum JobState {
-    /// Waits.
+    /// The job is in the queue.
     Pending,
-    /// Was started and has not ended yet.
+    /// The job has started and not yet ended.
     Running,
-    /// Has ended.
+    /// The job has ended with this outcome.
     Finished(Outcome),
 }
 
-/// What stands in the cluster state about a job.
+/// A job's record in the cluster state.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct JobRecord {
-    /// What was asked.
+    /// The job as it was requested.
     pub spec: Arc<JobSpec>,
-    /// Where it stands.
+    /// The job's current state.
     pub state: JobState,
-    /// How often it was started so far.
+    /// The number of times that the job has started.
     pub attempt: u32,
-    /// What it holds, or held last.
+    /// The job's current or most recent placement.
     pub placement: Placement,
-    /// The life of each node of the placement when the job was started there.
+    /// The incarnation of each node in the placement when the job started.
     pub incarnations: Vec<u32>,
     /// When its last start was decided.
     pub started_at: SimTime,
     /// When it ended.
     pub ended_at: SimTime,
-    /// Whether its last start passed a job that waits before it.
+    /// Whether the latest attempt was backfilled.
     pub backfilled: bool,
-    /// Whether the operator holds it back.
+    /// Whether the operator has put the job on hold.
     pub held: bool,
-    /// What the operator wants of it while it runs.
+    /// The operator's outstanding request to stop the running job, if any.
     pub stop: Option<Stop>,
 }
 
-/// What became of an entry when it was applied.
+/// The result of applying an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Applied {
-    /// It holds.
+    /// The entry took effect.
     Done,
-    /// A retry of something that holds already.
+    /// The entry repeats one that was already applied.
     Duplicate,
-    /// It came too late and changes nothing.
+    /// The entry is out of date and changes nothing.
     Stale,
 }
 
@@ -121,7 +121,7 @@ pub struct ClusterState {
     quotas: Quotas,
 }
 
-/// What few runs have. It enters images and digests only if there is any.
+/// State that few runs have. It is part of snapshots and digests only if it isn't empty.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Extras {
     /// By job and attempt.
@@ -136,7 +136,7 @@ impl Extras {
 }
 
 impl ClusterState {
-    /// An empty cluster state for these machines and replicas, with the scheduler set like this.
+    /// An empty state for the nodes of `fleet`, with this scheduler setting and these replicas.
     pub fn new(fleet: &Fleet, setting: Setting, roster: Roster) -> Self {
         let node = NodeRecord {
             state: NodeState::Joining,
@@ -166,7 +166,7 @@ impl ClusterState {
         &self.jobs
     }
 
-    /// One job.
+    /// The record of one job.
     pub fn job(&self, job: JobId) -> Option<&JobRecord> {
         self.jobs.get(job)
     }
@@ -188,7 +188,7 @@ impl ClusterState {
         self.newest
     }
 
-    /// Which replicas should take part, and which do.
+    /// The desired and the actual membership of the control plane.
     pub const fn roster(&self) -> &Roster {
         &self.roster
     }
@@ -203,12 +203,12 @@ impl ClusterState {
         &self.nodes
     }
 
-    /// One node.
+    /// The record of one node.
     pub fn node(&self, node: NodeId) -> Option<&NodeRecord> {
         self.nodes.get(node.index())
     }
 
-    /// How the operator has set the scheduler.
+    /// The operator's choice of policy and backfill.
     pub const fn setting(&self) -> &Setting {
         &self.setting
     }
@@ -224,7 +224,7 @@ impl ClusterState {
         (*last == seq).then_some(*reply)
     }
 
-    /// Whether a request of this session is older than what was answered last.
+    /// Whether `seq` is older than the last request that was answered in this session.
     pub fn is_past(&self, session: u64, seq: u64) -> bool {
         self.sessions.get(&session).is_some_and(|(last, _)| seq < *last)
     }

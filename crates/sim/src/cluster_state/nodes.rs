@@ -1,30 +1,30 @@
-//! What the cluster state holds of the nodes, and what jobs have taken of them.
+//! The node records in the cluster state, including the resources that jobs hold.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{Fleet, GpuSet, NodeShare, Resources};
 
-/// What the control plane holds of a node.
+/// The state of a node, as the control plane sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NodeState {
-    /// Has not reported since the cluster was set up.
+    /// The node hasn't reported since the cluster was set up.
     Joining,
-    /// Reports; takes jobs.
+    /// The node is reporting and accepts jobs.
     Up,
-    /// Silent for a while. Its jobs may run or not; it takes no new ones.
+    /// The node has been silent for a while. Its jobs may still be running, but it gets no new ones.
     Suspect,
-    /// Its lease has ended: nothing runs there.
+    /// The node's lease has expired, so nothing is running on it.
     Down,
 }
 
-/// What stands in the cluster state about a node.
+/// A node's record in the cluster state.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct NodeRecord {
     /// Its state.
     pub state: NodeState,
-    /// Its current life; 0 before it first reported.
+    /// The node's current incarnation, or 0 before its first report.
     pub incarnation: u32,
-    /// Whether the operator has taken it out of service: nobody new starts there.
+    /// Whether the operator has drained the node, so that no new job starts on it.
     pub drained: bool,
     pub(super) used: Resources,
     pub(super) used_gpus: GpuSet,
@@ -41,12 +41,12 @@ impl NodeRecord {
         self.state == NodeState::Up && !self.drained
     }
 
-    /// What jobs hold of it.
+    /// The resources that jobs hold on the node.
     pub const fn used(&self) -> Resources {
         Resources { gpus: self.used_gpus.len(), ..self.used }
     }
 
-    /// Whether no job holds anything of it.
+    /// Whether no job holds any of the node's resources.
     pub fn is_idle(&self) -> bool {
         self.used() == Resources::default()
     }

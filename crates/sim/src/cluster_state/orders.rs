@@ -1,7 +1,7 @@
-//! What the operator orders about one job or one node, and what the cluster state makes of it.
+//! Operator orders for a job, node or replica, and how the cluster state applies them.
 //!
-//! An order about a job that runs is a request in the cluster state: the leader stops the job's parts, and only when all have stopped does it end or
-//! go back to the queue.
+//! An order to stop a running job is recorded in the cluster state. The leader then stops the job's parts, and the job
+//! only ends or is requeued once all of them have stopped.
 
 use std::sync::Arc;
 
@@ -16,66 +16,67 @@ use crate::scenario_syntax;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Order {
-    /// Nobody new starts on this node; what runs there runs on (Slurm: `scontrol update nodename=... state=drain`).
+    /// Stops new jobs from starting on the node, and lets running jobs continue (Slurm:
+    /// `scontrol update nodename=... state=drain`).
     Drain(#[serde(with = "scenario_syntax::node")] NodeId),
-    /// It takes jobs again (`state=resume`).
+    /// Returns the node to service (`state=resume`).
     Resume(#[serde(with = "scenario_syntax::node")] NodeId),
-    /// This job doesn't start before it is released; it keeps its place in line (`scontrol hold`).
+    /// Keeps the job from starting until it is released. It keeps its place in the queue (`scontrol hold`).
     Hold(JobId),
-    /// It waits for its turn like any other (`scontrol release`).
+    /// Releases a held job (`scontrol release`).
     Release(JobId),
-    /// It stops, and goes back to the queue (`scontrol requeue`).
+    /// Stops a running job and requeues it (`scontrol requeue`).
     Requeue(JobId),
-    /// It leaves the queue, or stops (`scancel`).
+    /// Cancels a pending or running job (`scancel`).
     Cancel(JobId),
-    /// The replica on this host takes part in the control plane, beginning with an empty disk.
+    /// Adds the replica on this host to the control plane, with an empty disk.
     AddReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
-    /// It no longer does.
+    /// Removes the replica from the control plane.
     RemoveReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
-    /// Its disk is formatted, and it joins again as a new member.
+    /// Formats the replica's disk, and adds it again as a new member.
     ReplaceReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
-    /// A job that waits or runs gets another time limit (`scontrol update JobId=... TimeLimit=...`).
+    /// Changes the time limit of a pending or running job (`scontrol update JobId=... TimeLimit=...`).
     SetLimit {
-        /// Which job.
+        /// The job's ID.
         job: JobId,
-        /// Counted from its start. A job that has run for longer is stopped.
+        /// The new limit, counted from the job's start. A job that has already run longer is stopped.
         #[serde(with = "scenario_syntax::duration")]
         limit: SimDuration,
     },
     /// A pending job gets another priority (`scontrol update JobId=... Nice=...`).
     SetNice {
-        /// Which job.
+        /// The job's ID.
         job: JobId,
         /// Subtracted from its priority, so a negative value moves it up.
         nice: i32,
     },
 }
 
-/// Why an order can't be followed, in one sentence.
+/// The reason that an order was rejected. It displays as one sentence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum OrderError {
     /// No such job.
     #[error("Job {0} does not exist.")]
     NoSuchJob(JobId),
-    /// Too late.
+    /// The job has already ended.
     #[error("Job {0} has already ended.")]
     HasEnded(JobId),
-    /// Only who waits can be held or released.
+    /// The job is running, and only a pending job can be held or released.
     #[error("Job {0} is running; cancel or requeue it instead.")]
     Runs(JobId),
-    /// Only who runs can be requeued.
+    /// The job is pending, and only a running job can be requeued.
     #[error("Job {0} is already pending.")]
     Waits(JobId),
-    /// Only who takes part can be replaced.
+    /// The replica isn't a member, so it can't be replaced.
     #[error("Replica {} is not a member of the control plane; add it instead.", .0.letter())]
     TakesNoPart(ReplicaId),
-    /// Nobody could decide without it.
+    /// The change would leave too few other replicas.
     #[error("Removing replica {} would leave too few replicas; add another one first.", .0.letter())]
     TooFewOthers(ReplicaId),
-    /// It is as it should be.
+    /// The order would change nothing.
     #[error("It is already in that state.")]
     IsSo,
-    /// Too short or too long.
+    /// The time limit is too short or too long.
     #[error("The time limit must be between 1 second and 365 days.")]
     LimitOutOfRange,
     /// Only a pending job has a priority.
@@ -90,7 +91,7 @@ pub(crate) fn check_limit(limit: SimDuration) -> Result<(), OrderError> {
 }
 
 impl ClusterState {
-    /// Why this order can't be followed, if it can't.
+    /// The reason that `order` would be rejected, if any.
     pub fn order_error(&self, order: Order) -> Option<OrderError> {
         let record = |job| self.job(job).ok_or(OrderError::NoSuchJob(job));
         let check = || match order {
@@ -200,12 +201,12 @@ impl ClusterState {
     }
 }
 
-/// What the operator wants of a job that runs: that it stops, and then this.
+/// What happens to a running job after the operator has stopped it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Stop {
-    /// It is over.
+    /// The job is canceled.
     Cancel,
-    /// It goes back to the queue.
+    /// The job is requeued.
     Requeue,
 }

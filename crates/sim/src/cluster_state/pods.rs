@@ -1,4 +1,4 @@
-//! What the cluster state holds of half-started jobs under Kubernetes: the pods that are bound and wait for the others.
+//! The bound pods of partially scheduled jobs under Kubernetes, which wait for the job's other pods.
 
 use switchyard_model::JobId;
 use switchyard_scheduler::BoundPod;
@@ -6,12 +6,13 @@ use switchyard_scheduler::BoundPod;
 use super::{Applied, ClusterState};
 
 impl ClusterState {
-    /// The waiting jobs of which some pods are bound, by number. What those hold is not in use by [`NodeRecord`](super::NodeRecord).
+    /// The pending jobs that have some pods bound, by ID. A [`NodeRecord`](super::NodeRecord) doesn't count those pods'
+    /// resources as used.
     pub fn half_started(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
         self.pods.iter().map(|(job, pods)| (*job, &pods[..]))
     }
 
-    /// The bound pods of one waiting job.
+    /// The bound pods of one pending job.
     pub fn bound_pods(&self, job: JobId) -> &[BoundPod] {
         self.pods.get(&job).map_or(&[], |pods| pods)
     }

@@ -1,4 +1,4 @@
-//! What the cluster state holds of preemptions: all that a new leader needs to see one through.
+//! Preemptions in the cluster state, with everything that a new leader needs to complete one.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, JobSpec, PerMille, PreemptMode, SimDuration, SimTime};
@@ -10,19 +10,19 @@ use crate::wire::Allowance;
 /// Slurm's controller looks at whole seconds.
 const SECOND: SimDuration = SimDuration::from_secs(1);
 
-/// The terms on which an attempt of a job makes room. They hold even if the policy changes meanwhile.
+/// The terms on which an attempt is preempted. They still apply if the policy changes in the meantime.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Preempted {
-    /// The job that needs the room; unknown if this was before the run began.
+    /// The preempting job. `None` if the preemption happened before the run began.
     pub by: Option<JobId>,
     /// When it was decided.
     pub at: SimTime,
     /// The end of the grace time.
     pub until: SimTime,
-    /// How long it waits before it may start again; `None` if it is cancelled.
+    /// How long the job is ineligible after it is requeued. `None` if it is canceled instead.
     pub requeue_delay: Option<SimDuration>,
-    /// The part of its work that it keeps.
+    /// The fraction of the job's work that is kept.
     pub checkpoint: PerMille,
 }
 
@@ -64,7 +64,7 @@ pub(crate) struct Requeued {
 }
 
 impl ClusterState {
-    /// The terms on which this attempt has or had to make room.
+    /// The terms of this attempt's preemption, if it was preempted.
     pub fn preemption(&self, job: JobId, attempt: u32) -> Option<&Preempted> {
         self.extras.preemptions.get(&(job, attempt)).map(|(terms, _)| terms)
     }

@@ -1,4 +1,4 @@
-//! Why nodes are out of service, in the operator's words.
+//! The operator's reasons for taking nodes out of service.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use switchyard_model::{JobId, NodeId, SimTime};
 
 use super::{ClusterState, JobRecord, JobState, Reply, Stop};
 
-/// What the operator noted of a node that is out of service.
+/// The operator's note on a node that is out of service.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct NodeReason {
@@ -20,7 +20,7 @@ pub struct NodeReason {
 }
 
 impl ClusterState {
-    /// Why a node is out of service, if somebody said so.
+    /// The reason that a node is out of service, if one was given.
     pub fn node_reason(&self, node: NodeId) -> Option<&NodeReason> {
         self.extras.reasons.get(&node)
     }

@@ -1,7 +1,7 @@
-//! Which replicas should take part in the control plane, and which do: what the operator ordered, and what the log says.
+//! Control plane membership: the replicas that the operator wants, and those that the log has committed.
 //!
-//! The leader brings the two together, one change after the other, and so does the next one if it is deposed meanwhile. A
-//! replica that begins with an empty disk is a new member with a new name: under the old one it could vote a second time.
+//! The leader reconciles the two one change at a time, and a new leader continues where the last one stopped. A replica
+//! with an empty disk joins as a new member with a new ID, because it could vote twice under its old one.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::ReplicaId;
@@ -9,26 +9,26 @@ use switchyard_raft::{Membership, PeerId};
 
 use super::{Order, OrderError};
 
-/// The name of a replica in the consensus core: its number, and its life.
+/// A replica's Raft ID, made from its number and its `life`, which changes whenever its disk is replaced.
 pub const fn peer_id(replica: ReplicaId, life: u32) -> PeerId {
     (life as PeerId) << 32 | replica.0 as PeerId
 }
 
-/// The replica with this name in the consensus core, in whatever life.
+/// The replica that a Raft ID belongs to, in any of its lives.
 pub const fn replica_of(peer: PeerId) -> ReplicaId {
     ReplicaId(peer as u32)
 }
 
-/// What is ordered for one host.
+/// The desired membership of one control plane host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HostAssignment {
-    /// Whether its replica should take part.
+    /// Whether the host's replica should be a member.
     pub takes_part: bool,
-    /// In which life. Each begins with an empty disk.
+    /// The replica's generation. Each one starts with an empty disk.
     pub life: u32,
 }
 
-/// The hosts of the control plane, and the group as it was committed last.
+/// The control plane's hosts, and its last committed membership.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Roster {
     founders: u32,
@@ -50,7 +50,7 @@ impl Roster {
         self.founders
     }
 
-    /// The group as it was committed last.
+    /// The last committed membership.
     pub const fn group(&self) -> &Membership {
         &self.group
     }
@@ -72,7 +72,7 @@ impl Roster {
         self.wanted().any(|wanted| wanted == peer)
     }
 
-    /// Whether just those take part who should.
+    /// Whether the committed membership matches the desired one.
     pub fn is_settled(&self) -> bool {
         let Membership { voters, outgoing, learners } = &self.group;
         outgoing.is_empty()
@@ -81,7 +81,7 @@ impl Roster {
             && voters.iter().all(|peer| self.wants(*peer))
     }
 
-    /// The next host whose replica votes, in a circle.
+    /// The next host with a voting replica, wrapping around.
     pub(crate) fn next_voter(&self, after: ReplicaId) -> ReplicaId {
         let hosts = self.assignments.len() as u32;
         let others = (1..=hosts).map(|step| ReplicaId((after.0 + step) % hosts));

@@ -24,9 +24,9 @@ pub struct Replica {
     id: ReplicaId,
     replicas: u32,
     seed: u64,
-    /// Counts the members that this host has been: each began with an empty disk.
+    /// Counts the Raft members that this host has been. Each one started with an empty disk.
     life: u32,
-    /// Counts process starts, so that timers of an earlier process are known for what they are.
+    /// Counts process starts, so that timers from an earlier process can be ignored.
     epoch: u32,
     /// The running process; `None` while it is down.
     process: Option<Process>,
@@ -73,7 +73,7 @@ impl Replica {
         self.epoch == 0
     }
 
-    /// Its name in the consensus core.
+    /// The replica's Raft ID.
     pub const fn peer(&self) -> PeerId {
         peer_id(self.id, self.life)
     }
@@ -98,7 +98,7 @@ impl Replica {
         self.process.as_ref().map_or(0, |process| process.applied)
     }
 
-    /// Its duties as leader, while it has any and has caught up with its term.
+    /// The replica's controller, if it is the leader and has caught up with its term.
     pub fn controller(&self) -> Option<&LeaderController> {
         self.process.as_ref()?.controller.as_ref()
     }
@@ -175,7 +175,7 @@ impl Replica {
         self.disk.crash();
     }
 
-    /// The process can't write: whatever it said from now on, it could not keep.
+    /// Stops the process after a write error, because it could no longer persist what it acknowledges.
     fn give_up(&mut self, error: WriteError, context: &mut SimContext) {
         self.crash(context);
         context.tell(Event::DiskFailed { replica: self.id, error });
@@ -222,8 +222,8 @@ impl Replica {
         self.carry_out(context);
     }
 
-    /// The process stood still, and its next tick is this late: it counts the ticks that it has missed before it does
-    /// anything else, or it would believe in promises that have run out.
+    /// Catches up on the ticks that a paused process missed before it does anything else. Otherwise, it would trust
+    /// expired leases.
     pub(crate) fn make_up_for(&mut self, late: SimDuration, context: &mut SimContext) {
         let Some(process) = self.process.as_mut() else { return };
         // After two of the longest timeouts nothing is left that could run out.

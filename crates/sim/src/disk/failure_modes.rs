@@ -1,4 +1,4 @@
-//! What can go wrong with a disk, and the rules of its user that can be broken on purpose.
+//! Disk faults, and the durability rules that can be broken on purpose.
 
 use std::fmt;
 
@@ -9,13 +9,13 @@ use thiserror::Error;
 
 use crate::scenario_syntax;
 
-/// A fault of a replica's disk. It lasts until the disk is mended, unless it says otherwise.
+/// A fault of a replica's disk. Unless noted otherwise, it lasts until the disk is repaired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum DiskFault {
     /// Every write takes this much longer.
     Slow(#[serde(with = "scenario_syntax::duration")] SimDuration),
-    /// No write is ever done. Those that wait are done once the disk is mended.
+    /// Writes hang until the disk is repaired.
     Hung,
     /// Nothing more can be written; what was written before is synced.
     Full,
@@ -27,16 +27,17 @@ pub enum DiskFault {
     Tears,
     /// The next fsync fails and the bytes are gone, but the one after it reports success for them. Happens once.
     FsyncFails,
-    /// Fsync reports success and does nothing: the next loss of power takes it all.
+    /// Fsync reports success without syncing, so the next power loss discards those writes.
     Lies,
-    /// A bit of the record that brought this entry turns over; of the newest one before, if there is none. Can't be mended.
+    /// Flips a bit in the record that holds this entry, or in the latest earlier record if none does. This can't be
+    /// repaired.
     Rots(Index),
-    /// The disk is empty, and the replica doesn't know. Can't be mended.
+    /// Erases the disk without the replica noticing. This can't be repaired.
     Wiped,
 }
 
 impl fmt::Display for DiskFault {
-    /// What an onlooker says of "the disk of replica B".
+    /// A phrase that can follow "the disk of replica B".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             DiskFault::Slow(more) => {
@@ -58,13 +59,13 @@ impl fmt::Display for DiskFault {
 }
 
 impl DiskFault {
-    /// Whether it may take what was acknowledged from a user that makes no mistake.
+    /// Whether the fault can destroy acknowledged data even if the replica follows every rule.
     pub const fn destroys(self) -> bool {
         matches!(self, DiskFault::Lies | DiskFault::Rots(_) | DiskFault::Wiped)
     }
 }
 
-/// A rule without which a disk can't be trusted. Each can be broken, to see that it is missed.
+/// A rule that durability depends on. Each one can be broken on purpose, to show what it prevents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DiskRule {
@@ -74,14 +75,14 @@ pub enum DiskRule {
     StopAfterFailedFsync,
     /// A record counts only if its checksum is right.
     VerifyChecksums,
-    /// Recovery cuts off only what was never acknowledged.
+    /// Recovery only truncates records that were never acknowledged.
     KeepAcknowledged,
     /// A new file is durable before it takes the old one's place.
     NewFileDurableFirst,
 }
 
 impl DiskRule {
-    /// All of them.
+    /// Every disk rule.
     pub const ALL: [DiskRule; 5] = [
         DiskRule::AcknowledgeAfterFsync,
         DiskRule::StopAfterFailedFsync,
@@ -91,21 +92,21 @@ impl DiskRule {
     ];
 }
 
-/// Why a replica can't go on writing, as the half of a sentence that follows its name.
+/// The reason that a replica can no longer write. It displays as a phrase that follows the replica's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
 pub enum WriteError {
-    /// No room.
+    /// The disk is full.
     #[error("found that its disk was full")]
     Full,
-    /// No permission.
+    /// The disk is read-only.
     #[error("found that its disk was read-only")]
     ReadOnly,
-    /// An fsync failed: nobody knows what is on the disk until it is read again.
+    /// An fsync failed, so the disk's contents are unknown until it is read again.
     #[error("saw an fsync fail")]
     FsyncFailed,
 }
 
-/// Why a replica can't trust its disk, as the half of a sentence that follows its name.
+/// The damage that a replica found on its disk. It displays as a phrase that follows the replica's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
 #[error(
     "found its log {} after entry {readable}, but had acknowledged entries up to {acknowledged} in term {term}",
@@ -114,10 +115,10 @@ pub enum WriteError {
 pub struct Damage {
     /// The last entry that can be read.
     pub readable: Index,
-    /// Whether nothing follows there; otherwise something does that is no record.
+    /// Whether the log ends there. Otherwise, it continues with corrupt data.
     pub cut_off: bool,
     /// The last entry that was acknowledged.
     pub acknowledged: Index,
-    /// The term that was.
+    /// The term that was acknowledged.
     pub term: Term,
 }

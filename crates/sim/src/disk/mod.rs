@@ -1,17 +1,18 @@
-//! The disk of one replica: a log file of bytes, of which only what was fsynced survives, and what can go wrong with it.
+//! A replica's disk and its faults. It holds one log file, of which only fsynced bytes are certain to survive a crash.
 //!
-//! **The file.** Each write of the Raft core is one record with length, checksum and number, appended to the page cache and
-//! made durable by an fsync, in order. A snapshot begins a new file, and so does the write after the file has doubled,
-//! with all that still counts; the new file takes the old one's place when its fsync has succeeded, not before.
+//! **The file.** Each write of the Raft core is one record with a length, a checksum and a sequence number. Records are
+//! appended to the page cache and made durable by fsync, in order. A snapshot starts a new file, and so does the first
+//! write after the file has doubled in size. The new file holds all live data, and replaces the old one only after its
+//! fsync succeeds.
 //!
-//! **The mark.** A small device of its own (a "watchdog") keeps the number, term, vote and last entry of the newest record whose
-//! fsync has succeeded. It is written along with the acknowledgement and never fails here. By it recovery tells what was
-//! never acknowledged, and may be cut off, from what was, and may not. It notices a lost or damaged tail, a hole, and a
-//! wiped disk, whatever the cause. It can't notice what it never heard of (a process that acknowledges before the fsync),
-//! nor a disk that was wiped together with it: that is a new replica, and needs a new name.
+//! **The mark.** A small separate device (a "watchdog") stores the number, term, vote and last entry of the newest
+//! fsynced record. It is written along with the acknowledgment, and never fails in this model. Recovery uses it to tell
+//! unacknowledged records, which may be truncated, from acknowledged ones, which may not. This detects a lost or
+//! damaged tail, a hole and a wiped disk. It can't detect a process that acknowledges before the fsync, or a disk that
+//! was wiped together with the mark. The latter is a new replica and needs a new ID.
 //!
-//! **Recovery** reads nothing but these two. If a record up to the mark can't be read, the replica says so and stays down: it
-//! could vote twice, or help to elect someone who lacks what it had promised to keep.
+//! **Recovery** reads only the file and the mark. If a record up to the mark is unreadable, the replica reports it and
+//! stays down. Otherwise, it could vote twice, or help elect a leader that lacks entries that it had acknowledged.
 
 mod failure_modes;
 mod file;
@@ -33,7 +34,7 @@ use self::record::Record;
 use self::recovery::Contents;
 pub(crate) use self::recovery::last;
 
-/// No new file is begun for less.
+/// The minimum file size for a rewrite, in bytes.
 const REWRITE_FROM: usize = 16 * 1024;
 
 /// What a record amounts to, with all before it.
@@ -65,7 +66,7 @@ struct Pending {
     acknowledgement: Option<Acknowledgement>,
 }
 
-/// What the replica has written, durable and not.
+/// A replica's disk, with both its durable and its unsynced writes.
 #[derive(Clone, Debug)]
 pub struct Disk {
     log: File,
@@ -84,10 +85,10 @@ pub struct Disk {
     faults: Vec<DiskFault>,
     destroyed: bool,
     chance: Stream,
-    /// Room for a record, used again and again.
+    /// A reusable buffer for encoding a record.
     frame: Vec<u8>,
     broken: BTreeSet<DiskRule>,
-    /// The log of a process that is down, for onlookers.
+    /// The log of a process that is down, for display.
     left: Vec<Entry>,
 }
 
@@ -181,7 +182,7 @@ impl Disk {
         Ok(Some(self.busy_until))
     }
 
-    /// What a new file would have to begin with, if it is time for one.
+    /// The live contents that a new file must start with, if a rewrite is due.
     fn what_still_counts(&self) -> Option<Contents> {
         let due = self.next.is_none() && self.log.len() > REWRITE_FROM.max(2 * self.begun_with);
         let contents = due.then(|| Contents::read(&self.log.read(), true))?;
@@ -197,7 +198,7 @@ impl Disk {
         }
     }
 
-    /// What may be told before the fsync of the newest write, by someone who doesn't keep the rule.
+    /// The premature acknowledgment that a replica sends before the fsync if it breaks that rule.
     pub(crate) fn too_early(&mut self) -> Option<Acknowledgement> {
         if self.enforces(DiskRule::AcknowledgeAfterFsync) {
             return None;
@@ -259,7 +260,7 @@ impl Disk {
         Contents::read(&self.log.read(), self.enforces(DiskRule::VerifyChecksums))
     }
 
-    /// What a process finds that starts, and what it had to cut off, in bytes.
+    /// Recovers the state for a starting process, and returns it with the number of bytes truncated.
     pub(crate) fn recover(&mut self) -> Result<(Restored, usize), Damage> {
         let contents = self.contents();
         let found = contents.mark();
@@ -290,7 +291,7 @@ impl Disk {
         self.left = Vec::new();
     }
 
-    /// Something happens to the disk.
+    /// Injects a fault.
     pub(crate) fn suffer(&mut self, fault: DiskFault) {
         self.destroyed |= fault.destroys();
         match fault {
@@ -320,7 +321,7 @@ impl Disk {
         }
     }
 
-    /// All lasting faults are over; says how many writes will be done now.
+    /// Clears all ongoing faults, and returns the number of stalled writes that will now complete.
     pub(crate) fn mend(&mut self) -> u32 {
         self.faults.clear();
         std::mem::take(&mut self.stalled)
@@ -331,17 +332,17 @@ impl Disk {
         self.busy_until
     }
 
-    /// What is wrong with it at the moment.
+    /// The disk's active faults.
     pub fn faults(&self) -> &[DiskFault] {
         &self.faults
     }
 
-    /// Whether something befell it that may have destroyed what it had acknowledged.
+    /// Whether a fault may have destroyed acknowledged data.
     pub const fn was_destroyed(&self) -> bool {
         self.destroyed
     }
 
-    /// How many writes and fsyncs there were.
+    /// The number of writes and fsyncs so far.
     pub const fn operations(&self) -> u64 {
         self.written.number + self.durable.number
     }

@@ -90,7 +90,7 @@ pub struct Fault {
     pub kind: FaultKind,
     #[serde(default, with = "scenario_syntax::perhaps_node", skip_serializing_if = "Option::is_none")]
     pub node: Option<NodeId>,
-    /// Its place in the node, from 0.
+    /// The GPU's index in the node, starting at 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub gpu: Option<u32>,
     #[serde(default, skip_serializing_if = "Option::is_none")]

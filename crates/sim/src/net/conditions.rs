@@ -7,36 +7,37 @@ use rand::rngs::Xoshiro128PlusPlus;
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
 
-/// More than this is no share.
+/// 100%, in millionths.
 const ALL_PPM: u64 = 1_000_000;
-/// No message takes longer by itself, and no link is blocked longer.
+/// The upper bound on a latency or clog duration: one day.
 const DAY_MICROS: u64 = 86_400_000_000;
 
 /// What can be set about a link. In a scenario file: `loss_ppm`, and so on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LinkParameter {
-    /// Shortest time that a message takes.
+    /// The minimum latency of a message, in microseconds.
     LatencyMicros,
-    /// Added to it, drawn evenly for each message.
+    /// The maximum extra latency, in microseconds. Each message draws it uniformly.
     JitterMicros,
     /// Share of messages in the heavy tail, in millionths.
     TailPpm,
-    /// What those take in addition, at the least: `k` times as long for one in `k` of them, up to 1,000 times.
+    /// The minimum extra latency of a message in the heavy tail, in microseconds. One in `k` of them takes `k` times as
+    /// long, up to 1,000 times.
     TailMicros,
     /// Share of messages lost, in millionths.
     LossPpm,
     /// Share of messages that arrive twice, in millionths.
     DuplicatePpm,
-    /// The second one comes up to this much later.
+    /// The maximum delay of a duplicate after the original, in microseconds.
     ReplayMicros,
     /// Share of messages that may overtake those sent before them, in millionths.
     ReorderPpm,
-    /// Messages that can be under way at once; what is sent beyond that is dropped. 0 for any number.
+    /// The maximum number of messages in flight on a link. Further messages are dropped. 0 means no limit.
     Capacity,
-    /// Chance that a message finds the link clogged from now on, in millionths.
+    /// The probability that a message triggers a clog of its link, in millionths.
     ClogPpm,
-    /// A clogged link lets nothing through for up to this long, and then everything.
+    /// The maximum duration of a clog, in microseconds. A clogged link delays all messages until the clog ends.
     ClogMicros,
 }
 
@@ -66,12 +67,12 @@ impl LinkConditions {
         LinkConditions(parameters)
     }
 
-    /// Where a parameter stands.
+    /// The value of a parameter.
     pub const fn get(&self, parameter: LinkParameter) -> u64 {
         self.0[parameter as usize]
     }
 
-    /// The same link conditions with some parameters set anew.
+    /// The same conditions with the parameters in `set` replaced.
     #[must_use]
     pub fn with(mut self, set: &BTreeMap<LinkParameter, u64>) -> Self {
         for (parameter, value) in set {
@@ -80,7 +81,7 @@ impl LinkConditions {
         self
     }
 
-    /// The first parameter that makes no sense, as half a sentence.
+    /// A phrase that describes the first invalid parameter, if any.
     pub fn problem(&self) -> Option<&'static str> {
         use LinkParameter::*;
         let share = |parameter| self.get(parameter) > ALL_PPM;
@@ -96,8 +97,8 @@ impl LinkConditions {
         }
     }
 
-    /// Rolls for one message. The number of draws never depends on the parameters: turning one leaves all that the others
-    /// decide as it was.
+    /// Makes the random draws for one message. Their number never depends on the parameters, so changing one doesn't
+    /// affect the others.
     pub(super) fn roll(&self, chance: &mut Xoshiro128PlusPlus) -> DeliveryOutcome {
         use LinkParameter::*;
         let [lost, jitter, tail, stretch, doubled, later, overtake, clog, length] =

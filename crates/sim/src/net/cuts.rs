@@ -1,4 +1,4 @@
-//! What is done to links: partitions, cuts, switches that fail, clogs, other link conditions. And how it is taken back.
+//! Applies and heals network faults: partitions, cut links, failed switches, clogs and link conditions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,7 +36,7 @@ impl Cuts {
 }
 
 impl Network {
-    /// Whether a cut stands between the two, in this direction.
+    /// Whether the link from `from` to `to` is cut.
     pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
         self.cuts.stand(from, to, &self.hosts)
     }
@@ -51,7 +51,7 @@ impl Network {
         })
     }
 
-    /// Whether nothing was done to the link between the two that still lasts.
+    /// Whether the link between the two has no active fault.
     pub(crate) fn is_well(&self, from: Endpoint, to: Endpoint, now: SimTime) -> bool {
         let well = |link: &LinkState| {
             !link.cut && link.conditions == 0 && link.held == 0 && link.clogged_until <= now
@@ -64,17 +64,17 @@ impl Network {
         self.cuts.separate(one, other)
     }
 
-    /// The partitions in force: each is the set of those on its one side.
+    /// The active partitions, each as the set of endpoints on one side.
     pub fn partitions(&self) -> &[BTreeSet<Endpoint>] {
         &self.cuts.partitions
     }
 
-    /// Those whom nobody outside their set hears, while they hear everyone.
+    /// The muted sets. Their members receive messages from outside, but can't send any there.
     pub fn muted(&self) -> &[BTreeSet<Endpoint>] {
         &self.cuts.muted
     }
 
-    /// Whether any cut stands.
+    /// Whether any link is cut.
     pub fn is_cut_anywhere(&self) -> bool {
         self.cuts != Cuts::default()
     }

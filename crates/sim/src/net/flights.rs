@@ -1,4 +1,4 @@
-//! Messages under way: what is kept of them, and what an onlooker is told.
+//! Messages in flight, and the summaries of them that views can read.
 
 use switchyard_model::{JobId, SimTime};
 use switchyard_raft::Term;
@@ -22,10 +22,10 @@ pub(crate) struct InFlightMessage {
     pub double: bool,
 }
 
-/// A message on its way, as an onlooker sees it.
+/// A summary of a message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// Counts messages in the order of sending; one that the network repeats keeps its number.
+    /// The message's sequence number, in order of sending. A duplicate has the same number.
     pub number: u64,
     /// Sender.
     pub from: Endpoint,
@@ -33,9 +33,9 @@ pub struct Flight {
     pub to: Endpoint,
     /// What kind of message.
     pub kind: MessageKind,
-    /// The Raft term that it speaks of, if any.
+    /// The Raft term in the message, if any.
     pub term: Option<Term>,
-    /// The job that it speaks of, if any.
+    /// The job that the message is about, if any.
     pub job: Option<JobId>,
     /// When it was sent.
     pub sent: SimTime,

@@ -1,7 +1,7 @@
-//! Message filters: a scenario holds back, releases, repeats or drops single messages.
+//! Message filters, with which a scenario holds, releases, duplicates or drops individual messages.
 //!
-//! Holding decides about what *arrives* from now on, so that it catches what is under way. Two things are apart: whether
-//! a link holds (`hold`, `pass`), and what becomes of what it holds (`release`, `replay`, `drop`).
+//! A hold applies when a message *arrives*, so it also catches messages that are already in flight. `hold` and `pass`
+//! control whether a link holds messages. `release`, `replay` and `drop` control what happens to the held ones.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimTime;
@@ -14,17 +14,17 @@ use crate::wire::MessageKind;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MessageClass {
-    /// Asking for a vote, or for the promise of one.
+    /// A vote or pre-vote request.
     VoteRequest,
-    /// A vote, or its refusal.
+    /// A response that grants or denies a vote.
     Vote,
-    /// Log entries, or the question where a log matches.
+    /// Log entries, or a probe for where two logs match.
     Append,
     /// A snapshot of the cluster state.
     Snapshot,
-    /// A leader's sign of life.
+    /// A leader's heartbeat.
     Heartbeat,
-    /// A follower's answer to either.
+    /// A follower's response to the leader.
     Answer,
     /// A client's request.
     Request,
@@ -32,7 +32,7 @@ pub enum MessageClass {
     Reply,
     /// A node's report.
     Report,
-    /// An answer to a report: a lease.
+    /// The reply to a node's report, which grants a lease.
     Lease,
     /// A start order.
     Launch,
@@ -40,7 +40,7 @@ pub enum MessageClass {
     Stop,
     /// The end of a job's part.
     Ended,
-    /// Anything else.
+    /// Any other control message.
     Notice,
 }
 
@@ -50,7 +50,7 @@ pub enum MessageClass {
 pub struct MessageFilter {
     /// The links.
     pub on: Link,
-    /// The kind; without, all of them.
+    /// The class of messages to match. `None` matches all of them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub only: Option<MessageClass>,
 }
@@ -66,7 +66,7 @@ impl MessageFilter {
 }
 
 impl MessageKind {
-    /// What it is held as.
+    /// The class by which filters match this kind of message.
     pub const fn class(self) -> MessageClass {
         match self {
             MessageKind::VoteRequest => MessageClass::VoteRequest,
@@ -97,7 +97,7 @@ impl Network {
         self.held.len()
     }
 
-    /// How many messages are on their way.
+    /// The number of messages in flight.
     pub fn under_way(&self) -> usize {
         self.flights.len()
     }

@@ -1,8 +1,7 @@
-//! The simulated network: who can talk to whom, how long a message takes, what is lost, what is held back.
+//! The simulated network: connectivity, latency, message loss and held messages.
 //!
-//! Every directed link draws from a stream of its own, so that whatever is done to one leaves the link conditions on all
-//! others as it was. Cuts compose: a message passes only if no cut stands between its ends when it is sent and when it
-//! arrives.
+//! Each directed link has its own random stream, so a change to one link doesn't affect the others. A message is
+//! delivered only if no cut separates its endpoints, both when it is sent and when it arrives.
 
 mod conditions;
 mod cuts;
@@ -28,7 +27,7 @@ use crate::hosts::Hosts;
 use crate::timing::Timing;
 use crate::wire::Wire;
 
-/// Links, what is on them, and what is done to them.
+/// The network's links, messages in flight and faults.
 #[derive(Clone, Debug)]
 pub struct Network {
     links: Links,
@@ -77,7 +76,7 @@ impl Network {
         }
     }
 
-    /// What the endpoints stand on.
+    /// The racks and power feeds of the endpoints.
     pub const fn hosts(&self) -> &Hosts {
         &self.hosts
     }

@@ -1,35 +1,35 @@
-//! Networks that are half broken, by name: shapes in which published consensus systems stood still or flapped.
+//! Partial network partitions that have stalled or destabilized real consensus systems.
 //!
-//! Each is a set of cuts among the replicas, laid around the one that leads. Nodes and the login host still reach
-//! everyone.
+//! Each is a set of cut links between replicas, relative to the current leader. Nodes and the login host can still
+//! reach every replica.
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::ReplicaId;
 
-/// A half-broken network among the replicas.
+/// A partial network partition between the replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Topology {
-    /// The leader and one follower don't see each other; both see all others. Without pre-vote and leader stickiness,
-    /// leadership flaps for ever.
+    /// The leader and one follower can't reach each other, but both reach all the others. Without pre-vote and leader
+    /// stickiness, leadership flaps forever.
     Chain,
-    /// The leader reaches one follower only, and one other replica is alone; the rest are linked to each other and to that
-    /// follower. It must not stick to a leader that has lost its quorum.
+    /// The leader reaches only one follower, and another replica is isolated. The rest reach each other and that
+    /// follower, which must not stay loyal to a leader that has lost its quorum.
     Bridge,
-    /// All see one follower, and nobody sees anyone else.
+    /// Every replica reaches one central follower, and no other replica.
     Star,
-    /// The leader speaks, and hears nobody.
+    /// The leader can send messages, but not receive them.
     DeafLeader,
-    /// The leader hears, and nobody hears it.
+    /// The leader can receive messages, but not send them.
     MuteLeader,
 }
 
 impl Topology {
-    /// All of them.
+    /// Every topology.
     pub const ALL: [Topology; 5] =
         [Topology::Chain, Topology::Bridge, Topology::Star, Topology::DeafLeader, Topology::MuteLeader];
 
-    /// How many replicas it takes.
+    /// The minimum number of replicas that the topology needs.
     pub const fn replicas(self) -> u32 {
         match self {
             Topology::Bridge => 5,

@@ -16,12 +16,12 @@ pub enum Daemon {
     Reaper,
     /// Checks a job's GPUs when it ends: [`validator`](super::validator).
     Validator,
-    /// Says whose the errors of a fabric port are: [`attribution`](super::attribution).
+    /// Attributes a fabric port's errors to a job: [`attribution`](super::attribution).
     Ports,
 }
 
 impl Daemon {
-    /// All of them.
+    /// Every daemon.
     pub const ALL: [Daemon; 3] = [Daemon::Reaper, Daemon::Validator, Daemon::Ports];
 
     /// Its word in files and in the terminal.
@@ -44,7 +44,7 @@ pub enum Mode {
 }
 
 impl Mode {
-    /// All of them.
+    /// Every mode.
     pub const ALL: [Mode; 3] = [Mode::Off, Mode::Observe, Mode::Enforce];
 
     /// Its word in files and in the terminal.
@@ -58,14 +58,14 @@ impl Mode {
 #[non_exhaustive]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Finding {
-    /// A job has reached a stage of the reaper.
+    /// The reaper escalated a job to a new stage.
     Waste { job: JobId, signature: Signature, verdict: Verdict, enforced: bool },
     /// The validator found a GPU of this job unfit.
     UnfitGpu { node: NodeId, job: JobId, reason: Arc<str>, enforced: bool },
     /// A port retransmits too much.
     PortErrors {
         node: NodeId,
-        /// The job that they are counted for.
+        /// The job that the errors are attributed to.
         job: Option<JobId>,
         per_second: u32,
         enforced: bool,
@@ -74,15 +74,16 @@ pub enum Finding {
     HealthCheckFailed { node: NodeId },
 }
 
-/// What faults and daemons have cost so far, by the truth that only the simulation has. Times are GPU-seconds, counted every 15 s.
+/// The true cost of faults and daemons so far, which only a simulation can know. Times are in GPU-seconds, sampled
+/// every 15 s.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Tally {
-    /// Held by jobs that stood still or were slowed down, or spent on jobs that a GPU or a daemon then ended.
+    /// GPU time held by stalled or slowed jobs, or spent on jobs that a GPU fault or a daemon later ended.
     pub wasted: u64,
-    /// Without a job, on nodes that a daemon has drained.
+    /// Idle GPU time on nodes that a daemon drained.
     pub drained: u64,
-    /// Jobs without a fault that the reaper cancelled, or whose nodes it drained.
+    /// Jobs without a fault that the reaper canceled, or whose nodes it drained.
     pub healthy_jobs_hurt: BTreeSet<JobId>,
     /// Checks for which a daemon lacked the evidence.
     pub blind_checks: u64,

@@ -1,6 +1,7 @@
-//! What an operator deals with beside the control plane: injected [faults](crate::faults), what can be measured, and daemons that act on it.
+//! Cluster operations: injected [faults](crate::faults), telemetry, and the daemons that act on it.
 //!
-//! The rules of the daemons ([`reaper`], [`validator`], [`attribution`]) are plain functions of readings, and can be used without a world.
+//! The daemons' rules ([`reaper`], [`validator`], [`attribution`]) are plain functions of readings, so they can be used
+//! without a world.
 
 pub mod attribution;
 mod automation;

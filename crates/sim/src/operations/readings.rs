@@ -11,23 +11,23 @@ pub const GPU_MEMORY_MIB: u32 = 81_559;
 pub struct GpuReading {
     /// The job that has a process on it.
     pub process: Option<JobId>,
-    /// In percent.
+    /// GPU utilization, in percent.
     pub utilisation: u32,
-    /// Memory that is held.
+    /// Allocated GPU memory, in MiB.
     pub memory_mib: u32,
-    /// Power draw.
+    /// Power draw, in watts.
     pub watts: u32,
-    /// The clock of its multiprocessors.
+    /// The SM clock, in MHz.
     pub clock_mhz: u32,
-    /// Its temperature.
+    /// The temperature, in degrees Celsius.
     pub celsius: u32,
     /// Corrected memory errors since the boot.
     pub corrected: u32,
     /// Uncorrectable errors of its SRAM since the boot.
     pub uncorrectable_sram: u32,
-    /// The same of its DRAM.
+    /// Uncorrectable DRAM errors since boot.
     pub uncorrectable_dram: u32,
-    /// Uncorrectable errors in its whole life.
+    /// Uncorrectable errors over the GPU's lifetime.
     pub uncorrectable_lifetime: u32,
     /// Rows that were remapped for uncorrectable errors.
     pub remapped_rows: u32,
@@ -35,11 +35,11 @@ pub struct GpuReading {
     pub remap_pending: bool,
     /// A remap has failed.
     pub remap_failed: bool,
-    /// The hardware slows it down, for heat or power.
+    /// Whether the hardware is throttling the clock, because of heat or power.
     pub hardware_slowdown: bool,
-    /// The driver does.
+    /// Whether the driver is throttling the clock.
     pub software_slowdown: bool,
-    /// Its PCIe link has fewer lanes than it could.
+    /// Whether the PCIe link is running below its maximum width.
     pub narrow_link: bool,
 }
 
@@ -47,7 +47,7 @@ pub struct GpuReading {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PortCounters {
-    /// Data sent, and as much received, in words of four bytes as InfiniBand counts them.
+    /// The data sent, in InfiniBand's four-byte words. The same amount was received.
     pub data_words: u64,
     /// `symbol_error`.
     pub symbol_errors: u64,
@@ -59,10 +59,10 @@ pub struct PortCounters {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Telemetry {
-    /// When it says that it was taken.
+    /// The sample's timestamp.
     pub at: SimTime,
-    /// By place; `None` for one whose values read `[N/A]`.
+    /// The readings by GPU index. `None` for a GPU whose values read `[N/A]`.
     pub gpus: Vec<Option<GpuReading>>,
-    /// Of the port; `None` if it can't be read.
+    /// The fabric port's sequence errors. `None` if the counter can't be read.
     pub sequence_errors: Option<u64>,
 }

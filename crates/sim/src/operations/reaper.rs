@@ -11,26 +11,26 @@ const fn minutes(count: u64) -> SimDuration {
     SimDuration::from_secs(60 * count)
 }
 
-/// Between two cycles.
+/// The interval between reaper cycles.
 pub const INTERVAL: SimDuration = minutes(2);
-/// A younger job is not judged, and its samples are dropped.
+/// The warm-up period. A younger job isn't evaluated, and its samples are dropped.
 pub const WARM_UP: SimDuration = minutes(15);
-/// Samples count for so long.
+/// The window of samples that is evaluated.
 pub const WINDOW: SimDuration = minutes(20);
-/// A longer time without a sample is a fault of the collector.
+/// The longest allowed gap between samples. A longer one counts as a collector fault.
 pub const MOST_GAP: SimDuration = minutes(3);
-/// Of each node, within the window.
+/// The minimum number of samples per node within the window.
 pub const LEAST_SAMPLES: usize = 8;
-/// From the first sample of a breach to the drain.
+/// The time from the first sample of a breach until the job's nodes are drained.
 pub const DRAIN_AFTER: SimDuration = minutes(60);
-/// From the same to the cancellation. The tool has this stage only if it is configured.
+/// The time from the first sample of a breach until the job is canceled. In gpu-reaper, this stage is optional.
 pub const CANCEL_AFTER: SimDuration = minutes(240);
-/// So much utilisation on any GPU, in percent, is work.
+/// So much utilization on any GPU, in percent, is work.
 const ALIVE: u32 = 15;
 /// Below this a GPU draws idle power.
 const IDLE_WATTS: u32 = 60;
 
-/// How far a job has come.
+/// A job's escalation stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the names are the tool's")]
 pub enum Verdict {
@@ -42,33 +42,34 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// In lower case.
+    /// The name in lowercase.
     pub const fn word(self) -> &'static str {
         ["healthy", "alert", "drain", "cancel"][self as usize]
     }
 }
 
-/// What low utilisation looks like.
+/// The pattern of a job's low GPU utilization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Signature {
-    /// No memory held, no process, idle power. May be cancelled.
+    /// No memory in use, no process and idle power draw. It can escalate to cancellation.
     Idle,
-    /// Memory held, processes, below 1 %. Stops at the drain.
+    /// Memory in use, with processes, and utilization below 1%. It escalates no further than a drain.
     Hung,
-    /// Memory held, 1 to 15 %. Stops at the alert.
+    /// Memory in use, and utilization from 1% to 15%. It only raises an alert.
     Starved,
-    /// None of these. Stops at the alert.
+    /// Any other pattern. It only raises an alert.
     Unknown,
 }
 
 impl Signature {
-    /// In lower case.
+    /// The name in lowercase.
     pub const fn word(self) -> &'static str {
         ["idle", "hung", "starved", "unknown"][self as usize]
     }
 }
 
-/// A job's GPUs on one node at one moment: the most of each value, or `None` if any of them could not be read.
+/// One sample of a job's GPUs on one node. Each value is the maximum over those GPUs, or `None` if any of them couldn't
+/// be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "as in a reading")]
 pub struct Sample {
@@ -80,7 +81,7 @@ pub struct Sample {
 }
 
 impl Sample {
-    /// Of these GPUs.
+    /// Combines the readings of `gpus` into one sample.
     pub fn of(at: SimTime, gpus: &[Option<GpuReading>]) -> Self {
         let most = |value: fn(GpuReading) -> u32| {
             gpus.iter().try_fold(0, |most, gpu| Some(value((*gpu)?).max(most)))
@@ -98,40 +99,40 @@ impl Sample {
 /// A running job with GPUs, as one cycle sees it.
 #[derive(Clone, Copy, Debug)]
 pub struct Allocation<'a> {
-    /// Which job.
+    /// The job's ID.
     pub job: JobId,
     /// When this attempt began.
     pub start: SimTime,
-    /// What each of its nodes has delivered in this cycle.
+    /// The sample from each of the job's nodes in this cycle.
     pub samples: &'a [Option<Sample>],
     /// Whether all its nodes are drained, by what the controller says.
     pub is_drained: bool,
 }
 
-/// Why a job is not judged.
+/// The reason that a job isn't in breach.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// It is too young.
+    /// The job is still in its warm-up period.
     WarmUp,
     /// Samples are missing, old or unreadable: the collector's fault, not the job's.
     NoEvidence,
-    /// There are too few of them so far.
+    /// There are too few samples so far.
     TooShort,
     /// A GPU has worked within the window.
     Alive,
 }
 
-/// A breach, and what is due.
+/// A job's period of low utilization, and the action that is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Breach {
-    /// What it looks like.
+    /// The pattern of low utilization.
     pub signature: Signature,
-    /// `Alert` or more.
+    /// The stage, which is `Alert` or higher.
     pub verdict: Verdict,
-    /// Whether the last cycle had not come so far.
+    /// Whether the job reached this stage in this cycle.
     pub is_new: bool,
-    /// Its first sample.
+    /// The time of the breach's first sample.
     pub since: SimTime,
 }
 
@@ -153,15 +154,16 @@ pub struct Reaper {
 }
 
 impl Reaper {
-    /// Forgets all other jobs.
+    /// Forgets the jobs for which `runs` returns `false`.
     pub fn retain(&mut self, runs: &dyn Fn(JobId) -> bool) {
         self.jobs.retain(|job, _| runs(*job));
     }
 
-    /// One cycle for one job. With `acts_on_absent_evidence`, what is missing reads as 0, as a careless daemon has it.
+    /// Evaluates one job for one cycle. With `acts_on_absent_evidence`, missing readings count as 0, as they would in a
+    /// careless daemon.
     ///
     /// # Errors
-    /// Why there is no breach.
+    /// When the job isn't in breach. The error gives the reason.
     pub fn judge(
         &mut self,
         job: &Allocation<'_>,

@@ -1,4 +1,4 @@
-//! Which faults there are and were, and what the daemons remember.
+//! Active and past faults, and the state of the daemons.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,7 @@ const SLOW_PASSES: SimDuration = SimDuration::from_secs(30);
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outage {
-    /// What, and where.
+    /// The fault and its target.
     pub fault: Fault,
     /// When it began.
     pub since: SimTime,
@@ -51,23 +51,23 @@ pub struct Operations {
 }
 
 impl Operations {
-    /// The faults that last, oldest first.
+    /// The active faults, oldest first.
     pub fn active(&self) -> &[Outage] {
         &self.active
     }
 
-    /// Those that have ended, and then those that last.
+    /// The faults that have ended, followed by the active ones.
     pub fn outages(&self) -> impl Iterator<Item = &Outage> {
         self.past.iter().chain(&self.active)
     }
 
-    /// Since when a fault of this kind lasts on this node, or on everything.
+    /// When the active fault of this kind began, on this node or on the whole cluster.
     pub fn since(&self, kind: FaultKind, node: Option<NodeId>) -> Option<SimTime> {
         let fits = |fault: &Fault| fault.kind == kind && (fault.node.is_none() || fault.node == node);
         self.active.iter().find(|outage| fits(&outage.fault)).map(|outage| outage.since)
     }
 
-    /// Whether just this fault lasts.
+    /// Whether this exact fault is active.
     pub fn has(&self, fault: &Fault) -> bool {
         self.active.iter().any(|outage| outage.fault == *fault)
     }
@@ -77,12 +77,12 @@ impl Operations {
         self.modes[daemon as usize]
     }
 
-    /// Whether the daemons take a missing reading for a bad one.
+    /// Whether the daemons treat a missing reading as a bad one.
     pub const fn acts_on_absent_evidence(&self) -> bool {
         self.acts_on_absent_evidence
     }
 
-    /// What it all has cost.
+    /// The cost of faults and daemons so far.
     pub const fn tally(&self) -> &Tally {
         &self.tally
     }

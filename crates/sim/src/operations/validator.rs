@@ -16,10 +16,10 @@ pub enum Severity {
     Fatal,
 }
 
-/// What asking for one GPU gives.
+/// The result of querying one GPU.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Probe {
-    /// Its values.
+    /// The GPU's readings.
     Read(GpuReading),
     /// The driver answers that the GPU is gone.
     Absent,
@@ -27,15 +27,15 @@ pub enum Probe {
     Unreadable,
 }
 
-/// What the epilog comes to.
+/// The result of the epilog check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Report {
-    /// The worst that was found.
+    /// The highest severity that was found.
     pub severity: Severity,
     /// `ok`, `no-gpus`, `not-checked`, `partially-checked`, `would-drain` or `drained`.
     pub status: &'static str,
-    /// 1 drains the node.
+    /// The epilog's exit code. 1 drains the node.
     pub exit_code: u8,
     /// The checks of that severity, sorted.
     pub reason: String,
@@ -59,7 +59,8 @@ fn checks(gpu: &GpuReading) -> [(bool, Severity, &'static str); 11] {
     ]
 }
 
-/// Judges the GPUs of one job, each with its place in the node. With `acts_on_absent_evidence`, one that can't be read counts as gone.
+/// Validates a job's GPUs, each given with its index in the node. With `acts_on_absent_evidence`, an unreadable GPU
+/// counts as missing.
 pub fn validate(gpus: &[(u32, Probe)], enforce: bool, acts_on_absent_evidence: bool) -> Report {
     let (mut severity, mut reasons, mut unread) = (Severity::Ok, Vec::new(), 0);
     let mut found = |how_bad: Severity, slot: u32, check: &str| {

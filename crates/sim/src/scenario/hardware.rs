@@ -72,7 +72,7 @@ impl Scenario {
         self.hardware().is_some() || self.reliability().is_some_and(|settings| !settings.is_off())
     }
 
-    /// The number of nodes, if the hardware and that number describe the whole fleet.
+    /// The number of nodes, if the hardware and that number describe the whole cluster.
     pub(super) fn node_count(&self) -> Option<u32> {
         let fleet = self.fleet.as_ref()?;
         let nodes = fleet.classes.iter().try_fold(0_u32, |sum, class| sum.checked_add(class.count))?;

@@ -34,46 +34,46 @@ pub const SCENARIO_VERSION: u32 = 1;
 pub struct Scenario {
     /// The format's version: [`SCENARIO_VERSION`].
     pub version: u32,
-    /// What people call it.
+    /// The scenario's name.
     pub name: Arc<str>,
     /// What it shows, for whoever reads the file.
     pub about: Option<Arc<str>>,
-    /// The seed of all chance.
+    /// The seed for all randomness.
     pub seed: u64,
-    /// The machines; without, they are derived from the workload.
+    /// The cluster's nodes. If `None`, they are derived from the workload.
     pub fleet: Option<FleetSpec>,
     /// Where the jobs come from. This field also stores the environment, hardware, profiles, reliability settings and queues,
     /// so assigning to it removes them. Use [`jobs`](Self::jobs) and [`jobs_mut`](Self::jobs_mut) instead.
     pub workload: WorkloadSource,
     /// The name of the scheduling policy that the run begins with: one of [`Policy::NAMES`], or of the scenario's own.
     pub policy: Arc<str>,
-    /// Policies of the scenario's own, beside the published ones.
+    /// Custom policies, in addition to the built-in ones.
     pub policies: Vec<Policy>,
     /// How many replicas the control plane has.
     pub replicas: u32,
-    /// Hosts on which further replicas can be added.
+    /// The number of spare hosts on which replicas can be added.
     pub spares: u32,
-    /// Durations that differ from the usual ones.
+    /// Latencies, timeouts and other timing parameters.
     pub timing: Timing,
     /// Rules that are broken on purpose.
     pub broken: Vec<Sabotage>,
-    /// What must be true, and when. Whatever is expected, no invariant may break but those that are named here.
+    /// The expectations to check. Any invariant violation that isn't listed here is a failure.
     pub expect: Vec<Expectation>,
-    /// What it is a test of: with these rules broken, it goes wrong.
+    /// The rules that the scenario tests. With them broken, it must fail.
     pub without: Option<RequiredRules>,
-    /// When the run ends; without it, when all jobs have ended and all that is planned and expected has come.
+    /// When the run ends. If `None`, it ends once all jobs have ended and all interventions and expectations are past.
     pub until: Option<SimTime>,
-    /// What is done to the world, and when.
+    /// The commands to apply, with their times.
     pub interventions: Vec<Intervention>,
 }
 
-/// Rules that prevent harm in a scenario, and the harm.
+/// The rules that a scenario tests, and the invariant that they protect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RequiredRules {
     /// The rules.
     pub rules: Vec<Sabotage>,
-    /// What breaks without them.
+    /// The invariant that is violated when the rules are broken.
     pub breaks: Invariant,
 }
 
@@ -85,30 +85,30 @@ const fn default_replicas() -> u32 {
     5
 }
 
-/// More hosts than this have no letters that anyone would remember.
+/// The maximum number of spare hosts, so that replica letters stay easy to remember.
 const SPARES_MAX: u32 = 7;
 
 /// Why a scenario can't be run, in one sentence.
 #[derive(Debug, Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum ScenarioError {
-    /// Not the JSON that was expected.
+    /// The text isn't a valid scenario in JSON.
     #[error("scenario, line {line}, column {column}: {problem}")]
     Syntax {
-        /// Line, from 1.
+        /// Line, starting at 1.
         line: usize,
-        /// Column, from 1.
+        /// Column, starting at 1.
         column: usize,
-        /// What the reader says.
+        /// The parser's message.
         problem: String,
     },
-    /// Written for another version.
+    /// The file has an unsupported format version.
     #[error("scenario: version {found} is not supported; expected version {SCENARIO_VERSION}")]
     Version {
-        /// What stood there.
+        /// The value in the scenario.
         found: u32,
     },
-    /// No such policy, or one that can't be had in a world like this.
+    /// The policy is unknown, or can't be used in this scenario.
     #[error("scenario: {0}")]
     Policy(#[from] PolicyProblem),
     /// No such generator.
@@ -117,35 +117,35 @@ pub enum ScenarioError {
     /// Too many jobs.
     #[error("scenario: {0}")]
     Jobs(#[from] TooManyJobs),
-    /// It names a trace, and nobody read it.
+    /// The scenario names a trace, but the caller didn't supply it.
     #[error("scenario: the workload trace \"{file}\" was not loaded")]
     NoTrace {
         /// Its path.
         file: Arc<str>,
     },
-    /// The fleet makes no sense.
+    /// The cluster's node list is invalid.
     #[error("scenario: {0}")]
     Fleet(#[from] FleetError),
     /// Too few or too many replicas.
     #[error("scenario: replicas is {found}; it must be 1, 3, 5 or 7")]
     Replicas {
-        /// What stood there.
+        /// The value in the scenario.
         found: u32,
     },
     /// Too many hosts.
     #[error("scenario: spares is {found}; it must be at most {SPARES_MAX}")]
     Spares {
-        /// What stood there.
+        /// The value in the scenario.
         found: u32,
     },
-    /// An intervention names what is not there.
+    /// An intervention refers to something that doesn't exist.
     #[error("scenario: the intervention at {at}: {refusal}")]
     Intervention {
         at: SimTime,
         /// What is wrong with it.
         refusal: CommandError,
     },
-    /// A duration makes no sense.
+    /// A timing parameter is invalid.
     #[error("scenario: {0}")]
     Timing(&'static str),
     /// The site or the initial state is invalid, or something that depends on them.
@@ -189,7 +189,8 @@ impl Scenario {
         Ok(scenario)
     }
 
-    /// The same with the rules broken that it is a test of: now the harm must come. `None` if it names no rules.
+    /// The same scenario with the rules that it tests broken, which must then cause the violation. `None` if it names
+    /// no rules.
     pub fn without_its_rules(&self) -> Option<Scenario> {
         let RequiredRules { rules, breaks } = self.without.clone()?;
         let expect = vec![Expectation { by: None, that: Expected::Breaks(breaks) }];
@@ -202,14 +203,14 @@ impl Scenario {
         })
     }
 
-    /// When all that is planned and expected has come.
+    /// The time of the last intervention or expectation, or `until` if that is later.
     pub fn last_moment(&self) -> SimTime {
         let interventions = self.interventions.iter().map(|intervention| intervention.at);
         let expected = self.expect.iter().filter_map(|one| one.by);
         interventions.chain(expected).chain(self.until).max().unwrap_or_default()
     }
 
-    /// The first screen: the yard with its own workload.
+    /// The default scenario, which the web page opens with: the default cluster and its generated workload.
     pub fn yard(seed: u64) -> Scenario {
         Scenario {
             version: SCENARIO_VERSION,
@@ -255,7 +256,7 @@ impl Scenario {
         Ok((workload, report))
     }
 
-    /// Checks the site against the fleet, and the policies and listed jobs against the site.
+    /// Checks the site against the cluster, and the policies and listed jobs against the site.
     fn check_site(&self, fleet: &Fleet) -> Result<(), ScenarioError> {
         let site = self.environment().site;
         check_site(&site, fleet).map_err(|problem| ScenarioError::field("site", &problem))?;
@@ -289,7 +290,7 @@ impl Scenario {
         Ok(())
     }
 
-    /// Its policies, after everything else was found sensible.
+    /// Validates the scenario and returns its policies.
     pub(crate) fn check(&self) -> Result<Policies, ScenarioError> {
         if !matches!(self.replicas, 1 | 3 | 5 | 7) {
             return Err(ScenarioError::Replicas { found: self.replicas });

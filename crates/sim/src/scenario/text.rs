@@ -1,4 +1,4 @@
-//! A scenario as a person would write it: only what differs from the usual, and each intervention on one line.
+//! Writes a scenario as a person would: defaults are left out, and each intervention takes one line.
 
 use serde_json::{Map, Value};
 use switchyard_model::Reliability;

@@ -1,8 +1,8 @@
-//! Randomised fault search: a seed draws a cluster and its faults, plays them, and reports violations.
+//! Randomized fault injection: a seed generates a cluster and its faults, and the run reports any violations.
 //!
-//! A run has two parts. First everything goes wrong that may, and no invariant may break. Then a core is healed (a
-//! majority of the replicas, the machines and the login host) while the other replicas stay broken for good, and all jobs
-//! have to end within a bound. What fails is a [`Scenario`] like any other, and can be made [smaller](shrink).
+//! A run has two phases. In the first, faults are injected, and no invariant may be violated. In the second, a core is
+//! healed (a majority of the replicas, the nodes and the login host) while the other replicas stay broken, and all jobs
+//! must end within a time bound. A failing run is an ordinary [`Scenario`], which can be [minimized](shrink).
 
 mod draw;
 mod fault_patterns;
@@ -40,14 +40,14 @@ const QUEUES_EVERY: u64 = 13;
 /// What went wrong in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// An invariant broke.
+    /// An invariant was violated.
     Broke(Violation),
-    /// A healed core did not come to rest.
+    /// The cluster didn't recover after its core was healed.
     Stuck(Unmet),
 }
 
 impl Failure {
-    /// Whether it is the same trouble as another.
+    /// Whether `other` is the same kind of failure.
     fn is_like(&self, other: &Failure) -> bool {
         match (self, other) {
             (Failure::Broke(one), Failure::Broke(other)) => one.invariant == other.invariant,
@@ -67,22 +67,22 @@ impl Failure {
     }
 }
 
-/// A run of the search.
+/// The result of one run of the search.
 #[derive(Clone, Debug)]
 pub struct Explored {
     /// How many events happened.
     pub steps: u64,
-    /// The run as a scenario, with all that was done, if it failed.
+    /// If the run failed, its failure and a scenario that reproduces it.
     pub failure: Option<(Failure, Scenario)>,
 }
 
-/// Plays the run of this seed. With a broken rule, only the invariant counts that must notice. A run that takes more than
-/// `steps` events ends before its time.
+/// Runs the scenario that `seed` generates, for at most `steps` events. With a `broken` rule, only the invariant that
+/// must detect it counts.
 pub fn explore(seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
     explore_under(None, seed, broken, steps)
 }
 
-/// The same run, but it begins with the policy of this name in place of the one that is drawn.
+/// The same run, but starting with the named policy instead of a randomly chosen one.
 pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
     let mut chance = stream(seed, "search");
     let mut plan = draw::Plan::new(seed, &mut chance);
@@ -233,8 +233,8 @@ fn take_back_orders(world: &mut World, steps: u64) {
     }
 }
 
-/// Plays a scenario to its end, or to its first failure: an invariant that isn't expected to break, one that is, or an
-/// expectation that isn't met. Of several broken rules the first is the one that must be missed.
+/// Runs a scenario until its end, its first invariant violation (expected or not), or its first unmet expectation. If
+/// several rules are broken, the first is the one that must be detected.
 pub fn play(scenario: &Scenario, steps: u64) -> Option<Failure> {
     let wanted = scenario.broken.first().map(|broken| broken.caught_by());
     run(scenario, wanted, steps).filter(|failure| is_due_to_the_first(scenario, failure, steps))

@@ -1,4 +1,4 @@
-//! Makes a scenario that fails smaller, for as long as it fails in the same way.
+//! Minimizes a failing scenario while keeping the same failure.
 
 use switchyard_model::SimTime;
 
@@ -11,7 +11,7 @@ use crate::timing::Timing;
 /// A small scenario, and how it fails.
 #[derive(Clone, Debug)]
 pub struct Shrunk {
-    /// It says itself what it shows: `switchyard run` repeats it.
+    /// The minimized scenario. It includes its expected failure, so `switchyard run` reproduces it.
     pub scenario: Scenario,
     /// What happens in it.
     pub failure: Failure,
@@ -74,8 +74,8 @@ fn end_at(scenario: &mut Scenario, at: SimTime) {
     scenario.interventions.retain(|intervention| intervention.at <= at);
 }
 
-/// Makes it smaller with at most so many runs of at most so many events: fewer interventions, jobs, nodes and replicas, an earlier end,
-/// better link conditions.
+/// Minimizes `scenario` in at most `runs` runs of at most `steps` events each. It tries fewer interventions, jobs,
+/// nodes and replicas, an earlier end, and better link conditions.
 pub fn shrink(scenario: &Scenario, failure: &Failure, runs: u32, steps: u64) -> Shrunk {
     let mut attempt =
         Attempt { best: scenario.clone(), failure: failure.clone(), runs: 0, most: runs, steps };
@@ -114,7 +114,7 @@ pub fn shrink(scenario: &Scenario, failure: &Failure, runs: u32, steps: u64) -> 
     Shrunk { scenario: best, failure, runs }
 }
 
-/// One fault of the links less.
+/// Simplifications that each remove one link fault.
 const CALMER: [fn(&mut Timing, &Timing); 7] = [
     |timing, usual| timing.entries_per_message = usual.entries_per_message,
     |timing, usual| timing.loss_ppm = usual.loss_ppm,

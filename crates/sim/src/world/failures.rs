@@ -87,7 +87,7 @@ impl World {
 
     /// Goodput, ETTR and energy from time 0 until now, if the scenario has hardware or reliability settings.
     ///
-    /// These are the figures of a replay, except that a job's time counts as lost until the leader has noticed its failure.
+    /// These are the metrics of a replay, except that a job's time counts as lost until the leader has noticed its failure.
     pub fn goodput(&self) -> Option<Goodput> {
         self.context.progress.follows_all_jobs().then(|| {
             let (period, hardware) = (self.now().since(SimTime::ZERO), self.fabric().map(Fabric::hardware));

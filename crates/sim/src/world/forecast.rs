@@ -1,4 +1,4 @@
-//! When waiting jobs start: the leader's policy played forward, with all jobs running to their time limits and nobody arriving.
+//! Forecasts start times by running the leader's policy forward, with time limits as runtimes and no new arrivals.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,16 +8,17 @@ use switchyard_model::{JobId, SimTime};
 use super::World;
 use crate::control::LeaderController;
 
-/// Enough for a few thousand waiting jobs under EASY, and a few hundred where each has a reservation.
+/// Enough for a few thousand pending jobs under EASY, and a few hundred where each has a reservation.
 const EFFORT: usize = 1 << 23;
 /// What a frame can afford.
 const QUICK_EFFORT: usize = 1 << 15;
 
 impl World {
-    /// When those who wait start if all jobs run to their time limits and nobody else arrives; empty while nobody leads and acts.
+    /// The start time of each pending job if all jobs run to their time limits and no new ones arrive. It is empty
+    /// while there is no active leader.
     ///
-    /// Of a very long queue it has the jobs that start first; [`continue_forecast`](Self::continue_forecast) finds the others.
-    /// Where messages take time, chance decides which of two jobs that end together is seen first, and what follows may differ.
+    /// For a very long queue, it only has the earliest starts, and [`continue_forecast`](Self::continue_forecast) finds
+    /// the rest. Message latency can reorder two jobs that end together, so the actual starts may differ.
     pub fn forecast(&self) -> Arc<BTreeMap<JobId, SimTime>> {
         self.forecast_within(EFFORT)
     }
@@ -27,7 +28,8 @@ impl World {
         self.forecast_within(QUICK_EFFORT)
     }
 
-    /// Plays one more instant of a forecast that was asked for since the last pass; `false` when there is nothing to do.
+    /// Advances the forecast by one instant, if one was requested since the last pass. Returns `false` if there is
+    /// nothing to do.
     pub fn continue_forecast(&self) -> bool {
         self.acting_leader().is_some_and(LeaderController::continue_forecast)
     }

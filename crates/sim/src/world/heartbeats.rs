@@ -17,8 +17,8 @@ use crate::sabotage::Broken;
 pub(crate) const MOST_NODES_WITH_ALL_HEARTBEATS: usize = 64;
 
 impl World {
-    /// Until when a node may run jobs, by its own clock. Unlike [`Agent::lease_until`](crate::Agent::lease_until), this includes
-    /// the heartbeats that are skipped on large clusters.
+    /// When a node's lease expires, by its own clock. Unlike [`Agent::lease_until`](crate::Agent::lease_until), this
+    /// includes the heartbeats that are skipped on large clusters.
     pub fn lease_until(&self, node: NodeId) -> Option<SimTime> {
         match self.context.idle_nodes.get(node) {
             Some(skipped) => Some(skipped.latest(self.now(), self.timing().report()) + self.timing().lease()),

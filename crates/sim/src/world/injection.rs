@@ -12,12 +12,12 @@ use crate::context::ScheduledEvent;
 use crate::endpoint::Endpoint;
 use crate::faults::{Fault, Phase};
 
-/// Each round of the monitor goes through all of them for each job.
+/// The maximum number of active faults. Each round of the monitor checks all of them for each job.
 const FAULTS_MAX: usize = 256;
 
 impl World {
-    /// Plans faults that are no part of the story: neither [`World::interventions`] nor [`World::events`] tells of them. One that
-    /// can't be carried out at its time is left out.
+    /// Schedules hidden faults, which appear in neither [`World::interventions`] nor [`World::events`]. A fault that
+    /// can't be applied at its time is skipped.
     pub fn hide(&mut self, faults: &[Intervention]) {
         for fault in faults {
             let place = self.hidden.len() as u32;
@@ -26,7 +26,7 @@ impl World {
         }
     }
 
-    /// Whether it has hidden faults, so that whoever shows it must not show more than an operator could see.
+    /// Whether the world has hidden faults. If so, a view must show no more than an operator could see.
     pub fn has_hidden_faults(&self) -> bool {
         !self.hidden.is_empty()
     }

@@ -1,4 +1,4 @@
-//! Begins a world in the middle of a long trace: the past comes from a replay of the scheduler alone.
+//! Starts a world in the middle of a long trace, by replaying the earlier part with the scheduler alone.
 
 use std::sync::Arc;
 
@@ -78,7 +78,7 @@ impl LateStart {
         Ok(LateStart { world, moment, handover, boot, replay, phase })
     }
 
-    /// Replays one instant, commits one entry or lets one event happen. Tells whether all is done.
+    /// Replays one instant, commits one entry or processes one event. Returns whether the setup is complete.
     ///
     /// # Errors
     /// When the jobs can't be replayed.
@@ -156,18 +156,20 @@ impl LateStart {
 }
 
 impl World {
-    /// The world at `moment`, as a [`replay`](switchyard_scheduler::replay) of the scenario's policy leaves it: jobs have ended, run or wait, and a leader is
-    /// elected. It costs that replay instead of the simulation of all that time.
+    /// The world at `moment`, as a [`replay`](switchyard_scheduler::replay) of the scenario's policy leaves it: jobs
+    /// are finished, running or pending, and a leader is elected. This is cheaper than simulating the whole cluster up
+    /// to then.
     ///
-    /// The log begins here. The leader's scheduler is that of any new leader: it makes reservations and sets its timers anew, and
-    /// charges accounts for the jobs that have ended. A moment too early for an election is simulated from 0, and so is a
-    /// scenario with hardware or reliability settings.
+    /// The log begins here. The leader's scheduler is that of any new leader: it makes reservations and sets its timers
+    /// anew, and charges accounts for the jobs that have ended. A moment too early for an election is simulated from 0,
+    /// and so is a scenario with hardware or reliability settings.
     ///
-    /// If the scenario has an initial state, the replay starts from it, and an earlier `moment` means the time of that state. In an
-    /// [instant](crate::Environment::instant) environment the leader takes over the replay's scheduler, so later starts match the replay.
+    /// If the scenario has an initial state, the replay starts from it, and an earlier `moment` means the time of that
+    /// state. In an [instant](crate::Environment::instant) environment the leader takes over the replay's scheduler, so
+    /// later starts match the replay.
     ///
     /// # Errors
-    /// When the scenario makes no sense, or plans or expects anything before `moment` other than time limits at 0.
+    /// When the scenario is invalid, or plans or expects anything before `moment` other than time limits at 0.
     pub fn starting_at(
         scenario: &Scenario,
         fleet: Fleet,
@@ -177,7 +179,7 @@ impl World {
         LateStart::new(scenario, fleet, jobs, moment)?.finish()
     }
 
-    /// From when on the whole cluster is simulated: 0, or the moment of [`World::starting_at`].
+    /// The time at which full simulation began: 0, or the `moment` of [`World::starting_at`].
     pub const fn began(&self) -> SimTime {
         self.context.began
     }

@@ -1,7 +1,7 @@
-//! The world: joins everything, moves time forward event by event, takes commands, shows what there is to see.
+//! The world, which connects all components, advances time event by event, applies commands and answers queries.
 //!
-//! A run is its version, scenario, seed and interventions; how it was cut into steps leaves no trace. A command takes
-//! effect after everything that happens at its moment, whether it comes from a hand or from a file.
+//! A run is determined by its version, scenario, seed and interventions, and not by how it is divided into steps. A
+//! command takes effect after all other events at its time, whether it comes from a user or a file.
 
 mod commands;
 mod failures;
@@ -50,7 +50,7 @@ use crate::faults::Fault;
 use crate::net::{InFlightMessage, LinkConditions};
 use crate::scenario::HandJob;
 
-/// No clock is worse than this, in microseconds that it gains or loses in a second.
+/// The maximum clock drift, in microseconds gained or lost per second.
 const DRIFT_MAX: i32 = 500_000;
 /// The most characters of a note on a node.
 const REASON_MAX: usize = 1_000;
@@ -83,22 +83,22 @@ pub struct World {
     steps: u64,
 }
 
-/// How far a call of [`World::run_until`] came.
+/// The reason that [`World::run_until`] returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// The wished time is reached.
+    /// The target time was reached.
     Reached,
-    /// The budget of events was used up before.
+    /// The event budget ran out first.
     OutOfBudget,
 }
 
 impl World {
-    /// Stops watching the invariants, for speed; there is no way back.
+    /// Turns off invariant checking, for speed. It can't be turned back on.
     pub fn stop_checking(&mut self) {
         self.context.checker.fall_asleep();
     }
 
-    /// Moves to the next thing that happens, and lets it happen.
+    /// Advances to the next event and processes it.
     pub fn step(&mut self) {
         let event = self.context.queue.next_at();
         match (event, self.planned.front().map(|planned| planned.at)) {
@@ -109,13 +109,13 @@ impl World {
         }
     }
 
-    /// When the next thing happens.
+    /// The time of the next event.
     pub fn next_at(&self) -> Option<SimTime> {
         let planned = self.planned.front().map(|planned| planned.at);
         self.context.queue.next_at().into_iter().chain(planned).min()
     }
 
-    /// Lets everything happen up to and including `until`, unless that takes more than `budget` events.
+    /// Processes all events up to and including `until`, but stops early after `budget` events.
     pub fn run_until(&mut self, until: SimTime, budget: u64) -> Progress {
         let mut left = budget;
         while self.next_at().is_some_and(|at| at <= until) {
@@ -129,7 +129,7 @@ impl World {
         Progress::Reached
     }
 
-    /// Goes on to `until`, and does again what was done on the way; `done` is all that was ever done in this run.
+    /// Advances to `until`, repeating the commands on the way. `done` lists all commands of this run.
     pub(crate) fn replay(&mut self, done: &[Intervention], until: SimTime) {
         let again = done.iter().skip(self.interventions.len()).filter(|one| one.at <= until).cloned();
         let mut planned = std::mem::replace(&mut self.planned, again.collect());
@@ -138,17 +138,17 @@ impl World {
         self.planned = planned;
     }
 
-    /// From now on does again what was done in this run until `known`; `done` is all of that.
+    /// Schedules this run's commands to repeat until `known`. `done` lists all of them.
     pub(crate) fn follow(&mut self, done: &[Intervention], known: SimTime) {
         self.planned.retain(|one| one.at > known);
         let again = done.iter().skip(self.interventions.len()).cloned();
         self.planned = again.chain(std::mem::take(&mut self.planned)).collect();
     }
 
-    /// Carries out a command at this moment. What else happens at this moment happens before it.
+    /// Applies a command at the current time, after any other events at that time.
     ///
     /// # Errors
-    /// When it can't be done; nothing is changed then.
+    /// When the command can't be applied. Nothing changes in that case.
     pub fn apply(&mut self, command: Command) -> Result<(), CommandError> {
         let now = self.context.now;
         while self.next_at().is_some_and(|at| at <= now) {
@@ -157,12 +157,12 @@ impl World {
         self.carry_out(command)
     }
 
-    /// From now on no replica keeps this rule of its disk: what should be missed is missed.
+    /// Makes every replica break this disk rule from now on, to show what the rule prevents.
     pub fn break_disk_rule(&mut self, rule: DiskRule) {
         self.replicas.iter_mut().for_each(|replica| replica.break_disk_rule(rule));
     }
 
-    /// Judges what had to be true before `at`.
+    /// Checks the expectations that were due before `at`.
     fn look_at_expectations(&mut self, at: SimTime) {
         while let Some(expectation) = self.expected.pop_front_if(|next| next.by.is_some_and(|by| by < at)) {
             let seen = expectation.that.look(self);

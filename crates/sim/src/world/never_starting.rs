@@ -15,8 +15,8 @@ impl World {
                     && !self.never_starting().is_empty())
     }
 
-    /// The jobs that wait, with their reasons, once nothing runs, nothing is to come and none of them can start unless the operator
-    /// acts. Empty until then.
+    /// The jobs that can't start without operator action, with their reasons. It is empty until nothing is running,
+    /// nothing is still to come and no pending job can start.
     pub fn never_starting(&self) -> &[Waiting] {
         let controller = self.leader().and_then(|(leader, _)| leader.controller());
         let Some(controller) = controller.filter(|leader| self.is_idle() && leader.plan_is_current()) else {

@@ -46,12 +46,12 @@ impl World {
         self.steps
     }
 
-    /// The machines.
+    /// The cluster's node inventory.
     pub fn fleet(&self) -> &Fleet {
         &self.context.fleet
     }
 
-    /// The durations in force.
+    /// The timing parameters in effect.
     pub fn timing(&self) -> &Timing {
         &self.context.timing
     }
@@ -69,7 +69,7 @@ impl World {
         &self.replicas
     }
 
-    /// The replicas whose votes count, by what is committed.
+    /// The voting replicas in the committed membership.
     pub fn voters(&self) -> impl Iterator<Item = &Replica> {
         self.replicas.iter().filter(|replica| self.cluster_state().roster().group().is_voter(replica.peer()))
     }
@@ -99,19 +99,20 @@ impl World {
         self.accounting().lacks(self.cluster_state())
     }
 
-    /// Whether the shared file system, where the controller keeps the scripts of jobs, takes no writes.
+    /// Whether the shared file system, where the controller saves job scripts, is read-only.
     pub const fn storage_is_read_only(&self) -> bool {
         self.context.storage_is_read_only
     }
 
-    /// Who leads: the leader of the highest term among running replicas. A deposed one may not know it yet.
+    /// The running replica that is leader in the highest term, with that term. It may not know yet that it has been
+    /// deposed.
     pub fn leader(&self) -> Option<(&Replica, Term)> {
         let leading =
             self.replicas.iter().filter_map(|replica| Some((replica, replica.controller()?.term())));
         leading.max_by_key(|(_, term)| *term)
     }
 
-    /// What the leader's last pass decided, while there is a leader that acts.
+    /// The plan from the leader's last pass, if there is an active leader.
     pub fn plan(&self) -> Option<&Arc<Plan>> {
         self.acting_leader().map(LeaderController::plan)
     }
@@ -121,7 +122,7 @@ impl World {
         self.leader()?.0.controller().filter(|controller| controller.acts())
     }
 
-    /// The cluster state as it was last committed, known to an onlooker even when no replica runs.
+    /// The last committed cluster state. It is available even when no replica is running.
     pub const fn cluster_state(&self) -> &ClusterState {
         self.context.recorder.cluster_state()
     }
@@ -131,12 +132,12 @@ impl World {
         &self.context.policies
     }
 
-    /// How the scheduler is set, by what is committed.
+    /// The committed choice of policy and backfill.
     pub const fn setting(&self) -> &Setting {
         self.cluster_state().setting()
     }
 
-    /// The policy that is in force, by what is committed: as it was chosen, or with backfill switched.
+    /// The effective policy, given the committed choice of policy and backfill.
     pub fn policy(&self) -> Policy {
         self.context.policies.in_force(self.setting())
     }
@@ -149,7 +150,7 @@ impl World {
         })
     }
 
-    /// What the control plane holds of a node.
+    /// The state of a node, as the control plane sees it.
     pub fn node_state(&self, node: NodeId) -> Option<NodeState> {
         self.cluster_state().node(node).map(|record| record.state)
     }
@@ -164,17 +165,17 @@ impl World {
         self.submitted
     }
 
-    /// How many jobs stand where.
+    /// The number of jobs in each state, according to the committed log.
     pub const fn counts(&self) -> Counts {
         self.context.recorder.counts
     }
 
-    /// Who ran when: every attempt to run a job.
+    /// Every attempt to run a job so far.
     pub const fn attempts(&self) -> &Attempts {
         &self.context.recorder.attempts
     }
 
-    /// Who waits, by submission.
+    /// The pending jobs, in order of submit time.
     pub const fn pending_queue(&self) -> &PendingQueue {
         &self.context.recorder.pending_queue
     }
@@ -184,17 +185,17 @@ impl World {
         self.context.recorder.mean_wait()
     }
 
-    /// Units (GPUs, or processors in a fleet without GPUs) on which a job runs now.
+    /// The number of allocated GPUs (CPUs, on a cluster without GPUs).
     pub fn busy_units(&self) -> u32 {
         self.usage().busy
     }
 
-    /// The job that this attempt of another was started past, where the plan had a time for it.
+    /// The pending job that this backfilled attempt started ahead of, if that job had a planned start.
     pub fn passed(&self, job: JobId, attempt: u32) -> Option<&OvertakenJob> {
         self.context.recorder.passed(job, attempt)
     }
 
-    /// What of the machines is in use now.
+    /// The cluster's current allocation.
     pub fn usage(&self) -> Usage {
         let gpus = self.context.fleet.has_gpus();
         let mut usage = Usage::default();
@@ -207,7 +208,7 @@ impl World {
         usage
     }
 
-    /// What half-started jobs hold under Kubernetes, and have held since the run began.
+    /// The resources that partially scheduled jobs hold under Kubernetes, now and since the run began.
     pub fn stranded(&self) -> Stranded {
         self.context.recorder.stranded(self.now(), self.fleet())
     }
@@ -228,48 +229,48 @@ impl World {
         self.context.recorder.usage_totals.lost_by(job)
     }
 
-    /// The figures of this moment.
+    /// The current metrics.
     pub fn figures(&self) -> Sample {
         self.context.recorder.figures(self.now(), self.usage())
     }
 
-    /// All units: GPUs, or processors in a fleet without GPUs.
+    /// The total number of GPUs (CPUs, on a cluster without GPUs).
     pub fn units(&self) -> u32 {
         let capacity = self.context.fleet.capacity();
         if self.context.fleet.has_gpus() { capacity.gpus } else { capacity.cpus }
     }
 
-    /// The story so far; the oldest events may have been dropped.
+    /// The event log. The oldest events may have been dropped.
     pub const fn events(&self) -> &Vector<Record> {
         &self.context.recorder.events
     }
 
-    /// The events of the story by which people find their way in it: what was done, and who led. They outlast the others.
+    /// The events that mark the timeline: commands and changes of leadership. They are kept longer than other events.
     pub const fn landmarks(&self) -> &Vector<Record> {
         &self.context.recorder.landmarks
     }
 
-    /// How many events were dropped from the story.
+    /// The number of events that were dropped from the event log.
     pub const fn events_dropped(&self) -> u64 {
         self.context.recorder.dropped
     }
 
-    /// The figures over time.
+    /// The metrics over time.
     pub const fn samples(&self) -> &Vector<Sample> {
         &self.context.recorder.samples
     }
 
-    /// Invariants that broke.
+    /// The invariant violations so far.
     pub fn violations(&self) -> &[Violation] {
         self.context.checker.violations()
     }
 
-    /// What the scenario planned and couldn't be done, with the reasons: killing what is dead, handing over to who can't lead.
+    /// The scenario's commands that couldn't be applied, such as killing a dead replica, with their times and errors.
     pub fn left_out(&self) -> &[(SimTime, CommandError)] {
         &self.left_out
     }
 
-    /// What the scenario expected and was not so, if the run ends now.
+    /// The expectations that are unmet if the run ends now.
     pub fn unmet(&self) -> Vec<Unmet> {
         let now = |expectation: &Expectation| {
             let seen = expectation.that.look(self).err()?;
@@ -284,12 +285,12 @@ impl World {
         Sabotage::ALL.into_iter().filter(move |rule| broken.has(*rule))
     }
 
-    /// Whether a process stands still there.
+    /// Whether the process on `host` is paused.
     pub fn is_paused(&self, host: Endpoint) -> bool {
         self.context.paused.contains_key(&host)
     }
 
-    /// Whether the invariants are watched.
+    /// Whether invariant checking is on.
     pub const fn checks_invariants(&self) -> bool {
         !self.context.checker.is_asleep()
     }
@@ -299,14 +300,14 @@ impl World {
         &self.context.dark_feeds
     }
 
-    /// Messages on their way, in the order of sending.
+    /// The messages in flight, in order of sending.
     pub fn flights(&self) -> Vec<Flight> {
         let mut flying: Vec<_> = self.context.net.flights().collect();
         flying.sort_by_key(|in_flight| in_flight.number);
         flying.into_iter().map(InFlightMessage::look).collect()
     }
 
-    /// What replicas say to each other and has not arrived, in the order of sending.
+    /// The Raft messages in flight, in order of sending.
     pub fn raft_flights(&self) -> Vec<(Flight, &switchyard_raft::Message)> {
         let flying = self.context.net.flights().filter_map(|in_flight| match &in_flight.wire {
             Wire::Raft(message) => Some((in_flight.look(), message)),
@@ -347,7 +348,7 @@ impl World {
         self.context.checker.highest_applied()
     }
 
-    /// What was done to this world so far.
+    /// The commands that have been applied so far.
     pub fn interventions(&self) -> &[Intervention] {
         &self.interventions
     }

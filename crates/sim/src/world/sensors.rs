@@ -1,4 +1,4 @@
-//! What the drivers, the ports and the collectors of the nodes show at this moment.
+//! The current readings of the nodes' GPU drivers, fabric ports and telemetry collectors.
 
 use switchyard_fabric::Part;
 use switchyard_model::{GpuFault, JobId, NodeId, RunDigest, SimDuration, SimTime};
@@ -23,7 +23,7 @@ impl World {
         &self.context.operations
     }
 
-    /// Thousandths of its usual speed at which a job's last attempt got on at a moment.
+    /// The speed of a job's last attempt at time `at`, in thousandths of its normal speed.
     pub fn speed_of(&self, job: JobId, at: SimTime) -> u32 {
         self.slowest_fault(job, at).map_or(1_000, FaultKind::speed)
     }
@@ -122,7 +122,7 @@ impl World {
         millis.sum::<u64>() * ERRORS_PER_SECOND / 1_000
     }
 
-    /// What the collector of a node delivers now, if anything. A late sample has its old time and the values of now.
+    /// The current sample from a node's collector, if any. A delayed sample has an old timestamp but current values.
     pub fn telemetry(&self, node: NodeId) -> Option<Telemetry> {
         let has = |kind| self.operations().since(kind, Some(node)).is_some();
         if has(FaultKind::TelemetryMissing) || !self.agents.get(node.index())?.is_up() {
@@ -145,7 +145,7 @@ impl World {
         })
     }
 
-    /// Whom the exporter counts a node's port for. Every job on a node has the port open, if only for storage.
+    /// The exporter's attribution of a node's port. Every job on a node has the port open, if only for storage.
     pub fn port_attribution(&self, node: NodeId) -> Attribution {
         let agent = self.agents.get(node.index());
         let users: Vec<JobId> = agent.into_iter().flat_map(Agent::running).map(|part| part.job).collect();
@@ -153,7 +153,7 @@ impl World {
         attribute(is_readable.then_some(&users), self.operations().acts_on_absent_evidence())
     }
 
-    /// The job that the exporter counts a node's port for, and the errors since it has had the port to itself.
+    /// The job that a node's port is attributed to, and the errors since it became the port's sole user.
     pub fn port_errors_of_job(&self, node: NodeId) -> Option<(JobId, u64)> {
         let (job, before) = self.operations().ports.get(&node).and_then(|port| port.user)?;
         Some((job, self.sequence_errors(node, self.now()) - before))

@@ -1,4 +1,4 @@
-//! Makes a world and switches it on.
+//! Creates and boots a world.
 
 use std::sync::{Arc, LazyLock};
 
@@ -29,7 +29,7 @@ impl World {
     /// as the scenario says. If the scenario has an initial state, the world starts at the time of that state.
     ///
     /// # Errors
-    /// When the scenario is invalid, or its initial state does not fit the fleet and the jobs.
+    /// When the scenario is invalid, or its initial state does not fit the cluster and the jobs.
     pub fn new(scenario: &Scenario, fleet: Fleet, jobs: Vec<Job>) -> Result<World, ScenarioError> {
         if scenario.environment().initial.is_some() {
             return World::starting_at(scenario, fleet, jobs, SimTime::ZERO);
@@ -193,11 +193,11 @@ impl World {
         Ok(())
     }
 
-    /// Sets the world up with the workload that the scenario names. A workload that it names as a trace is read by the
-    /// caller and handed over; it is scaled when the scenario chooses the machines. The report tells what was changed.
+    /// Creates a world with the scenario's workload. If that is a trace, the caller reads it and passes it in, and it
+    /// is scaled if the scenario specifies the nodes. The report lists what was changed.
     ///
     /// # Errors
-    /// When the scenario makes no sense, or when it names a trace and none was handed over.
+    /// When the scenario is invalid, or it names a trace and none was passed in.
     pub fn from_scenario(
         scenario: &Scenario,
         trace: Option<Workload>,

@@ -8,8 +8,8 @@ const BASE: usize = 100_000;
 const PER_NODE: usize = 2_400;
 
 impl World {
-    /// About how many bytes one more copy of this world takes. Copies share what doesn't change, so that this is far less than the
-    /// world itself; `examples/snapshots.rs` measures it.
+    /// The approximate size of one more copy of this world, in bytes. Copies share unchanged data, so this is far less
+    /// than the world's own size. `examples/snapshots.rs` measures it.
     pub fn weight(&self) -> usize {
         BASE + PER_NODE * self.agents.len()
     }

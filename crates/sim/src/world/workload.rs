@@ -17,7 +17,7 @@ use crate::wire::Part;
 const VISITOR: &str = "visitor";
 
 impl World {
-    /// Where the time limits of waiting and later jobs come from.
+    /// The model that sets the time limits of pending and future jobs.
     pub const fn limits(&self) -> LimitModel {
         self.limits
     }
@@ -101,7 +101,7 @@ impl World {
         self.login.ask(Op::Submit(job.spec), &mut self.context);
     }
 
-    /// Users ask for other limits from now on, and have those of their waiting jobs changed by one entry of the log.
+    /// Users ask for other limits from now on, and have those of their pending jobs changed by one entry of the log.
     pub(super) fn set_limits(&mut self, model: LimitModel) {
         let mut workload = Workload::new("", self.given.to_vec());
         model.apply(&mut workload);

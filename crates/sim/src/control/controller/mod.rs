@@ -1,15 +1,14 @@
 //! The leader's duties: answer clients, run the scheduler, watch nodes, start and stop jobs, requeue what was lost.
 //!
-//! Everything here is volatile. A decision is real when its entry is committed and applied; orders to nodes go out
+//! Everything here is volatile. A decision takes effect when its entry is committed and applied; orders to nodes go out
 //! only then. A new leader begins from its cluster state and from what nodes report.
 //!
-//! **Why no job runs twice.** A node's agent may run jobs until its lease ends, which it counts from the *sending* of
-//! a report that was granted. The leader counts from *hearing* it, which is later, the same length and what both clocks
-//! can be off by (`Timing::drift_ppm`). It grants only while
-//! a quorum has answered it within an election timeout; with leader stickiness nobody else can have been elected
-//! by then, so a new leader that waits a whole lease from its election outlasts every lease its predecessors granted.
-//! A job is requeued when each of its parts is known to have stopped: by a confirmed stop, by the end of the lease, or
-//! by a new incarnation.
+//! **Why no job runs twice.** An agent may run jobs until its lease expires, counted from when it *sent* a report that
+//! was granted. The leader counts from when it *received* the report, which is later, and adds a margin for clock drift
+//! (`Timing::drift_ppm`). It grants leases only while a quorum has answered it within an election timeout; with leader
+//! stickiness no other leader can have been elected by then, so a new leader that waits a whole lease from its election
+//! outlasts every lease its predecessors granted. A job is requeued when each of its parts is known to have stopped: by
+//! a confirmed stop, by the end of the lease, or by a new incarnation.
 
 mod accounts;
 mod applied;
@@ -59,7 +58,7 @@ struct NodeLiveness {
     last_heard: SimTime,
     /// No lease that the node can hold lasts beyond this. By the leader's clock, as the above.
     lease_bound: SimTime,
-    /// How it is known that its life is over: it gets no new lease in it.
+    /// The evidence that this incarnation is over. It then gets no new lease.
     lost: Option<Evidence>,
     /// A change of its state is proposed and not applied yet.
     proposed: bool,
@@ -86,7 +85,7 @@ impl NodeLiveness {
     }
 }
 
-/// A job that can't or mustn't run on: its parts are being stopped.
+/// A job that can't or must not continue, and whose parts are being stopped.
 #[derive(Clone, Debug)]
 struct Stopping {
     cause: Cause,
@@ -184,12 +183,13 @@ impl LeaderController {
         self.term
     }
 
-    /// Whether it has applied everything that earlier leaders left, and so acts.
+    /// Whether the leader is active, which it is once it has applied all entries from earlier terms.
     pub const fn acts(&self) -> bool {
         self.acts
     }
 
-    /// Starts as one more pass estimates them. [`World::forecast`](crate::World::forecast) plays the policy forward instead.
+    /// Start times as estimated by one extra pass. [`World::forecast`](crate::World::forecast) runs the policy forward
+    /// instead.
     pub fn forecast(&self) -> &Arc<BTreeMap<JobId, SimTime>> {
         let reckon = |cluster| self.planner.scheduler.forecast(cluster, self.planned_at);
         self.forecast.get_or_init(|| Arc::new(self.planner.cluster.as_ref().map(reckon).unwrap_or_default()))
@@ -205,22 +205,22 @@ impl LeaderController {
         self.planned_at
     }
 
-    /// How it schedules.
+    /// The scheduling policy in use.
     pub const fn policy(&self) -> &Policy {
         self.planner.scheduler.policy()
     }
 
-    /// What the priority of a waiting job is made of, where the policy has priorities.
+    /// The components of a pending job's priority, if the policy orders by priority.
     pub fn priority_of(&self, job: JobId, now: SimTime) -> Option<PriorityBreakdown> {
         self.planner.scheduler.priority_of(self.planner.cluster.as_ref()?, job, now)
     }
 
-    /// What it plans with.
+    /// The leader's scheduler.
     pub const fn scheduler(&self) -> &Scheduler {
         &self.planner.scheduler
     }
 
-    /// What it plans on.
+    /// The scheduler's view of the cluster.
     pub const fn cluster(&self) -> Option<&Cluster> {
         self.planner.cluster.as_ref()
     }
