@@ -1,129 +1,129 @@
-//! Why a file is no workload: where, what was expected, what stood there.
+//! Errors from reading a workload, each with its location, what was expected and what was found.
 
 use switchyard_site::parse::entries::EntriesError;
 pub(crate) use switchyard_site::parse::shown;
 use thiserror::Error;
 
-/// The first thing in a file that can't be read. Each message is one sentence with place and remedy.
+/// The first error in a file. Each message is one sentence that gives the location and a remedy.
 ///
-/// In every variant, `file` is the file's name, lines and columns count from 1, and `found` is what the file had instead of
-/// what was `expected`.
+/// In every variant, `file` is the file's name, lines and columns count from 1, and `found` is what the file had
+/// instead of what was `expected`.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[allow(missing_docs, reason = "the common fields are described above")]
 pub enum ReadError {
-    /// Nothing in it.
+    /// The file is empty.
     #[error(
         "{file} is empty; expected jobs in the Standard Workload Format, sacct --parsable2 output, a CSV table or JSON"
     )]
     Empty { file: String },
-    /// Packed.
+    /// The file is compressed in a way that can't be read here.
     #[error("{file} is compressed ({tool}); decompress it first")]
     Compressed {
         file: String,
-        /// The program that made it.
+        /// The compression tool.
         tool: &'static str,
     },
-    /// Packed, but damaged.
+    /// The file is compressed, but damaged.
     #[error(
         "{file} can't be decompressed ({tool}): {problem}; compress it again, or use the uncompressed file"
     )]
     Unpack {
         file: String,
-        /// The program that made it.
+        /// The compression tool.
         tool: &'static str,
         problem: String,
     },
-    /// Packed so tightly that it must be meant to fill the memory.
+    /// The file expands so much that it is probably a decompression bomb.
     #[error(
         "{file} expands to more than {ratio} times its size (at least {mebibytes} MiB), which is unusual for \
          a trace; if that is expected, decompress it first"
     )]
     UnpacksTooFar {
         file: String,
-        /// How many times its size.
+        /// The compression ratio that was exceeded.
         ratio: u64,
-        /// How far it was unpacked.
+        /// How much was decompressed before stopping, in MiB.
         mebibytes: u64,
     },
-    /// The file ends in an error of the machine.
+    /// An I/O error occurred while reading.
     #[error("{file} could not be read completely: {problem}")]
     Unreadable { file: String, problem: String },
-    /// A line that no trace has.
+    /// A line is too long.
     #[error("{file}, line {line}: the line is longer than {mebibytes} MiB; expected one job per line")]
     LongLine {
         file: String,
         line: u64,
-        /// How long a line may be.
+        /// The maximum length of a line, in MiB.
         mebibytes: u64,
     },
-    /// A document that is read as a whole and larger than can be.
+    /// A document that must be read as a whole is too large.
     #[error("{file} is larger than {mebibytes} MiB, the limit for this format; split it into smaller files")]
     TooLarge {
         file: String,
-        /// How large it may be.
+        /// The maximum size, in MiB.
         mebibytes: u64,
     },
-    /// More jobs than fit into the memory of a usual machine.
+    /// The file has more jobs than fit in the memory of a typical computer.
     #[error("{file}, line {line}: more than {limit} jobs; split the file, for example by month")]
     TooManyJobs {
         file: String,
         line: u64,
-        /// How many are read.
+        /// The maximum number of jobs.
         limit: u64,
     },
-    /// Not text.
+    /// The file isn't text.
     #[error(
         "{file} is not a text file (it has a null byte at offset {offset}); expected jobs in the Standard \
          Workload Format, sacct --parsable2 output, a CSV table or JSON"
     )]
     Binary {
         file: String,
-        /// Where the first zero byte is.
+        /// The offset of the first null byte.
         offset: u64,
     },
-    /// A web page, as one gets it instead of a file behind a login.
+    /// The file is a web page, such as a login page that was downloaded by mistake.
     #[error(
         "{file}, line {line}: this is a web page, possibly an error or login page; download the file again; \
          found \"{found}\""
     )]
     WebPage { file: String, line: u64, found: String },
-    /// No format that is known.
+    /// The format isn't recognized.
     #[error(
         "{file}, line {line}: unrecognized format; expected the Standard Workload Format (18 numbers \
          separated by spaces), sacct --parsable2 output (columns separated by \"|\"), a table with a \
          header, or JSON; found \"{found}\""
     )]
     UnknownFormat { file: String, line: u64, found: String },
-    /// A table whose columns say nothing here.
+    /// None of the table's columns is recognized.
     #[error(
         "{file}, line {line}: the columns of this table are not recognized; map them with --columns \
          submit=COLUMN,runtime=COLUMN,procs=COLUMN; found \"{found}\""
     )]
     UnknownTable { file: String, line: u64, found: String },
-    /// A table that doesn't say something that every job needs.
+    /// The table lacks a column that every job needs.
     #[error(
         "{file}, line {line}: no column was recognized as {meaning}; specify it with --columns \
          {meaning}=COLUMN,...; found \"{found}\""
     )]
     NoMeaning {
         file: String,
-        /// The header's line, from 1.
+        /// The header's line, starting at 1.
         line: u64,
-        /// What is missing.
+        /// The meaning of the missing column.
         meaning: &'static str,
         /// The header.
         found: String,
     },
-    /// Two columns of one name, and only one can count.
+    /// Two columns have the same name.
     #[error("{file}, line {line}: duplicate column \"{column}\"; remove or rename one of them")]
     RepeatedColumn {
         file: String,
-        /// The header's line, from 1.
+        /// The header's line, starting at 1.
         line: u64,
-        /// Their name.
+        /// The repeated name.
         column: String,
     },
-    /// A meaning that no column of a table can have, or a column that the table doesn't have.
+    /// A column mapping names an unknown meaning, or a column that the table doesn't have.
     #[error("{file}: invalid column setting \"{found}\": {problem}")]
     ColumnMeaning {
         file: String,
@@ -131,48 +131,48 @@ pub enum ReadError {
         found: String,
         problem: String,
     },
-    /// Nearly the Standard Workload Format, but with semicolons.
+    /// The file looks like the Standard Workload Format, but is separated by semicolons.
     #[error(
         "{file}, line {line}: this looks like the Standard Workload Format, but the fields are separated by \
          \";\" (which starts a comment in that format) instead of spaces; found \"{found}\""
     )]
     SemicolonFields { file: String, line: u64, found: String },
-    /// sacct's columns, but not separated by `|`.
+    /// The file has sacct's columns, but they aren't separated by `|`.
     #[error(
         "{file}, line 1: these sacct columns are separated by \"{separator}\" instead of \"|\"; export the \
          file with sacct --parsable2, or set the separator with --delimiter"
     )]
     OtherSeparator {
         file: String,
-        /// What separates them.
+        /// The separator that was found.
         separator: char,
     },
-    /// A field that isn't what it should be.
+    /// A field has an invalid value.
     #[error("{file}, line {line}, field {number} ({name}): expected {expected}, found \"{found}\"")]
     Field {
         file: String,
         line: u64,
-        /// The field's place in its row, from 1.
+        /// The field's position in its row, starting at 1.
         number: u64,
         /// The field's name.
         name: String,
         expected: &'static str,
         found: String,
     },
-    /// Too few fields, or more than can be explained.
+    /// A row has too few fields, or too many to repair.
     #[error("{file}, line {line}: expected {expected} fields, found {found}")]
     FieldCount {
         file: String,
         line: u64,
-        /// How many a row has.
+        /// The expected number of fields.
         expected: u64,
-        /// How many there are.
+        /// The number of fields in the row.
         found: u64,
     },
-    /// Not JSON, although it begins like it, or JSON that says something else.
+    /// The file is malformed JSON, or JSON with the wrong structure.
     #[error("{file}, line {line}, column {column}: {problem}")]
     Json { file: String, line: u64, column: u64, problem: String },
-    /// A member of a JSON file that isn't what it should be.
+    /// A member of a JSON file has an invalid value.
     #[error("{file}, {member}: expected {expected}, found \"{found}\"")]
     Member {
         file: String,
@@ -181,17 +181,17 @@ pub enum ReadError {
         expected: &'static str,
         found: String,
     },
-    /// A dump without a header whose columns aren't known.
+    /// A dump has no header, and the order of its columns is unknown.
     #[error(
         "{file}, line 1: there is no header, and the order of the {found} columns is unknown; list the \
          columns in order (JobID,Submit,...), or export the file with sacct --parsable2 and without --noheader"
     )]
     NoHeader {
         file: String,
-        /// How many columns there are.
+        /// The number of columns.
         found: u64,
     },
-    /// Columns without which a job can't be told.
+    /// A required column is missing.
     #[error(
         "{file}: missing column {missing}; export the file with sacct --parsable2 \
          --format=JobID,User,Account,Submit,Start,Elapsed,Timelimit,State,NNodes,NCPUS,AllocTRES,NodeList"
@@ -201,19 +201,19 @@ pub enum ReadError {
         /// The column, or the columns of which one is needed.
         missing: &'static str,
     },
-    /// An array range so long that it must be a mistake.
+    /// A job array's range has too many tasks.
     #[error("{file}, line {line}: the array range has more than {limit} tasks")]
     TooManyTasks {
         file: String,
         line: u64,
-        /// How many are read.
+        /// The maximum number of tasks.
         limit: u64,
     },
     /// A table without a column that it needs.
     #[error("{file}, line {line}: missing column {missing}; expected a header with {columns}")]
     NoColumn {
         file: String,
-        /// The header's line, from 1.
+        /// The header's line, starting at 1.
         line: u64,
         /// The column.
         missing: &'static str,
@@ -224,7 +224,7 @@ pub enum ReadError {
     #[error("{file} has no {rows}; expected at least one row below a header with {columns}")]
     NoRows {
         file: String,
-        /// What its rows would be.
+        /// What the rows should describe, such as pods or nodes.
         rows: &'static str,
         /// All columns that are needed.
         columns: String,
@@ -236,7 +236,7 @@ pub enum ReadError {
         /// What was skipped, beginning with a colon; empty when there were no rows.
         why: String,
     },
-    /// A kind of file that is known, but not read here.
+    /// The file is of a known kind that this function doesn't read.
     #[error("{file} is {kind}; {remedy}")]
     OtherKind {
         file: String,
@@ -245,7 +245,8 @@ pub enum ReadError {
         /// What to do with it.
         remedy: &'static str,
     },
-    /// A value with several readings. Skipping its row would not help: others in its column are like it.
+    /// A value has more than one interpretation. Skipping its row wouldn't help, because the whole column has the same
+    /// problem.
     #[error("{file}, line {line}, column {name}: \"{found}\" {problem}")]
     Ambiguous {
         file: String,
@@ -253,13 +254,13 @@ pub enum ReadError {
         /// The column's name.
         name: String,
         found: String,
-        /// The readings, and how to choose one.
+        /// The possible interpretations, and how to choose one.
         problem: &'static str,
     },
 }
 
 impl ReadError {
-    /// The line of a row that is damaged by itself: the file could be read without it.
+    /// The line of the damaged row, if the rest of the file could be read without it.
     pub fn damaged_line(&self) -> Option<u64> {
         match self {
             ReadError::Field { line, .. } | ReadError::FieldCount { line, .. } => Some(*line),

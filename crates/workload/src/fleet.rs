@@ -1,4 +1,4 @@
-//! The fleet that a trace was recorded on, as far as the trace tells.
+//! Infers the cluster that a trace was recorded on.
 
 use switchyard_model::{FleetSpec, Job, NodeClass, Resources, Shape, SimDuration, SimTime};
 
@@ -10,18 +10,19 @@ const WHOLE_NODE: u64 = 1_000_000;
 /// What the jobs of a trace used when they were recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordedUse {
-    /// The most nodes that were in use at the same time. A job that fits k times into a node counts for 1/k of each of
-    /// its nodes, so that jobs which shared nodes aren't counted twice.
+    /// The peak number of nodes in use. A job that fits k times on a node counts as 1/k of each of its nodes, so that
+    /// shared nodes aren't counted twice.
     pub peak_nodes: u32,
 }
 
-/// The fleet that a workload is derived to have run on.
+/// Infers the cluster that a workload ran on.
 ///
-/// - Jobs of a generator: the machines that it makes jobs for ([`Workload::made_for`]), if it names any.
-/// - Jobs that ask for processors wherever they are (the Standard Workload Format): as many processors as the header
-///   declares (`MaxProcs`, else `MaxNodes`), else as the largest job asks for; as [`FleetSpec::processors`] cuts them.
-/// - Jobs that ask for nodes (sacct): equal nodes, each with the most CPUs, GPUs and memory that a job asks of one node. There
-///   are as many as the largest job needs, and as were in use at the recorded peak ([`RecordedUse::peak_nodes`]).
+/// - For generated jobs, it is the cluster that the generator targets ([`Workload::made_for`]), if any.
+/// - For jobs that request processors anywhere (the Standard Workload Format), it has as many processors as the header
+///   declares (`MaxProcs`, or else `MaxNodes`), or else as the largest job requests. [`FleetSpec::processors`] divides
+///   them into nodes.
+/// - For jobs that request nodes (sacct), it has identical nodes, each with the most CPUs, GPUs and memory that any job
+///   requests per node. There are enough for the largest job and for the recorded peak ([`RecordedUse::peak_nodes`]).
 pub fn fleet_for(workload: &Workload) -> FleetSpec {
     match &workload.made_for {
         Some(fleet) => fleet.clone(),
@@ -29,7 +30,7 @@ pub fn fleet_for(workload: &Workload) -> FleetSpec {
     }
 }
 
-/// The fleet that is derived from the jobs and these processors alone.
+/// The cluster that is derived from the jobs and these processors alone.
 pub(crate) fn from_jobs(workload: &Workload, declared_procs: Option<u32>) -> FleetSpec {
     let largest = Largest::of(workload.jobs.iter().map(|job: &Job| &job.spec.shape));
     if largest.nodes == 0 {

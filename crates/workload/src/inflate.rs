@@ -1,40 +1,40 @@
-//! More pods of the same kind, or fewer, until they ask for a given multiple of a cluster's GPUs.
+//! Adds or removes pods until their total request is a given multiple of a cluster's GPU capacity.
 
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
 use switchyard_model::{PodRecord, Stream, stream};
 use thiserror::Error;
 
-/// Why pods can't be brought to a demand.
+/// The reason that a list of pods can't be scaled to a demand.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum InflateError {
-    /// None of the pods asks for a GPU, so that no number of them asks for enough.
+    /// No pod requests a GPU, so no number of them reaches the demand.
     #[error("none of the {pods} pods requests a GPU, so GPU demand can't be increased")]
     NoGpuPods {
-        /// How many there are.
+        /// The number of pods.
         pods: u64,
     },
-    /// There is nothing that a demand could be a multiple of.
+    /// The cluster has no GPUs.
     #[error("the nodes have no GPUs, so GPU demand can't be set")]
     NoGpus,
-    /// The demand is no usable number, or so large that the pods would not fit into memory.
+    /// The demand is invalid, or so large that the pods wouldn't fit in memory.
     #[error(
         "a demand of {demand} times the cluster's GPU capacity is out of range; use a value above 0 and at most {DEMAND_MAX}"
     )]
     Demand {
-        /// What was asked for.
+        /// The requested demand.
         demand: String,
     },
 }
 
-/// A larger demand is a mistake.
+/// The maximum demand, as a multiple of the cluster's GPU capacity.
 pub const DEMAND_MAX: u32 = 100;
 
-/// `pods`, in their order, brought to a GPU demand of `demand` times `capacity_gpu_milli`.
+/// Scales `pods` to a total GPU request of `demand` times `capacity_gpu_milli`, keeping their order.
 ///
-/// As the published experiments do it, which shuffle the pods before ([`shuffled`]): as long as the demand is too low, pods
-/// drawn from the given ones with replacement are appended, until the next one would exceed it. If it is too high, pods drawn
-/// at random are taken away. A drawn pod is named after the original, with `-clone-` and a number.
+/// This follows the published experiments, which shuffle the pods first ([`shuffled`]). If the demand is too low, pods
+/// are sampled with replacement and appended until the next one would exceed the target. If it is too high, random pods
+/// are removed. A copy is named after its original, followed by `-clone-` and a number.
 ///
 /// # Errors
 /// When no pod asks for a GPU, there are no GPUs, or the demand is not in (0, [`DEMAND_MAX`]].

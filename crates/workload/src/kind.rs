@@ -1,4 +1,4 @@
-//! What kind of file this is: jobs in one of several formats, pods, nodes, a fleet, or a configuration.
+//! Detects the kind of a file: jobs in one of several formats, pods, nodes, a cluster description or a configuration.
 
 use switchyard_site::parse::json::is_json;
 use switchyard_site::snapshot::{Part, part_of};
@@ -9,12 +9,12 @@ use crate::foreign::Foreign;
 use crate::source::Source;
 use crate::{Format, detect};
 
-/// A kind of file that is known here.
+/// A kind of file that this crate recognizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileKind {
     /// Jobs.
     Jobs(Format),
-    /// Pods with parts of GPUs ([`openb::read_pods`](crate::openb::read_pods)).
+    /// Pods that can share GPUs ([`openb::read_pods`](crate::openb::read_pods)).
     Pods,
     /// GPU nodes ([`openb::read_nodes`](crate::openb::read_nodes)).
     PodNodes,
@@ -30,10 +30,10 @@ pub enum FileKind {
     FleetJson,
 }
 
-/// Tells by its beginning what kind of file this is. `name` is what messages call it.
+/// Detects the kind of a file from its first bytes. `name` is the file name used in messages.
 ///
 /// # Errors
-/// When it is none that is known.
+/// When the kind isn't recognized.
 pub fn kind_of(name: &str, bytes: &[u8]) -> Result<FileKind, ReadError> {
     let source = Source::open(name, Box::new(bytes))?;
     let head = source.head();

@@ -1,14 +1,32 @@
-//! Reading and generating workloads. Parses bytes, opens no files.
+//! Reads, generates, transforms and writes workloads. The crate parses bytes and never opens files.
 //!
-//! [`read`] tells the format by the content and returns the jobs together with a [`Report`] of what was skipped or
-//! changed. Read are the [Standard Workload Format](https://www.cs.huji.ac.il/labs/parallel/workload/swf.html), what
-//! `sacct --parsable2` prints, tables with a header, [Batsim's JSON](https://batsim.readthedocs.io/en/latest/input-workload.html),
-//! and what [`write`] writes; each may be packed with gzip. A row is either a job, or skipped for a [`SkipReason`] and counted, or a
-//! [`ReadError`] with line, field, what was expected and what stood there:
+//! - [`read`] parses a trace into a [`Workload`], and returns a [`Report`] of what was skipped or changed.
+//! - A [`Recipe`] generates a synthetic workload.
+//! - [`fleet_for`] infers the cluster that a trace ran on, and [`scale_to`] fits a trace to another cluster.
+//! - [`write`](fn@write) exports a workload.
+//!
+//! ```
+//! use switchyard_workload::{ReadOptions, SkipReason, read};
+//!
+//! let csv = "submit,runtime,nodes,cpus,gpus\n0,10,1,2,0\n0,10,1,0,0\n";
+//! let (workload, report) = read("jobs.csv", csv.as_bytes(), &ReadOptions::default())?;
+//! assert_eq!(workload.jobs.len(), 1);
+//! assert_eq!(report.skipped.count(SkipReason::NoProcessors), 1);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! # Formats
+//!
+//! [`read`] detects the format from the content. It reads the
+//! [Standard Workload Format](https://www.cs.huji.ac.il/labs/parallel/workload/swf.html), the output of
+//! `sacct --parsable2`, tables with a header,
+//! [Batsim's JSON](https://batsim.readthedocs.io/en/latest/input-workload.html), and anything that [`write`](fn@write)
+//! produces. Any of them can be gzipped. Each row becomes a job, is skipped and counted under a [`SkipReason`], or
+//! causes a [`ReadError`] that gives the line, the field, and what was expected and found:
 //!
 //! | what | Standard Workload Format | sacct |
 //! |---|---|---|
-//! | cancelled before it started | skipped (status 5 without a runtime above 0) | skipped (no start, no nodes, or `CANCELLED` after 0 s) |
+//! | canceled before it started | skipped (status 5 without a runtime above 0) | skipped (no start, no nodes, or `CANCELLED` after 0 s) |
 //! | not ended, `REVOKED`, unknown state | - | skipped |
 //! | a part of a job | skipped (status 2 to 4: bursts) | skipped (steps; attempts that were requeued; the same job again) |
 //! | no submit time, no runtime | skipped (-1) | skipped (`Unknown`, `None`, empty) |
@@ -21,15 +39,15 @@
 //! | jobs out of order, numbers that repeat | sorted; a new number | sorted; a new number |
 //! | anything else that isn't what the format says | error | error |
 //!
-//! Errors of single rows become skipped rows with [`ReadOptions::skip_damaged`]. docs/formats.md has what there is to say about
-//! each format, tables included.
+//! With [`ReadOptions::skip_damaged`], a row that has an error is skipped instead. `docs/formats.md` describes each
+//! format in full.
 //!
-//! A job of Batsim is skipped where it has no processors (`res` 0), or a profile that is neither a delay nor a sequence of
-//! delays: only a simulated platform tells how long that runs. Without `walltime`, the runtime, at least 1 s, stands in. A
-//! job with a name instead of a number gets a number.
+//! A Batsim job is skipped if it has no processors (`res` is 0), or if its profile is neither a delay nor a sequence of
+//! delays, because only a platform simulation could tell its runtime. A job without a `walltime` uses its runtime as
+//! its time limit (at least 1 s). A job with a name instead of a number is assigned a number.
 //!
-//! Pods and GPU nodes come from tables of their own: see [`openb`]; a cluster's configuration from its `slurm.conf`: see
-//! [`slurm_conf`]. What `kubectl` prints and a scheduler's configuration: see [`kubernetes`].
+//! See [`openb`] for tables of pods and GPU nodes, [`slurm_conf`] for a cluster's `slurm.conf`, and [`kubernetes`] for
+//! `kubectl` output and scheduler configurations.
 
 mod batsim;
 mod detect;
@@ -88,7 +106,7 @@ pub use transform::{LoadScale, PartitionMove, Shake, Slice, TransformError};
 pub use workload::{Recorded, Status, SwfRest, Workload};
 pub use write::{Lost, UnknownWriteFormat, WriteFormat, WriteReport, text_cell, write};
 
-/// A format of traces.
+/// A trace format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// The Standard Workload Format of the Parallel Workloads Archive.
@@ -103,19 +121,19 @@ pub enum Format {
     Json,
 }
 
-/// Nobody calls a format that.
+/// The error for an unknown format name.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("unknown format \"{name}\"; choose one of {}", Format::ALL.map(Format::name).join(", "))]
 pub struct UnknownFormat {
-    /// What was asked for.
+    /// The name that was given.
     pub name: String,
 }
 
 impl Format {
-    /// All of them.
+    /// Every format.
     pub const ALL: [Format; 5] = [Format::Swf, Format::Sacct, Format::Batsim, Format::Csv, Format::Json];
 
-    /// What people call it, in a word.
+    /// The format's short name.
     pub const fn name(self) -> &'static str {
         match self {
             Format::Swf => "swf",
@@ -148,32 +166,32 @@ impl fmt::Display for Format {
     }
 }
 
-/// What a file doesn't say itself.
+/// Options for reading a trace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReadOptions {
-    /// The format, instead of what the content looks like.
+    /// The format to read. `None` detects it from the content.
     pub format: Option<Format>,
-    /// The columns of a sacct dump in their order, for dumps without a header (`sacct --noheader`). The order of XDMoD's
-    /// dumps (26 columns from `jobid` to `jobname`) is recognised without it. For a table `MEANING=COLUMN`, as in
+    /// The columns of a sacct dump that has no header (`sacct --noheader`), in order. XDMoD's order (26 columns from
+    /// `jobid` to `jobname`) is recognized without this. For a table, each entry is a `MEANING=COLUMN` mapping, such as
     /// `submit=timestamp`.
     pub columns: Option<Vec<String>>,
     /// What separates the columns of a sacct dump (`sacct --delimiter`) or of a table, if it isn't `|` or a comma.
     pub delimiter: Option<String>,
-    /// Whether jobs of a sacct dump that were still running count, with their runtime so far; otherwise they are skipped.
+    /// Whether to keep a sacct dump's running jobs, with their runtime so far. Otherwise they are skipped.
     pub keep_running: bool,
     /// Whether damaged rows are skipped and counted; otherwise the first one is an error.
     pub skip_damaged: bool,
 }
 
-/// Reads a trace. `name` is what messages call the file.
+/// Reads a trace. `name` is the file name used in messages.
 ///
 /// # Errors
-/// When the bytes are no trace, when a line is not what its format says, or when no row is a job.
+/// When the format isn't recognized, a line is malformed, or the trace has no jobs.
 pub fn read(name: &str, bytes: &[u8], options: &ReadOptions) -> Result<(Workload, Report), ReadError> {
     read_from(name, Box::new(bytes), options)
 }
 
-/// Reads a trace as it comes, so that a file of any size needs no more memory than its jobs.
+/// Reads a trace as a stream, so that a file of any size needs only enough memory for its jobs.
 ///
 /// # Errors
 /// As [`read`], and when `input` can't be read.

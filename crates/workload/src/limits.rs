@@ -1,7 +1,7 @@
-//! Time limits by a rule instead of by the trace: what would users who know more, or less, have asked for?
+//! Replaces a trace's time limits with a model, to study the effect of better or worse user estimates.
 //!
-//! A rule needs the true runtimes, and this is the only place outside a driver that opens them. It may: it makes the input of
-//! a run, as the users do, before any policy sees a job.
+//! The models need true runtimes, which schedulers must not see. That is safe here, because they prepare the input
+//! before any policy sees a job.
 
 use std::fmt;
 use std::str::FromStr;
@@ -25,15 +25,16 @@ pub enum LimitModel {
     /// From the trace or the generator.
     #[default]
     AsGiven,
-    /// Perfect users: the runtime, up to a whole minute as `sbatch` counts, and at least one.
+    /// Perfect estimates: the runtime, rounded up to a whole minute as `sbatch` does, and at least one minute.
     Exact,
-    /// Cautious users: the runtime times a factor, up to a whole minute, and at least one.
+    /// Padded estimates: the runtime times a factor, rounded up to a whole minute, and at least one minute.
     Padded {
-        /// The factor, from 1.
+        /// The factor, which is at least 1.
         factor: f64,
     },
-    /// The users of slurm-scheduler-lab: each job in its turn draws a factor from a normal distribution around 3 with standard
-    /// deviation 1, but not below 1.05, by Python's `random.Random(seed).gauss`; up to a whole minute, and at least one.
+    /// The model of slurm-scheduler-lab. Each job in order draws a factor from a normal distribution with mean 3 and
+    /// standard deviation 1 (Python's `random.Random(seed).gauss`), with a minimum of 1.05. The limit is rounded up to
+    /// a whole minute, and is at least one minute.
     Synthetic {
         /// The seed of the draws.
         seed: u64,
@@ -42,14 +43,14 @@ pub enum LimitModel {
     /// the IBM SP2 with Backfilling", 2001): uniform between the runtime r and (f + 1) r, not rounded, at least 1 s. Each job
     /// in its turn draws one number.
     F {
-        /// How far estimates are off, from 0.
+        /// The inaccuracy of the estimates, which is at least 0.
         f: f64,
         /// The seed of the draws.
         seed: u64,
     },
 }
 
-/// Nobody calls a limit model that.
+/// The reason that a time limit model can't be parsed.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LimitModelError {
     /// No such model.
@@ -57,34 +58,34 @@ pub enum LimitModelError {
         "unknown time limit model \"{found}\"; choose one of exact, padded:F, synthetic:SEED, f:F:SEED, as-given"
     )]
     Unknown {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
-    /// Not a factor.
+    /// The factor is invalid.
     #[error("padded:F multiplies runtimes by F, which must be at least 1, as in padded:3; found \"{found}\"")]
     Factor {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
-    /// Not a seed.
+    /// The seed is invalid.
     #[error("synthetic:SEED requires a whole number as SEED, as in synthetic:5; found \"{found}\"")]
     Synthetic {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
-    /// Not the two numbers of the f-model.
+    /// The parameters of the f-model are invalid.
     #[error(
         "f:F:SEED samples limits from 1 to F + 1 times the runtime, where F is at least 0 and SEED is a \
          whole number, as in f:3:1; found \"{found}\""
     )]
     F {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
 }
 
 impl LimitModel {
-    /// Gives each job of the workload the limit that this model says.
+    /// Sets the time limit of every job in `workload` according to this model.
     pub fn apply(&self, workload: &mut Workload) {
         match *self {
             LimitModel::AsGiven => {}
@@ -114,8 +115,8 @@ fn set_limits(workload: &mut Workload, mut of_runtime: impl FnMut(SimDuration) -
     }
 }
 
-/// Gives jobs whose limit only stands in for one that the trace doesn't tell (`Partition_Limit`) that of their partition at the
-/// site, `DefaultTime` or `MaxTime`, where it has one. Returns how many jobs that were.
+/// Gives jobs that have no time limit in the trace (`Partition_Limit`) their partition's `DefaultTime` or `MaxTime`, if
+/// it has one. Returns the number of jobs that were changed.
 pub fn limit_by_partition(workload: &mut Workload, site: &Site) -> u64 {
     if workload.history.len() != workload.jobs.len() || site.partitions.is_empty() {
         return 0;

@@ -1,11 +1,12 @@
-//! JSON as people type it. It is rewritten in place, so that `serde_json` stays the only parser and names the right line and column.
+//! Accepts handwritten JSON. The text is normalized in place, so that `serde_json` remains the only parser and reports
+//! the correct line and column.
 
 use std::borrow::Cow;
 
 use crate::sheet::number::is_whole;
 
-/// The text with blanks in place of comments (`//`, `/* */`, `#`), commas before a closing bracket, no-break spaces and a code fence,
-/// with straight quotes for typographic ones around texts, and with `16` for `16.0` or `1.6e1`.
+/// Normalizes handwritten JSON. Comments (`//`, `/* */`, `#`), trailing commas, no-break spaces and a code fence become
+/// spaces. Typographic quotes around strings become straight quotes, and `16.0` or `1.6e1` becomes `16`.
 pub fn plain_json(text: &str) -> Cow<'_, str> {
     let mut plain = String::with_capacity(text.len());
     // Where a comma stands that nothing has followed yet.

@@ -1,6 +1,6 @@
-//! What a workload is like: how many jobs, how large, how long, what load, and how well their users knew.
+//! Workload statistics: job counts, sizes, runtimes, load and the accuracy of time limits.
 //!
-//! It opens the true runtimes, as whoever looks at a trace may; no policy sees any of it.
+//! They use true runtimes, which is safe because no policy sees them.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,29 +14,30 @@ const SLOWDOWN_SECS: f64 = 10.0;
 /// Users who know better than a minute are not counted as having asked for too little.
 const MINUTE: SimDuration = SimDuration::from_secs(60);
 
-/// A distribution. Quantiles are nearest ranks: the smallest value that has at least that part of all at or below it.
+/// A summary of a distribution. Quantiles use the nearest rank: the smallest value with at least that fraction of all
+/// values at or below it.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Spread {
-    /// How many values.
+    /// The number of values.
     pub count: u64,
-    /// The smallest.
+    /// The minimum.
     pub min: f64,
-    /// A quarter is at most this.
+    /// The 25th percentile.
     pub p25: f64,
-    /// Half is at most this.
+    /// The median.
     pub median: f64,
-    /// Three quarters are at most this.
+    /// The 75th percentile.
     pub p75: f64,
-    /// 95 % are at most this.
+    /// The 95th percentile.
     pub p95: f64,
-    /// The largest.
+    /// The maximum.
     pub max: f64,
     /// The mean.
     pub mean: f64,
 }
 
 impl Spread {
-    /// Of these values; `None` if there are none.
+    /// Summarizes `values`, or returns `None` if there are none.
     pub fn of(mut values: Vec<f64>) -> Option<Spread> {
         values.sort_by(f64::total_cmp);
         let count = values.len();
@@ -54,45 +55,45 @@ impl Spread {
     }
 }
 
-/// Users, accounts or partitions.
+/// A summary of a workload's users, accounts, partitions or QOS.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Groups {
-    /// How many there are.
+    /// The number of distinct names.
     pub count: u64,
-    /// Those with the most CPU time, with their jobs and the part of all CPU time that they took.
+    /// The groups with the most CPU time, each as its name, its number of jobs and its fraction of all CPU time.
     pub largest: Vec<(Arc<str>, u64, f64)>,
 }
 
-/// What a workload is like.
+/// Summary statistics of a workload.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Profile {
-    /// How many jobs.
+    /// The number of jobs.
     pub jobs: u64,
     /// From the first submission to the last, in seconds.
     pub span_secs: f64,
     /// Seconds between submissions.
     pub gaps: Option<Spread>,
-    /// Processors of a job.
+    /// CPUs per job.
     pub cpus: Option<Spread>,
-    /// Jobs of one processor.
+    /// The number of single-CPU jobs.
     pub serial: u64,
-    /// Jobs whose processors are a power of two, those of one included.
+    /// The number of jobs whose CPU count is a power of two, including 1.
     pub power_of_two: u64,
-    /// Nodes of a job, of those that ask for nodes.
+    /// Nodes per job, among jobs that request nodes.
     pub nodes: Option<Spread>,
-    /// GPUs of a job, of those that ask for some.
+    /// GPUs per job, among jobs that request GPUs.
     pub gpus: Option<Spread>,
     /// Runtimes in seconds.
     pub runtimes: Option<Spread>,
     /// Time limits in seconds, of jobs that have one.
     pub limits: Option<Spread>,
-    /// Jobs whose limit only stands in for one.
+    /// The number of jobs whose time limit was assumed, because the trace has none.
     pub without_limit: u64,
     /// Jobs that ran longer than their limit.
     pub over_limit: u64,
-    /// Those that did by more than a minute.
+    /// Jobs that ran more than a minute longer than their limit.
     pub over_limit_by_a_minute: u64,
-    /// Jobs of no length.
+    /// Jobs with a runtime of zero.
     pub zero_runtime: u64,
     /// The sum of runtimes over the sum of limits, of jobs that have one.
     pub limit_accuracy: Option<f64>,
@@ -100,21 +101,20 @@ pub struct Profile {
     pub cpu_hours: f64,
     /// GPU hours.
     pub gpu_hours: f64,
-    /// The processors of the machine.
+    /// The number of processors in the cluster.
     pub procs: u32,
-    /// Whether the trace says so; they are derived from its jobs otherwise.
+    /// Whether the trace declares `procs`. Otherwise it is inferred from the jobs.
     pub procs_declared: bool,
-    /// What is asked for while jobs arrive, as a part of the machine's processors: the sum of CPU time over processors times
-    /// the span.
+    /// The offered load: the total CPU time, divided by `procs` times `span_secs`.
     pub offered_load: Option<f64>,
-    /// The part of the recorded machine's processors that was given to jobs, from the first start to the last end. Some traces
-    /// say that jobs were given others than they asked for.
+    /// The recorded cluster's CPU utilization, from the first start to the last end. In some traces, jobs were
+    /// allocated a different number of CPUs than they requested.
     pub recorded_utilisation: Option<f64>,
     /// Recorded waits in seconds, where the trace tells them.
     pub waits: Option<Spread>,
-    /// The mean of the recorded bounded slowdowns: (wait + runtime) over runtime, at least 1, runtimes of less than 10 s as 10.
+    /// The mean recorded bounded slowdown: max(1, (wait + runtime) / max(runtime, 10 s)).
     pub recorded_slowdown: Option<f64>,
-    /// How many jobs ended how.
+    /// The number of jobs with each recorded status.
     pub statuses: BTreeMap<Status, u64>,
     /// Users.
     pub users: Groups,
@@ -122,7 +122,7 @@ pub struct Profile {
     pub accounts: Groups,
     /// Partitions, where jobs name them.
     pub partitions: Groups,
-    /// Qualities of service, where jobs name them.
+    /// QOS, where jobs name them.
     pub qos: Groups,
 }
 
@@ -130,7 +130,7 @@ pub struct Profile {
 const LARGEST: usize = 5;
 
 impl Profile {
-    /// Of a workload, on a machine of `procs` processors: those that the trace declares, or that are derived from it.
+    /// Computes the statistics of `workload` on a cluster of `procs` processors, which the trace declares or implies.
     pub fn of(workload: &Workload, procs: u32) -> Profile {
         let seen: Vec<Seen<'_>> = Seen::all(workload);
         let count = |which: &dyn Fn(&Seen<'_>) -> bool| seen.iter().filter(|job| which(job)).count() as u64;

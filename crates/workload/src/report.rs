@@ -11,22 +11,22 @@ use crate::error::ReadError;
 /// A dump of all of sacct's columns would fill a page otherwise.
 const UNMODELLED_SHOWN: usize = 12;
 
-/// Why a row of a trace became no job.
+/// The reason that a row of a trace was skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SkipReason {
-    /// It ended in the queue.
+    /// The job was canceled before it started.
     CancelledBeforeStart,
     /// It had not ended when the trace was written, so its runtime is not known.
     NotEnded,
-    /// Its state is none that Slurm has.
+    /// The job's state isn't one that Slurm defines.
     UnknownState,
     /// It ran at another cluster of a federation.
     Revoked,
     /// A step of a job that has a row of its own.
     Step,
-    /// An attempt that was requeued; the attempt that ended it has a row of its own.
+    /// A requeued attempt. The job's final attempt has its own row.
     EarlierAttempt,
-    /// The same job once more.
+    /// A duplicate row for the same job.
     RepeatedRow,
     /// A burst of a checkpointed job; the job's summary row counts.
     Burst,
@@ -34,15 +34,15 @@ pub enum SkipReason {
     NoProcessors,
     /// Its runtime is not given.
     NoRuntime,
-    /// Its runtime is below 0, but not the -1 that stands for none.
+    /// The runtime is negative, and isn't the -1 that means unknown.
     NegativeRuntime,
     /// Its submit time is not given.
     NoSubmitTime,
-    /// Its submit time is below 0, but not the -1 that stands for none.
+    /// The submit time is negative, and isn't the -1 that means unknown.
     NegativeSubmitTime,
-    /// It is damaged, and whoever reads the file wanted to do without such rows.
+    /// The row is damaged, and the caller chose to skip such rows.
     Damaged,
-    /// It is described by what it computes and sends, and only a simulated platform tells how long that takes.
+    /// The job is described by its computation and communication, so only a platform simulation could tell its runtime.
     NeedsPlatform,
     /// A step of a job that has no row, so that the job is missing.
     StepWithoutJob,
@@ -72,47 +72,46 @@ impl SkipReason {
     }
 }
 
-/// What about a job is not as the trace says, or worth knowing before one believes a result.
+/// A way in which a job differs from its row in the trace, or a warning that may affect results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ChangeKind {
     /// It ran longer than its limit; both are kept, the replay's overrun rule decides.
     OverLimit,
     /// A runtime of 0 s (less than half a second), kept.
     ZeroRuntime,
-    /// It has no limit in the trace; its runtime, at least 1 s, is taken for it.
+    /// The trace has no time limit for the job, so its runtime (at least 1 s) is used.
     NoLimit,
-    /// It has no limit in the trace; its runtime, up to a whole minute, is taken for it.
+    /// The trace has no time limit for the job, so its runtime is used, rounded up to a whole minute.
     NoLimitMinutes,
     /// It runs until it is stopped at its limit.
     RunsToLimit,
-    /// Its limit is `UNLIMITED`; a year is taken for it, as Slurm's backfill does.
+    /// The time limit is `UNLIMITED`, so one year is used, as in Slurm's backfill.
     Unlimited,
-    /// Neither a request nor an allocation of processors is given; 1 is taken.
+    /// Neither the requested nor the allocated processor count is given, so 1 is assumed.
     ProcessorsUnknown,
-    /// It was given another number of processors than it asked for; the request counts.
+    /// The job was allocated a different number of processors than it requested. The request is used.
     AllocationDiffers,
-    /// The number of its nodes is not given; 1 is taken.
+    /// The node count isn't given, so 1 is assumed.
     NodesUnknown,
-    /// Its CPUs or GPUs don't divide by its nodes; each node gives the rounded up share.
+    /// The job's CPUs or GPUs don't divide evenly among its nodes, so the amount per node is rounded up.
     UnevenNodes,
     /// Its memory carried Slurm's flag for "per CPU" as 2^31 MB; the flag was taken out.
     LeakedMemoryFlag,
-    /// Its requested memory doesn't say whether it is meant for each CPU or node; it is taken for the whole job.
+    /// The memory request doesn't say whether it is per CPU or per node, so it is treated as the job's total.
     MemoryOfJob,
-    /// It was running when the trace was written; its runtime so far stands in for all of it.
+    /// The job was still running when the trace was written, so its runtime so far is used.
     StillRunning,
-    /// Something held it back after its submission: a begin time, another job, a hold. It is not to start before the recorded end
-    /// of that.
+    /// A begin time, dependency or hold delayed the job. It can't start before its recorded eligible time.
     HeldBack,
-    /// Which models of GPU it asked for is not on record; those that it was given stand in.
+    /// The requested GPU models aren't recorded, so the allocated ones are used.
     GpuModelGiven,
-    /// It asked for features in a way that its terms can't say; it goes anywhere.
+    /// The job's feature constraint can't be modeled, so it is ignored.
     Constraint,
     /// One row for several tasks of an array; it became one job per task.
     ArrayRange,
     /// A component of a heterogeneous job, taken as a job of its own.
     HetComponent,
-    /// Separators or line breaks inside a text column; the columns after it were found again.
+    /// A text column contained separators or line breaks, and the following columns were realigned.
     Repaired,
     /// More fields than the format has; the rest was ignored.
     ExtraFields,
@@ -120,21 +119,21 @@ pub enum ChangeKind {
     IdNotANumber,
     /// Its number occurs more than once; it got a new one.
     IdRepeated,
-    /// It stands after a job that was submitted later; the jobs were sorted.
+    /// The job is listed after one that was submitted later, so the jobs were sorted.
     OutOfOrder,
-    /// Bytes that are no UTF-8; they were read as Windows-1252.
+    /// Bytes that aren't valid UTF-8 were read as Windows-1252.
     NotUtf8,
     /// Its request was resized by the ratio of the two clusters.
     Resized,
     /// Its processors became GPUs.
     CpusToGpus,
-    /// The ratio gave less than one unit; it kept one.
+    /// Scaling gave less than one unit, so the job keeps one.
     RaisedToOne,
-    /// Larger than the fleet; it was cut to it.
+    /// The job was larger than the cluster, so it was reduced to fit.
     CutToFleet,
-    /// It asked for a model of GPU that the fleet doesn't have; any model will do.
+    /// The job requested a GPU model that the cluster doesn't have, so it accepts any model.
     NoSuchGpuModel,
-    /// It asked for a feature that no node of the fleet has; it does without.
+    /// The job requested a feature that no node has, so it runs without it.
     NoSuchFeature,
     /// It ran in an advance reservation that the site doesn't have; it runs outside.
     NoSuchReservation,
@@ -214,10 +213,10 @@ impl ChangeKind {
     }
 }
 
-/// What is odd about a row of a trace, whatever became of it.
+/// An unusual property of a row, whether or not the row became a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Quirk {
-    /// `CANCELLED by UID`: the state tells who cancelled it.
+    /// The state is `CANCELLED by UID`, which names the user who canceled the job.
     CancelledBy,
     /// `None assigned` in place of a list of nodes.
     NoNodesAssigned,
@@ -227,7 +226,7 @@ pub enum Quirk {
     PartitionLimit,
     /// Its time limit is `UNLIMITED`.
     UnlimitedTime,
-    /// No partition stands in its row.
+    /// The row has no partition.
     NoPartition,
     /// It asks for GPUs.
     Gpus,
@@ -254,7 +253,7 @@ impl Quirk {
     }
 }
 
-/// Where something was seen first.
+/// The location of a first occurrence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     /// In this line of the file, from 1.
@@ -272,7 +271,7 @@ pub struct Entry {
     pub count: u64,
     /// The first of them.
     pub first: Place,
-    /// What stood there, where that says more than the reason.
+    /// The text of the first occurrence, if it adds anything to the reason.
     pub example: Option<String>,
 }
 
@@ -317,35 +316,35 @@ impl<K: Ord + Copy> Tally<K> {
     }
 }
 
-/// A field that a trace fills and the model has no place for.
+/// A field that the trace has, but that Switchyard doesn't model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unmodelled {
     /// The field's name.
     pub field: String,
-    /// In how many rows it says something.
+    /// The number of rows in which the field has a value.
     pub rows: u64,
 }
 
-/// What became of the rows of a file, or of the jobs of a workload.
+/// A summary of what was skipped or changed while reading or transforming a workload.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
     /// The format that was read; `None` when no file was.
     pub format: Option<Format>,
-    /// Rows that could have been jobs.
+    /// The number of data rows.
     pub rows: u64,
-    /// Jobs that came of them.
+    /// The number of resulting jobs.
     pub jobs: u64,
-    /// Rows that became no job.
+    /// The skipped rows, by reason.
     pub skipped: Tally<SkipReason>,
-    /// Jobs that are not as the trace says.
+    /// The changed jobs, by kind of change.
     pub changed: Tally<ChangeKind>,
-    /// What is odd about rows, whatever became of them.
+    /// Unusual rows, whether or not they became jobs.
     pub quirks: Tally<Quirk>,
     /// Fields that are not used.
     pub unmodelled: Vec<Unmodelled>,
-    /// What else is worth knowing, a sentence each.
+    /// Other remarks, each as one sentence.
     pub notes: Vec<String>,
-    /// How many rows the file's header promises, where it isn't how many there are.
+    /// The row count that the file's header declares, if it differs from the actual count.
     pub promised_rows: Option<u64>,
 }
 

@@ -8,20 +8,21 @@ use crate::fleet::fleet_for;
 use crate::report::{ChangeKind, Place, Report};
 use crate::workload::Workload;
 
-/// The workload with its requests fitted to `fleet`; times stay as they are.
+/// Scales the workload's requests to `fleet`. Times are unchanged.
 ///
-/// The machine of the trace is the one that [`fleet_for`] derives. With `node` the kind of node of which a fleet has most
-/// (the first among equals):
+/// The source cluster is the one that [`fleet_for`] infers. Below, a cluster's node is its most common node type (the
+/// first, in a tie).
 ///
-/// - Processors wherever they are (`Shape::Tasks`) are multiplied by the ratio of the two fleets' processors, or of the
-///   fleet's GPUs to the trace's processors if the fleet has GPUs and no job of the trace asks for one.
-/// - Tasks with GPUs are multiplied by the ratio of the GPUs. Their CPUs and memory shrink where the fleet has less for each GPU.
-/// - Nodes (`Shape::Nodes`) are multiplied by the ratio of the node counts, and what each gives by the ratio of
-///   the nodes: CPUs by CPUs, GPUs by GPUs, memory by memory; without GPU jobs, CPUs become GPUs here too.
-/// - A processor that becomes a GPU brings its share of the node's CPUs: CPUs per node / GPUs per node, rounded down.
-/// - Results are rounded to the nearest whole number, at least 1; what is larger than the fleet is cut to it.
-/// - A job that asks for named resources, or for GPU models on a fleet that counts them by name, was written for this fleet and
-///   keeps its size. Scaled, it could need more of them than any node has.
+/// - Processors anywhere (`Shape::Tasks`) are multiplied by the ratio of the clusters' processor counts. If the target
+///   has GPUs and no job requests any, the ratio is the target's GPUs to the source's processors.
+/// - Tasks with GPUs are multiplied by the ratio of the GPU counts. Their CPUs and memory shrink if the target has less
+///   per GPU.
+/// - Node counts (`Shape::Nodes`) are multiplied by the ratio of the clusters' node counts, and each per-node resource
+///   by the ratio of the nodes' amounts. Without GPU jobs, CPUs become GPUs here too.
+/// - A processor that becomes a GPU gets its share of the node's CPUs: CPUs per node / GPUs per node, rounded down.
+/// - Results are rounded to the nearest integer, with a minimum of 1, and are capped at the target's size.
+/// - A job keeps its size if it requests named resources, or GPU models on a cluster that counts them by name. It was
+///   written for this cluster, and scaling could make it need more than any node has.
 ///
 /// The report counts each kind of change.
 pub fn scale_to(workload: &Workload, fleet: &Fleet) -> (Workload, Report) {
@@ -48,7 +49,7 @@ pub fn scale_to(workload: &Workload, fleet: &Fleet) -> (Workload, Report) {
 /// How requests change.
 struct Rule<'a> {
     fleet: &'a Fleet,
-    /// The fleet's and the trace's usual node.
+    /// The cluster's and the trace's usual node.
     node: Resources,
     old_node: Resources,
     old_nodes: u64,
@@ -143,7 +144,7 @@ impl<'a> Rule<'a> {
         (Shape::Nodes { nodes, per_node: Resources { cpus, gpus, memory_mib } }, raised)
     }
 
-    /// `shape`, or the largest of its kind that the empty fleet holds.
+    /// `shape`, or the largest of its kind that the empty cluster holds.
     fn cut(&self, shape: Shape) -> Shape {
         let (parts, each) = shape.parts();
         let each = each.min(&self.node);

@@ -1,4 +1,4 @@
-//! Where a workload meets its machines: what jobs asked of the machines that they ran on, and these don't have.
+//! Removes job requirements that the simulated cluster can't meet.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -8,11 +8,12 @@ use switchyard_model::{Fleet, Job, JobConstraints, JobSpec, NamedResources, Site
 use crate::report::{ChangeKind, Place, Report};
 use crate::workload::Workload;
 
-/// Takes GPU models, features, named resources and advance reservations out of the jobs' terms that the fleet or the site doesn't have: a trace is
-/// often replayed on machines that are described without them, and its jobs did run. The report counts them.
+/// Removes from each job the GPU models, features, named resources and advance reservations that the cluster or site
+/// doesn't have, and counts them in `report`. A trace is often replayed on a cluster description that omits these,
+/// although its jobs did run.
 ///
-/// GPU models are the same in any case, for Slurm's accounting has its own spelling of them. Of several models or features any of
-/// which will do, those stay that are known.
+/// GPU models are compared without regard to case, because Slurm's accounting has its own spelling. From a list of
+/// alternative models or features, the known ones are kept.
 pub fn fit_terms(workload: &mut Workload, fleet: &Fleet, site: &Site, report: &mut Report) {
     let known = Known::of(fleet, site);
     for job in &mut workload.jobs {

@@ -1,4 +1,4 @@
-//! The text of a file, however it was saved.
+//! Decodes a file's text, whatever its encoding and compression.
 
 use crate::error::ReadError;
 use crate::source::Source;
@@ -6,11 +6,12 @@ use crate::source::Source;
 /// Where Windows-1252 differs from Latin-1: the bytes from 0x80.
 const WINDOWS_1252: &str = "€\u{fffd}‚ƒ„…†‡ˆ‰Š‹Œ\u{fffd}Ž\u{fffd}\u{fffd}‘’“”•–—˜™š›œ\u{fffd}žŸ";
 
-/// The text of a file in UTF-8, UTF-16 or Windows-1252 (Latin-1), packed with gzip or not. It has no byte order mark, and its
-/// lines end in `\n`. A file of nothing but blanks is the empty text. `name` is what messages call the file.
+/// Decodes a file in UTF-8, UTF-16 or Windows-1252 (Latin-1), which may be gzipped. The result has no byte order mark,
+/// and its lines end in `\n`. A file of only whitespace gives an empty string. `name` is the file name used in
+/// messages.
 ///
 /// # Errors
-/// When the bytes are no text, or more than 512 MiB of it.
+/// When the bytes aren't text, or the text exceeds 512 MiB.
 pub fn text_of(name: &str, bytes: &[u8]) -> Result<String, ReadError> {
     let text = match Source::open(name, Box::new(bytes)) {
         Err(ReadError::Empty { .. }) => return Ok(String::new()),

@@ -8,35 +8,34 @@ use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Profile, Shape, SimDurati
 use crate::fleet::{RecordedUse, recorded_use};
 use crate::report::{ChangeKind, Place, Report};
 
-/// Jobs and where they come from.
+/// A list of jobs, and what their source says about the cluster that they ran on.
 #[derive(Clone, Debug)]
 pub struct Workload {
     /// The file's or the generator's name.
     pub name: Arc<str>,
     /// The jobs, by submit time, then by their order in the file. Submit times count from [`origin`](Self::origin).
     pub jobs: Vec<Job>,
-    /// What was subtracted from all times of the trace, so that the first job is submitted at 0: in a trace of the
-    /// Standard Workload Format or of Batsim its own seconds, in a sacct dump the seconds since 1970-01-01T00:00:00, taking its
-    /// stamps for UTC.
+    /// The offset that was subtracted from all times, so that the first job is submitted at 0. For the Standard
+    /// Workload Format and Batsim, it is on the trace's own clock. For sacct, it is Unix time, with timestamps read as
+    /// UTC.
     pub origin: SimTime,
     /// The processors of the machine, if the trace names them (`MaxProcs`, else `MaxNodes`; Batsim's `nb_res`).
     pub declared_procs: Option<u32>,
     /// What the jobs used when they were recorded, for traces that say on how many nodes.
     pub recorded: Option<RecordedUse>,
-    /// The machines that a generator made the jobs for; [`fleet_for`](crate::fleet_for) takes them as they are.
+    /// The cluster that a generator made the jobs for. [`fleet_for`](crate::fleet_for) returns it unchanged.
     pub made_for: Option<FleetSpec>,
-    /// What the trace says about each job's recorded run, in the order of `jobs`. Empty where it says nothing; it counts only
-    /// while there are as many entries as jobs.
+    /// Each job's recorded run, in the order of `jobs`. It is empty if the trace has no such data, and is ignored
+    /// unless it has one entry per job.
     pub history: Vec<Recorded>,
-    /// When the trace's own clock stood at 0, in seconds since 1970-01-01T00:00:00 UTC, if it says so (`UnixStartTime`; 0 in
-    /// a sacct dump).
+    /// The Unix time of zero on the trace's own clock, if known (`UnixStartTime`, or 0 for a sacct dump).
     pub unix_start: Option<u64>,
-    /// What a trace of the Standard Workload Format says beyond its jobs.
+    /// The remaining data of a trace in the Standard Workload Format.
     pub swf: Option<Box<SwfRest>>,
 }
 
 impl Workload {
-    /// Jobs that are in order and count from 0 already, as generators make them.
+    /// Creates a workload from jobs that are already sorted and whose submit times count from 0.
     pub fn new(name: &str, jobs: Vec<Job>) -> Workload {
         Workload {
             name: name.into(),
@@ -51,7 +50,7 @@ impl Workload {
         }
     }
 
-    /// What the trace says about the recorded run of the job at this place.
+    /// The recorded run of the job at `index`.
     pub fn recorded(&self, index: usize) -> Recorded {
         let known = self.history.len() == self.jobs.len();
         self.history.get(index).filter(|_| known).copied().unwrap_or_default()
@@ -64,7 +63,7 @@ impl Workload {
     }
 }
 
-/// What the Standard Workload Format has and no job holds, kept for writing it again.
+/// The Standard Workload Format data that jobs have no field for. It is kept so that the trace can be written back.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SwfRest {
     /// The comments at the head of the file, without their `;`.
@@ -102,16 +101,16 @@ pub enum Status {
     TimedOut,
     /// A user or an operator stopped it.
     Cancelled,
-    /// A node under it was lost.
+    /// One of its nodes failed.
     NodeFailed,
-    /// It had to make room for another job.
+    /// It was preempted.
     Preempted,
     /// It used more memory than it had.
     OutOfMemory,
 }
 
 impl Status {
-    /// All of them.
+    /// Every status.
     pub const ALL: [Status; 8] = [
         Status::Unknown,
         Status::Completed,
@@ -150,7 +149,7 @@ pub struct Recorded {
     pub wait: Option<SimDuration>,
     /// How it ended.
     pub status: Status,
-    /// Whether its limit stands in for one that the trace doesn't give.
+    /// Whether the job's time limit was assumed, because the trace has none.
     pub limit_assumed: bool,
 }
 

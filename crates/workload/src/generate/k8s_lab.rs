@@ -1,17 +1,18 @@
-//! The workload of a published comparison of Kubernetes schedulers: gangs of equal pods that want GPUs.
+//! The workload of a published comparison of Kubernetes schedulers: gangs of identical pods that request GPUs.
 //!
-//! Source: the public repository k8s-gpu-scheduler-lab. For each job, in this order from one generator:
+//! The source is the public repository k8s-gpu-scheduler-lab. Each job draws these values, in this order, from one
+//! random generator:
 //!
 //! | what | how it is drawn |
 //! |---|---|
-//! | submit time | the previous one plus an exponential gap of 12 s in the mean (profile `light`: 45 s) |
+//! | submit time | the previous one plus an exponential gap of 12 s on average (profile `light`: 45 s) |
 //! | duration | lognormal(7, 1.2) in seconds, at most 6 h |
-//! | gang | 18 % of jobs have one of 2, 2, 4, 8 pods; the others have one |
+//! | gang | 18% of jobs have one of 2, 2, 4, 8 pods; the others have one |
 //! | GPUs of a pod | one of 1, 1, 1, 1, 2, 2, 4, 8; at most 4 in a gang |
-//! | account | research 50 %, trading 35 %, infra 15 % |
+//! | account | research 50%, trading 35%, infra 15% |
 //! | priority | one of 0, 0, 0, 100, 500 |
 //!
-//! Times are in milliseconds, as the lab's trace files have them and as all of its figures were made with. Made for
+//! Times are whole milliseconds, as in the lab's trace files and published results. The workload targets
 //! [`FleetSpec::k8s_lab`](switchyard_model::FleetSpec::k8s_lab).
 
 use std::sync::Arc;
@@ -26,21 +27,22 @@ use crate::workload::Names;
 
 /// The mean gap between two submissions in the profile `default` (800 jobs), in seconds.
 pub const K8S_LAB_GAP_SECS: f64 = 12.0;
-/// The same in the profile `light` (300 jobs), which its authors made for trying things out, not for comparisons.
+/// The mean gap in the profile `light` (300 jobs), in seconds. Its authors intended it for quick trials, not for
+/// comparisons.
 pub const K8S_LAB_LIGHT_GAP_SECS: f64 = 45.0;
 
 const DURATION_MAX_SECS: f64 = 21_600.0;
 const GANG_SHARE: f64 = 0.18;
 const GANG_GPUS_MAX: u32 = 4;
-/// The highest priority, to which the factor of a quality of service is relative.
+/// The highest priority, to which the factor of a QOS is relative.
 const PRIORITY_MAX: u32 = 500;
 
-/// A row of the lab's trace: some equal pods that belong together.
+/// A row of the lab's trace: a job made of identical pods.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct K8sJob {
     /// Its number, from 1.
     pub id: JobId,
-    /// The account that pays.
+    /// The account that is charged.
     pub account: Arc<str>,
     /// When all its pods are submitted, in whole milliseconds.
     pub submit: SimTime,
@@ -55,12 +57,11 @@ pub struct K8sJob {
 }
 
 impl K8sJob {
-    /// The job as a Slurm cluster would get it: one node for each pod, all different, with `cpus_per_pod` CPUs of each
-    /// (the lab takes 1), and shared with others.
+    /// Converts the job for Slurm. Each pod becomes a separate, shared node with `cpus_per_pod` CPUs (the lab uses 1).
     ///
-    /// A trace of pods has no time limits, but Slurm needs them: this is the `exact` one ([`LimitModel`](crate::LimitModel)),
-    /// the duration up to a whole minute. The quality of service is `p` and the priority: `p0`, `p100`, `p500`; its factor
-    /// is the priority's part of 500.
+    /// Pods have no time limits, but Slurm needs one, so the job gets the `exact` [`LimitModel`](crate::LimitModel):
+    /// its duration, rounded up to a whole minute. Its QOS is named after its priority (`p0`, `p100` or `p500`), and
+    /// the QOS factor is the priority divided by 500.
     pub fn on_slurm(&self, cpus_per_pod: u32) -> Job {
         let factor = self.priority * 1000 / PRIORITY_MAX;
         let spec = JobSpec {
@@ -84,14 +85,14 @@ impl K8sJob {
 }
 
 /// The first `jobs` rows of the lab's trace with this `seed`. `gap_secs` is the mean gap between submissions:
-/// [`K8S_LAB_GAP_SECS`] or [`K8S_LAB_LIGHT_GAP_SECS`] in published figures.
+/// [`K8S_LAB_GAP_SECS`] or [`K8S_LAB_LIGHT_GAP_SECS`] in published results.
 pub fn k8s_jobs(jobs: u32, seed: u64, gap_secs: f64) -> Vec<K8sJob> {
     let mut names = Names::default();
     let drawn = draws(seed, gap_secs).zip(1..).take(jobs as usize);
     drawn.map(|(draw, id)| draw.row(JobId(id), &mut names)).collect()
 }
 
-/// The same as a Slurm cluster would get them, with 1 CPU for each pod: see [`K8sJob::on_slurm`].
+/// The same jobs converted for Slurm, with 1 CPU per pod. See [`K8sJob::on_slurm`].
 pub fn k8s_lab(jobs: u32, seed: u64, gap_secs: f64) -> Vec<Job> {
     k8s_jobs(jobs, seed, gap_secs).iter().map(|job| job.on_slurm(1)).collect()
 }

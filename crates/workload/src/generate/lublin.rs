@@ -1,5 +1,5 @@
-//! The Lublin-Feitelson model of a supercomputer's workload: sizes, runtimes and a daily cycle of arrivals that follow logs of
-//! three machines.
+//! The Lublin-Feitelson model of a supercomputer's workload. Its job sizes, runtimes and daily arrival cycle were
+//! fitted to the logs of three systems.
 //!
 //! Source: Lublin and Feitelson, "The Workload on Parallel Supercomputers: Modeling the Characteristics of Rigid Jobs", Journal of
 //! Parallel and Distributed Computing 63 (2003), and the constants of their program. For each job:
@@ -10,11 +10,11 @@
 //! | runtime | e to the power of a hyper-gamma number of at most 12, of which the first gamma is the likelier the smaller the job |
 //! | arrival | e to the power of a gamma number of at most 13 is the work of the arrival process; it passes half-hours by their weights, which follow a gamma distribution over the day |
 //!
-//! Batch and interactive jobs are two streams of their own constants; without types, all jobs are one stream. The day begins at
-//! midnight. The model has no time limits and no users.
+//! Batch and interactive jobs are two streams, each with its own constants. The typeless variant has a single stream.
+//! The day begins at midnight. The model has no time limits and no users.
 //!
-//! The published constants are for a machine of 128 processors. For another one, the upper and the middle size move by the
-//! difference of the logarithms.
+//! The published constants are for 128 processors. For other sizes, the upper and middle job size parameters are
+//! shifted by the difference of the logarithms.
 
 use std::sync::Arc;
 
@@ -34,10 +34,10 @@ const CYCLE_BEGINS: usize = 11;
 /// log2 of the machine that the constants are for.
 const POWERS: f64 = 7.0;
 
-/// Which of the model's jobs.
+/// The job types to generate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LublinJobs {
-    /// Batch and interactive ones, as they come.
+    /// Batch and interactive jobs, in order of arrival.
     Both,
     /// Batch jobs alone.
     Batch,
@@ -151,7 +151,7 @@ struct Source {
     name: Arc<str>,
     procs: u32,
     chance: Stream,
-    /// The weight of each half-hour of the day; 1 in the mean.
+    /// The weight of each half-hour of the day; 1 on average.
     weights: [f64; HALF_HOURS],
     half_hour: usize,
     /// What is left of the arrival process's work, and the part of the half-hour that has passed.

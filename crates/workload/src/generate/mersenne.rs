@@ -1,7 +1,7 @@
-//! Python's `random.Random`, number for number, so that workloads behind published figures can be made again.
+//! An exact port of Python's `random.Random`, for reproducing the workloads behind published results.
 //!
-//! The generator is MT19937 (Matsumoto and Nishimura, 1998), seeded by `init_by_array` with the 32-bit words of the seed.
-//! The distributions are CPython's methods of the same names; how many numbers each one draws is part of them.
+//! The generator is MT19937 (Matsumoto and Nishimura, 1998), seeded by `init_by_array` with the 32-bit words of the
+//! seed. The distributions match CPython's methods of the same names, including how many numbers each one draws.
 
 /// Length of the state in words.
 const N: usize = 624;
@@ -81,7 +81,7 @@ impl PythonRandom {
         items.get(self.below(items.len())?).copied()
     }
 
-    /// `shuffle(items)`: from the end, each changes places with one that is not behind it.
+    /// Python's `shuffle(items)`, a Fisher-Yates shuffle that works from the end.
     pub fn shuffle<T>(&mut self, items: &mut [T]) {
         for place in (1..items.len()).rev() {
             items.swap(place, self.below(place + 1).unwrap_or(place));

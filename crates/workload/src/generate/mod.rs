@@ -1,7 +1,7 @@
-//! Workloads made by a program instead of recorded.
+//! Synthetic workload generators.
 //!
-//! Generators that reproduce published figures draw from the generator behind those figures ([`mersenne`]); all others
-//! draw from the project's own streams.
+//! Generators that reproduce published results use the same random number generator as the original ([`mersenne`]). The
+//! others use Switchyard's own random streams.
 
 pub(crate) mod draw;
 mod k8s_lab;
@@ -35,7 +35,7 @@ pub enum Generator {
     SeedLabV01,
     /// The published comparison of Kubernetes schedulers, `k8s-lab`: see [`k8s_lab`].
     K8sLab,
-    /// The same with fewer jobs in an hour, `k8s-lab-light`.
+    /// The same with a lower arrival rate, `k8s-lab-light`.
     K8sLabLight,
     /// A steady load for measurements, `poisson`: see [`Poisson`].
     Poisson,
@@ -47,31 +47,31 @@ pub enum Generator {
     LublinInteractive,
     /// Its jobs without types, `lublin-typeless`.
     LublinTypeless,
-    /// The first screen, `yard`: see [`yard`].
+    /// The web page's default workload, `yard`: see [`yard`].
     Yard,
 }
 
-/// The most jobs that a generator makes at once: more would not fit into the memory of a laptop.
+/// The maximum number of jobs to generate. More wouldn't fit in a laptop's memory.
 pub const JOBS_MAX: u32 = 5_000_000;
 
 /// More jobs than [`JOBS_MAX`].
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("can't generate {jobs} jobs; the maximum is {JOBS_MAX}")]
 pub struct TooManyJobs {
-    /// What was asked for.
+    /// The requested number of jobs.
     pub jobs: u32,
 }
 
-/// Nobody called a generator that.
+/// The error for an unknown generator name.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("unknown generator \"{name}\"; choose one of {}", Generator::ALL.map(Generator::name).join(", "))]
 pub struct UnknownGenerator {
-    /// What was asked for.
+    /// The name that was given.
     pub name: String,
 }
 
 impl Generator {
-    /// All of them.
+    /// Every generator.
     pub const ALL: [Generator; 10] = [
         Generator::SeedLab,
         Generator::SeedLabV01,
@@ -85,7 +85,7 @@ impl Generator {
         Generator::Yard,
     ];
 
-    /// What people call it.
+    /// The generator's name.
     pub const fn name(self) -> &'static str {
         match self {
             Generator::SeedLab => "seed-lab",
@@ -112,7 +112,8 @@ impl Generator {
         }
     }
 
-    /// The processors of the machine that its jobs are made for where none is known; `None` if they come with their own.
+    /// The number of processors that the generator assumes if the cluster's size is unknown. `None` if it doesn't
+    /// depend on that size.
     pub const fn usual_procs(self) -> Option<u32> {
         match self {
             Generator::Poisson => Some(Poisson::PROCS),
@@ -121,7 +122,7 @@ impl Generator {
         }
     }
 
-    /// The machines that its jobs are made for; `None` if they fit any.
+    /// The cluster that the generator targets. `None` if its jobs suit any cluster.
     pub fn fleet(self) -> Option<FleetSpec> {
         match self {
             Generator::SeedLab | Generator::SeedLabV01 => Some(FleetSpec::seed_lab()),

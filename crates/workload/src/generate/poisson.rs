@@ -1,4 +1,4 @@
-//! A steady workload for measurements: jobs arrive as a Poisson process that asks for a chosen part of a machine.
+//! A steady workload for benchmarks. Jobs arrive as a Poisson process, at a rate that produces a chosen load.
 //!
 //! | what | how it is drawn |
 //! |---|---|
@@ -8,15 +8,16 @@
 //! | time limit | runtime x 1 to 5, equally likely, up to a whole minute |
 //! | user | one of 40, of 8 accounts, equally likely |
 //!
-//! A job of `n` processors that runs for `r` seconds asks for `n r`. Size and runtime are drawn apart, so that jobs which come
-//! every `gap` seconds ask in the mean for the part
+//! A job that runs on `n` processors for `r` seconds requests `n r` processor-seconds. Size and runtime are
+//! independent, so with a mean interarrival time of `gap` seconds, the offered load is
 //!
 //! ```text
 //! load = E[n] E[r] / (gap P)
 //! ```
 //!
-//! of a machine of `P` processors. With sizes 1, 2, 4 … 2^k, `E[n] = (2^(k+1) - 1) / (k + 1)`. With median `m`, sigma `s` and
-//! cap `c`, `E[r] = m exp(s²/2) Φ(z - s) + c (1 - Φ(z))`, where `z = ln(c/m) / s` and `Φ` is the normal distribution.
+//! on a cluster of `P` processors. With sizes 1, 2, 4 … 2^k, `E[n] = (2^(k+1) - 1) / (k + 1)`. With median `m`, sigma
+//! `s` and cap `c`, `E[r] = m exp(s²/2) Φ(z - s) + c (1 - Φ(z))`, where `z = ln(c/m) / s` and `Φ` is the normal
+//! distribution.
 
 use std::sync::Arc;
 
@@ -34,25 +35,25 @@ const PADDING_MAX: f64 = 5.0;
 const ACCOUNTS: u32 = 8;
 const USERS: u32 = 40;
 
-/// A steady workload, before its jobs are drawn.
+/// The parameters of a steady workload.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Poisson {
-    /// The processors of the machine that it is made for.
+    /// The number of processors in the target cluster.
     pub procs: u32,
-    /// The part of the machine that it asks for: 1 is all of it. Above 1 the queue grows without end.
+    /// The offered load, where 1 is the whole cluster. Above 1, the queue grows without bound.
     pub load: f64,
-    /// The largest job asks for at most this part of the machine.
+    /// The size of the largest job, as a fraction of the cluster.
     pub largest_share: f64,
     /// The mean gap between submissions in seconds, instead of the one that gives `load`.
     pub gap_secs: Option<f64>,
 }
 
 impl Poisson {
-    /// The machine that is assumed where none is known.
+    /// The number of processors that is assumed if the cluster's size is unknown.
     pub const PROCS: u32 = 4_096;
 
-    /// A machine of `procs` processors of which 75 % are asked for, by jobs of up to an eighth of it. With much more than that
-    /// the queue goes on growing for weeks, and what is measured depends on how many jobs there are.
+    /// A 75% load on `procs` processors, with jobs of up to an eighth of the cluster. At much higher loads, the queue
+    /// keeps growing for weeks, so results depend on the number of jobs.
     pub const fn on(procs: u32) -> Poisson {
         Poisson { procs, load: 0.75, largest_share: 0.125, gap_secs: None }
     }

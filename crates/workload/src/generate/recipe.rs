@@ -1,4 +1,4 @@
-//! A generated workload in one word, as people write it: `NAME:JOBS:SEED`, or `NAME:JOBS:SEED:PACE`.
+//! The short syntax for a generated workload: `NAME:JOBS:SEED` or `NAME:JOBS:SEED:PACE`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -19,23 +19,23 @@ use crate::workload::{Recorded, Workload};
 pub struct Recipe {
     /// The generator.
     pub generator: Generator,
-    /// How many jobs.
+    /// The number of jobs.
     pub jobs: u32,
     /// The seed.
     pub seed: u64,
-    /// How fast jobs come.
+    /// The rate at which jobs arrive.
     pub pace: Pace,
 }
 
-/// How fast jobs come.
+/// The rate at which jobs arrive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pace {
-    /// As the generator has it.
+    /// The generator's default rate.
     #[default]
     Usual,
-    /// With this mean gap between submissions; written in seconds. Not for `yard`, which has two.
+    /// This mean time between submissions, written in seconds. `yard` doesn't accept it, because it has two rates.
     Gap(SimDuration),
-    /// So that this part of the machine is asked for, in per cent; written with the sign. Only for `poisson`.
+    /// The rate that produces this load, in percent and written with `%`. Only `poisson` accepts it.
     Load(u32),
 }
 
@@ -48,47 +48,47 @@ impl Pace {
     }
 }
 
-/// Why a text is no recipe.
+/// The reason that a recipe can't be parsed.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum RecipeError {
-    /// Not three or four parts.
+    /// The recipe doesn't have three or four parts.
     #[error(
         "expected NAME:JOBS:SEED (for example, seed-lab-v01:300:5) or NAME:JOBS:SEED:GAP, where GAP is the \
          mean time between submissions in seconds; found \"{found}\""
     )]
     Parts {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
     /// No such generator.
     #[error(transparent)]
     Generator(#[from] UnknownGenerator),
-    /// Not a number of jobs.
+    /// The number of jobs is invalid.
     #[error("JOBS must be a whole number from 1 to 4294967295, as in seed-lab-v01:300:5; found \"{found}\"")]
     Jobs {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
-    /// Not a seed.
+    /// The seed is invalid.
     #[error("SEED must be a whole number, as in seed-lab-v01:300:5; found \"{found}\"")]
     Seed {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
-    /// Neither a length of time nor a share.
+    /// The pace is neither a time nor a percentage.
     #[error(
         "GAP must be the mean time between submissions in seconds, as in seed-lab:4000:0:11.25, or for \
          poisson a load in percent, as in poisson:4000:0:95%; found \"{found}\""
     )]
     Pace {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
     /// A generator that has no single gap.
     #[error("{generator} sets its own submission times; omit GAP")]
     NoGap { generator: Generator },
-    /// A generator that knows no machine.
+    /// The generator doesn't accept a load.
     #[error(
         "{generator} does not accept a load; specify the mean time between submissions in seconds, or use poisson"
     )]
@@ -96,19 +96,18 @@ pub enum RecipeError {
 }
 
 impl Recipe {
-    /// At the generator's own pace.
+    /// A recipe with the generator's default arrival rate.
     pub const fn new(generator: Generator, jobs: u32, seed: u64) -> Recipe {
         Recipe { generator, jobs, seed, pace: Pace::Usual }
     }
 
-    /// The workload, named as the recipe is written.
+    /// Generates the workload, and names it after the recipe.
     ///
-    /// `procs` is how many processors the machine has, if that is known: `poisson` asks for a part of it, and takes
-    /// [`Poisson::PROCS`] otherwise; the sizes of `lublin` follow it, and are those of 128 processors otherwise. No other
-    /// generator looks at it.
+    /// `procs` is the cluster's number of processors, if known. `poisson` uses it for its load, and defaults to
+    /// [`Poisson::PROCS`]. `lublin` uses it for job sizes, and defaults to 128. The other generators ignore it.
     ///
     /// # Errors
-    /// When the jobs are more than [`JOBS_MAX`].
+    /// When the recipe has more than [`JOBS_MAX`] jobs.
     pub fn generate(&self, procs: Option<u32>) -> Result<Workload, TooManyJobs> {
         if self.jobs > JOBS_MAX {
             return Err(TooManyJobs { jobs: self.jobs });

@@ -1,19 +1,22 @@
-//! The workload of a published backfill experiment: a morning of whole-node jobs whose users ask for far too much time.
+//! The workload of a published backfill experiment: a morning of whole-node jobs with heavily overestimated time
+//! limits.
 //!
-//! Source: the public repository slurm-scheduler-lab. For each job, in this order from one generator:
+//! The source is the public repository slurm-scheduler-lab. Each job draws these values, in this order, from one random
+//! generator:
 //!
 //! | what | how it is drawn |
 //! |---|---|
-//! | submit time | the previous one plus an exponential gap of 90 s in the mean |
+//! | submit time | the previous one plus an exponential gap of 90 s on average |
 //! | runtime | lognormal(6.5, 1.4) in seconds, at most 8 h |
 //! | padding | Gauss(3, 1), at least 1.05; the time limit is runtime x padding |
-//! | GPUs | 30 % of jobs want 2 per node |
-//! | account | research 50 %, trading 35 %, infra 15 % |
+//! | GPUs | 30% of jobs want 2 per node |
+//! | account | research 50%, trading 35%, infra 15% |
 //! | nodes | one of 1, 1, 1, 1, 2, 2, 4, 8, 16 |
-//! | quality of service | one of 0, 0, 0, 0.5, 1 |
+//! | QOS | one of 0, 0, 0, 0.5, 1 |
 //!
-//! Version 0.1 of the lab left the limits as they came; later versions round them up to whole minutes, as `sbatch` does.
-//! Each node gives 8 CPUs: made for 16 nodes of 8 CPUs and 2 GPUs, [`FleetSpec::seed_lab`](switchyard_model::FleetSpec::seed_lab).
+//! Version 0.1 of the lab didn't round time limits. Later versions round them up to whole minutes, as `sbatch` does.
+//! Each job takes 8 CPUs per node. The workload targets 16 nodes with 8 CPUs and 2 GPUs each,
+//! [`FleetSpec::seed_lab`](switchyard_model::FleetSpec::seed_lab).
 
 use std::sync::Arc;
 
@@ -52,10 +55,12 @@ struct Draw {
     qos: PerMille,
 }
 
-/// The first `jobs` jobs of the experiment with this `seed`, numbered from 1, as the lab makes them today: limits are whole
-/// minutes. `gap_secs` is the mean gap between submissions, [`SEED_LAB_GAP_SECS`] in the published figures.
+/// The first `jobs` jobs of the experiment with this `seed`, numbered from 1, as current versions of the lab generate
+/// them, with limits in whole minutes. `gap_secs` is the mean gap between submissions, [`SEED_LAB_GAP_SECS`] in the
+/// published results.
 ///
-/// Users are named as their accounts. A job's quality of service is `q` and its factor in thousandths: `q0`, `q500`, `q1000`.
+/// Each user is named after its account. A job's QOS is `q` followed by its factor in thousandths: `q0`, `q500`,
+/// `q1000`.
 pub fn seed_lab(jobs: u32, seed: u64, gap_secs: f64) -> Vec<Job> {
     lab_jobs(jobs, seed, gap_secs, Limit::WholeMinutes)
 }

@@ -1,15 +1,15 @@
-//! The workload of the first screen: eight accounts share a GPU cluster that is asked for a little more than it has.
+//! The web page's default workload: eight accounts share a slightly oversubscribed GPU cluster.
 //!
 //! | what | how it is drawn |
 //! |---|---|
-//! | submit time | 48 jobs in the first minutes (gaps of 4 s in the mean), then gaps of 90 s in the mean, exponential |
+//! | submit time | 48 jobs in the first minutes (gaps of 4 s on average), then gaps of 90 s on average, exponential |
 //! | runtime | lognormal with a median of 30 min and sigma 0.9, 1 min to 10 h |
 //! | time limit | runtime x 1.1 to 3, up to a whole quarter of an hour |
 //! | size | 1, 2, 4, 8 GPUs of a node; 2, 4 or 8 whole nodes of 8 GPUs |
 //! | account | one of eight, some larger than others; three users each |
 //!
-//! One GPU comes with 8 CPUs and 128 GiB of memory. In the mean a job asks for 8.9 GPUs and runs 45 min, so that 256
-//! GPUs are asked for 1.04 times over.
+//! Each GPU comes with 8 CPUs and 128 GiB of memory. On average, a job requests 8.9 GPUs and runs for 45 minutes, which
+//! is a load of 1.04 on 256 GPUs.
 
 use std::sync::Arc;
 
@@ -43,7 +43,7 @@ const USERS: [&str; 6] = ["ada", "emil", "ines", "kaya", "noor", "yuki"];
 const SIZES: [(u32, u32, u32); 7] =
     [(1, 1, 20), (1, 2, 18), (1, 4, 20), (1, 8, 22), (2, 8, 10), (4, 8, 7), (8, 8, 3)];
 
-/// The first `jobs` jobs of the yard with this `seed`, numbered from 1.
+/// The first `jobs` jobs of the default workload with this `seed`, numbered from 1.
 pub fn yard(jobs: u32, seed: u64) -> Vec<Job> {
     let mut chance = stream(seed, "workload yard");
     let mut submit = 0.0;

@@ -1,4 +1,4 @@
-//! Leaves jobs out of a trace of pods, and says so in its notes.
+//! Removes jobs from a pod trace, and records that in its notes.
 
 use std::sync::Arc;
 
@@ -22,8 +22,8 @@ impl PodTrace {
             .push(format!("Only jobs from the last {length} are replayed. Older jobs skipped: {older}."));
     }
 
-    /// Leaves out jobs with a pod that fits no node even when all are empty. It would count as pending for ever, and so decide
-    /// fragmentation A.
+    /// Removes jobs that have a pod that fits on no node, even when idle. Such a pod would stay pending forever and
+    /// dominate fragmentation A.
     pub fn leave_out_unschedulable(&mut self) {
         let (all, mut first) = (self.jobs.len(), None);
         let fits = |pod: &PodSpec| {

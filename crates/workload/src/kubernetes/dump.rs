@@ -1,4 +1,5 @@
-//! `kubectl get nodes,pods -o json` as a trace: each pod comes when it was created, and runs as long as it did.
+//! Reads `kubectl get nodes,pods -o json` as a trace. Each pod arrives at its creation time, and runs as long as it did
+//! originally.
 
 use std::collections::BTreeMap;
 use std::io::BufRead;
@@ -39,7 +40,8 @@ pub fn is_dump(head: &[u8]) -> bool {
     })
 }
 
-/// The nodes and pods in one or more files of `kubectl get`. An object that is in several counts once, as the newest has it.
+/// The nodes and pods from one or more files of `kubectl get` output. If an object is in several, its newest version is
+/// used.
 #[derive(Debug, Default)]
 pub struct Dump {
     objects: site::Dump,
@@ -48,7 +50,7 @@ pub struct Dump {
 }
 
 impl Dump {
-    /// Adds a file, which may be packed with gzip. `name` is what messages call it.
+    /// Adds a file, which may be gzipped. `name` is the file name used in messages.
     ///
     /// # Errors
     /// When it is neither JSON nor YAML, or an object lacks what it needs.
@@ -98,7 +100,7 @@ impl Dump {
         self.objects.has_pods() || self.pods().next().is_some()
     }
 
-    /// The nodes by name, without what their services take.
+    /// The nodes in order of name, with the resources of long-running services subtracted.
     pub fn nodes(&self) -> Vec<Node> {
         self.history().nodes.clone()
     }
@@ -109,7 +111,7 @@ impl Dump {
         Names::new(jobs.map(|(id, job)| (id, job.name.as_str().into())), None)
     }
 
-    /// What a comparison on this dump leaves out, a sentence each.
+    /// What a comparison on this dump leaves out, one sentence each.
     pub fn cautions(&self) -> Vec<String> {
         let (mut caveats, mut managers) = (BTreeMap::<Caveat, usize>::new(), BTreeMap::<&str, usize>::new());
         for PastPod { pod, .. } in self.pods() {
@@ -136,16 +138,17 @@ impl Dump {
         managed.chain(left_out).chain(ruled).collect()
     }
 
-    /// How many nodes and pods of each sort it has.
+    /// Counts of the dump's nodes and pods.
     pub fn summary(&self) -> DumpSummary {
         let History { listed_nodes, services, .. } = self.history();
         DumpSummary::of(listed_nodes.iter(), self.pods().map(|one| &one.pod).chain(services))
     }
 
-    /// The pods as jobs on these nodes. If they aren't the dump's own, requests for resources that none of them has are ignored.
+    /// Converts the pods to jobs on `nodes`. If these aren't the dump's own nodes, requests for resources that none of
+    /// them has are ignored.
     ///
     /// # Errors
-    /// When no pod is a job that has started, there are too many, or the nodes make no fleet.
+    /// When no pod belongs to a job that has started, there are too many pods, or the nodes don't form a valid cluster.
     pub fn trace(self, nodes: Vec<Node>) -> Result<PodTrace, KubernetesError> {
         let history = self.history();
         let name = history.files.join(", ");

@@ -1,4 +1,4 @@
-//! Files of Kubernetes: a cluster's nodes and pods as a trace to replay, and a scheduler's configuration.
+//! Kubernetes input: a cluster's nodes and pods as a trace to replay, and a scheduler's configuration.
 
 mod cuts;
 mod dump;

@@ -1,4 +1,4 @@
-//! Jobs as groups of pods on nodes of Kubernetes, together with the same jobs and machines as Slurm would get them.
+//! A trace in two equivalent forms: groups of pods on Kubernetes nodes, and the same jobs and nodes for Slurm.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -20,33 +20,33 @@ pub const PODS_MAX: usize = 1_000_000;
 const NODES_PER_RACK: usize = 4;
 const DAY: SimDuration = SimDuration::from_secs(86_400);
 
-/// Pods that belong together.
+/// A job made of one or more pods.
 #[derive(Clone, Debug)]
 pub struct PodJob {
     /// The same work as one job for Slurm. Its pods are created at its submission.
     pub job: Job,
     /// How long each pod runs.
     pub duration: SimDuration,
-    /// At least one.
+    /// The job's pods. There is at least one.
     pub pods: Vec<Arc<PodSpec>>,
 }
 
-/// What schedulers are compared on.
+/// A cluster and its jobs, in the forms that Kubernetes schedulers and Slurm need for a comparison.
 #[derive(Clone, Debug)]
 pub struct PodTrace {
     /// The file's or the generator's name.
     pub name: Arc<str>,
-    /// The machines with their racks.
+    /// The cluster's nodes and racks.
     pub fleet: Arc<Fleet>,
-    /// The same machines, in the same order.
+    /// The same nodes as Kubernetes objects, in the same order.
     pub nodes: Vec<Node>,
-    /// By submission.
+    /// The jobs, in order of submit time.
     pub jobs: Vec<PodJob>,
-    /// What preemption heeds.
+    /// The pod disruption budgets that preemption takes into account.
     pub budgets: Vec<DisruptionBudget>,
     /// The scheduler that most pods name.
     pub scheduler: String,
-    /// What was assumed or left out, a sentence each.
+    /// What was assumed or left out, one sentence each.
     pub notes: Vec<String>,
 }
 
@@ -59,8 +59,8 @@ pub(super) struct Group {
 }
 
 impl PodTrace {
-    /// A pod for each node that a job asks for. Its quality of service is its priority class, which never preempts.
-    /// Named resources become extended resources.
+    /// Converts jobs to pods, one for each requested node. A job's QOS becomes its priority class, which never
+    /// preempts. Named resources become extended resources.
     ///
     /// # Errors
     /// With more than [`PODS_MAX`] pods.
@@ -157,7 +157,7 @@ impl PodTrace {
         })
     }
 
-    /// A fleet as nodes of Kubernetes.
+    /// Converts a cluster's nodes to Kubernetes nodes.
     pub fn nodes_of(fleet: &Fleet) -> Vec<Node> {
         let node = |node: &switchyard_model::Node| {
             let mut converted =
@@ -168,10 +168,10 @@ impl PodTrace {
         fleet.nodes().iter().map(node).collect()
     }
 
-    /// Nodes of Kubernetes as a fleet, without their taints and labels.
+    /// Converts Kubernetes nodes to a cluster, dropping their taints and labels.
     ///
     /// # Errors
-    /// When they make none.
+    /// When they don't form a valid cluster.
     pub fn fleet_of(nodes: &[Node]) -> Result<Fleet, KubernetesError> {
         fleet_of(nodes, vec![Vec::new(); nodes.len()])
             .build()
@@ -188,11 +188,11 @@ impl PodTrace {
         nodes.iter().map(node).collect()
     }
 
-    /// The pods of the openb trace, each a job that runs as long as it was recorded. A part of a GPU counts as a whole one. With a `gap`
-    /// they are created that far apart, else as recorded.
+    /// Converts the pods of the openb trace to jobs with their recorded runtimes. A fraction of a GPU counts as a whole
+    /// one. Pods are created `gap` apart if it is given, and otherwise at their recorded times.
     ///
     /// # Errors
-    /// When the pods have no times, are too many, or the nodes make no fleet.
+    /// When the pods have no times, there are too many, or the nodes don't form a valid cluster.
     pub fn of_openb(
         name: &str,
         pods: &[PodRecord],

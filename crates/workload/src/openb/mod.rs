@@ -1,4 +1,4 @@
-//! Tables of pods and of GPU nodes, as the "openb" trace of a production cluster has them (comma separated, with a header).
+//! Reads tables of pods and GPU nodes in the format of the "openb" production trace (CSV with a header).
 //!
 //! Columns are found by their names, in any order; a table may have more.
 //!
@@ -13,7 +13,7 @@
 //! | | `gpu_spec` | the models that will do, as `V100M16\|V100M32`; empty: all (may be missing) |
 //! | | `creation_time`, `scheduled_time`, `deletion_time` | seconds; empty when it never happened (may be missing) |
 //!
-//! Every row becomes a pod or a node; what can't be one is a [`ReadError`]. Remarks are counted in a [`TableReport`].
+//! Every row becomes a pod or a node, or causes a [`ReadError`]. Warnings are counted in a [`TableReport`].
 
 mod pods;
 mod report;
@@ -28,18 +28,18 @@ pub use report::{Remark, TableReport};
 
 use table::Table;
 
-/// Reads a table of pods, in the order of the file. `name` is what messages call the file.
+/// Reads a table of pods, in file order. `name` is the file name used in messages.
 ///
 /// # Errors
-/// When the bytes are no such table, a field is not what it should be, or a name occurs twice.
+/// When the bytes aren't such a table, a field is invalid, or a name occurs twice.
 pub fn read_pods(name: &str, bytes: &[u8]) -> Result<(Vec<PodRecord>, TableReport), ReadError> {
     read(name, bytes, "pods", &pods::COLUMNS, &pods::OPTIONAL, pods::pod)
 }
 
-/// Reads a table of GPU nodes, in the order of the file. `name` is what messages call the file.
+/// Reads a table of GPU nodes, in file order. `name` is the file name used in messages.
 ///
 /// # Errors
-/// When the bytes are no such table, a field is not what it should be, or a name occurs twice.
+/// When the bytes aren't such a table, a field is invalid, or a name occurs twice.
 pub fn read_nodes(name: &str, bytes: &[u8]) -> Result<(Vec<PodNode>, TableReport), ReadError> {
     read(name, bytes, "nodes", &pods::NODE_COLUMNS, &[], pods::node)
 }

@@ -1,23 +1,23 @@
-//! What is worth knowing about a table of pods or nodes before one believes a result.
+//! Warnings about a table of pods or nodes that may affect results.
 
 use std::fmt;
 
 use crate::report::{First, Tally, Unmodelled, lines, rows};
 
-/// Something about a row that isn't as one would expect; the row counts all the same.
+/// Something unexpected in a row. The row is still used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Remark {
     /// A pod that the recorded cluster never scheduled.
     NeverScheduled,
-    /// It asks for a part of each of several GPUs.
+    /// The pod requests a fraction of each of several GPUs.
     PartsOfSeveralGpus,
-    /// It names a share of a GPU but no GPU.
+    /// The pod gives a GPU fraction, but requests no GPU.
     ShareWithoutGpu,
-    /// It names GPU models but no GPU.
+    /// The pod lists GPU models, but requests no GPU.
     ModelWithoutGpu,
     /// A node with GPUs of no model; pods that ask for a model can't use it.
     NoModel,
-    /// Bytes that are no UTF-8; they were read as Windows-1252.
+    /// Bytes that aren't valid UTF-8 were read as Windows-1252.
     NotUtf8,
 }
 
@@ -35,14 +35,14 @@ impl Remark {
     }
 }
 
-/// What became of the rows of a table.
+/// A summary of reading a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableReport {
     /// What the rows are: "pods" or "nodes".
     pub of: &'static str,
-    /// How many there are; each became one.
+    /// The number of rows, each of which became a pod or a node.
     pub rows: u64,
-    /// What is worth knowing.
+    /// Warnings, counted by kind.
     pub remarks: Tally<Remark>,
     /// Columns that are not used.
     pub unmodelled: Vec<Unmodelled>,

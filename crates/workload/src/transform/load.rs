@@ -1,4 +1,4 @@
-//! The same jobs at another load: they come faster or slower, everything else stays.
+//! Changes a workload's load by scaling the time between submissions.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,12 +8,12 @@ use switchyard_model::{Oracle, Resources, SimDuration, SimTime};
 use super::{LOAD_MAX, TransformError, resubmit};
 use crate::workload::Workload;
 
-/// How fast jobs come. Written as a factor (`1.2`), or as the requested share of the CPUs (`90%`) or GPUs (`90%gpu`).
+/// A target load. Written as a factor (`1.2`), or as the requested share of the CPUs (`90%`) or GPUs (`90%gpu`).
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum LoadScale {
-    /// So many times the load: gaps between submissions are divided by it.
+    /// Multiplies the load by this factor, by dividing the gaps between submissions by it.
     Times(f64),
-    /// So that this part of the processors is asked for between the first submission and the last, in per cent.
+    /// Scales the CPU load between the first and last submission to this percentage.
     Percent(f64),
     /// The same for the GPUs.
     GpuPercent(f64),

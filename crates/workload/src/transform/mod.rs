@@ -1,4 +1,4 @@
-//! Other workloads made of one: a part of it, the same at another load, in other partitions, or with submissions shaken a little.
+//! Workload transformations: slicing, scaling the load, moving jobs between partitions, and jittering submit times.
 
 mod load;
 mod partitions;
@@ -17,40 +17,40 @@ pub use partitions::PartitionMove;
 pub use shake::Shake;
 pub use slice::Slice;
 
-/// Why a workload can't be changed that way, or a text doesn't say how.
+/// The reason that a transformation can't be parsed or applied.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum TransformError {
-    /// Not a part.
+    /// The slice is malformed.
     #[error(
         "expected FROM..TO, either as job positions (1000..2000) or as times after the first submission \
          (7d..14d, 0h..36h, 90m.., ..3600s); found \"{found}\""
     )]
     Slice {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
-    /// A part without jobs.
+    /// The slice contains no jobs.
     #[error("{workload} has no jobs in the slice {slice}: its {jobs} jobs were submitted within {span}")]
     EmptySlice {
         /// The workload's name.
         workload: String,
         slice: String,
-        /// How many jobs there are.
+        /// The number of jobs in the workload.
         jobs: u64,
-        /// Over how long.
+        /// The time that the workload's submissions span.
         span: SimDuration,
     },
-    /// Not a load.
+    /// The load is malformed.
     #[error(
         "the load must be a factor (1.2 for 20% more) or a percentage of the CPUs (90%) or GPUs (90%gpu), \
          above 0 and at most {LOAD_MAX} or {LOAD_MAX}00%; found \"{found}\""
     )]
     Load {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
-    /// Nothing to scale.
+    /// The workload has no load that can be scaled.
     #[error(
         "{workload} can't be scaled to a load of {load}, because its jobs are all submitted at once or have \
          no runtime; use a factor instead"
@@ -58,7 +58,7 @@ pub enum TransformError {
     NoLoad {
         /// The workload's name.
         workload: String,
-        /// What was asked for.
+        /// The requested load.
         load: String,
     },
     /// A GPU load without GPUs.
@@ -66,27 +66,27 @@ pub enum TransformError {
         "a load of {load} needs GPUs in both the cluster and the jobs; use a percentage of the CPUs, such as 90%"
     )]
     NoGpus {
-        /// What was asked for.
+        /// The requested load.
         load: String,
     },
-    /// Not a move from one partition to another.
+    /// The partition move is malformed.
     #[error("expected OLD=NEW, such as old=batch, or *=batch for all other partitions; found \"{found}\"")]
     Partitions {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
     /// A partition without jobs.
     #[error("no job is in partition \"{found}\"; the jobs use these partitions: {known}")]
     NoPartition {
-        /// What was asked for.
+        /// The partition that was given.
         found: String,
-        /// Those that there are.
+        /// The partitions that have jobs.
         known: String,
     },
-    /// Not a shake.
+    /// The shake is malformed.
     #[error("expected SECONDS or SECONDS:SEED, such as 300:7; found \"{found}\"")]
     Shake {
-        /// What stood there.
+        /// The text that was given.
         found: String,
     },
 }

@@ -19,7 +19,8 @@ pub struct PartitionMove {
 }
 
 impl PartitionMove {
-    /// Does all of them at once, so that two partitions can be exchanged. A partition that no job is in is refused: its name is wrong.
+    /// Applies all `moves` simultaneously, so that two partitions can be swapped. A source partition without jobs is an
+    /// error, because its name is probably wrong.
     pub fn apply(moves: &[PartitionMove], workload: &mut Workload) -> Result<(), TransformError> {
         let partition = |name: &Option<Arc<str>>| name.clone().unwrap_or_default();
         let known: BTreeSet<Arc<str>> =

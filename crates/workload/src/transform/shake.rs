@@ -1,9 +1,8 @@
-//! The same jobs with their submissions shaken: a result that holds for one trace alone doesn't hold when each job comes a little
-//! earlier or later.
+//! Jitters submit times, to test whether a result is robust or specific to one exact trace.
 //!
-//! After an idea of Tsafrir, Ouaknine and Feitelson, "Reducing Performance Evaluation Sensitivity and Variability by Input
-//! Shaking" (2007). The rule is this program's own: each job in its turn is moved by a time that is uniform between `-by` and
-//! `by`, but not before the first submission; sizes, runtimes and limits stay.
+//! The idea is from Tsafrir, Ouaknine and Feitelson, "Reducing Performance Evaluation Sensitivity and Variability by
+//! Input Shaking" (2007), but the rule is Switchyard's own. Each job in order is moved by a uniformly random time
+//! between `-by` and `by`, but not before the first submission. Sizes, runtimes and time limits are unchanged.
 
 use std::fmt;
 use std::str::FromStr;
@@ -14,17 +13,17 @@ use super::{TransformError, resubmit};
 use crate::generate::draw::uniform;
 use crate::workload::Workload;
 
-/// How to shake. Written and read as `SECONDS:SEED`; without the seed it is 0.
+/// Random jitter for submit times. It is written as `SECONDS:SEED`, and the seed defaults to 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shake {
-    /// A job is moved by at most this.
+    /// The maximum shift of a submit time.
     pub by: SimDuration,
     /// The seed of the draws.
     pub seed: u64,
 }
 
 impl Shake {
-    /// Moves the jobs.
+    /// Shifts the submit times of the jobs in `workload`.
     pub fn apply(&self, workload: &mut Workload) {
         let mut chance = stream(self.seed, "workload shake");
         let by = self.by.as_secs_f64();

@@ -1,4 +1,4 @@
-//! A part of a workload: some jobs by their place, or those that are submitted within some time.
+//! Selects part of a workload, by job position or by submit time.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,22 +9,22 @@ use switchyard_model::{SimDuration, SimTime};
 use super::{TransformError, pick, rebase};
 use crate::workload::Workload;
 
-/// Which part. Written and read as `FROM..TO`: `1000..2000` are jobs by their place from 0, `7d..14d` those that are submitted
-/// within the second week. The end is not part of it; either may be left out.
+/// A part of a workload, written as `FROM..TO`. `1000..2000` selects jobs by position, starting at 0, and `7d..14d`
+/// selects those submitted in the second week. The end is exclusive, and either bound can be omitted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slice {
-    /// Jobs by their place.
+    /// Selects jobs by position.
     Jobs {
-        /// The first.
+        /// The start (inclusive).
         from: u64,
-        /// The one after the last; `u64::MAX` is all.
+        /// The end (exclusive). `u64::MAX` means no upper bound.
         to: u64,
     },
-    /// Jobs by their submission, counted from the first.
+    /// Selects jobs by submit time, counted from the first submission.
     Time {
-        /// The earliest.
+        /// The start (inclusive).
         from: SimDuration,
-        /// After the latest; [`SimDuration::MAX`] is all.
+        /// The end (exclusive). [`SimDuration::MAX`] means no upper bound.
         to: SimDuration,
     },
 }

@@ -1,6 +1,6 @@
-//! Writes jobs to a file: the Standard Workload Format, a table, or JSON.
+//! Writes jobs in the Standard Workload Format, as a table, or as JSON.
 //!
-//! Runtimes are written too, so this module opens what is closed to everyone who schedules; it may, as it makes a trace.
+//! A trace includes true runtimes, so this module reads them, although schedulers must not.
 
 mod formula;
 mod json;
@@ -35,19 +35,19 @@ pub enum WriteFormat {
     Json,
 }
 
-/// Nobody calls a format that.
+/// The error for an unknown output format name.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("unknown output format \"{name}\"; choose one of swf, csv, json")]
 pub struct UnknownWriteFormat {
-    /// What was asked for.
+    /// The name that was given.
     pub name: String,
 }
 
 impl WriteFormat {
-    /// All of them.
+    /// Every output format.
     pub const ALL: [WriteFormat; 3] = [WriteFormat::Swf, WriteFormat::Csv, WriteFormat::Json];
 
-    /// What people call it, and how the names of such files end.
+    /// The format's name, which is also its file extension.
     pub const fn name(self) -> &'static str {
         match self {
             WriteFormat::Swf => "swf",
@@ -72,7 +72,7 @@ impl fmt::Display for WriteFormat {
     }
 }
 
-/// Writes the jobs, and tells what the format has no place for.
+/// Writes the jobs, and reports what the format couldn't represent.
 ///
 /// # Errors
 /// When `out` can't be written to.

@@ -1,4 +1,4 @@
-//! What a written file has no place for, counted, so that nothing is dropped silently.
+//! Counts what an output format couldn't represent, so that nothing is dropped silently.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -7,16 +7,16 @@ use switchyard_model::{Job, JobConstraints, JobId, Oracle, PerMille, Shape};
 
 use crate::report::jobs;
 
-/// Something that a job has and a format can't say.
+/// A property of a job that an output format can't represent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lost {
     /// GPUs.
     Gpus,
     /// How the processors are spread over nodes.
     Nodes,
-    /// The factor of its quality of service.
+    /// The factor of its QOS.
     QosFactor,
-    /// Dependencies, arrays, licences, features and what else it asks for.
+    /// Dependencies, arrays, licenses, features and what else it asks for.
     OtherTerms,
     /// How it computes and communicates.
     Profile,
@@ -59,14 +59,14 @@ fn has_other_terms(terms: &JobConstraints) -> bool {
     *terms != named
 }
 
-/// What became of the jobs when they were written.
+/// A summary of writing a workload.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WriteReport {
-    /// How many were written.
+    /// The number of jobs that were written.
     pub jobs: u64,
-    /// What could not be written, of how many jobs, and the first of them.
+    /// For each property that was lost, the number of affected jobs and the first of them.
     pub lost: BTreeMap<Lost, (u64, JobId)>,
-    /// Options that describe the jobs' machine, where the format has no place for it and it can't be derived from the jobs.
+    /// Options that describe the jobs' cluster, if the format can't store it and it can't be inferred from the jobs.
     pub machine: Option<String>,
 }
 
