@@ -1,12 +1,12 @@
-//! Finds what can't be meant in a site file: names given twice or nowhere, nodes that the fleet doesn't have, time that runs
-//! backwards.
+//! Validates a site file. It detects duplicate or undefined names, nodes that the cluster doesn't have, and times that
+//! are out of order.
 
 use std::sync::Arc;
 
 use switchyard_model::{Association, Fleet, NodeId, Partition, SimTime, Site};
 use thiserror::Error;
 
-/// Where in the file, and what is wrong there.
+/// A problem in a site file, with its location.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{list}, entry {number} (\"{name}\"): {fault}")]
 pub struct SiteProblem {
@@ -43,7 +43,7 @@ enum Fault {
     ParentOfUser,
 }
 
-/// Checks that a site is consistent and fits the fleet.
+/// Checks that a site is consistent and fits the cluster.
 ///
 /// # Errors
 /// The first problem, in the order of a site file.

@@ -1,4 +1,4 @@
-//! Fleets as k8s-gpu-scheduler-lab describes them, in YAML.
+//! Reads cluster descriptions in the YAML format of k8s-gpu-scheduler-lab.
 //!
 //! ```yaml
 //! name: lab
@@ -8,8 +8,8 @@
 //!   - { name: dgx8, count: 12, gpus: 8, cpus: 96, memoryGi: 1024, nvlink: true, nodesPerRack: 4 }
 //! ```
 //!
-//! Classes stand in their order, each begins a new rack, and racks are numbered through; `cpus` is 32, `memoryGi` 256 and
-//! `nvlink` false unless said otherwise. A key that isn't known is an error.
+//! Node classes keep their order, each one starts a new rack, and racks are numbered consecutively. The defaults are 32
+//! for `cpus`, 256 for `memoryGi` and false for `nvlink`. An unknown key is an error.
 
 use serde::Deserialize;
 use switchyard_model::{Domains, FleetSpec, NamedResources, Naming, NodeClass, Resources};
@@ -25,9 +25,9 @@ use crate::parse::yaml;
 pub struct FleetYamlError {
     /// The file's name.
     pub file: String,
-    /// The line, from 1; 0 when it isn't known.
+    /// The line, starting at 1; 0 when it isn't known.
     pub line: u64,
-    /// The column, from 1; 0 when it isn't known.
+    /// The column, starting at 1; 0 when it isn't known.
     pub column: u64,
     /// What is wrong there.
     pub problem: String,
@@ -80,10 +80,10 @@ const fn nodes_per_rack() -> u32 {
     4
 }
 
-/// Reads a fleet. `file` is what messages call the text.
+/// Reads a cluster description. `file` is the file name used in messages.
 ///
 /// # Errors
-/// When the text is no YAML or describes something else.
+/// When the text isn't YAML, or doesn't describe a cluster.
 pub fn read_fleet_yaml(file: &str, text: &str) -> Result<FleetSpec, FleetYamlError> {
     let fleet: Fleet = yaml::read(text).map_err(|fault| {
         let yaml::Fault { line, column, problem } = fault;

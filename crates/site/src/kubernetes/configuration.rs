@@ -15,11 +15,12 @@ const KNOWN: &str = "apiVersion kind clientConnection leaderElection enableProfi
     delayCacheUntilActive healthzBindAddress metricsBindAddress profiles percentageOfNodesToScore podInitialBackoffSeconds \
     podMaxBackoffSeconds";
 
-/// The profile of the name `scheduler`, or else the first, with a sentence for each setting that is not modelled. The configuration may
-/// be in a ConfigMap, and among other documents. `file` is what messages call it.
+/// Reads the profile named `scheduler`, or else the first one, and returns it with a sentence for each setting that
+/// isn't modeled. The configuration may be in a ConfigMap, or among other documents. `file` is the file name used in
+/// messages.
 ///
 /// # Errors
-/// When the text is no such configuration in YAML or JSON, or a value is out of its range.
+/// When the text isn't such a configuration in YAML or JSON, or a value is out of range.
 pub fn read_scheduler_configuration(
     file: &str,
     yaml: &str,

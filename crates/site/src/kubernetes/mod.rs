@@ -27,10 +27,10 @@ pub use resources::{Scarce, add_to_class, add_to_job};
 pub use spec::{gpu_model, node, pod_spec};
 pub use state::{ClusterState, NodeState, PodState};
 
-/// The name of the scheduler of pods that name none.
+/// The scheduler name for pods that don't specify one.
 pub const DEFAULT_SCHEDULER: &str = "default-scheduler";
 
-/// Why a file of Kubernetes can't be used, in a sentence with its place and a remedy.
+/// An error in a Kubernetes file, as one sentence with its location and a remedy.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct KubernetesError(String);

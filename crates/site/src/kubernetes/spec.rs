@@ -17,10 +17,10 @@ const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 /// The label that the API server gives each namespace.
 const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 
-/// A node as it is while in service: not cordoned, and without the taints that only say that it isn't.
+/// Parses a node as it would be in service: not cordoned, and without the taints that only mark it as out of service.
 ///
 /// # Errors
-/// When a quantity is none.
+/// When a quantity is malformed.
 pub fn node(node: &Value) -> Result<Node, KubernetesError> {
     let plain_node = Node::new(&text(node, "metadata.name"), allocatable(node)?.amounts);
     let taint = |taint: &Value| {
@@ -56,10 +56,10 @@ pub fn gpu_model(node: &Node) -> Option<&str> {
     keys.iter().find_map(|key| node.labels.get(key))
 }
 
-/// What the scheduler reads of a pod. Accelerators of all makers count as GPUs.
+/// Parses the fields of a pod that the scheduler uses. Accelerators from all vendors count as GPUs.
 ///
 /// # Errors
-/// When a quantity is none.
+/// When a quantity is malformed.
 pub fn pod_spec(pod: &Value) -> Result<PodSpec, KubernetesError> {
     let (spec, namespace) = (&pod["spec"], namespace(pod));
     let of_nodes = at(spec, "affinity.nodeAffinity");

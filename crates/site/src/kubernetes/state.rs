@@ -31,11 +31,11 @@ pub struct ClusterState {
     pub pods: Vec<PodState>,
     /// Each distinct spec once.
     pub specs: Vec<Arc<PodSpec>>,
-    /// What preemption heeds.
+    /// The pod disruption budgets that preemption takes into account.
     pub budgets: Vec<DisruptionBudget>,
     /// From the scheduler's configuration, if the files have one.
     pub profile: Option<Profile>,
-    /// What the configuration says that isn't modeled, a sentence each.
+    /// What the configuration says that isn't modeled, one sentence each.
     pub notes: Vec<String>,
     /// The queue managers and other schedulers that pods name, but that aren't simulated. They affect every pod.
     pub other_schedulers: Vec<String>,

@@ -1,7 +1,7 @@
-//! Reads `gres.conf`, which Slurm has beside its `slurm.conf`: the GPUs of the nodes, device by device.
+//! Reads Slurm's `gres.conf`, which lists the GPU devices of each node.
 //!
-//! A line is `NodeName=n[1-4] Name=gpu Type=a100 File=/dev/nvidia[0-7]`; without `NodeName` it is about all nodes. What the
-//! `slurm.conf` says of a node counts; what it leaves open, the number or the model of its GPUs, is taken from here. Source:
+//! A line looks like `NodeName=n[1-4] Name=gpu Type=a100 File=/dev/nvidia[0-7]`. Without `NodeName`, it applies to all
+//! nodes. `slurm.conf` takes precedence, and this file supplies the GPU count or model where that omits them. Source:
 //! `gres.conf(5)`.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,7 +15,7 @@ use super::nodes::{NodeLine, expand};
 use super::notes::{LineReader, Note, Notes, some};
 use super::walk::{Include, walk};
 
-/// What a `gres.conf` says.
+/// A parsed `gres.conf`.
 #[derive(Clone, Debug)]
 pub struct GresConf {
     /// The file's name.
@@ -28,21 +28,21 @@ pub struct GresConf {
 /// Some GPUs of a node, or of each of several.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GpuLine {
-    /// Where it stands.
+    /// Its location in the file.
     pub at: Spot,
     /// The nodes; `None` for all that have GPUs.
     pub nodes: Option<Vec<String>>,
     /// Their model, if it is given.
     pub model: Option<String>,
-    /// How many.
+    /// The number of GPUs.
     pub count: u32,
 }
 
 impl GresConf {
-    /// Reads a file; as [`SlurmConf::read`](super::SlurmConf::read).
+    /// Reads a file, with the same arguments as [`SlurmConf::read`](super::SlurmConf::read).
     ///
     /// # Errors
-    /// When a line makes no sense, or a file can't be included.
+    /// When a line is invalid, or a file can't be included.
     pub fn read(name: &str, text: &str, include: &mut Include<'_>) -> Result<GresConf, SlurmConfError> {
         let (mut gpus, mut notes) = (Vec::new(), Notes::on("gres.conf(5)"));
         walk(name, text, include, &mut |at, pairs| {
@@ -52,7 +52,7 @@ impl GresConf {
         Ok(GresConf { name: name.into(), gpus, notes })
     }
 
-    /// What of the file is not used, or not as it stands.
+    /// Notes on the parts of the file that are ignored or not applied as written.
     pub fn notes(&self) -> Vec<Note> {
         self.notes.clone().into_list()
     }

@@ -29,7 +29,7 @@ pub(crate) fn hosts(list: &str) -> Result<Vec<String>, NoHosts> {
     Ok(names)
 }
 
-/// The names that a list such as `n[01-03,7]` stands for; `None` if it is malformed or has over a million.
+/// Expands a host list such as `n[01-03,7]`. Returns `None` if it is malformed or has over a million names.
 pub fn expand_hosts(list: &str) -> Option<Vec<String>> {
     hosts(list).ok()
 }

@@ -1,12 +1,13 @@
-//! Reads a cluster's `slurm.conf`: its machines, its partitions, and the settings of its scheduler.
+//! Reads a cluster's `slurm.conf`: its nodes, partitions and scheduler settings.
 //!
-//! A file is lines of `Key=value`; keys in any case. `#` begins a comment (`\#` doesn't), a backslash at the end joins the next
-//! line, `Include FILE` reads another file. `NodeName`, `PartitionName` and `NodeSet` begin lines with several pairs, and their
-//! `DEFAULT` holds for the lines that follow. Source: `slurm.conf(5)`.
+//! The file consists of `Key=value` lines, and keys are case-insensitive. `#` starts a comment (`\#` doesn't), a
+//! trailing backslash continues the line, and `Include FILE` reads another file. Lines that start with `NodeName`,
+//! `PartitionName` or `NodeSet` have several pairs, and their `DEFAULT` applies to the lines that follow. Source:
+//! `slurm.conf(5)`.
 //!
-//! What is read is handed on in three parts: [`SlurmConf::fleet`], [`SlurmConf::site`], and [`SlurmConf::settings`], which are
-//! the scheduler's. All other keys are [reported](Note) with their lines: nothing is left out silently. [`TopologyConf`] and
-//! [`GresConf`] are the files beside it.
+//! The result has three parts: [`SlurmConf::fleet`], [`SlurmConf::site`] and the scheduler's [`SlurmConf::settings`].
+//! All other keys are [reported](Note) with their lines, so nothing is ignored silently. [`TopologyConf`] and
+//! [`GresConf`] read the related files.
 
 mod error;
 mod gres;
@@ -50,12 +51,12 @@ use nodes::{NodeLine, NodeSetLine};
 use notes::Notes;
 use partitions::PartitionLine;
 
-/// Where something stands.
+/// A location in a configuration file.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Spot {
     /// The file's name.
     pub file: Arc<str>,
-    /// The line, from 1; of lines that were joined the first.
+    /// The line number, starting at 1. For a continued line, it is the first one.
     pub line: u64,
 }
 
@@ -79,7 +80,7 @@ pub struct Setting {
     pub key: &'static str,
     /// What it is set to.
     pub value: String,
-    /// Where.
+    /// Its location in the file.
     pub at: Spot,
 }
 
@@ -97,7 +98,7 @@ pub enum NodeChoice {
     LeastLoaded,
 }
 
-/// What a `slurm.conf` says.
+/// A parsed `slurm.conf`.
 #[derive(Clone, Debug)]
 pub struct SlurmConf {
     /// The file's name.
@@ -123,11 +124,12 @@ pub struct SlurmConf {
 }
 
 impl SlurmConf {
-    /// Reads a file. `name` is what messages call it; `include` gets the path of an included file, absolute or from this
-    /// file's folder, and returns what is in it, or a sentence that says why it can't. The output of `scontrol show config` will do.
+    /// Reads a `slurm.conf`, or the output of `scontrol show config`. `name` is the file name used in messages.
+    /// `include` receives the path of each included file (absolute, or relative to this file's directory), and returns
+    /// its contents or an error message.
     ///
     /// # Errors
-    /// When a line makes no sense, or a file can't be included.
+    /// When a line is invalid, or a file can't be included.
     pub fn read(
         name: &str,
         text: &str,
@@ -155,7 +157,7 @@ impl SlurmConf {
         }
     }
 
-    /// Whether Slurm sets memory aside for a job that asks for none.
+    /// Whether Slurm allocates memory to a job that doesn't request any.
     pub const fn gives_default_memory(&self) -> bool {
         self.gives_default_memory && !self.whole_nodes
     }
@@ -175,19 +177,20 @@ impl SlurmConf {
         self.topology = Some(topology);
     }
 
-    /// Adds a remark about the file as a whole, which only whoever opens files can make.
+    /// Adds a note about the file as a whole, for problems that only the caller that opens files can detect.
     pub fn remark(&mut self, said: String) {
         self.notes.add(&Spot { file: Arc::clone(&self.name), line: 1 }, said);
     }
 
-    /// Takes from the `gres.conf` beside the file what its `Gres=` leave open.
+    /// Fills in what the `Gres=` values omit from the cluster's `gres.conf`.
     pub fn complete_gres(&mut self, gres: &GresConf) {
         let nodes = std::mem::take(&mut self.nodes);
         self.nodes = gres.complete(nodes, &mut self.notes);
         self.notes.extend(gres.notes.clone());
     }
 
-    /// The machines of the `NodeName` lines; `None` when there are none. Racks are those of the `topology.conf`, else of four nodes.
+    /// The cluster that the `NodeName` lines describe, or `None` if there are none. Racks come from `topology.conf`,
+    /// and otherwise have four nodes each.
     pub fn fleet(&self) -> Option<FleetSpec> {
         let name = self.cluster.as_ref().unwrap_or(&self.name);
         let fleet = nodes::fleet(name, &self.nodes, self.counts_memory)?;
@@ -216,14 +219,15 @@ impl SlurmConf {
         topology.racks(&self.node_names(), notes)
     }
 
-    /// The partitions and licences, for machines that need not be those of the file; and what doesn't fit together.
+    /// The partitions and licenses, applied to `fleet`, with notes on any mismatches. `fleet` doesn't have to be the
+    /// file's own cluster.
     pub fn site(&self, fleet: &Fleet) -> (Site, Vec<Note>) {
         let mut notes = Notes::default();
         let partitions = partitions::resolve(&self.partitions, &self.node_sets, fleet, &mut notes);
         (self.site_of(partitions), notes.into_list())
     }
 
-    /// The same for machines whose names nobody gave: each partition has all of them.
+    /// The partitions and licenses for a cluster without node names. Every partition contains all nodes.
     pub fn site_on_all(&self) -> Site {
         self.site_of(self.partitions.iter().map(|line| line.partition.clone()).collect())
     }
@@ -235,7 +239,7 @@ impl SlurmConf {
         Site { partitions, licences: self.licences.clone(), ..Site::default() }
     }
 
-    /// What of the file is not used, or not as it stands, in the order of its lines.
+    /// Notes on the parts of the file that are ignored or not applied as written, in line order.
     pub fn notes(&self) -> Vec<Note> {
         let mut notes = self.notes.clone();
         if !matches!(self.node_choice(), NodeChoice::BySwitches | NodeChoice::ByBlocks) {

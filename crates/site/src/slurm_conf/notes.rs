@@ -1,4 +1,4 @@
-//! What of a file is not used, or not as it stands.
+//! Notes on the parts of a file that are ignored or not applied as written.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -13,9 +13,9 @@ const SPOTS_SHOWN: usize = 3;
 /// A remark about a line, or about several of the same kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// Where; of several lines the first.
+    /// The location of the first line that the note is about.
     pub at: Spot,
-    /// A sentence.
+    /// The note, as one sentence.
     pub said: String,
 }
 

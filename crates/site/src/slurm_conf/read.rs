@@ -1,4 +1,4 @@
-//! Takes a `slurm.conf` apart, line by line.
+//! Parses a `slurm.conf` line by line.
 
 mod down;
 
@@ -308,7 +308,7 @@ impl Reader {
     }
 }
 
-/// Whether a text begins as a `slurm.conf` does, in any form that is read.
+/// Whether `head` looks like the start of a `slurm.conf`, in any supported form.
 pub fn is_slurm_conf(head: &str) -> bool {
     let is_setting =
         |line: &lines::Line| line.text.split_once('=').is_some_and(|(key, _)| keys::is_known(key.trim()));

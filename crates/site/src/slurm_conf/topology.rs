@@ -1,8 +1,8 @@
-//! Reads `topology.conf`, which Slurm has beside its `slurm.conf`: which nodes share a leaf switch, and what is above the leaves.
+//! Reads Slurm's `topology.conf`, which describes the leaf switch of each node and the switches above the leaves.
 //!
 //! A line is `SwitchName=s0 Nodes=n[0-3]` for a leaf, `SwitchName=top Switches=s[0-3]` for a switch above others
-//! (`topology/tree`), or `BlockName=b0 Nodes=n[0-17]` (`topology/block`). Source: `topology.conf(5)`. A `topology.yaml` says the
-//! same in another way.
+//! (`topology/tree`), or `BlockName=b0 Nodes=n[0-17]` (`topology/block`). Source: `topology.conf(5)`. A `topology.yaml`
+//! holds the same information in another syntax.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use super::topology_yaml;
 use super::tree::{Top, tops};
 use super::walk::{Include, walk};
 
-/// What a `topology.conf` says.
+/// A parsed `topology.conf`.
 #[derive(Clone, Debug)]
 pub struct TopologyConf {
     /// The file's name.
@@ -37,22 +37,22 @@ pub struct TopologyConf {
 /// A switch, or a block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Switch {
-    /// Where it stands.
+    /// Its location in the file.
     pub at: Spot,
     /// Its name.
     pub name: Arc<str>,
-    /// The nodes at a leaf.
+    /// The nodes of a leaf switch or block.
     pub nodes: Vec<String>,
-    /// The switches below one that is no leaf.
+    /// The child switches, if this isn't a leaf.
     pub switches: Vec<String>,
 }
 
 impl TopologyConf {
-    /// Reads a `topology.conf`, or a `topology.yaml`, which is known by how it begins; as
+    /// Reads a `topology.conf` or `topology.yaml`, detected from its content. It takes the same arguments as
     /// [`SlurmConf::read`](super::SlurmConf::read).
     ///
     /// # Errors
-    /// When a line makes no sense, a file can't be included, or the switches are no tree.
+    /// When a line is invalid, a file can't be included, or the switches don't form a tree.
     pub fn read(name: &str, text: &str, include: &mut Include<'_>) -> Result<TopologyConf, SlurmConfError> {
         let name: Arc<str> = name.into();
         if topology_yaml::is_yaml(text) {
@@ -136,7 +136,7 @@ impl TopologyConf {
         topology
     }
 
-    /// What of the file is not used, or not as it stands.
+    /// Notes on the parts of the file that are ignored or not applied as written.
     pub fn notes(&self) -> Vec<Note> {
         self.notes.clone().into_list()
     }

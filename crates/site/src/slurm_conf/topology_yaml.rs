@@ -1,6 +1,8 @@
-//! Reads `topology.yaml`, which Slurm has since 25.05 in place of `topology.conf`: several topologies in one file.
+//! Reads `topology.yaml`, an alternative to `topology.conf` since Slurm 25.05 that holds several topologies in one
+//! file.
 //!
-//! Each has a name and one of `tree` (switches), `block` or `flat`; partitions may choose one. Source: `topology.yaml(5)`.
+//! Each has a name and one of `tree` (switches), `block` or `flat`; partitions may choose one. Source:
+//! `topology.yaml(5)`.
 
 use std::sync::Arc;
 
@@ -67,7 +69,7 @@ pub(super) fn is_yaml(text: &str) -> bool {
     said.take(1).any(|line| line.starts_with(['-', '[', '%']))
 }
 
-/// Whether a file that begins so is a `topology.yaml`.
+/// Whether `head` looks like the start of a `topology.yaml`.
 pub fn is_topology_yaml(head: &str) -> bool {
     let keys = ["- topology:", "- cluster_default:", "cluster_default:"];
     is_yaml(head) && head.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)))

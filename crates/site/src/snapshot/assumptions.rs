@@ -1,4 +1,4 @@
-//! Collects what is assumed: each sentence once, with what it concerns.
+//! Collects the assumptions made while reading a snapshot. Each is recorded once, with what it applies to.
 
 use super::gaps::{Affects, GapKind, Gaps};
 use crate::parse::shown;
@@ -17,7 +17,7 @@ const CAUTIONS: [&str; 9] = [
     "Slurm reported an error",
 ];
 
-/// Whether one of a snapshot's assumptions matters enough to stand beside every answer.
+/// Whether an assumption is important enough to show next to every result.
 pub fn is_caution(assumption: &str) -> bool {
     CAUTIONS.iter().any(|beginning| assumption.starts_with(beginning))
 }

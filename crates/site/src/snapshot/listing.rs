@@ -27,11 +27,11 @@ pub enum Skipped {
     NoRuntime,
 }
 
-/// What a queue listing says.
+/// The jobs of a queue listing.
 #[derive(Debug, Default)]
 #[non_exhaustive]
 pub struct Listing {
-    /// Times count from 1970.
+    /// The jobs, with times in Unix time.
     pub jobs: Vec<ListedJob>,
     /// The other entries, with their lines.
     pub skipped: Vec<(u64, Skipped)>,

@@ -1,6 +1,7 @@
-//! A cluster as it stands at one moment, from what Slurm's commands or `kubectl` print. docs/snapshots.md has the rules.
+//! A cluster's state at one time, read from the output of Slurm's commands or `kubectl`. `docs/snapshots.md` has the
+//! rules.
 //!
-//! `input` turns every form into records with the keys of `scontrol show`; all other modules know only those.
+//! `input` converts every form to records with the keys of `scontrol show`, and the other modules only read those.
 
 mod access;
 mod assemble;
@@ -44,10 +45,10 @@ pub use input::part_of;
 pub const SCRIPT: &str = include_str!("switchyard-snapshot.sh");
 /// The name under which [`SCRIPT`] is saved.
 pub const SCRIPT_NAME: &str = "switchyard-snapshot.sh";
-/// How [`SCRIPT`] is called.
+/// The command line that runs [`SCRIPT`].
 pub const ONE_LINE: &str = "sh switchyard-snapshot.sh snapshot.txt";
 
-/// What a file tells about a cluster.
+/// The part of a cluster's state that a file contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Part {
@@ -72,7 +73,7 @@ pub enum Part {
 }
 
 impl Part {
-    /// What it is, to follow "this is".
+    /// A description that can follow "this is".
     pub const fn describe(self) -> &'static str {
         match self {
             Part::Bundle => "a cluster snapshot",
@@ -93,20 +94,20 @@ impl Part {
     }
 }
 
-/// Why files are no snapshot: one sentence with place and remedy.
+/// An error in a snapshot's files, as one sentence with its location and a remedy.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{0}")]
 pub struct SnapshotError(String);
 
 type Result<T> = std::result::Result<T, SnapshotError>;
 
-/// What the files may not say themselves.
+/// Information that the snapshot's files may lack.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct SnapshotOptions {
-    /// The moment in Unix seconds, in place of the one in the files.
+    /// The snapshot's Unix time in seconds, which overrides the one in the files.
     pub at: Option<u64>,
-    /// When the files were written or opened, in Unix seconds; it counts where no job or header has a date.
+    /// When the files were written or opened, in Unix seconds. It is used if no job or header has a date.
     pub written: Option<u64>,
     /// Seconds east of UTC, where the files don't tell.
     pub utc_offset: Option<i32>,
@@ -120,47 +121,49 @@ pub struct SnapshotOptions {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ReportedJob {
-    /// What its users call it: `4711`, `4711_3`, `12+1`, `namespace/pod`.
+    /// The ID that users see, such as `4711`, `4711_3`, `12+1` or `namespace/pod`.
     pub id: Arc<str>,
     /// Its name.
     pub name: Arc<str>,
     /// `PENDING`, `RUNNING`, `SUSPENDED` and the like.
     pub state: Arc<str>,
-    /// Why it waits; may be empty.
+    /// The pending reason, which may be empty.
     pub reason: Arc<str>,
     /// All partitions that it asked for, joined by commas.
     pub partitions: Arc<str>,
     /// Its priority.
     pub priority: Option<u64>,
-    /// Its row in the file. `squeue` sorts the waiting jobs of a partition by priority.
+    /// Its row in the file. `squeue` sorts the pending jobs of a partition by priority.
     pub position: u32,
     /// When Slurm expects it to start.
     pub expected_start: Option<SimTime>,
     /// Whether its time limit is its own; otherwise one is assumed.
     pub limit_given: bool,
-    /// It stands for what is in use on a node by jobs that aren't listed.
+    /// Whether this is a placeholder for resources that unlisted jobs are using on a node.
     pub hidden: bool,
 }
 
-/// A cluster at one moment, ready to be played forward.
+/// A cluster's state at one time, from which a simulation can start.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ClusterSnapshot {
     /// The nodes. Those of a configured fleet keep their numbers, and others follow.
     pub fleet: FleetSpec,
-    /// Running and waiting jobs, by submission and number. Each runs to its limit.
+    /// The running and pending jobs, in order of submit time and ID. Each is assumed to run to its time limit.
     pub jobs: Vec<Job>,
     /// What the cluster says about each of them.
     pub reported: BTreeMap<JobId, ReportedJob>,
-    /// The moment, and what runs, is held and is out of service. No node gives more than it has.
+    /// The snapshot's time, its running and held jobs, and its out-of-service nodes. No node is allocated beyond its
+    /// capacity.
     pub initial: InitialState,
     /// The Unix time of simulated zero: the local midnight before the earliest submission.
     pub unix_start: u64,
     /// Seconds east of UTC; unknown counts as 0.
     pub utc_offset: Option<i32>,
-    /// The partitions, reservations, limits and licences that were seen.
+    /// The partitions, reservations, limits and licenses that were seen.
     pub site: Site,
-    /// Name and text of a `slurm.conf` and a `topology.conf` that say what `scontrol show config` does; empty without it.
+    /// The name and text of a `slurm.conf` and a `topology.conf` that are equivalent to the output of
+    /// `scontrol show config`. It is empty without that output.
     pub configuration: Vec<(String, String)>,
     /// Name and text of the `sacct` dump in a bundle.
     pub history: Option<(String, String)>,
@@ -168,7 +171,7 @@ pub struct ClusterSnapshot {
     pub kubernetes: bool,
     /// The same pods and their nodes as kube-scheduler sees them.
     pub pods: Option<crate::kubernetes::ClusterState>,
-    /// What the files don't say and what stands in for it, in sentences.
+    /// The assumptions that were made where the files lack information, each as one sentence.
     pub assumptions: Vec<String>,
     /// What may make the forecast wrong for particular pending jobs.
     pub gaps: Vec<Gap>,
@@ -186,7 +189,7 @@ pub struct ClusterSnapshot {
 }
 
 impl ClusterSnapshot {
-    /// Reads files, each a name and a text that has a [`Part`]. `configured` is the fleet of the cluster's `slurm.conf`.
+    /// Reads files, each a name and a text that has a [`Part`]. `configured` has the nodes of the cluster's `slurm.conf`.
     ///
     /// # Errors
     /// When a file is damaged or too large, or none has jobs or nodes.
@@ -194,7 +197,7 @@ impl ClusterSnapshot {
         Self::read_with(files, configured, &SnapshotOptions::default())
     }
 
-    /// The same with what the files may not say.
+    /// Like [`read`](Self::read), with `options` that supply what the files may lack.
     ///
     /// # Errors
     /// As [`read`](Self::read).
@@ -206,12 +209,12 @@ impl ClusterSnapshot {
         assemble::snapshot(files, configured, options)
     }
 
-    /// A configured site, changed wherever the snapshot knows better.
+    /// The configured site, updated with the snapshot's values wherever it has them.
     pub fn site_over(&self, configured: &Site) -> Site {
         site::laid_over(&self.site, &self.partitions, configured)
     }
 
-    /// The jobs that users call so. The number of an array or a heterogeneous job stands for all its parts.
+    /// The jobs that match a user-visible ID. The ID of an array or a heterogeneous job matches all its parts.
     pub fn find(&self, id: &str) -> Vec<JobId> {
         let called = |job: &ReportedJob| {
             job.id.strip_prefix(id).is_some_and(|rest| rest.is_empty() || rest.starts_with(['_', '+']))

@@ -1,4 +1,4 @@
-//! Tells what a file is, and turns all its forms into records.
+//! Detects the kind of a snapshot file, and converts all its forms to records.
 
 mod columns;
 mod count;
@@ -181,7 +181,7 @@ impl Input {
     }
 }
 
-/// What a text that begins like this tells about a running cluster. `None` for traces and for a `slurm.conf`.
+/// The part of a snapshot that a file contains, detected from its start. `None` for traces and for a `slurm.conf`.
 pub fn part_of(head: &str) -> Option<Part> {
     let end = (0..=head.len().min(HEAD_BYTES)).rev().find(|&end| head.is_char_boundary(end))?;
     let head = head[..end].trim_start_matches('\u{feff}');
