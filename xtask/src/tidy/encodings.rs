@@ -5,7 +5,7 @@ use super::files::File;
 use super::sources::{code_lines, is_test_file};
 
 /// The crates that schedule and simulate. They decode their input once, and then read real fields.
-const ENGINES: &[&str] = &["scheduler", "kube", "queues", "sim"];
+const ENGINES: &[&str] = &["scheduler", "kube", "queues", "pods", "sim"];
 
 /// The crates that a rule applies to.
 #[derive(Clone, Copy)]
