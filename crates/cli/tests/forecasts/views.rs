@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::NowIntent;
 use switchyard_actions::policy::Expected;
@@ -21,8 +21,8 @@ use switchyard_view::now::{
 use switchyard_view::queues::QueuesView;
 use switchyard_workload::kubernetes::Dump;
 
-use crate::common::{figures, scratch};
-use crate::dumps::{node, pending, running};
+use crate::common::{figures, file, scratch};
+use crate::dumps::{node, pending, running, with};
 
 const RECORDED: [(&str, &str); 6] = [
     ("kueue/dumps/teams_and_flavors", "cluster.yaml"),
@@ -36,6 +36,9 @@ const KUEUE_EXAMPLE: &str = include_str!("../../../../traces/snapshots/kueue.yam
 const SLURM_EXAMPLE: &str = include_str!("../../../../traces/snapshots/example.txt");
 /// The scene's scheduler takes no time, while a forecast's waits for its next cycle after each job ends.
 const CYCLES: SimDuration = SimDuration::from_secs(10);
+
+/// A victim in the scene is gone at its time limit, while one in a forecast uses its whole grace period even then.
+const GRACE: SimDuration = SimDuration::from_secs(30);
 
 /// The files of one cluster, each with its name.
 #[derive(Clone)]
@@ -197,14 +200,14 @@ fn all_views_agree_about_a_slurm_snapshot() {
 
 #[test]
 fn all_views_agree_about_a_dump_without_queues() {
-    let gpus = |count: u32| serde_json::json!({"nvidia.com/gpu": count.to_string()});
+    let gpus = |count: u32| json!({"nvidia.com/gpu": count.to_string()});
     let items = [
         node("n", gpus(8)),
         running("old", "n", 14, gpus(6)),
         pending("new", gpus(4)),
         pending("huge", gpus(9)),
     ];
-    let text = serde_json::json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string();
+    let text = json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string();
     assert_eq!(assert_views_agree(&Files::single("pods.json", &text)), 2);
 }
 
@@ -223,7 +226,7 @@ fn once_it_plays_the_scene_keeps_the_forecast_s_reasons_and_times() {
             assert_eq!(format!("{} {}", waiter.reason(), waiter.evidence()).trim_end(), row.why, "{about}");
             match (waiter.planned, row.start.by_limits.at()) {
                 (Some(scene), Some(at)) => {
-                    assert!(scene.max(at).since(scene.min(at)) <= CYCLES, "{about}: {scene}, {at}")
+                    assert!((at - GRACE..=at + CYCLES).contains(&scene), "{about}: {scene}, {at}")
                 }
                 (scene, at) => assert_eq!(scene, at, "{about}"),
             }
@@ -279,7 +282,7 @@ fn a_dump_s_scene_survives_a_new_leader_a_lost_node_and_other_schedulers() {
 
 #[test]
 fn a_job_waits_for_quota_in_the_scene_although_a_node_has_room() {
-    let without_borrowing = KUEUE_EXAMPLE.replace("nominalQuota: 8", "nominalQuota: 4, borrowingLimit: 0");
+    let without_borrowing = KUEUE_EXAMPLE.replace("nominalQuota: 8", "nominalQuota: 2, borrowingLimit: 0");
     let mut opened = Files::single("kueue.yaml", &without_borrowing).open();
     for started in opened.live.initial.running.clone() {
         opened.world.apply(Command::Order(Order::Cancel(started.job))).unwrap();
@@ -319,7 +322,7 @@ fn reclaim_changes_all_views_from_the_scene_and_only_the_forecast_as_a_what_if()
 
 #[test]
 fn a_pod_outside_the_queues_takes_room_and_starts_when_there_is_some() {
-    let lone = pending("notebook", serde_json::json!({"nvidia.com/gpu": "8"}));
+    let lone = pending("notebook", json!({"nvidia.com/gpu": "8"}));
     let mut opened = Files::single("kueue.yaml", &format!("{KUEUE_EXAMPLE}\n---\n{lone}\n")).open();
     let running = opened.live.initial.running[0].job;
     opened.pass(5);
@@ -370,18 +373,25 @@ fn a_replay_has_the_jobs_of_the_forecast_under_the_same_names() {
 
 #[test]
 fn a_replay_without_queues_runs_a_kueue_job_as_one_job_under_its_name() {
-    let (dump, starts) = (scratch("one-job.yaml"), scratch("one-job.csv"));
-    std::fs::write(&dump, recording("schedulers/kueue/dumps/teams_and_flavors/cluster.yaml")).unwrap();
-    let [dump, starts] = [&dump, &starts].map(|path| path.to_str().unwrap());
-    let replayed = figures(&["replay", dump, "--policy", "easy", "--starts", starts]);
-    let live = LiveCluster::read(&[("dump", &std::fs::read(dump).unwrap())]).unwrap();
+    let gpus = |count: &str| json!({"nvidia.com/gpu": count});
+    let owned =
+        json!({"metadata": {"namespace": "ml", "ownerReferences": [{"kind": "Job", "name": "train"}]}});
+    let workload = json!({"apiVersion": "kueue.x-k8s.io/v1beta2", "kind": "Workload", "metadata": {"name": "job-train-1f"}});
+    let pod = |name| running(name, "n", 14, gpus("2"));
+    let items = [
+        node("n", gpus("8")),
+        with(workload, owned.clone()),
+        with(pod("a"), owned.clone()),
+        with(pod("b"), owned),
+        pod("solo"),
+    ];
+    let dump = file("one-job.json", &json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string());
+    let starts = scratch("one-job.csv");
+    figures(&["replay", &dump, "--policy", "easy", "--starts", starts.to_str().unwrap()]);
     let table = std::fs::read_to_string(starts).unwrap();
-    for started in &live.initial.running {
-        let name = live.label(started.job);
-        assert_eq!(table.lines().filter(|row| row.ends_with(&format!(",{name}"))).count(), 1, "{name}");
-        let explained = figures(&["explain", &name, dump, "--at", "+0", "--policy", "easy"]);
-        let row = table.lines().find(|row| row.ends_with(&name)).unwrap();
-        assert_eq!(row.split(',').next().unwrap(), explained["job"].to_string());
-    }
-    assert_eq!(replayed["jobs"], table.lines().count() - 1);
+    let names: Vec<&str> = table.lines().filter_map(|row| row.rsplit(',').next()).collect();
+    assert_eq!(names, ["name", "ml/train", "ml/solo"]);
+    let explained =
+        |name| figures(&["explain", name, &dump, "--at", "+0", "--policy", "easy"])["job"].clone();
+    assert_eq!(["ml/train", "solo"].map(explained), [1, 2]);
 }

@@ -75,6 +75,8 @@ impl QuotaLedger {
         match *entry {
             // A job that was already running when Kueue took over is admitted even if it doesn't fit.
             Entry::Admit { job, .. } if is_in(job, JobState::Running) => drop(self.holders.insert(job)),
+            // No queue manages such a pod, so it needs no quota.
+            Entry::Start { job, .. } if self.is_lone_pod(job) => {}
             Entry::Admit { job, at, .. } if self.counts_admissions => self.grant(job, at, state, findings),
             Entry::Start { job, at, .. } if !self.counts_admissions => self.grant(job, at, state, findings),
             Entry::Start { job, at, .. } if self.applies_at(at) && !self.holders.contains(&job) => {
@@ -97,12 +99,14 @@ impl QuotaLedger {
 
     /// The GPUs that a job certainly counts toward its queue.
     fn gpus(&self, job: &JobSpec) -> u64 {
-        match &self.dump {
-            Some(dump) if dump.lone_pods.contains_key(&job.id) => 0,
-            dump => {
-                dump.as_ref().and_then(|dump| dump.min_gpus(job.id)).unwrap_or(job.shape.total().gpus.into())
-            }
+        if self.is_lone_pod(job.id) {
+            return 0;
         }
+        self.dump.as_ref().and_then(|dump| dump.min_gpus(job.id)).unwrap_or(job.shape.total().gpus.into())
+    }
+
+    fn is_lone_pod(&self, job: JobId) -> bool {
+        self.dump.as_ref().is_some_and(|dump| dump.lone_pods.contains_key(&job))
     }
 
     fn applies_at(&self, decided: SimTime) -> bool {
