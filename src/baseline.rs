@@ -100,7 +100,13 @@ impl Baseline {
         }
         if let Some(difference) = difference {
             let act = split_last_act(&self.acts).1;
-            self.view = Some(BaselineView::of(simulation.world().fleet(), act, difference, swapped));
+            self.view = Some(BaselineView::of(
+                simulation.world().fleet(),
+                simulation.world().names(),
+                act,
+                difference,
+                swapped,
+            ));
         }
         let is_old = |view: &BaselineView| view.difference.at != wanted.at && now - self.asked_at >= EVERY;
         if self.asked.is_none() && (self.progress.is_some() || self.view.as_ref().is_none_or(is_old)) {

@@ -11,8 +11,7 @@ use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
 use switchyard_view::announce;
 use switchyard_view::captions::{
-    Caption, Context, Cost, Focus, Narrator, Offer, Reader, Shot, Topic, headline, headline_without_quotas,
-    inside_node, ringed, story,
+    Caption, Context, Cost, Focus, Narrator, Offer, Reader, Shot, Topic, headline, inside_node, ringed, story,
 };
 use switchyard_view::embed::Controls;
 
@@ -157,12 +156,7 @@ fn narrate(
     let rings_changed = rings.set_if_neq(Ringed(started_there.unwrap_or_default()));
 
     let captions = &mut *captions;
-    let has_quotas = simulation.source.live().is_some_and(|live| live.queue_manager().is_some());
-    let headline = if has_quotas {
-        headline_without_quotas(world)
-    } else {
-        headline(world, controls, window.width() < MIDDLE)
-    };
+    let headline = headline(world, controls, window.width() < MIDDLE);
     // Summing up a long run takes a while, so the story is told again only when something has changed.
     let source = (
         world.now(),

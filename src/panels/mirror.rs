@@ -188,7 +188,7 @@ pub(super) fn refresh(
     if let Some(TabView::Compare(compare)) = &mut view.tab {
         *compare = comparison.view();
     }
-    if let Some(TabView::Now(now) | TabView::Queues { forecast: now, .. }) = &mut view.tab {
+    if let Some(TabView::Now(now)) = &mut view.tab {
         *now = now_tab.view();
     }
 }

@@ -97,7 +97,7 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
             gantt_ui(ui, gantt, page.selected, controls == Controls::Full, out);
         }
         TabView::Queue(view) => queue_ui(ui, view, page.selected, out),
-        TabView::Queues { view, has_leader, .. } => {
+        TabView::Queues { view, has_leader } => {
             crate::queues::tab_ui(ui, view.as_ref(), *has_leader, out);
         }
         TabView::Raft(view) => raft_ui(ui, view, out),

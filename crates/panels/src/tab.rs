@@ -28,8 +28,8 @@ pub enum TabView {
     Gantt(GanttView),
     /// Who waits.
     Queue(QueueView),
-    /// The queues, if the scheduler has any. Those of a dump come from its forecast instead.
-    Queues { view: Option<QueuesView>, has_leader: bool, forecast: Arc<NowView> },
+    /// The queues, if the scheduler has any.
+    Queues { view: Option<QueuesView>, has_leader: bool },
     /// Logs.
     Raft(RaftView),
     /// What the operator typed.
@@ -74,7 +74,6 @@ impl TabView {
             Tab::Queues => TabView::Queues {
                 view: QueuesView::of(world, accounts),
                 has_leader: world.leader().is_some(),
-                forecast: Arc::default(),
             },
             Tab::Raft => TabView::Raft(RaftView::of(world, page.message)),
             Tab::Terminal => TabView::Terminal(terminal.view()),

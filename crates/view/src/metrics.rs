@@ -206,7 +206,7 @@ mod tests {
         let difference = Difference::of(&with, &without, since).into();
         let view = MetricsView::of(
             &with,
-            Some(&BaselineView::of(with.fleet(), with.interventions(), difference, false)),
+            Some(&BaselineView::of(with.fleet(), with.names(), with.interventions(), difference, false)),
         );
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));

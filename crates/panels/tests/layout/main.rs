@@ -41,7 +41,13 @@ fn compare_after(secs: u64, with: &mut World, without: &mut World) -> BaselineVi
     pass(with, secs);
     pass(without, secs);
     let action = split_last_act(with.interventions()).1;
-    BaselineView::of(with.fleet(), action, Arc::new(Difference::of(with, without, action[0].at)), false)
+    BaselineView::of(
+        with.fleet(),
+        with.names(),
+        action,
+        Arc::new(Difference::of(with, without, action[0].at)),
+        false,
+    )
 }
 
 #[test]

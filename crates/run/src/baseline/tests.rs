@@ -21,7 +21,7 @@ fn difference(replayer: &mut Replayer, shown: &World) -> Difference {
 
 fn view(replayer: &mut Replayer, shown: &World, swapped: bool) -> BaselineView {
     let act = split_last_act(shown.interventions()).1;
-    BaselineView::of(shown.fleet(), act, difference(replayer, shown).into(), swapped)
+    BaselineView::of(shown.fleet(), shown.names(), act, difference(replayer, shown).into(), swapped)
 }
 
 /// Job 1 holds three of four nodes for an hour, job 2 wants all, and job 3 fits beside job 1 at 120 s.

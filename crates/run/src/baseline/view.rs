@@ -47,7 +47,13 @@ pub struct BaselineView {
 
 impl BaselineView {
     /// Words the difference that `act` has made.
-    pub fn of(fleet: &Fleet, act: &[Intervention], difference: Arc<Difference>, swapped: bool) -> Self {
+    pub fn of(
+        fleet: &Fleet,
+        job_names: &Names,
+        act: &[Intervention],
+        difference: Arc<Difference>,
+        swapped: bool,
+    ) -> Self {
         let mut names = match [&difference.with, &difference.without].map(|course| &course.scheduler) {
             [with, without] if with == without => act_name(fleet, act),
             systems => systems.map(|scheduler| format!("with {scheduler}")),
@@ -119,7 +125,7 @@ impl BaselineView {
         };
         BaselineView {
             headline,
-            winners: winners(shown, other),
+            winners: winners(shown, other, job_names),
             telling: shown.mean_wait.as_micros().abs_diff(other.mean_wait.as_micros()) >= 60_000_000,
             started_there: other.started.clone(),
             since: difference.since,
@@ -209,9 +215,9 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
     }
 }
 
-fn winners(shown: &Course, other: &Course) -> String {
+fn winners(shown: &Course, other: &Course, names: &Names) -> String {
     let who = |course: &Course, how: &str| match (course.gainers, course.best_gain) {
-        (1, Some((job, gain))) => format!("job {} waited {} {how}", job.0, rounded(gain)),
+        (1, Some((job, gain))) => format!("job {} waited {} {how}", names.job(job), rounded(gain)),
         (0, _) => format!("no job waited {how}"),
         (jobs, _) => format!("{} waited {how}", counted(jobs.into(), "job")),
     };

@@ -10,17 +10,6 @@ use crate::embed::Controls;
 
 const AT_SNAPSHOT: &str = "This is your cluster at the time of the snapshot.";
 
-/// For a dump of Kueue, Volcano or KAI, whose scene starts jobs in priority order.
-pub fn headline_without_quotas(world: &World) -> Caption {
-    let title =
-        if is_at_snapshot(world) { AT_SNAPSHOT } else { "This is what could happen next without quotas." };
-    Caption::new(
-        Topic::Headline,
-        title,
-        "The scene ignores quotas. The Forecast and Queues views follow your scheduler's rules.",
-    )
-}
-
 fn is_at_snapshot(world: &World) -> bool {
     world
         .environment()

@@ -24,7 +24,7 @@ mod tests;
 pub use anchor::{anchor_bounds, close_up_bounds, lit_bounds, scenery_bounds};
 pub use caption::{Anchor, Caption, Cost, Focus, Note, Offer, Shot, Tone, Topic};
 pub(crate) use election::{control_plane, is_asking_for_votes, majority, status_of, tally};
-pub use headline::{headline, headline_without_quotas, inside_node};
+pub use headline::{headline, inside_node};
 pub(crate) use losses::{has_checkpoints, hours, whole_minutes};
 pub use narrator::{Narrator, Reader};
 pub use scenario::scenario_caption;

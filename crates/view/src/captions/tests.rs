@@ -43,7 +43,13 @@ fn press(world: &mut World, intent: &Intent) {
 
 fn baseline(with: &World, without: &World) -> BaselineView {
     let action = split_last_act(with.interventions()).1;
-    BaselineView::of(with.fleet(), action, Arc::new(Difference::of(with, without, action[0].at)), false)
+    BaselineView::of(
+        with.fleet(),
+        with.names(),
+        action,
+        Arc::new(Difference::of(with, without, action[0].at)),
+        false,
+    )
 }
 
 fn leader(world: &World) -> ReplicaId {
@@ -281,7 +287,8 @@ fn failed_jobs_are_the_headline_when_they_differ() {
     pass(&mut without, 10);
     let mut difference = Difference::of(&with, &without, SimTime::from_secs(1_800));
     (difference.with.failed, difference.without.failed) = (3, 26);
-    let view = BaselineView::of(with.fleet(), with.interventions(), Arc::new(difference), false);
+    let view =
+        BaselineView::of(with.fleet(), with.names(), with.interventions(), Arc::new(difference), false);
     insta::assert_snapshot!(told_beside(&with, Some(&view)).title, @"3 jobs failed. With backfill, it would be 26.");
 }
 
