@@ -157,9 +157,18 @@ impl<'a> Failures<'a> {
     }
 
     /// On a cluster where nothing runs, whether one of the `pending` pods could start after a repair. Stops the replay if that
-    /// has taken too long.
-    pub(super) fn awaits_repair(&mut self, mut pending: impl Iterator<Item = PodKey>, now: SimTime) -> bool {
-        let fits = |pod: &PodKey| self.healthy.has_room_for(std::iter::once(&**pod.spec(self.trace)));
+    /// has taken too long. With `are_gangs`, a pod can only start together with the rest of its job.
+    pub(super) fn awaits_repair(
+        &mut self,
+        mut pending: impl Iterator<Item = PodKey>,
+        are_gangs: bool,
+        now: SimTime,
+    ) -> bool {
+        let fits = |pod: &PodKey| {
+            let pods = &self.trace.jobs[pod.job].pods;
+            let together = if are_gangs { &pods[..] } else { &pods[pod.pod..=pod.pod] };
+            (!are_gangs || pod.pod == 0) && self.healthy.has_room_for(together.iter().map(|spec| &**spec))
+        };
         let Some(job) = pending.find(fits).map(|pod| &self.trace.jobs[pod.job].job.spec) else {
             return false;
         };

@@ -183,8 +183,12 @@ impl<S: PodScheduler> Run<'_, S> {
     /// Random failures never end, so they are only followed while a pod is running, is still to come, or waits for a repair.
     fn plan_node_changes(&mut self, now: SimTime) {
         let Pods { lifecycle, pending, failures: Some(failures), .. } = &mut self.pods else { return };
+        let are_gangs = self.scheduler.restarts_whole_jobs();
         let is_busy = lifecycle.keys().any(|subject| subject != Subject::Nodes);
-        match failures.next_at().filter(|_| is_busy || failures.awaits_repair(pending.keys().copied(), now)) {
+        match failures
+            .next_at()
+            .filter(|_| is_busy || failures.awaits_repair(pending.keys().copied(), are_gangs, now))
+        {
             Some(at) => lifecycle.set_timer(Subject::Nodes, at),
             None => lifecycle.cancel(Subject::Nodes),
         }

@@ -91,6 +91,13 @@ fn a_pod_that_is_always_interrupted_or_never_fits_does_not_keep_the_replay_going
     Arc::make_mut(&mut huge.spec).shape = Shape::Nodes { nodes: 1, per_node: Resources { gpus: 9, ..NODE } };
     let unfit = run("kube-scheduler", &fleet, &[huge], &conditions);
     assert_eq!((unfit.stopped, unfit.run.never_started.len()), (None, 1));
+
+    let too_wide = run("kubernetes", &fleet, &[job(1, 0, 2, 60, 60)], &conditions);
+    assert_eq!(
+        (too_wide.stopped, too_wide.run.never_started.len()),
+        (None, 1),
+        "each pod fits, but not both"
+    );
 }
 
 #[test]
