@@ -85,7 +85,7 @@ fn point(text: &str) -> Result<Point, String> {
     })
 }
 
-/// What is told.
+/// A job and the cluster's state at the requested time.
 pub(crate) struct Explanation<'a> {
     pub(crate) setting: &'a Setting,
     pub(crate) job: &'a Job,
@@ -102,7 +102,14 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
         show::result(&snapshot::page(args)?)?;
         return Ok(Exit::Ok);
     };
-    let setting = prepare(&args.input, &args.settings)?;
+    let mut setting = prepare(&args.input, &args.settings)?;
+    let whole_jobs = setting.policy.discipline.with_whole_jobs();
+    if whole_jobs != setting.policy.discipline {
+        setting.policy.discipline = whole_jobs;
+        show::say(
+            "As in the scene, a job's pods wait for each other here, so the results may differ from those of replay.",
+        );
+    }
     if setting.pods.is_some() && setting.policy.discipline.is_kubernetes() {
         show::say(
             "explain treats each gang as a job with whole CPUs and no pod affinity, so its results may differ from those of replay.",
@@ -168,11 +175,18 @@ fn find<'a>(setting: &'a Setting, name: &str) -> Result<&'a Job, Failure> {
     Err(Failure::NoJob { job, workload: setting.workload.name.to_string(), first, last })
 }
 
-/// The job of a dump that is called `name`, with or without its namespace. If several are, it is the newest.
+/// The job of a dump that is called `name`, with or without its namespace. If that name was used several times, it is the newest.
 fn find_by_name<'a>(setting: &'a Setting, name: &str) -> Result<&'a Job, Failure> {
     let is_named = |full: &str| full == name || full.split_once('/').is_some_and(|(_, own)| own == name);
     let named: BTreeSet<JobId> =
         setting.names.jobs().filter(|(_, full)| is_named(full)).map(|(id, _)| id).collect();
+    let full_names: BTreeSet<String> = named.iter().map(|id| setting.names.job(*id)).collect();
+    if full_names.len() > 1 {
+        return refuse!(
+            "several jobs are called {name}; choose one of {}",
+            Vec::from_iter(full_names).join(", ")
+        );
+    }
     match setting.workload.jobs.iter().rfind(|job| named.contains(&job.spec.id)) {
         Some(job) => Ok(job),
         None => refuse!("job {name} is not among the replayed jobs of {}", setting.workload.name),

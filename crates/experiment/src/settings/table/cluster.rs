@@ -23,6 +23,9 @@ pub static PROFILES: Setting = Setting {
     example: "off",
     source: Source::TextOrFile,
     ignored: |run| {
+        if run.policy.discipline.is_per_pod() {
+            return Some("the policy runs each pod on its own, so pods don't communicate");
+        }
         run.conditions.hardware.is_none().then_some("the cluster has no hardware model (--hardware)")
     },
     ..setting(Cluster, "profiles", "RULES|FILE", field!(profiles, values::from_str))
