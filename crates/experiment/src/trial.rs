@@ -18,7 +18,7 @@ pub struct Trial {
     pub summary: Summary,
     /// The same for GPUs, if the cluster has any.
     pub gpu_utilisation: Option<f64>,
-    /// Whether the released keys count all of a job's attempts. They do with failures, checkpoints, spares or an early stop.
+    /// Whether the released keys count all of a job's attempts. They do with failures, checkpoints, spares, a restart time or an early stop.
     pub combines_attempts: bool,
     /// Whether any attempt was cut short.
     pub has_interruptions: bool,
@@ -34,16 +34,16 @@ pub struct Trial {
     pub fragmentation: Option<f64>,
     /// Why the first job that never started didn't.
     pub never: Option<String>,
-    /// Where they are asked for.
+    /// Empty unless requested.
     pub metrics: Vec<Row>,
-    /// Where they are asked for.
+    /// Empty unless requested.
     pub curves: Option<Curves>,
     pub pod_hours: PodHours,
     /// In a run with hardware, failures or checkpoints.
     pub goodput: Option<Goodput>,
     /// Why the run ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
-    /// Where they are asked for.
+    /// Empty unless requested.
     pub teams: Vec<TeamResult>,
     pub queue_notes: QueueNotes,
 }
@@ -151,11 +151,11 @@ impl Trial {
     }
 
     /// What each of the [`main_metrics`](Self::main_metrics) means in replays that have the same settings.
-    pub fn meanings<'a>(trials: impl Iterator<Item = &'a Trial> + Clone) -> BTreeMap<&'static str, Meaning> {
-        let released = ReleasedKey::SUMMARY.map(|key| (key.key, key.metric_of_all(trials.clone())));
+    pub fn meanings(trials: &[&Trial]) -> BTreeMap<&'static str, Meaning> {
+        let released = ReleasedKey::SUMMARY.map(|key| (key.key, key.metric_of_all(trials.iter().copied())));
         let by_id =
             Metric::REPORTED.into_iter().chain([Metric::Makespan]).map(|metric| (metric.id(), metric));
-        let applies = |(_, metric): &(&str, Metric)| trials.clone().any(|trial| metric.of(trial).is_some());
+        let applies = |(_, metric): &(&str, Metric)| trials.iter().any(|trial| metric.of(trial).is_some());
         released
             .into_iter()
             .chain(by_id)

@@ -28,7 +28,7 @@ impl Names {
 
     /// What a job is called after the word "job": `17`, `4711_3` or `training/j09`.
     pub fn job(&self, job: JobId) -> String {
-        self.jobs.get(&job).map_or_else(|| job.to_string(), |name| name.to_string())
+        self.jobs.get(&job).map_or_else(|| job.to_string(), ToString::to_string)
     }
 
     /// The jobs that are known by something other than their number.

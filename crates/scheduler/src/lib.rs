@@ -29,6 +29,7 @@
 mod amount;
 mod cluster;
 mod consumables;
+mod deprecated;
 mod domains;
 mod forecast;
 mod free_tree;

@@ -117,7 +117,7 @@ pub(crate) fn object<'a>(
         sign_test_rule: SIGN_TEST_RULE,
         figures: figures.iter().chain(metrics).map(|compared| figure(comparison, compared)).collect(),
         additional_figures: additional.iter().map(|compared| figure(comparison, compared)).collect(),
-        definitions: Trial::meanings(trials.iter().flatten()),
+        definitions: Trial::meanings(&trials.iter().flatten().collect::<Vec<_>>()),
         runs: runs.collect(),
         caution: Some([comparison.unmodeled_settings(), comparison.cautions()].concat().join(" "))
             .filter(|words| !words.is_empty()),

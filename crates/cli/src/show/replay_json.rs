@@ -83,7 +83,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         cpus: all.cpus,
         gpus: all.gpus,
         main: computed.trial.main_metrics(),
-        definitions: Trial::meanings(std::iter::once(&computed.trial)),
+        definitions: Trial::meanings(&[&computed.trial]),
         never_started_jobs: computed.replayed.run.never_started.iter().map(NeverStarted::of).collect(),
         p95_rule: P95_RULE,
         bounded_slowdown_threshold_s: options.slowdown.threshold().as_secs_f64(),

@@ -1,4 +1,5 @@
 //! Opens each recorded dump and snapshot as the page does, and requires all views to agree about every pending job.
+#![allow(clippy::panic, clippy::expect_used)]
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -226,7 +227,7 @@ fn once_it_plays_the_scene_keeps_the_forecast_s_reasons_and_times() {
             assert_eq!(format!("{} {}", waiter.reason(), waiter.evidence()).trim_end(), row.why, "{about}");
             match (waiter.planned, row.start.by_limits.at()) {
                 (Some(scene), Some(at)) => {
-                    assert!((at - GRACE..=at + CYCLES).contains(&scene), "{about}: {scene}, {at}")
+                    assert!((at - GRACE..=at + CYCLES).contains(&scene), "{about}: {scene}, {at}");
                 }
                 (scene, at) => assert_eq!(scene, at, "{about}"),
             }

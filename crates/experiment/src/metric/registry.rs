@@ -84,10 +84,10 @@ metrics! {
         "The mean time from submission to start, over all starts so far. A requeued job counts once for each start.",
         measured_elsewhere;
     Slowdown: "slowdown_last_attempt", "bounded slowdown", Ratio, Lower,
-        "The time from a finished job's submission to its end, divided by the runtime of its last attempt.",
+        "The mean of a finished job's time from submission to end, divided by the runtime of its last attempt or by the slowdown threshold, whichever is longer.",
         |trial| Some(trial.last_attempts.mean_bounded_slowdown);
     OverallSlowdown: "slowdown_all_attempts", "overall bounded slowdown", Ratio, Lower,
-        "The time from a job's submission to its end, divided by the total runtime of all its attempts.",
+        "The mean of a job's time from submission to end, divided by the total runtime of all its attempts or by the slowdown threshold, whichever is longer.",
         |trial| Some(trial.all_attempts.mean_bounded_slowdown);
     Utilization: "allocated_share", "utilization", Share, Higher,
         "GPU utilization, or CPU utilization on a cluster without GPUs. It includes work that was later lost.",

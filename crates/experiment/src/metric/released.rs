@@ -1,6 +1,6 @@
 //! The keys and row labels of released output, and which metric each one holds.
 //!
-//! Several of them switch definitions when a replay has failures, checkpoints or spares. Scripts rely on their values, so they stay
+//! Several of them switch definitions when a replay has failures, checkpoints, spares or a restart time. Scripts rely on their values, so they stay
 //! as they are, and every result says which metric it reported.
 
 use super::Metric::{self, *};

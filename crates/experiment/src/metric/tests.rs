@@ -1,5 +1,5 @@
 //! The registry's consistency, and its definitions on a schedule that is small enough to check by hand.
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, clippy::float_cmp)]
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

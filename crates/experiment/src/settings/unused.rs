@@ -77,6 +77,7 @@ impl Unused {
 
 impl fmt::Display for Unused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "The {} setting has no effect, because {}.", self.setting, self.reason)
+        let kind = if Setting::named(&self.setting).is_some() { "setting" } else { "column" };
+        write!(f, "The {} {kind} has no effect, because {}.", self.setting, self.reason)
     }
 }

@@ -116,7 +116,10 @@ impl Cluster {
         changed.conditions.reliability.validate(changed.nodes()).map_err(|error| error.to_string())?;
 
         if spec.limits == Some(LimitModel::AsGiven) {
-            return Err("the original time limits can only be the baseline; swap the two sides".to_owned());
+            return Err(
+                "limits=as-given can't be the change; make it the baseline, and ask about the other model"
+                    .to_owned(),
+            );
         }
         changed.speedup = spec.speedup.clone().unwrap_or(changed.speedup);
         let [before, after] = [self, &changed].map(|side| side.speedup.on(side.conditions.hardware.as_ref()));
@@ -157,7 +160,9 @@ impl Cluster {
         }
         let mut variant = match &spec.policy {
             Some(policy) if policy.needs_config() => {
-                return Err(format!("{policy} can only be the baseline"));
+                return Err(format!(
+                    "{policy} can't be the change; make it the baseline, and ask about the other policy"
+                ));
             }
             Some(policy) => policy.variant(self.conf_policy.as_ref(), Form::default())?,
             None => Variant::new(self.policy.clone(), Form::default()),

@@ -1,5 +1,5 @@
 //! Answers on small clusters, checked by hand or against theory.
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, clippy::float_cmp)]
 
 use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{FleetSpec, NodeId, Oracle, Repair, Resources, Site};

@@ -100,13 +100,7 @@ fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
             )
         });
         let title = take_top(&mut column, 22.0);
-        ui.painter().text(
-            title.left_top(),
-            Align2::LEFT_TOP,
-            &bar.metric.title(),
-            font.clone(),
-            colors.muted,
-        );
+        ui.painter().text(title.left_top(), Align2::LEFT_TOP, bar.metric.title(), font.clone(), colors.muted);
         let text_room =
             texts.iter().map(|text| text_width(ui, text, font.clone())).fold(0.0, f32::max) + 20.0;
         let largest = bar.values[0].max(bar.values[1]).max(f64::MIN_POSITIVE);

@@ -262,20 +262,6 @@ pub enum Reason {
     },
 }
 
-impl Reason {
-    /// The [`Display`](std::fmt::Display) sentence.
-    #[deprecated(note = "JSON output has the same wording as text, so use `to_string`")]
-    pub fn json_sentence(&self) -> String {
-        self.to_string()
-    }
-
-    /// The [`remedy`](Self::remedy).
-    #[deprecated(note = "JSON output has the same wording as text, so use `remedy`")]
-    pub fn json_remedy(&self) -> String {
-        self.remedy()
-    }
-}
-
 /// What would let a job start before the first job in the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PassingBy {

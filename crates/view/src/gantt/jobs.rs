@@ -78,7 +78,7 @@ impl JobLanes {
     pub fn lane(&self, lane: usize) -> Option<JobLane> {
         match self.started.get(lane) {
             Some(place) => self.started(*place),
-            None => self.waits(self.waiters.get(lane - self.started.len())?),
+            None => self.waits(&self.waiters.get(lane - self.started.len())?),
         }
     }
 
@@ -105,7 +105,7 @@ impl JobLanes {
         })
     }
 
-    fn waits(&self, waiter: Waiter) -> Option<JobLane> {
+    fn waits(&self, waiter: &Waiter) -> Option<JobLane> {
         let job = waiter.job;
         let spec = &self.waiters.record(job)?.spec;
         let kind = if self.reserved == Some(job) { Kind::Reserved } else { Kind::Planned };

@@ -124,7 +124,7 @@ fn a_forecast_and_a_replay_both_take_the_scheduler_with_the_most_jobs() {
     let kueue = include_str!("../../../../traces/snapshots/kueue.yaml");
     let both = format!("{kueue}\n{}", ["a", "b", "c", "d", "e"].map(idle).concat());
     let files = [("both.yaml", &*both)];
-    let state = switchyard_workload::snapshot::ClusterSnapshot::read(&files, None).unwrap().pods.unwrap();
+    let state = ClusterSnapshot::read(&files, None).unwrap().pods.unwrap();
     let (_, replayed) = Dump::with_queues(&files).unwrap();
     let kueue = Some(switchyard_queues::Kind::Kueue);
     assert_eq!((state.queued.map(|queued| queued.kind), replayed.scheduler()), (kueue, kueue));

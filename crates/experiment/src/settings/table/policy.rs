@@ -46,7 +46,7 @@ pub static BACKFILL: Setting = Setting {
 };
 
 pub static PREEMPT: Setting = Setting {
-    help: "Preempt by qos or by partition priority tier, or none (requires the slurm discipline)\n\n\
+    help: "Preemption type: qos, partition (by priority tier) or none (requires the slurm discipline)\n\n\
            Without --site, a QOS can preempt any QOS with a lower priority. For kube-scheduler, never turns preemption off.",
     example: "qos",
     ..setting(Policy, "preempt", "TYPE", field!(preempt, preemption_type))

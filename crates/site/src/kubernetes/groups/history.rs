@@ -93,7 +93,7 @@ impl Groups {
         for object in self.groups.values().chain(self.once_pending.values()) {
             match object["kind"].as_str() {
                 Some("Workload") => {
-                    all.extend(kueue::JobOptions::unmodeled(object).into_iter().map(str::to_owned))
+                    all.extend(kueue::JobOptions::unmodeled(object).into_iter().map(str::to_owned));
                 }
                 Some("PodGroup") => all.extend(volcano::JobOptions::unmodeled(object)),
                 _ => {}

@@ -178,12 +178,10 @@ impl Groups {
 
     /// Of the schedulers that have queues or a configuration here, the one with the most jobs. If none has any, it is the one
     /// whose pods have run the most, and then the one with the most queues.
-    pub(crate) fn scheduler<'a>(
-        &self,
-        pods: impl Iterator<Item = &'a ListedPod> + Clone,
-    ) -> Option<(Kind, Jobs)> {
+    pub(crate) fn scheduler<'a>(&self, pods: impl Iterator<Item = &'a ListedPod>) -> Option<(Kind, Jobs)> {
+        let pods: Vec<&ListedPod> = pods.collect();
         let rank = |kind: Kind| {
-            let own = pods.clone().filter(move |pod| pod.queue_manager == Some(kind.project()));
+            let own = pods.iter().copied().filter(move |pod| pod.queue_manager == Some(kind.project()));
             let jobs = self.count_jobs(kind, own.clone().filter(|pod| pod.ended.is_none()));
             ((jobs, own.count(), self.queues.weight(kind)), kind)
         };
