@@ -34,9 +34,10 @@ pub(super) fn repaired_pairs(text: &str) -> Result<Pairs, LinkError> {
     let mut pairs = pairs(&text);
     for (key, value) in &mut pairs {
         *key = key.trim().trim_start_matches("amp;").to_owned();
-        // Lines that were wrapped. In JSON a space counts.
+        // Whitespace comes from wrapped lines, except in JSON, and where a space is the decoded plus sign between two parameters.
+        let has_parameters = ["what_if", "param"].contains(&key.as_str()) && value.contains('=');
         if !value.contains('{') && !["policy", "step", "compare"].contains(&key.as_str()) {
-            value.retain(|c| !c.is_whitespace());
+            value.retain(|c| !c.is_whitespace() || (c == ' ' && has_parameters));
         }
     }
     if let Some((_, last)) = pairs.last_mut() {
