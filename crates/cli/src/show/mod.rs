@@ -172,13 +172,7 @@ pub(crate) fn clarifications(rows: impl Iterator<Item = (ReleasedKey, Metric)>) 
     }
     // One definition for each family is enough.
     metrics.retain(|metric| {
-        [
-            Metric::MeanPending,
-            Metric::MeanWaitPerStart,
-            Metric::EffectiveCpuUtilization,
-            Metric::OverallSlowdown,
-        ]
-        .contains(metric)
+        [Metric::MeanPending, Metric::EffectiveCpuUtilization, Metric::OverallSlowdown].contains(metric)
     });
     let definitions = metrics
         .iter()

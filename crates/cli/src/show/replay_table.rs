@@ -42,7 +42,12 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
         if let Some(share) =
             metric.of(&figures.trial).filter(|_| released.iter().all(|(_, shown)| *shown != metric))
         {
-            rows.push((metric.name(), format!("{:.2} %", share * 100.0)));
+            let note = if metric == Metric::Fragmentation {
+                "free GPUs on partly used nodes"
+            } else {
+                "including lost work"
+            };
+            rows.push((metric.name(), format!("{:.2} % ({note})", share * 100.0)));
         }
     }
     if summary.preemptions > 0 {

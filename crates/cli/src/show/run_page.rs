@@ -172,6 +172,9 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("backfilled", figures.backfilled.to_string()),
         ("mean wait", wait),
     ]);
+    if figures.requeued > 0 {
+        rows.push(("", "(per start, so a requeued job counts more than once)".to_owned()));
+    }
     rows.extend(ledger::rows(&usage, world.fleet()));
     rows.extend([
         ("simulated time", world.now().to_string()),
@@ -180,8 +183,7 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("verdict", figures.verdict),
         ("digest", figures.digest),
     ]);
-    let meaning = if figures.requeued > 0 { Metric::MeanWaitPerStart } else { Metric::MeanWait };
-    let table = super::table(&rows) + &super::clarifications([(ReleasedKey::MEAN_WAIT, meaning)].into_iter());
+    let table = super::table(&rows);
     match world.goodput() {
         Some(results) => {
             let page = goodput::page(&conditions_of(scenario), &results, None, world.fleet());

@@ -77,10 +77,10 @@ fn one_seed_is_an_anecdote_and_few_are_not_many() {
     };
     assert!(said(&[]).contains("This is only one seed, "), "{}", said(&[]));
     assert!(said(&[]).contains("--seeds 0..9 for ten workloads"));
-    assert!(said(&["--seeds", "0..2"]).contains("With 3 workloads the intervals are too narrow"));
+    assert!(said(&["--seeds", "0..2"]).contains("With 3 workloads, the intervals are too narrow"));
     let many = said(&["--seeds", "0..4"]);
     assert!(!many.contains("only one seed") && !many.contains("too narrow"), "{many}");
-    assert!(many.contains("better/worse/equal") && many.contains("5/0/0"));
+    assert!(many.contains("b/w/e counts") && many.contains("5/0/0"));
 }
 
 #[test]
@@ -180,6 +180,6 @@ fn the_object_has_the_documented_fields() {
         assert!(docs.contains(&format!("`{key}`")), "{key}");
     }
     let count = [keys(&page).len(), keys(figure).len(), keys(of).len(), keys(&of["difference"]).len()];
-    assert_eq!(count, [17, 5, 5, 7]);
+    assert_eq!(count, [19, 6, 5, 7]);
     assert_eq!((&of["sd"], &of["difference"]["interval_95"]), (&Value::Null, &Value::Null));
 }

@@ -10,6 +10,7 @@ use std::process::Command;
 
 use serde_json::Value;
 use switchyard_actions::intent::CompareIntent;
+use switchyard_experiment::metric::{Metric, ReleasedKey};
 use switchyard_model::FleetSpec;
 use switchyard_run::compare::{CompareState, Effect, Finished, Request, Runner, Stage, Subject};
 use switchyard_run::input_file::InputFile;
@@ -82,7 +83,9 @@ impl Saved {
             let rows = table.rows[1..].iter().zip(names.split(','));
             let rows: String = rows.map(|(row, name)| format!(" {name} {}", row[1..].join(" "))).collect();
             // The command keeps the label that it was released with.
-            let block = format!("{}{rows}", table.rows[0][0].replace("CPU utilization", "utilisation"));
+            let metric = Metric::ALL.iter().find(|metric| metric.title() == table.title).unwrap();
+            let label = table.rows[0][0].replace(metric.name(), ReleasedKey::of(*metric).label);
+            let block = format!("{label}{rows}");
             assert!(printed.contains(&block), "{block}\n{printed}");
         }
         let json: Value = serde_json::from_str(&self.shell("--json")).unwrap();

@@ -11,8 +11,8 @@ fn keys(value: &Value, all: &mut Vec<String>) {
         Value::Object(fields) => {
             for (key, value) in fields {
                 all.push(key.clone());
-                // Figures have the keys of their own list.
-                if key != "metrics" {
+                // The keys in these two are the names of metrics, which docs/metrics.md lists.
+                if key != "metrics" && key != "definitions" {
                     keys(value, all);
                 }
             }

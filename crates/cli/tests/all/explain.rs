@@ -20,7 +20,7 @@ fn a_waiting_job_is_told_why_and_until_when() {
     let head = told("2", "130");
     // As of the pass at 125, which let job 4 pass until 145.
     assert_eq!(head["state"], "waiting");
-    assert_eq!(head["reason"], "Needs 4 CPUs; none is free.");
+    insta::assert_snapshot!(head["reason"].as_str().unwrap(), @"Needs 4 CPUs; none are free.");
     assert_eq!(head["slurm_code"], "Resources");
     assert_eq!(
         head["reservation"],

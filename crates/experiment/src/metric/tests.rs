@@ -36,7 +36,7 @@ fn no_two_metrics_share_an_id_a_name_or_a_definition() {
     }
 }
 
-/// Job 2 evicts job 1 at 100 s. Job 1 holds the node until 130 s, job 2 runs until 430 s, and job 1 runs again until 1,030 s.
+/// Job 2 evicts job 1 at 100 s. After its backoff, job 2 runs from 180 s to 480 s. Job 1 then runs again until 1,080 s.
 #[test]
 fn a_checkpoint_that_is_never_written_changes_released_keys_but_no_metric() {
     let jobs = "1,0,600,600,1,8,4,0\n2,100,300,300,1,8,4,1\n";
@@ -50,11 +50,11 @@ fn a_checkpoint_that_is_never_written_changes_released_keys_but_no_metric() {
         assert_eq!(metric.of(&plain), metric.of(&combined), "{metric:?}");
     }
     let values = [Metric::MeanWait, Metric::MeanPending].map(|metric| metric.of(&plain).unwrap());
-    assert_eq!(values, [(430.0 + 30.0) / 2.0, (330.0 + 30.0) / 2.0]);
+    assert_eq!(values, [(480.0 + 80.0) / 2.0, (380.0 + 80.0) / 2.0]);
     let shares =
         [Metric::GpuUtilization, Metric::EffectiveGpuUtilization].map(|metric| metric.of(&plain).unwrap());
     assert!(
-        (shares[0] - 1_000.0 / 1_030.0).abs() < 1e-9 && (shares[1] - 900.0 / 1_030.0).abs() < 1e-9,
+        (shares[0] - 1_000.0 / 1_080.0).abs() < 1e-9 && (shares[1] - 900.0 / 1_080.0).abs() < 1e-9,
         "{shares:?}"
     );
 

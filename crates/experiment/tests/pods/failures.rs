@@ -106,7 +106,7 @@ fn failures_add_to_the_work_but_never_take_any_away() {
     let mut idle = Conditions::default();
     idle.reliability.checkpoint = Some(secs(100 * 86_400));
     let mut failing = Conditions::default();
-    failing.reliability.failure_rate = 1_000.0;
+    failing.reliability.failure_rate = 10_000.0;
     failing.reliability.repair = Repair::Fixed(secs(600));
     failing.reliability.checkpoint = Some(secs(300));
     let policies =

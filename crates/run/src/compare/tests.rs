@@ -215,7 +215,8 @@ fn utilization_names_its_resource() {
     assert_eq!(labels[4..6], ["CPU utilization, %", "GPU utilization, %"]);
     let several = results(&after(&source, &[Workloads(1), Run]));
     assert_eq!([&several.tables[3].title, &several.tables[4].title], ["CPU utilization", "GPU utilization"]);
-    let sizes = &several.tables[5].rows;
+    assert_eq!(several.tables[5].title, "Fragmentation");
+    let sizes = &several.tables[6].rows;
     assert!(sizes.iter().any(|row| row[0] == "1 GPU"), "{sizes:?}");
 }
 

@@ -228,7 +228,10 @@ fn other_settings_reach_the_scene_and_survive_reopening_the_form() {
     let world = source.world().unwrap();
     assert_eq!((world.policy().order.name(), world.policy().has_backfill()), ("shortest", false));
     let oracle = switchyard_model::Oracle::new();
-    assert!(world.jobs().iter().all(|job| job.spec.limit == oracle.runtime(&job.truth)));
+    // An exact limit is the runtime, rounded up to the next minute.
+    assert!(
+        world.jobs().iter().all(|job| (job.spec.limit - oracle.runtime(&job.truth)).as_secs_f64() <= 60.0)
+    );
     assert_eq!(source.plan().unwrap().plan, planner.plan);
 }
 

@@ -79,7 +79,7 @@ fn the_compare_tab_keeps_a_planned_clusters_hardware_and_failures() {
         CompareIntent::Run,
     ];
     let per_pod = Saved::of("planned-pods", &RunSource::first(), &intents);
-    assert!(!per_pod.finished.command.contains("--hardware"), "{}", per_pod.finished.command);
+    assert!(per_pod.finished.command.contains("--hardware"), "{}", per_pod.finished.command);
     per_pod.assert_same_figures();
 }
 
