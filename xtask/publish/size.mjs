@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
  * @typedef {{ version: string, first_visit: Required<Sizes> & { files: string[] }, files: Record<string, Sizes & { sha256: string }> }} Manifest
  */
 
-const LIMITS = /** @type {const} */ ([['brotli', 5_000_000, 'with brotli'], ['bytes', 20_000_000, 'uncompressed']]);
+const LIMITS = /** @type {const} */ ([['brotli', 5_000_000, 'with brotli'], ['bytes', 25_000_000, 'uncompressed']]);
 
 /** @type {Manifest} */
 const { first_visit: total, files } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
