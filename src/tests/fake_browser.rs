@@ -54,7 +54,7 @@ impl Platform for FakeBrowser {
             Command::Share { fragment, .. } => contents.shared_links.push(fragment.to_owned()),
             Command::Save { name, .. } => contents.saved_files.push(name.to_owned()),
             Command::ReportToHost { state, is_answer: true, .. } => {
-                contents.host_answers.push(state.to_owned())
+                contents.host_answers.push(state.to_owned());
             }
             _ => {}
         }
