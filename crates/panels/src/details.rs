@@ -98,7 +98,7 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
         }
         TabView::Queue(view) => queue_ui(ui, view, page.selected, out),
         TabView::Queues { view, has_leader } => {
-            crate::queues::tab_ui(ui, view.as_ref(), *has_leader, out);
+            crate::queues::tab_ui(ui, view.as_ref(), *has_leader, page.selected, out);
         }
         TabView::Raft(view) => raft_ui(ui, view, out),
         TabView::Terminal(view) => terminal_ui(ui, view, out),

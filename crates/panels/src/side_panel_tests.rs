@@ -5,15 +5,17 @@ use egui::{Context, Pos2, RawInput, Rect, Shape, Theme, Ui, UiBuilder, pos2, vec
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::{EventFilter, EventsView};
 use switchyard_actions::intent::LaneOf;
-use switchyard_model::{NodeId, SimDuration};
+use switchyard_actions::thing::Thing;
+use switchyard_model::{JobId, NodeId, SimDuration};
 use switchyard_sim::{Command, Sabotage, Scenario, World};
 use switchyard_terminal::Session;
 use switchyard_view::gantt::GanttView;
 use switchyard_view::invariants::InvariantsView;
+use switchyard_view::queues::QueuesView;
 use switchyard_view::raft::RaftView;
 
 use crate::outbox::Outbox;
-use crate::{events, fonts, gantt, invariants, raft, style, terminal};
+use crate::{events, fonts, gantt, invariants, queues, raft, style, terminal};
 
 fn pass(world: &mut World, secs: u64) {
     world.run_until(world.now() + SimDuration::from_secs(secs), u64::MAX);
@@ -108,4 +110,27 @@ fn the_views_fit_the_side_panel() {
     }
     let view = RaftView::of(&world, Some(world.raft_flights()[0].0.number));
     has(&check("message", |ui, out| raft::raft_ui(ui, &view, out)), "Arrives");
+}
+
+#[test]
+fn queues_explains_the_job_that_was_selected_elsewhere() {
+    let mut world = World::from_scenario(&Scenario::yard(5), None).unwrap().0;
+    pass(&mut world, 10);
+    world.apply(Command::SetPolicy("kueue".into())).unwrap();
+    pass(&mut world, 3600);
+    let view = QueuesView::of(&world, &Accounts::of(world.jobs())).unwrap();
+    let ctx = Context::default();
+    ctx.set_fonts(fonts::definitions());
+    let pending = view.rows.iter().flat_map(|row| &row.pending).filter_map(|block| block.job);
+    let pending: Vec<JobId> = pending.take(2).collect();
+    assert_eq!(pending.len(), 2);
+    for job in pending {
+        let mut output = ctx.run_ui(RawInput::default(), |ui| {
+            queues::tab_ui(ui, Some(&view), true, Some(Thing::Job(job)), &mut Outbox::default());
+        });
+        output.textures_delta.clear();
+        let title = &view.explanations(Some(job))[0].title;
+        let is_title = |shape: &Shape| matches!(shape, Shape::Text(text) if text.galley.text() == title);
+        assert!(output.shapes.iter().any(|clipped| is_title(&clipped.shape)), "{title}");
+    }
 }

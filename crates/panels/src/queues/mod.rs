@@ -47,8 +47,27 @@ pub(crate) fn append(ui: &mut Ui, view: &QueuesView) {
     lay_out(ui, view, None, true);
 }
 
+fn choice_id(ui: &Ui) -> egui::Id {
+    ui.id().with("queue choice")
+}
+
+/// Chooses a job that was selected elsewhere, so that this view explains the same job as the caption.
+fn follow_selection(ui: &Ui, selected: Option<Thing>) {
+    let id = choice_id(ui);
+    ui.data_mut(|data| {
+        let before = std::mem::replace(data.get_temp_mut_or_default(id.with("selected")), selected);
+        let choice: &mut Choice = data.get_temp_mut_or_default(id);
+        if let Some(Thing::Job(job)) = selected
+            && before != selected
+            && choice.highlighted() != Some(job)
+        {
+            *choice = Choice { job: Some(job), step: None };
+        }
+    });
+}
+
 fn lay_out(ui: &mut Ui, view: &QueuesView, mut scene: Option<&mut Outbox>, is_scrolled: bool) {
-    let id = ui.id().with("queue choice");
+    let id = choice_id(ui);
     let mut before: Choice = ui.data(|data| data.get_temp(id)).unwrap_or_default();
     if view.explanations(before.job).is_empty() {
         before = Choice::default();
@@ -88,8 +107,15 @@ fn lay_out(ui: &mut Ui, view: &QueuesView, mut scene: Option<&mut Outbox>, is_sc
 }
 
 /// The view in Details, or an invitation if the scheduler has no queues.
-pub(crate) fn tab_ui(ui: &mut Ui, view: Option<&QueuesView>, has_leader: bool, out: &mut Outbox) {
+pub(crate) fn tab_ui(
+    ui: &mut Ui,
+    view: Option<&QueuesView>,
+    has_leader: bool,
+    selected: Option<Thing>,
+    out: &mut Outbox,
+) {
     if let Some(view) = view {
+        follow_selection(ui, selected);
         return show(ui, view, Some(out));
     }
     if !has_leader {
