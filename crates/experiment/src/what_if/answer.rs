@@ -13,6 +13,7 @@ use super::words::{amount, count, rounded};
 use super::{Jobs, Study};
 use crate::comparison::ENOUGH;
 use crate::metric::{Metric, ReleasedKey};
+use crate::replay::caveat;
 use crate::settings::Group;
 use crate::text::{aligned, capital, counted, grouped};
 
@@ -301,6 +302,7 @@ pub(super) fn of_change(
     }
     let mut notes = notes(study, &labels, runs);
     notes.extend(lost_to_preemption(&bars, runs));
+    notes.extend([&study.cluster, changed].into_iter().find_map(|cluster| caveat(&cluster.policy)));
     let sides = [&study.cluster, changed].into_iter().zip(runs);
     notes.extend(
         sides
