@@ -385,7 +385,12 @@ pub(super) fn method(study: &Study, baseline: &[Measures]) -> String {
         Jobs::Trace(_) => {
             format!("Averaged over {runs} with the same {jobs} jobs{failures}, with submit times varied.")
         }
-        _ => format!("Mean of {runs}, each with the same {jobs} jobs{failures} before and after the change."),
+        _ if study.seeds.len() == 1 => {
+            format!("One run, with the same {jobs} jobs{failures} before and after the change.")
+        }
+        _ => format!(
+            "Mean of {runs} with different seeds. Each has the same {jobs} jobs{failures} before and after the change."
+        ),
     }
 }
 

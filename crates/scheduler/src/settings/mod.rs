@@ -68,7 +68,7 @@ pub enum SettingError {
     },
     /// The policy sets an order, placement or preemption, which a Kubernetes scheduler would ignore.
     #[error(
-        "policy {policy} does its own ordering and placement, and does not preempt; remove order, placement and preempt"
+        "policy {policy} does its own ordering and placement, and decides itself whether to preempt; remove the order, placement and preempt settings"
     )]
     KubernetesParts {
         /// The policy's name.

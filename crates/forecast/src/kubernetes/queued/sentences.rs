@@ -110,7 +110,9 @@ impl QueuedCluster<'_> {
         let later = || findings.runs.iter().find_map(|run| self.loop_clause(&run.eviction_loop));
         let looping = match at_once {
             Some(clause) => Some(switchyard_experiment::text::capital(&clause) + "."),
-            None => later().map(|clause| format!("Later in the forecast, {clause}.")),
+            None => {
+                later().map(|clause| format!("Later on, in at least one of the forecast's runs, {clause}."))
+            }
         };
         looping.into_iter().chain(self.unmodeled()).collect()
     }
