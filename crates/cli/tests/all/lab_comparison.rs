@@ -76,7 +76,7 @@ fn compare_replay_and_sweep_read_a_dump() {
         assert!(said.code == 2 && said.err.contains(words), "{more:?}: {}", said.err);
     }
     let said = switchyard(&["explain", "1", &pods, &nodes, "--at", "+1", "--policy", "K0"]);
-    assert!(said.code == 2 && said.err.contains("use kubernetes"), "{}", said.err);
+    assert!(said.code == 0 && said.err.contains("pods wait for each other"), "{}", said.err);
     assert!(!switchyard(&["lab", "--help"]).out.contains("--configs"));
 }
 
