@@ -11,6 +11,7 @@ Usage: cargo xtask <TASK> [OPTIONS]
 Tasks:
   serve [--port N] [--release]  Build and serve the site, and rebuild it when files change
   build [--release]             Build the site into dist/
+  engine [--release]            Build the JavaScript library into dist/engine/
   dist [--url URL]              Build the site for publishing, and the npm package (needs Node.js)
   docs                          Build the manual into dist/manual/ and check its links
   test                          Run all checks, including the browser tests
@@ -54,6 +55,11 @@ pub(crate) enum Task {
         /// Where it will lie.
         url: Option<String>,
     },
+    /// Build the JavaScript library.
+    Engine {
+        /// As it is published.
+        release: bool,
+    },
     /// Build the manual.
     Docs,
     /// Time scheduler and world in WebAssembly beside native.
@@ -83,7 +89,7 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
     let mut crates = false;
     let mut port = PORT;
     let mut url = None;
-    let takes_release = matches!(task.as_str(), "build" | "serve" | "check-trunk");
+    let takes_release = matches!(task.as_str(), "build" | "engine" | "serve" | "check-trunk");
     while let Some(argument) = arguments.next() {
         match argument.as_str() {
             "--release" if takes_release => release = true,
@@ -102,6 +108,7 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         "build" => Ok(Task::Build { release }),
         "serve" => Ok(Task::Serve { port, release }),
         "dist" => Ok(Task::Dist { url }),
+        "engine" => Ok(Task::Engine { release }),
         "docs" => Ok(Task::Docs),
         "measure" => Ok(Task::Measure),
         "size" => Ok(Task::Size { crates }),

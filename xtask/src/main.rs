@@ -11,6 +11,7 @@ mod browsers;
 mod build;
 mod dist;
 mod docs;
+mod engine;
 mod measure;
 mod node;
 mod package;
@@ -59,6 +60,7 @@ fn perform(task: &Task) -> Outcome {
         Task::Build { release } => build::build(release).map(|_| ()),
         Task::Serve { port, release } => serve::serve(port, release),
         Task::Dist { ref url } => dist::dist(url.as_deref()),
+        Task::Engine { release } => engine::build(release),
         Task::Docs => docs::docs(),
         Task::Measure => measure::measure(),
         Task::Size { crates: false } => size::size(),

@@ -118,7 +118,7 @@ fn fingerprint(bytes: &[u8]) -> u64 {
         .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
-fn copy_folder(from: &Path, to: &Path) -> Outcome {
+pub(crate) fn copy_folder(from: &Path, to: &Path) -> Outcome {
     fs::create_dir_all(to).map_err(|error| problem(to, &error))?;
     for entry in fs::read_dir(from).map_err(|error| problem(from, &error))? {
         let entry = entry.map_err(|error| problem(from, &error))?;

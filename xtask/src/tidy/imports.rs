@@ -4,7 +4,7 @@ use super::Finding;
 use super::files::File;
 
 /// The crates from the bottom up. Each may depend on those before it, except as [`ONLY`] and [`NEVER`] say. Tests may reach wider.
-const LAYERS: [&str; 22] = [
+const LAYERS: &[&str] = &[
     "model",
     "fabric",
     "kube",
@@ -27,6 +27,7 @@ const LAYERS: [&str; 22] = [
     "cli",
     "view",
     "panels",
+    "js",
 ];
 
 /// Crates that may depend on no others of ours than these.
@@ -42,6 +43,9 @@ const NEVER: &str = "cli";
 
 /// Foreign crates that only the app may use.
 const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"];
+
+/// The crates that may use one of those anyway.
+const EXEMPT: [(&str, &str); 3] = [("panels", "egui"), ("js", "wasm-bindgen"), ("js", "js-sys")];
 
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     let Some(library) = file.library() else {
@@ -63,7 +67,7 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
             findings.push(Finding::new(file, line, says));
         }
         let draws = DRAWING.iter().any(|name| dependency.starts_with(name));
-        if draws && !(library == "panels" && dependency.starts_with("egui")) {
+        if draws && !EXEMPT.iter().any(|(user, name)| library == *user && dependency.starts_with(name)) {
             let says = format!("only the app may use {dependency}");
             findings.push(Finding::new(file, line, says));
         }
