@@ -24,6 +24,7 @@ const LAYERS: &[&str] = &[
     "lessons",
     "link",
     "classroom",
+    "figure",
     "cli",
     "view",
     "panels",

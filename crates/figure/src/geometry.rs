@@ -1,0 +1,92 @@
+//! Points, rectangles and the size of text, in CSS pixels from the top left corner.
+
+/// A position.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Point {
+    /// To the right.
+    pub x: f64,
+    /// Downward.
+    pub y: f64,
+}
+
+/// Shorthand for a [`Point`].
+pub const fn point(x: f64, y: f64) -> Point {
+    Point { x, y }
+}
+
+/// A rectangle.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[allow(missing_docs, reason = "the names say it")]
+pub struct Rect {
+    pub left: f64,
+    pub top: f64,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Rect {
+    /// A negative size becomes zero.
+    pub const fn new(left: f64, top: f64, width: f64, height: f64) -> Rect {
+        Rect { left, top, width: width.max(0.0), height: height.max(0.0) }
+    }
+
+    /// The rectangle with these edges.
+    pub const fn between(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
+        Rect::new(left, top, right - left, bottom - top)
+    }
+
+    /// The right edge.
+    pub const fn right(&self) -> f64 {
+        self.left + self.width
+    }
+
+    /// The bottom edge.
+    pub const fn bottom(&self) -> f64 {
+        self.top + self.height
+    }
+
+    /// The center.
+    pub const fn center(&self) -> Point {
+        point(self.left + self.width / 2.0, self.top + self.height / 2.0)
+    }
+
+    /// Moves the left and right edges inward by `x`, and the other two by `y`.
+    pub const fn inset(&self, x: f64, y: f64) -> Rect {
+        Rect::new(self.left + x, self.top + y, self.width - 2.0 * x, self.height - 2.0 * y)
+    }
+
+    /// Whether the two share more than an edge.
+    pub const fn overlaps(&self, other: &Rect) -> bool {
+        self.left < other.right()
+            && other.left < self.right()
+            && self.top < other.bottom()
+            && other.top < self.bottom()
+    }
+
+    /// Whether `other` is inside, allowing for rounding.
+    pub const fn contains(&self, other: &Rect) -> bool {
+        let outer = self.inset(-0.01, -0.01);
+        outer.left <= other.left
+            && other.right() <= outer.right()
+            && outer.top <= other.top
+            && other.bottom() <= outer.bottom()
+    }
+}
+
+/// The approximate width of `text` in Helvetica or Arial at this font size.
+pub fn text_width(text: &str, size: f64) -> f64 {
+    let ems = |letter: char| match letter {
+        'i' | 'j' | 'l' | '\'' | '’' => 0.24,
+        ' ' | '.' | ',' | ':' | ';' | 'f' | 't' | 'I' | '!' => 0.29,
+        'r' | '-' | '(' | ')' => 0.35,
+        'm' | 'w' | 'M' | '%' => 0.85,
+        'W' | '@' => 1.0,
+        'J' => 0.5,
+        'A'..='Z' => 0.7,
+        '\0'..='\u{24f}' => 0.56,
+        '\u{250}'..='\u{1fff}' => 0.7,
+        // Ideographs and emoji are square or wider.
+        _ => 1.2,
+    };
+    text.chars().map(ems).sum::<f64>() * size
+}

@@ -1,0 +1,5 @@
+//! Small figures that show one idea, laid out as plain shapes.
+
+pub mod curve;
+pub mod geometry;
+pub mod plot;
