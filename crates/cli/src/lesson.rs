@@ -58,7 +58,7 @@ pub(crate) fn is_one(head: &[u8]) -> bool {
 }
 
 pub(crate) fn run(args: &LessonArgs, file: &str, bytes: &[u8]) -> Result<Exit, Failure> {
-    let refused = |problem| Failure::Invalid { file: file.to_owned(), problem };
+    let refused = |problem| Failure::in_file(file, problem);
     let lab = Arc::new(Lab::read(bytes).map_err(refused)?);
     if !args.measure.is_empty() {
         show::result(&spreads(&lab, args).map_err(refused)?)?;

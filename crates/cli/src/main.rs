@@ -2,39 +2,27 @@
 
 mod builtin;
 mod commands;
-mod conditions;
-mod conf;
 mod date;
-mod decode;
-mod downtime;
 mod exit;
-mod experiment;
 mod failure;
-mod fault_trace;
-mod fleet;
 mod hand_ins;
 mod help;
 mod incident;
 mod interrupt;
 mod legacy;
 mod lesson;
-mod load;
 mod open;
 mod options;
 mod output;
 mod paths;
 mod picture;
-mod pod_input;
-mod policy;
-mod queues;
+mod pool;
 #[cfg(test)]
 mod reference;
-mod setting;
+mod session;
 mod show;
-mod site;
 mod store;
 mod sweep;
-mod unused;
 mod usage;
 
 use std::process::ExitCode;

@@ -3,8 +3,9 @@
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
+use switchyard_setup::options::InputArgs;
+
 use crate::failure::{Failure, refuse};
-use crate::options::input::InputArgs;
 use crate::options::settings::SettingArgs;
 
 /// The files that this call writes, each with its option.

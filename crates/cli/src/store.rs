@@ -2,11 +2,12 @@
 
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
+use switchyard_setup::fleet;
 use switchyard_workload::{Workload, WriteFormat, write};
 
 use crate::failure::Failure;
 use crate::options::formats::{OutputArgs, RewriteArgs};
-use crate::{fleet, output, show};
+use crate::{output, show};
 
 /// Changes the jobs as asked for, and writes them.
 pub(crate) fn rewritten(mut workload: Workload, args: &RewriteArgs) -> Result<(), Failure> {

@@ -1,6 +1,7 @@
 //! Any policy on any input. The scheduler crate replays whole jobs, and [`crate::pods`] replays pods. Both return a [`Replayed`].
 
 use std::borrow::Cow;
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -30,6 +31,8 @@ pub enum Error {
         "policy \"{policy}\" runs this workload pod by pod, so it supports node failures but not faults of individual parts"
     )]
     PartFaultsOfPods { policy: Arc<str> },
+    #[error("the replay was interrupted")]
+    Interrupted,
 }
 
 /// The result of a replay.
@@ -78,14 +81,7 @@ pub fn replay_on_queues(
     queues: &Arc<Queues>,
     seed: u64,
 ) -> Result<Replayed, Error> {
-    if is_by_pod(source, policy)
-        && let Some(replayed) = replay_pods(fleet, workload, source, policy, options.overrun, None)?
-    {
-        return Ok(replayed);
-    }
-    let mut replay = StepwiseReplay::new(Arc::clone(fleet), &workload.jobs, policy, options)?;
-    replay.set_queues(Arc::clone(queues), seed)?;
-    Ok(Replayed::to_end(replay)?)
+    replay_unless(fleet, workload, source, policy, options, Under::Queues(queues, seed), &|| false)
 }
 
 /// Like [`replay`], with the failures, checkpoints and speeds of `conditions`.
@@ -97,23 +93,62 @@ pub fn replay_under(
     options: ReplayOptions<'_>,
     conditions: &Conditions,
 ) -> Result<Replayed, Error> {
+    replay_unless(fleet, workload, source, policy, options, Under::Conditions(conditions), &|| false)
+}
+
+/// What a replay runs under.
+#[derive(Clone, Copy)]
+pub enum Under<'a> {
+    /// As in [`replay_on_queues`].
+    Queues(&'a Arc<Queues>, u64),
+    /// As in [`replay_under`].
+    Conditions(&'a Conditions),
+}
+
+/// Like [`replay`], but asks `should_stop` after each instant, and fails with [`Error::Interrupted`] if it returns true.
+pub fn replay_unless(
+    fleet: &Arc<Fleet>,
+    workload: &Workload,
+    source: Option<&PodTrace>,
+    policy: &Policy,
+    options: ReplayOptions<'_>,
+    under: Under<'_>,
+    should_stop: &dyn Fn() -> bool,
+) -> Result<Replayed, Error> {
+    let conditions = match under {
+        Under::Queues(..) => None,
+        Under::Conditions(conditions) => Some(conditions),
+    };
     let by_pod = if is_by_pod(source, policy) {
-        let conditions = Some(conditions).filter(|conditions| !conditions.is_off());
-        replay_pods(fleet, workload, source, policy, options.overrun, conditions)?
+        let conditions = conditions.filter(|conditions| !conditions.is_off());
+        replay_pods(fleet, workload, source, policy, options.overrun, conditions, should_stop)?
     } else {
         None
     };
     let replayed = match by_pod {
         Some(replayed) => replayed,
-        None => Replayed::to_end(StepwiseReplay::under(
-            Arc::clone(fleet),
-            &workload.jobs,
-            policy,
-            options,
-            conditions,
-        )?)?,
+        None => {
+            let (fleet, jobs) = (Arc::clone(fleet), &workload.jobs);
+            let mut replay = match under {
+                Under::Queues(queues, seed) => {
+                    let mut replay = StepwiseReplay::new(fleet, jobs, policy, options)?;
+                    replay.set_queues(Arc::clone(queues), seed)?;
+                    replay
+                }
+                Under::Conditions(conditions) => {
+                    StepwiseReplay::under(fleet, jobs, policy, options, conditions)?
+                }
+            };
+            while replay.advance(SimTime::MAX)? {
+                if should_stop() {
+                    return Err(Error::Interrupted);
+                }
+            }
+            Replayed::of_finished(replay)
+        }
     };
-    let combines_attempts = !conditions.reliability.is_off() || replayed.stopped.is_some();
+    let combines_attempts =
+        conditions.is_some_and(|conditions| !conditions.reliability.is_off() || replayed.stopped.is_some());
     Ok(Replayed { combines_attempts, ..replayed })
 }
 
@@ -125,6 +160,7 @@ fn replay_pods(
     policy: &Policy,
     overrun: Overrun,
     conditions: Option<&Conditions>,
+    should_stop: &dyn Fn() -> bool,
 ) -> Result<Option<Replayed>, Error> {
     let jobs = by_id(workload, overrun)?;
     let trace = match source {
@@ -140,7 +176,17 @@ fn replay_pods(
             return Err(Error::PartFaultsOfPods { policy: Arc::clone(&policy.name) });
         }
     }
-    let Some(schedule) = pods::replay_under(&trace, &policy.discipline, conditions) else { return Ok(None) };
+    let is_interrupted = Cell::new(false);
+    let should_stop = || {
+        is_interrupted.set(is_interrupted.get() || should_stop());
+        is_interrupted.get()
+    };
+    let Some(schedule) = pods::replay_under(&trace, &policy.discipline, conditions, &should_stop) else {
+        return Ok(None);
+    };
+    if is_interrupted.get() {
+        return Err(Error::Interrupted);
+    }
     let hardware = conditions.and_then(|conditions| conditions.hardware.as_ref());
     let results = PodResults::of(&trace, &schedule, &jobs, hardware);
     Ok(Some(Replayed {
@@ -232,6 +278,10 @@ impl Replayed {
     /// Runs a replay until it ends.
     pub fn to_end(mut replay: StepwiseReplay<'_>) -> Result<Replayed, ReplayError> {
         while replay.advance(SimTime::MAX)? {}
+        Ok(Replayed::of_finished(replay))
+    }
+
+    fn of_finished(replay: StepwiseReplay<'_>) -> Replayed {
         let (ledger, goodput, stopped) = (replay.ledger(), replay.goodput(), replay.stopped());
         let queue_notes = replay.queue_scheduler().map(|scheduler| {
             let original = replay.cluster().queues().scheduler().map(Kind::project);
@@ -252,7 +302,7 @@ impl Replayed {
         for (span, saved) in replay.saved_by_victims().iter().map(|&(index, saved)| (&spans[index], saved)) {
             lost.entry(span.job).and_modify(|lost| *lost = (*lost - hours(span, saved)).max(0.0));
         }
-        Ok(Replayed {
+        Replayed {
             fleet: Arc::clone(replay.cluster().fleet()),
             run: replay.finish(),
             ledger,
@@ -264,7 +314,7 @@ impl Replayed {
             stranded: ledger.stranded,
             lost,
             queue_notes,
-        })
+        }
     }
 
     /// The schedule from which the released keys take each job's wait: the time from `submit` to `start` in its last span.

@@ -21,6 +21,7 @@ const LAYERS: &[&str] = &[
     "actions",
     "terminal",
     "run",
+    "setup",
     "lessons",
     "link",
     "classroom",

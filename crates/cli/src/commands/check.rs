@@ -11,8 +11,8 @@ use switchyard_sim::search::{self, Failure as Trouble, Shrunk, explore};
 use switchyard_sim::{Sabotage, Scenario};
 
 use crate::exit::Exit;
-use crate::experiment::pool;
 use crate::failure::Failure;
+use crate::pool;
 use crate::show;
 use crate::show::progress::Runs;
 

@@ -2,10 +2,13 @@
 
 use std::path::PathBuf;
 
+use switchyard_setup::load;
+use switchyard_setup::options::FormatArgs;
+
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::options::formats::{FormatArgs, RewriteArgs};
-use crate::{load, paths, store};
+use crate::options::formats::RewriteArgs;
+use crate::{paths, store};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -22,6 +25,6 @@ pub(crate) struct ConvertArgs {
 
 pub(crate) fn run(args: &ConvertArgs) -> Result<Exit, Failure> {
     paths::check(&[&args.file], &[("--output", args.rewrite.output.output.as_deref())])?;
-    store::rewritten(load::file(&args.file, &args.format)?, &args.rewrite)?;
+    store::rewritten(load::file(&args.file, &args.format, &mut crate::session::new())?, &args.rewrite)?;
     Ok(Exit::Ok)
 }

@@ -10,14 +10,15 @@ use clap::{Arg, ArgGroup};
 use switchyard_experiment::settings::duration;
 use switchyard_model::{Job, JobId, SimTime};
 use switchyard_scheduler::{Snapshot, StepwiseReplay};
+use switchyard_setup::options::InputArgs;
+use switchyard_setup::setting::{Setting, prepare};
 use switchyard_workload::Workload;
 
 use crate::date;
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
-use crate::options::input::InputArgs;
 use crate::options::settings::SettingArgs;
-use crate::setting::{Setting, prepare};
+use crate::show::progress::with_replay_bar;
 use crate::show::{self, explanation, explanation_json};
 
 /// Results go to standard output, everything else to standard error.
@@ -102,7 +103,7 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
         show::result(&snapshot::page(args)?)?;
         return Ok(Exit::Ok);
     };
-    let mut setting = prepare(&args.input, &args.settings)?;
+    let mut setting = prepare(&args.input, &args.settings.spec()?, &Ok, &mut crate::session::new())?;
     let whole_jobs = setting.policy.discipline.with_whole_jobs();
     if whole_jobs != setting.policy.discipline {
         setting.policy.discipline = whole_jobs;
@@ -116,21 +117,25 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
         );
     }
     if args.input.calibrate {
-        let (_, check) = setting.replay(&args.input)?;
+        let (_, check) =
+            with_replay_bar(setting.workload.jobs.len(), |tell| setting.replay(&args.input, tell))?;
         check.and_then(|check| check.calibration_note()).inspect(|note| show::say(note));
     }
     let at = moment(point, &setting.workload)?;
     let job = find(&setting, &args.job)?;
     let Setting { fleet, workload, policy, .. } = &setting;
-    let snapshot = setting.with_options(&args.input, |options| match &setting.conditions {
-        Some(conditions) => {
-            StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?
-                .snapshot(at)
-        }
-        None => {
-            let mut replay = StepwiseReplay::new(Arc::clone(fleet), &workload.jobs, policy, options)?;
-            replay.set_queues(Arc::clone(&setting.queues), setting.seed)?;
-            replay.snapshot(at)
+    let snapshot = with_replay_bar(workload.jobs.len(), |tell| {
+        let options = setting.options(&args.input, tell);
+        match &setting.conditions {
+            Some(conditions) => {
+                StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?
+                    .snapshot(at)
+            }
+            None => {
+                let mut replay = StepwiseReplay::new(Arc::clone(fleet), &workload.jobs, policy, options)?;
+                replay.set_queues(Arc::clone(&setting.queues), setting.seed)?;
+                replay.snapshot(at)
+            }
         }
     })?;
     let explanation = Explanation { setting: &setting, job, snapshot: &snapshot };

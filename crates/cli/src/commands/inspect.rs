@@ -8,6 +8,8 @@ use std::path::PathBuf;
 
 use switchyard_fabric::HardwareError;
 use switchyard_model::{FleetSpec, PodNode, PodRecord};
+use switchyard_setup::options::{FormatArgs, SlurmArgs};
+use switchyard_setup::{conf, fleet, load};
 use switchyard_workload::downtime::{Downtime, Table};
 use switchyard_workload::openb::{self, TableReport};
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
@@ -15,10 +17,8 @@ use switchyard_workload::{FileKind, Profile, Report, SlurmConf, Workload, kind_o
 
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::options::formats::FormatArgs;
-use crate::options::input::SlurmArgs;
+use crate::open;
 use crate::show::{self, inspect_json, inspect_page};
-use crate::{conf, fleet, load, open};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -65,7 +65,7 @@ pub(crate) fn run(args: &InspectArgs) -> Result<Exit, Failure> {
         return Err(Failure::Question(HardwareError::UnknownPreset(name).to_string()));
     }
     let mut input = open::reader_of(&args.file)?;
-    let failed = |source| Failure::Open { path: args.file.clone(), source };
+    let failed = |source| switchyard_setup::Error::Open { path: args.file.clone(), source };
     let mut head = Vec::new();
     (&mut input).take(open::HEAD_BYTES).read_to_end(&mut head).map_err(failed)?;
     let page = if args.hardware.is_given() || hardware::looks_like_hardware(&name, &head) {
@@ -112,12 +112,19 @@ fn find(args: &InspectArgs, name: &str, head: Vec<u8>, input: Box<dyn BufRead>) 
         }
         Some(FileKind::SlurmConf) => {
             let beside = SlurmArgs::default();
-            Found::SlurmConf(Box::new(conf::of_text(&args.file, &text(all()?)?, &beside)?))
+            Found::SlurmConf(Box::new(conf::of_text(
+                &args.file,
+                &text(all()?)?,
+                &beside,
+                &crate::session::new(),
+            )?))
         }
         Some(FileKind::TopologyConf) => {
-            Found::TopologyConf(conf::topology_of_text(&args.file, &text(all()?)?)?)
+            Found::TopologyConf(conf::topology_of_text(&args.file, &text(all()?)?, &crate::session::new())?)
         }
-        Some(FileKind::GresConf) => Found::GresConf(conf::gres_of_text(&args.file, &text(all()?)?)?),
+        Some(FileKind::GresConf) => {
+            Found::GresConf(conf::gres_of_text(&args.file, &text(all()?)?, &crate::session::new())?)
+        }
     })
 }
 

@@ -7,7 +7,7 @@ use crate::failure::{Failure, refuse};
 use crate::hand_ins;
 use crate::legacy::{self, ComparisonArgs};
 use crate::lesson::{self, LessonArgs};
-use crate::open::{self, Opened};
+use crate::open;
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -36,7 +36,8 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
         }
         return hand_ins::run(&args.files, args.comparison.output());
     }
-    let mut files = args.files.iter().map(|path| Opened::new(path)).collect::<Result<Vec<_>, _>>()?;
+    let mut files =
+        args.files.iter().map(|path| crate::session::new().open(path)).collect::<Result<Vec<_>, _>>()?;
     let Some(place) = files.iter().position(|file| args.lesson.is_asked_for() || lesson::is_one(&file.head))
     else {
         return legacy::run(&args.comparison, files);

@@ -6,12 +6,13 @@ use std::sync::Arc;
 use clap::ValueEnum;
 use switchyard_model::{PodNode, PodRecord};
 use switchyard_scheduler::{PodOptions, PodPolicy, PodRun, Ties, TypicalPods, run_pods};
-use switchyard_workload::{DEMAND_MAX, inflate, openb, shuffled};
+use switchyard_setup::load;
+use switchyard_workload::{inflate, openb, shuffled};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::show::{self, placements, pods_json, pods_table};
-use crate::{load, open, paths};
+use crate::{open, paths};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -32,7 +33,7 @@ pub(crate) struct PodsArgs {
     pub(crate) policy: PodPolicy,
 
     /// Resample the pods until they request FACTOR times the cluster's GPUs
-    #[arg(long, value_name = "FACTOR", value_parser = demand)]
+    #[arg(long, value_name = "FACTOR", value_parser = switchyard_setup::pod_input::demand)]
     pub(crate) demand: Option<f64>,
 
     /// Random seed for sampling, ordering, tie-breaking and the random policy
@@ -108,15 +109,6 @@ impl TiesArg {
     }
 }
 
-pub(crate) fn demand(text: &str) -> Result<f64, String> {
-    let demand = text.parse().ok().filter(|&times: &f64| times > 0.0 && times <= f64::from(DEMAND_MAX));
-    demand.ok_or_else(|| {
-        format!(
-            "expected a multiple of the cluster's GPUs, greater than 0 and at most {DEMAND_MAX}, such as 1.3"
-        )
-    })
-}
-
 /// What is run and shown.
 pub(crate) struct Setting {
     pub(crate) workload: String,
@@ -128,9 +120,17 @@ pub(crate) struct Setting {
 pub(crate) fn run(args: &PodsArgs) -> Result<Exit, Failure> {
     paths::check(&[&args.pods, &args.nodes], &[("--placements", args.placements.as_deref())])?;
     let name = open::name_of(&args.nodes);
-    let nodes = load::reported(&name, openb::read_nodes(&name, &open::table_of(&args.nodes)?)?);
+    let nodes = load::reported(
+        &name,
+        openb::read_nodes(&name, &open::table_of(&args.nodes)?)?,
+        &mut crate::session::new(),
+    );
     let name = open::name_of(&args.pods);
-    let original = load::reported(&name, openb::read_pods(&name, &open::table_of(&args.pods)?)?);
+    let original = load::reported(
+        &name,
+        openb::read_pods(&name, &open::table_of(&args.pods)?)?,
+        &mut crate::session::new(),
+    );
 
     let typical = Some(Arc::new(TypicalPods::of(&original)));
     let setting = Setting { workload: name, pods: incoming(args, original, &nodes)?, nodes };

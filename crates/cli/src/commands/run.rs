@@ -1,25 +1,23 @@
 //! `switchyard run`: the whole simulated cluster, from a scenario file.
 
-mod overrides;
-
 use std::path::{Path, PathBuf};
 
 use switchyard_experiment::settings::duration;
-use switchyard_model::{Oracle, SimDuration, SimTime};
+use switchyard_model::SimTime;
 use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_run::prepared::with_legacy_environment;
 use switchyard_run::scenario_file::node_name_warning;
-use switchyard_sim::{Agent, Command, Op, Order, Scenario, ScenarioError, WorkloadSource, World};
-use switchyard_workload::{ReadOptions, Workload};
+use switchyard_setup::fleet::described;
+use switchyard_setup::scenario;
+use switchyard_setup::scenario::Prepared;
+use switchyard_sim::{Op, Scenario, ScenarioError, WorkloadSource, World};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::fleet::described;
 use crate::options::settings::{ForScenario, SettingArgs};
 use crate::show::events::EventPrinter;
 use crate::show::progress::Bar;
 use crate::show::{self, run_page};
-use crate::{builtin, load, open, unused};
+use crate::{builtin, open, session};
 
 #[derive(Debug, clap::Args)]
 #[command(
@@ -71,11 +69,6 @@ pub(crate) struct RunArgs {
     pub(crate) settings: SettingArgs<ForScenario>,
 }
 
-/// Without `--until`, a run ends this long (and the longest time limit) after the last submission at the latest: a job that
-/// fits nowhere would keep it alive for ever.
-const PATIENCE: SimDuration = SimDuration::from_secs(30 * 86_400);
-/// When no job has come, started or ended for so long (and the longest time limit), none will.
-const STANDSTILL: SimDuration = SimDuration::from_secs(86_400);
 /// The bar moves after so many events.
 const STEPS_PER_REPORT: u64 = 10_000;
 
@@ -102,13 +95,8 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         // Harm may come late: with the last job.
         scenario.until = until;
     }
-    scenario.seed = spec.seed.or(spec.failure_seed).unwrap_or(scenario.seed);
-    let (scenario, trace) = with_trace(scenario, path)?;
-    let build = |scenario: &Scenario| Ok(World::from_scenario(scenario, trace.clone()).map_err(refused)?.0);
-    let scenario = overrides::apply(scenario, &spec, &build)?;
-    let (first, fitted) = World::from_scenario(&scenario, trace).map_err(refused)?;
-    let unused = overrides::unused(&scenario, &spec, &first);
-    unused::say(&unused);
+    let Prepared { scenario, world: first, fitted, unused } =
+        scenario::prepare(scenario, path, &spec, None, &mut session::new())?;
     let begin = |scenario: &Scenario| {
         let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());
         match args.from {
@@ -136,20 +124,21 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     }
     let mut told = 0;
     let mut events = args.events.then(|| EventPrinter::new(args.json));
-    // Where a rule is broken on purpose, jobs that never end may be part of the harm that was expected.
-    let is_harm = !scenario.broken.is_empty() && !scenario.expect.is_empty();
-    advance(&mut world, until, planned, &mut told, &mut events)?;
-    if until.is_none() {
-        let (was_done, end) = (world.is_done(), planned.max(world.now()));
-        while world.next_at().is_some_and(|at| at <= end) {
-            step(&mut world, &mut events)?;
+    // A bar would be drawn between the lines of the events.
+    let bar = events.is_none().then(|| Bar::new("jobs ended", world.jobs().len() as u64));
+    let mut watch = |world: &World| {
+        if world.steps().is_multiple_of(STEPS_PER_REPORT) {
+            bar.iter().for_each(|bar| bar.at(world.counts().finished.into()));
+            tell(world, &mut told);
         }
-        world.run_until(end, u64::MAX);
-        if was_done && !is_harm {
-            // The last interventions may be requests that are still on their way.
-            advance(&mut world, None, planned, &mut told, &mut events)?;
-        }
+        events.as_mut().map_or(Ok(()), |events| events.print_new(world))
+    };
+    let is_harm = scenario::expects_harm(&scenario);
+    match until {
+        Some(until) => scenario::run_until(&mut world, until, &mut watch)?,
+        None => scenario::run_to_end(&mut world, planned, is_harm, &mut watch)?,
     }
+    bar.into_iter().for_each(Bar::clear);
     tell(&world, &mut told);
     let baseline = if args.baseline { baseline(&scenario, &world, &begin).map_err(refused)? } else { None };
     if args.events {
@@ -209,104 +198,10 @@ fn baseline(
     )))
 }
 
-/// Reads the trace that the scenario names, if it names one.
-fn with_trace(scenario: Scenario, path: &Path) -> Result<(Scenario, Option<Workload>), Failure> {
-    let WorkloadSource::Trace { file, .. } = scenario.jobs() else { return Ok((scenario, None)) };
-    let path = path.parent().unwrap_or(Path::new("")).join(&**file);
-    let name = open::name_of(&path);
-    let bytes = open::table_of(&path)?;
-    let (workload, report) = switchyard_workload::read(&name, &bytes, &ReadOptions::default())?;
-    let mut workload = load::reported(&name, (workload, &report));
-    let objects = scenario.queues().map_or(&[][..], |queues| &queues.objects);
-    switchyard_workload::drop_assumed_cpus(&mut workload, &report, objects).into_iter().for_each(show::say);
-    Ok((with_legacy_environment(scenario, &name, &bytes)?, Some(workload)))
-}
-
 /// Says what broke since the last time.
 fn tell(world: &World, told: &mut usize) {
     for broke in world.violations().iter().skip(*told) {
         show::say(&format!("{}: {}: {}", broke.at, broke.invariant.name(), broke.seen));
     }
     *told = world.violations().len();
-}
-
-fn step(world: &mut World, events: &mut Option<EventPrinter>) -> Result<(), Failure> {
-    world.step();
-    events.as_mut().map_or(Ok(()), |events| events.print_new(world))
-}
-
-/// No job runs for longer: the longest time limit that a job has, or is given by an intervention.
-fn longest_run(world: &World) -> SimDuration {
-    let given = world.interventions().iter().chain(world.planned()).filter_map(|one| match one.command {
-        Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }) => Some(limit),
-        Command::SubmitJob(ref job) => Some(job.limit),
-        // Every model lets jobs run to their ends.
-        Command::SetLimits(_) => world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max(),
-        _ => None,
-    });
-    world.jobs().iter().map(|job| job.spec.limit).chain(given).max().unwrap_or_default()
-}
-
-/// Whether a job is slow but will end, or a repair is on its way. Neither shows in the counts of jobs.
-fn is_moving(world: &World) -> bool {
-    let will_end = |job| {
-        world
-            .progress_strip(job)
-            .and_then(|strip| strip.stretches.last().copied())
-            .is_some_and(|last| last.until > world.now())
-    };
-    let mut running = world.agents().iter().flat_map(Agent::running);
-    world.goodput().is_some()
-        && (world.failed_nodes().next().is_some() || running.any(|part| will_end(part.job)))
-}
-
-/// Runs to `until` exactly, or without it to the event with which all is done, unless nothing moves any more. Either way the end
-/// doesn't depend on how the time is cut here, so that the digest can be compared.
-fn advance(
-    world: &mut World,
-    until: Option<SimTime>,
-    planned: SimTime,
-    told: &mut usize,
-    events: &mut Option<EventPrinter>,
-) -> Result<(), Failure> {
-    let last = world
-        .jobs()
-        .iter()
-        .map(|job| job.spec.submit)
-        .max()
-        .unwrap_or_default()
-        .max(planned)
-        .max(world.began());
-    let longest = longest_run(world);
-    // With modeled hardware or failures, limits count work, and a job may take several times as long.
-    let stretch = if world.goodput().is_some() { 10 } else { 1 };
-    let latest = until
-        .unwrap_or(last + PATIENCE + SimDuration::from_micros(longest.as_micros().saturating_mul(stretch)));
-    // A bar would be drawn between the lines of the events.
-    let bar = events.is_none().then(|| Bar::new("jobs ended", world.jobs().len() as u64));
-    let mut left = STEPS_PER_REPORT;
-    let (mut counts, mut moved) = (world.counts(), last);
-    while world.next_at().is_some_and(|at| at <= latest) && (until.is_some() || !world.is_done()) {
-        step(world, events)?;
-        left -= 1;
-        if left == 0 {
-            left = STEPS_PER_REPORT;
-            if let Some(bar) = &bar {
-                bar.at(world.counts().finished.into());
-            }
-            tell(world, told);
-            if counts != world.counts() {
-                (counts, moved) = (world.counts(), moved.max(world.now()));
-            } else if until.is_none() && world.now() > moved + STANDSTILL + longest && !is_moving(world) {
-                break;
-            }
-        }
-    }
-    if let Some(until) = until {
-        world.run_until(until, u64::MAX);
-    }
-    if let Some(bar) = bar {
-        bar.clear();
-    }
-    Ok(())
 }

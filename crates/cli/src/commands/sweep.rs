@@ -8,24 +8,25 @@ use switchyard_experiment::replay::{caveat, reservations_caveat};
 use switchyard_experiment::settings::table;
 use switchyard_experiment::site_files::weighs_qos;
 use switchyard_experiment::text::counted;
+use switchyard_setup::experiment::Experiment;
+use switchyard_setup::experiment::trial::Wanted;
+use switchyard_setup::options::{InputArgs, ReplicateArgs, SlowdownArgs};
+use switchyard_setup::setting::MachineOptions;
+use switchyard_setup::values::file_named;
+use switchyard_setup::{Session, unused};
 
 use crate::exit::Exit;
-use crate::experiment::Experiment;
-use crate::experiment::axis::Axis;
-use crate::experiment::trial::Wanted;
 use crate::failure::Failure;
-use crate::options::input::InputArgs;
-use crate::options::metrics::SlowdownArgs;
-use crate::options::replicates::ReplicateArgs;
-use crate::options::settings::{SettingArgs, file_named};
-use crate::setting::MachineOptions;
-use crate::show::{self, Once, goodput};
+use crate::options::settings::SettingArgs;
+use crate::paths;
+use crate::pool;
+use crate::show;
+use crate::sweep::axis::Axis;
 use crate::sweep::fill::Table;
 use crate::sweep::plan::Plan;
 use crate::sweep::points::Points;
 use crate::sweep::shard::Shard;
 use crate::sweep::submit;
-use crate::{paths, unused};
 
 const SAME_RUNTIMES: &str = "Varying the hardware has no effect on how fast jobs compute: they keep their runtimes, apart from \
     placement slowdowns. `compare --what-if hardware=...` scales them by peak TFLOP/s instead, so its results differ. To use \
@@ -72,9 +73,9 @@ pub(crate) struct SweepArgs {
 impl SweepArgs {
     /// Files that `--vary` names.
     pub(crate) fn varied_files(&self) -> impl Iterator<Item = &Path> {
-        self.vary
-            .iter()
-            .flat_map(|axis| axis.values.iter().filter_map(|value| file_named(axis.setting, value)))
+        self.vary.iter().flat_map(|axis| {
+            axis.values.iter().filter_map(|value| file_named(axis.setting, value, &crate::session::new()))
+        })
     }
 }
 
@@ -120,31 +121,31 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     if args.spread.submit.is_some() {
         submit::check(args)?;
     }
-    let mut said = Once::default();
-    let Points { points, machines } = Points::of(args, &mut said)?;
+    let mut session = crate::session::new();
+    let Points { points, machines } = Points::of(args, &mut session)?;
     let policies = || points.iter().map(|point| &point.variant.policy);
-    crate::policy::check_config_is_used(&args.input, policies())?;
+    switchyard_setup::policy::check_config_is_used(&args.input, policies())?;
     if let Some(note) = policies().find_map(caveat) {
-        said.say(note);
+        session.say(note);
     }
-    let mut experiments = experiments(args, machines, &mut said)?;
+    let mut experiments = experiments(args, machines, &mut session)?;
     for point in &points {
         if let Some(note) = reservations_caveat(&point.variant.policy, &experiments[point.machines].site) {
-            said.say(note);
+            session.say(note);
         }
     }
     if let Some(first) = points.first().filter(|_| args.input.calibrate) {
         let calibration = experiments[first.machines].calibrate(
             &first.variant,
             &policies().collect::<Vec<_>>(),
-            &mut said,
+            &mut session,
         )?;
         experiments.iter_mut().for_each(|experiment| experiment.calibration = calibration.clone());
     }
     let runs: Vec<_> =
         points.iter().map(|point| experiments[point.machines].run_of(&point.variant.policy)).collect();
     let priorities = experiments.first().map(|first| first.machine_options.priorities).unwrap_or_default();
-    unused::report(&args.input, priorities, &runs);
+    unused::report(&args.input, priorities, &runs, &mut session);
     if args.vary.iter().any(|axis| *axis.setting == table::HARDWARE)
         && runs.iter().all(|run| run.spec.speedup.is_none())
     {
@@ -159,7 +160,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     let weighs = points.iter().find(|point| weighs_qos(&point.variant.policy));
     for point in points.iter().filter(|point| point.variant.grants_preemption).chain(weighs) {
         let experiment = experiments.get(point.machines);
-        experiment.map_or(Ok(()), |experiment| experiment.say_about_qos(&point.variant, &mut said))?;
+        experiment.map_or(Ok(()), |experiment| experiment.say_about_qos(&point.variant, &mut session))?;
     }
     fill(args, &plan)?;
     Ok(Exit::Ok)
@@ -169,29 +170,29 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
 fn experiments<'a>(
     args: &'a SweepArgs,
     machines: Vec<MachineOptions>,
-    said: &mut Once,
+    session: &mut Session,
 ) -> Result<Vec<Experiment<'a>>, Failure> {
     let mut all: Vec<Experiment<'a>> = Vec::with_capacity(machines.len());
     for machine_options in machines {
         let next = match all.first() {
             None => {
                 let SweepArgs { input, replicates, slowdown, .. } = args;
-                Experiment::prepare(machine_options, input, replicates, slowdown, said)?
+                Experiment::prepare(machine_options, input, replicates, slowdown, session)?
             }
-            Some(first) => first.on(machine_options, &args.replicates, said)?,
+            Some(first) => first.on(machine_options, &args.replicates, session)?,
         };
         all.push(next);
     }
     let follows = args.input.generate.filter(|recipe| recipe.generator.usual_procs().is_some());
     let sizes: BTreeSet<u32> = all.iter().map(|experiment| experiment.fleet.capacity().cpus).collect();
     if let Some(recipe) = follows.filter(|_| sizes.len() > 1) {
-        said.say(format!(
+        session.say(format!(
             "{} sizes its jobs for each cluster, so the jobs differ between runs. To use the same jobs everywhere, save them with `switchyard generate` and sweep that file.",
             recipe.generator
         ));
     }
     if sizes.len() > 1 && all.iter().any(|experiment| experiment.machine_options.spec.mix.is_some()) {
-        said.say(
+        session.say(
             "A mix is generated for each cluster, so the jobs differ between runs. To keep the same jobs, use `switchyard compare --what-if`."
                 .to_owned(),
         );
@@ -210,14 +211,16 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
             ..Wanted::default()
         };
         let trial = experiment.run(&point.variant, replicate, wanted)?;
-        let (row, given_up) = (plan.row(run, &trial), goodput::given_up(trial.stopped).map(|why| (run, why)));
+        let (row, given_up) =
+            (plan.row(run, &trial), switchyard_setup::notes::given_up(trial.stopped).map(|why| (run, why)));
         let notes = &trial.queue_notes;
         let looping = notes.loops().map(|_| LOOPS.to_owned());
         let notes = [notes.not_modeled(), notes.translation(&point.variant.policy.name), looping];
         let notes: Vec<String> = notes.into_iter().flatten().collect();
         Ok((row, (trial.never.map(|first| (run, trial.summary.never_started, first)), given_up, notes)))
     };
-    let (shard, output, threads) = (args.spread.shard, args.output.as_deref(), args.replicates.threads());
+    let (shard, output, threads) =
+        (args.spread.shard, args.output.as_deref(), pool::threads(args.replicates.jobs));
     let table =
         Table { header: plan.header(), experiment: &plan.digest, runs: plan.runs(), shard, output, threads };
     let (mut refused, mut given_up, mut notes) = (None, Vec::new(), BTreeSet::new());

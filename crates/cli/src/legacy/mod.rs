@@ -11,19 +11,20 @@ use switchyard_experiment::digest;
 use switchyard_experiment::legacy::configuration::{Configuration, OWN, USUAL};
 use switchyard_experiment::legacy::figures::{self, Values};
 use switchyard_experiment::text::counted;
+use switchyard_setup::options::FormatArgs;
+use switchyard_setup::pod_input::{PodArgs, Request};
+use switchyard_setup::{fleet, pod_input};
 use switchyard_workload::kubernetes::{PodTrace, read_scheduler_configuration};
 use switchyard_workload::{Recipe, text_of};
 
 use crate::exit::Exit;
-use crate::experiment::pool;
 use crate::failure::{Failure, refuse};
 use crate::open::{self, Opened};
-use crate::options::formats::FormatArgs;
-use crate::pod_input::{self, PodArgs, Request};
+use crate::pool;
 use crate::sweep::fill::Table;
 use crate::sweep::shard::Shard;
 use crate::sweep::table::Key;
-use crate::{fleet, output, paths, show};
+use crate::{output, paths, show};
 
 /// docs/kubernetes.md describes them.
 #[derive(Debug, clap::Args)]
@@ -107,7 +108,8 @@ pub(crate) fn run(args: &ComparisonArgs, mut files: Vec<Opened>) -> Result<Exit,
         args.refuse_beside(&file, "a table of results", (!files.is_empty()).then_some("other files"))?;
         rows::results(&file.name, &text_of(&file.name, &open::rest_of(&file.path, file.reader)?)?)?
     } else {
-        let fleet = args.fleet.as_deref().map(fleet::named).transpose()?;
+        let mut session = crate::session::new();
+        let fleet = args.fleet.as_deref().map(|name| fleet::named(name, &session)).transpose()?;
         let request = Request {
             queues: None,
             args: &args.pods,
@@ -116,7 +118,7 @@ pub(crate) fn run(args: &ComparisonArgs, mut files: Vec<Opened>) -> Result<Exit,
             fleet,
             seed: args.seed,
         };
-        let (mut trace, _) = pod_input::read(files, request)?;
+        let (mut trace, _) = pod_input::read(files, request, &mut session)?;
         let (configurations, notes) = configurations(args, &trace.scheduler)?;
         trace.notes.extend(notes.into_iter().chain(pod_input::light_load(&trace)));
         trace.notes.iter().for_each(|note| show::say(note));

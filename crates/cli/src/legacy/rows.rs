@@ -28,7 +28,7 @@ pub(crate) fn row(key: &Key, texts: [String; COLUMNS.len()], values: &Values) ->
 
 /// The results in a whole table, which messages call `file`.
 pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
-    let refused = |problem: String| Failure::Invalid { file: file.to_owned(), problem };
+    let refused = |problem: String| Failure::in_file(file, problem);
     let mut lines = text.lines();
     match lines.next().and_then(|first| first.strip_prefix(&header())) {
         Some("") => {}

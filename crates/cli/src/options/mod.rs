@@ -1,8 +1,6 @@
 //! Groups of options that several subcommands share. A subcommand's own arguments are in its file under `commands/`.
 
 pub(crate) mod formats;
-pub(crate) mod input;
 pub(crate) mod metrics;
 pub(crate) mod policy;
-pub(crate) mod replicates;
 pub(crate) mod settings;

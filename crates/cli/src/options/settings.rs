@@ -4,11 +4,11 @@ use std::marker::PhantomData;
 use std::path::Path;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
-use switchyard_experiment::settings::{FrontEnd, RunSpec, Setting, Source, table};
-use switchyard_workload::plain_json;
+use switchyard_experiment::settings::{FrontEnd, RunSpec, Setting, table};
+use switchyard_setup::values::{assign, file_named};
 
 use crate::failure::Failure;
-use crate::open;
+use crate::session;
 
 /// Says which settings a command has flags for.
 pub(crate) trait Scope {
@@ -55,53 +55,17 @@ impl<S: Scope> SettingArgs<S> {
         let mut spec = RunSpec::default();
         for (setting, values) in &self.given {
             let value = values.join(&setting.separator.map(String::from).unwrap_or_default());
-            assign(&mut spec, S::FRONT_END, setting.key, &value)?;
+            assign(&mut spec, S::FRONT_END, setting.key, &value, &session::new())?;
         }
         Ok(spec)
     }
 
     /// The files that the flags name.
     pub(crate) fn files(&self) -> impl Iterator<Item = &Path> {
-        self.given
-            .iter()
-            .flat_map(|(setting, values)| values.iter().filter_map(|value| file_named(setting, value)))
+        self.given.iter().flat_map(|(setting, values)| {
+            values.iter().filter_map(|value| file_named(setting, value, &session::new()))
+        })
     }
-}
-
-/// The file that a value names, unless it is the name of a preset or is no file at all.
-pub(crate) fn file_named<'a>(setting: &Setting, value: &'a str) -> Option<&'a Path> {
-    let path = Path::new(value);
-    let is_file = match setting.source {
-        Source::TextOrFile => path.is_file(),
-        Source::Path => *setting != table::FLEET || path.exists() || value == "-",
-        _ => false,
-    };
-    is_file.then_some(path)
-}
-
-/// Parses `value`, or the contents of the file that it names, with `parse`. An existing file wins over a preset's name.
-pub(crate) fn parse_value<T>(
-    setting: Option<&Setting>,
-    value: &str,
-    parse: impl FnOnce(&str) -> Result<T, String>,
-    label: &str,
-) -> Result<T, Failure> {
-    let inlined = setting.filter(|setting| setting.source == Source::TextOrFile);
-    if let Some(path) = inlined.and_then(|setting| file_named(setting, value)) {
-        return parse(&plain_json(&open::text_of(path)?)).map_err(|problem| Failure::invalid(path, &problem));
-    }
-    parse(value).map_err(|problem| {
-        let hint = if inlined.is_some() { ", or use the path of a file" } else { "" };
-        Failure::Question(format!("invalid value \"{value}\" for {label}: {problem}{hint}"))
-    })
-}
-
-/// Applies one `KEY=VALUE` from a flag or from `--vary`.
-pub(crate) fn assign(spec: &mut RunSpec, front_end: FrontEnd, key: &str, value: &str) -> Result<(), Failure> {
-    let (setting, _) = Setting::resolve(key).map_err(Failure::Question)?;
-    setting.check_support(front_end).map_err(Failure::Question)?;
-    let label = if front_end == FrontEnd::Vary { format!("--vary {key}") } else { format!("--{key}") };
-    parse_value(Some(setting), value, |text| spec.assign(front_end, key, text).map(drop), &label)
 }
 
 fn flag(setting: &'static Setting) -> Arg {

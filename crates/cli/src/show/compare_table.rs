@@ -5,9 +5,9 @@ use switchyard_experiment::figure::FigureUnit;
 use switchyard_experiment::metric::ReleasedKey;
 use switchyard_experiment::teams::{Headings, TeamTable};
 use switchyard_experiment::text::aligned;
+use switchyard_setup::fleet::described;
 
 use super::{WIDTH, column_width, teams, wrapped};
-use crate::fleet::described;
 
 /// How far rows are moved in below the name of their figure.
 const INDENT: usize = 2;

@@ -52,20 +52,6 @@ const fn stop_key(stopped: Stopped) -> &'static str {
     }
 }
 
-/// Why a run was abandoned, and which options would help. `None` if it finished, or stopped when it was asked to.
-pub(crate) fn given_up(stopped: Option<Stopped>) -> Option<String> {
-    let stopped = stopped.filter(|stopped| *stopped != Stopped::Until)?;
-    let advice = match stopped {
-        Stopped::NoProgress { .. } => {
-            " Use a shorter --checkpoint interval, --checkpoint-write time or --restart time."
-        }
-        Stopped::TooFewNodes { .. } => " Add nodes, or use --repair 0 to replace failed nodes immediately.",
-        Stopped::TooManyFailures { .. } => " Use a lower --failure-rate or a shorter workload.",
-        _ => "",
-    };
-    Some(format!("{stopped} The results only cover the run up to that point.{advice}"))
-}
-
 /// The settings, the totals, and tables by cause, job size and placement.
 pub(crate) fn page(
     conditions: &Conditions,

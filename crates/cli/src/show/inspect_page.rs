@@ -2,13 +2,13 @@
 
 use switchyard_experiment::text::counted;
 use switchyard_model::{FleetSpec, NamedResources, PodNode, PodRecord, SimDuration};
+use switchyard_setup::fleet::AMPLE_MEMORY_MIB;
 use switchyard_workload::openb::TableReport;
 use switchyard_workload::{Groups, Profile, Report, SlurmConf, Spread, Status, Workload};
 
 use crate::commands::inspect::Found;
 use crate::date;
 use crate::failure::Failure;
-use crate::fleet::AMPLE_MEMORY_MIB;
 use crate::show::inspect_slurm;
 
 type Rows = Vec<(&'static str, String)>;

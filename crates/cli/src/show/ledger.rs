@@ -1,20 +1,9 @@
 //! Where the GPU-hours of a run went, as table rows and as JSON. A cluster without GPUs counts CPU-hours instead.
 
 use serde_json::{Map, Value, json};
-use switchyard_experiment::text::counted;
 use switchyard_model::Fleet;
-use switchyard_scheduler::metrics::{CutOff, Resource, ResourceTime, UsageLedger};
-
-/// Many real traces have jobs that overran by a few seconds. That is not worth a warning.
-const WARNING_SHARE: f64 = 0.01;
-
-pub(super) fn unit(fleet: &Fleet) -> &'static str {
-    if Resource::main(&fleet.capacity()) == Resource::Gpus { "GPU-hours" } else { "CPU-hours" }
-}
-
-pub(crate) fn percent(share: f64) -> String {
-    format!("{:.1}%", share * 100.0)
-}
+use switchyard_scheduler::metrics::{ResourceTime, UsageLedger};
+pub(crate) use switchyard_setup::notes::{percent, unit};
 
 /// The capacity, followed by each of its parts that isn't zero.
 pub(crate) fn rows(ledger: &UsageLedger, fleet: &Fleet) -> Vec<(&'static str, String)> {
@@ -46,18 +35,6 @@ pub(crate) fn timed_out(ledger: &UsageLedger, fleet: &Fleet) -> (&'static str, S
         value += &format!(" ({hours:.1} {} cut off, {share} of the workload)", unit(fleet));
     }
     ("timed out", value)
-}
-
-/// A warning if time limits remove enough work to distort the results.
-pub(crate) fn warning(workload: &str, cut_off: &CutOff, fleet: &Fleet) -> Option<String> {
-    (cut_off.share() >= WARNING_SHARE).then(|| {
-        format!(
-            "{workload}: time limits cut off {} and {} of the {}. The results exclude that work; use --overrun extend to let every job finish.",
-            counted(cut_off.jobs, "job"),
-            percent(cut_off.share()),
-            unit(fleet)
-        )
-    })
 }
 
 pub(crate) fn json(ledger: &UsageLedger, fleet: &Fleet) -> Value {

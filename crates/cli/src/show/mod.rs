@@ -13,8 +13,6 @@ pub(crate) mod inspect_page;
 pub(crate) mod inspect_slurm;
 pub(crate) mod ledger;
 pub(crate) mod metrics;
-pub(crate) mod never;
-pub(crate) mod now_json;
 pub(crate) mod now_page;
 pub(crate) mod pictures;
 pub(crate) mod placements;
@@ -55,19 +53,6 @@ pub(crate) fn visible(text: &str) -> String {
         }
     }
     shown
-}
-
-/// Says each thing once, however often it comes up: many runs have the same to say.
-#[derive(Default)]
-pub(crate) struct Once(Vec<String>);
-
-impl Once {
-    pub(crate) fn say(&mut self, text: String) {
-        if !self.0.contains(&text) {
-            say(&text);
-            self.0.push(text);
-        }
-    }
 }
 
 /// Writes the result. A reader that has seen enough and closed the pipe is no error.

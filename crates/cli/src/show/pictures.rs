@@ -5,12 +5,12 @@ use switchyard_experiment::replay::Replayed;
 use switchyard_model::SimTime;
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Curves, Series};
+use switchyard_setup::fleet::described;
+use switchyard_setup::setting::Setting;
 
 use crate::commands::replay::ReplayArgs;
 use crate::failure::Failure;
-use crate::fleet::described;
 use crate::picture;
-use crate::setting::Setting;
 
 const WIDTH: u32 = 1200;
 

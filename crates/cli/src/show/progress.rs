@@ -3,6 +3,7 @@
 use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use switchyard_scheduler::Progress;
 
 /// A bar that disappears when the work is done.
 pub(crate) struct Bar(ProgressBar);
@@ -25,6 +26,14 @@ impl Bar {
     pub(crate) fn clear(self) {
         self.0.finish_and_clear();
     }
+}
+
+/// Runs a replay of this many jobs, which reports its progress to a bar.
+pub(crate) fn with_replay_bar<T>(jobs: usize, replay: impl FnOnce(&mut dyn FnMut(Progress)) -> T) -> T {
+    let bar = Bar::new("jobs started", jobs as u64);
+    let result = replay(&mut |progress| bar.at(progress.started as u64));
+    bar.clear();
+    result
 }
 
 /// How far many runs are, with the time that is left. Where standard error is no terminal, a line now and then.

@@ -9,10 +9,10 @@ use switchyard_experiment::settings::Unused;
 use switchyard_experiment::trial::{MainMetrics, Trial};
 use switchyard_model::JobId;
 use switchyard_scheduler::{P95_RULE, Reason};
+use switchyard_setup::setting::Setting;
 
 use super::metrics::{self, Figure};
 use crate::commands::replay::{Figures as Computed, ReplayArgs};
-use crate::setting::Setting;
 
 /// Times are in seconds; `utilisation` is a fraction, 0 to 1.
 #[derive(Serialize)]

@@ -3,11 +3,11 @@
 use switchyard_experiment::metric::{Metric, ReleasedKey};
 use switchyard_experiment::teams::{Headings, TeamTable};
 use switchyard_model::{JobId, SimDuration};
+use switchyard_setup::fleet::described;
+use switchyard_setup::setting::Setting;
 
 use super::{goodput, ledger, metrics, teams};
 use crate::commands::replay::{Figures, ReplayArgs};
-use crate::fleet::described;
-use crate::setting::Setting;
 
 pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> String {
     let Setting { workload, fleet, policy, .. } = setting;

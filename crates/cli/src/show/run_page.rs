@@ -153,7 +153,7 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
     let usage = world.ledger();
     let mut rows = vec![
         ("scenario", format!("{} (seed {})", figures.scenario, figures.seed)),
-        ("fleet", crate::fleet::described(world.fleet())),
+        ("fleet", switchyard_setup::fleet::described(world.fleet())),
         ("control plane", counted(figures.replicas, "replica")),
         ("leader", figures.leader),
         ("policy", figures.policy.to_owned()),

@@ -8,8 +8,8 @@ use switchyard_experiment::text::counted;
 use super::shard::Shard;
 use super::store::Store;
 use super::table;
-use crate::experiment::pool;
 use crate::failure::Failure;
+use crate::pool;
 use crate::show::{self, progress::Runs};
 use crate::{interrupt, output};
 

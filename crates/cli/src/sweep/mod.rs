@@ -1,5 +1,6 @@
 //! A sweep: which runs there are, the table of their results, and its parts on several machines.
 
+pub(crate) mod axis;
 pub(crate) mod error;
 pub(crate) mod fill;
 pub(crate) mod plan;

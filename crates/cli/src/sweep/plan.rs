@@ -10,12 +10,12 @@ use switchyard_experiment::trial::Trial;
 use switchyard_experiment::{csv, digest};
 use switchyard_model::RunDigest;
 use switchyard_scheduler::Conditions;
+use switchyard_setup::experiment::Experiment;
 
 use super::points::Point;
 use super::table;
-use crate::experiment::Experiment;
-use crate::experiment::axis::Axis;
 use crate::show::goodput;
+use crate::sweep::axis::Axis;
 
 /// Columns that identify a run, but for those of varied parameters.
 const IDENTITY: [&str; 21] = [

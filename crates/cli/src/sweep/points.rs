@@ -5,15 +5,15 @@ use std::sync::Arc;
 use switchyard_experiment::form::Form;
 use switchyard_experiment::replay::has_teams;
 use switchyard_experiment::settings::{FrontEnd, Group, RunSpec, Setting, Variant, table};
+use switchyard_setup::setting::MachineOptions;
+use switchyard_setup::values::assign;
+use switchyard_setup::{Session, conf, policy};
 use switchyard_workload::{LimitModel, SlurmConf};
 
 use crate::commands::sweep::SweepArgs;
-use crate::experiment::axis::{self, Axis};
 use crate::failure::{Failure, refuse};
-use crate::options::settings::assign;
-use crate::setting::MachineOptions;
-use crate::show::Once;
-use crate::{conf, policy};
+use crate::sweep::axis;
+use crate::sweep::axis::Axis;
 
 const MAX_RUNS: usize = 1_000_000;
 /// All clusters are in memory at once, and more nodes would not fit on a laptop.
@@ -35,9 +35,9 @@ pub(crate) struct Points {
 
 impl Points {
     /// Checks every combination, and prints the notes about their parameters.
-    pub(crate) fn of(args: &SweepArgs, said: &mut Once) -> Result<Points, Failure> {
+    pub(crate) fn of(args: &SweepArgs, session: &mut Session) -> Result<Points, Failure> {
         let flags = args.settings.spec()?;
-        let conf = conf::read(&args.input.slurm)?.map(Arc::new);
+        let conf = conf::read(&args.input.slurm, session)?.map(Arc::new);
         check(args, &flags, conf.is_some())?;
         let mut known: Vec<Vec<&str>> = Vec::new();
         let mut all = Points { points: Vec::new(), machines: Vec::new() };
@@ -46,13 +46,17 @@ impl Points {
             let varied =
                 assigned(RunSpec::default(), axes().filter(|(axis, _)| is_of_variant(axis.setting)))?;
             let variant = variant(args, &flags, &varied, conf.as_deref())?;
-            variant.notes.iter().cloned().chain(varied.load_warning()).for_each(|note| said.say(note));
+            variant.notes.iter().cloned().chain(varied.load_warning()).for_each(|note| session.say(note));
             let of_cluster: Vec<&str> =
                 axes().filter(|(axis, _)| !is_of_variant(axis.setting)).map(|(_, value)| value).collect();
             let machines = match known.iter().position(|other| *other == of_cluster) {
                 Some(index) => index,
                 None => {
-                    all.machines.push(MachineOptions::new(conf.clone(), assigned(flags.clone(), axes())?)?);
+                    all.machines.push(MachineOptions::new(
+                        conf.clone(),
+                        assigned(flags.clone(), axes())?,
+                        session,
+                    )?);
                     known.push(of_cluster);
                     known.len() - 1
                 }
@@ -81,7 +85,9 @@ fn assigned<'a>(
     mut spec: RunSpec,
     mut values: impl Iterator<Item = (&'a Axis, &'a str)>,
 ) -> Result<RunSpec, Failure> {
-    values.try_for_each(|(axis, value)| assign(&mut spec, FrontEnd::Vary, &axis.key, value))?;
+    values.try_for_each(|(axis, value)| {
+        assign(&mut spec, FrontEnd::Vary, &axis.key, value, &crate::session::new())
+    })?;
     Ok(spec)
 }
 
@@ -141,5 +147,5 @@ fn variant(
         limits: varied.limits.unwrap_or(form.limits),
         ..form
     };
-    policy::build(name, &[flags, varied], form, &args.input, conf)
+    Ok(policy::build(name, &[flags, varied], form, &args.input, conf, &crate::session::new())?)
 }

@@ -23,7 +23,7 @@ pub(crate) use schedule::{as_jobs, next_tick};
 
 /// The schedule of `trace`, or `None` if the discipline is neither kube-scheduler nor a first-fit baseline.
 pub fn replay(trace: &PodTrace, discipline: &Discipline) -> Option<PodSchedule> {
-    replay_under(trace, discipline, None)
+    replay_under(trace, discipline, None, &|| false)
 }
 
 /// Like [`replay`], with the node failures, checkpoints and stop time of `conditions`. They must be valid for the trace's nodes.
@@ -31,15 +31,18 @@ pub(crate) fn replay_under(
     trace: &PodTrace,
     discipline: &Discipline,
     conditions: Option<&Conditions>,
+    should_stop: &dyn Fn() -> bool,
 ) -> Option<PodSchedule> {
     Some(match *discipline {
         Discipline::KubeScheduler(profile) => {
-            run::to_end(trace, kube::Independent::new(trace, profile), conditions)
+            run::to_end(trace, kube::Independent::new(trace, profile), conditions, should_stop)
         }
-        Discipline::Kubernetes(profile) => run::to_end(trace, kube::Waiting::new(trace, profile), conditions),
+        Discipline::Kubernetes(profile) => {
+            run::to_end(trace, kube::Waiting::new(trace, profile), conditions, should_stop)
+        }
         Discipline::FirstFit(rules) => PodSchedule {
             tick: Some(first_fit::TICK),
-            ..run::to_end(trace, first_fit::Baseline::new(trace, rules), conditions)
+            ..run::to_end(trace, first_fit::Baseline::new(trace, rules), conditions, should_stop)
         },
         _ => return None,
     })

@@ -112,6 +112,7 @@ impl Pods<'_> {
 struct Run<'a, S> {
     scheduler: S,
     pods: Pods<'a>,
+    should_stop: &'a dyn Fn() -> bool,
 }
 
 /// Runs all pods of `trace`.
@@ -119,6 +120,7 @@ pub(super) fn to_end<'a>(
     trace: &'a PodTrace,
     scheduler: impl PodScheduler,
     conditions: Option<&'a Conditions>,
+    should_stop: &'a dyn Fn() -> bool,
 ) -> PodSchedule {
     let mut lifecycle = Lifecycle::default();
     for pod in (0..trace.jobs.len()).flat_map(|job| PodKey::of_job(trace, job)) {
@@ -134,7 +136,7 @@ pub(super) fn to_end<'a>(
         on_nodes: BTreeMap::new(),
         failures,
     };
-    let mut run = Run { scheduler, pods };
+    let mut run = Run { scheduler, pods, should_stop };
     for NodeId(spare) in run.pods.failures.iter().flat_map(Failures::spares) {
         run.scheduler.set_in_service(spare, false, SimTime::ZERO);
     }
@@ -157,6 +159,7 @@ impl<S: PodScheduler> Simulation for Run<'_, S> {
 
     fn is_done(&self) -> bool {
         self.pods.failures.as_ref().is_some_and(|failures| failures.stopped().is_some())
+            || (self.should_stop)()
     }
 
     fn schedule_before(&mut self, limit: SimTime) -> Option<(SimTime, u64)> {
@@ -240,7 +243,7 @@ impl<S: PodScheduler> Run<'_, S> {
     }
 
     fn finish(self) -> PodSchedule {
-        let Run { scheduler, mut pods } = self;
+        let Run { scheduler, mut pods, .. } = self;
         if let Some((at, _)) = pods.failures.as_ref().and_then(Failures::stopped) {
             for index in pods.on_nodes.keys().copied().collect::<Vec<_>>() {
                 let span = &mut pods.spans[index];

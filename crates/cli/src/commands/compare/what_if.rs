@@ -10,18 +10,21 @@ use switchyard_experiment::settings::{Group, RunSpec, Setting, Unused};
 use switchyard_experiment::site_files::{fit, give_rights, policy_of, shift_downtime};
 use switchyard_experiment::what_if::{Answer, Change, Cluster, Jobs, Question, Recorded, Study};
 use switchyard_scheduler::Policy;
+use switchyard_setup::experiment::replicate;
+use switchyard_setup::options::OverrunArg;
+use switchyard_setup::setting::MachineOptions;
+use switchyard_setup::values::parse_value;
+use switchyard_setup::{Session, conditions, policy, site, unused};
 use switchyard_workload::{Recipe, Workload};
 
 use super::{CompareArgs, what_if_report};
 use crate::exit::Exit;
-use crate::experiment::{pool, replicate};
 use crate::failure::{Failure, refuse};
-use crate::options::input::OverrunArg;
-use crate::options::settings::parse_value;
-use crate::setting::MachineOptions;
+use crate::output;
+use crate::pool;
+use crate::show;
 use crate::show::progress::Runs;
-use crate::show::{self, Once, compare_json, compare_table};
-use crate::{conditions, output, policy, site, unused};
+use crate::show::{compare_json, compare_table};
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "What if")]
@@ -55,16 +58,17 @@ struct Json<'a, C> {
 
 pub(super) fn run(args: &CompareArgs, spec: &RunSpec, text: &str) -> Result<Exit, Failure> {
     let question = parse_question(text)?;
-    let mut options = MachineOptions::read(&args.input, spec)?;
+    let mut session = crate::session::new();
+    let mut options = MachineOptions::read(&args.input, spec, &mut session)?;
     let (study, trace) = study(args, &mut options, &question)?;
     let mut unused_settings = study.cluster.unused(spec, &question, args.input.origin(spec));
     let changed =
         if let Question::Change(change) = &question { study.cluster.changed(change).ok() } else { None };
     unused_settings
         .extend(options.priorities.unused(changed.iter().chain([&study.cluster]).map(|side| &side.policy)));
-    unused::say(&unused_settings);
+    unused::say(&unused_settings, &mut session);
 
-    let threads = args.replicates.threads();
+    let threads = pool::threads(args.replicates.jobs);
     let mut runs = Runs::new(study.expected_replays(&question));
     let answer = study.answer(&question, &mut |count, task| pool::map(threads, count, task, || runs.tick()));
     runs.clear();
@@ -104,7 +108,8 @@ pub(super) fn run(args: &CompareArgs, spec: &RunSpec, text: &str) -> Result<Exit
 fn parse_question(text: &str) -> Result<Question, Failure> {
     let (key, value) = Question::split(text);
     let parse = |value: &str| format!("{key}={value}").parse();
-    let question = parse_value(Setting::named(key), value, parse, &format!("--what-if {key}"))?;
+    let question =
+        parse_value(Setting::named(key), value, parse, &format!("--what-if {key}"), &crate::session::new())?;
     if let Question::Change(change) = &question {
         change.spec().load_warning().iter().for_each(|warning| show::say(warning));
     }
@@ -127,16 +132,17 @@ fn study(
             "--what-if always kills jobs at their time limit, so it can't be combined with --overrun"
         );
     }
-    let mut said = Once::default();
-    let mut variant = policy::build(Some(name), &[&spec], input.form(&spec), input, options.conf())?;
-    variant.notes.iter().cloned().chain(spec.load_warning()).for_each(|note| said.say(note));
+    let mut session = crate::session::new();
+    let mut variant =
+        policy::build(Some(name), &[&spec], input.form(&spec), input, options.conf(), &session)?;
+    variant.notes.iter().cloned().chain(spec.load_warning()).for_each(|note| session.say(note));
     let asked = match question {
         Question::Change(Change::Policy(policy)) => Policy::named(&policy.base).ok(),
         _ => None,
     };
     options.use_queues(spec.has_any(Group::Queues) || has_teams(asked.iter().chain([&variant.policy])));
-    let loaded = options.load(input, &mut said)?;
-    let mut cluster = baseline(args, options, &loaded, variant.policy.clone(), &mut said)?;
+    let loaded = options.load(input, &mut session)?;
+    let mut cluster = baseline(args, options, &loaded, variant.policy.clone(), &mut session)?;
 
     let default_seeds = match args.replicates.slices {
         // As in a comparison of policies, a slice's number seeds its failures.
@@ -152,9 +158,13 @@ fn study(
         // The size is the user's now, and no longer a guess.
         options.fleet_spec = Some(cluster.fleet.clone());
     }
-    let recorded = options.history(input, Some(&loaded), &fleet, &cluster.site, &mut said).map(|history| {
-        Arc::new(Recorded { calibration: input.calibrate.then(|| history.calibration().clone()), history })
-    });
+    let recorded =
+        options.history(input, Some(&loaded), &fleet, &cluster.site, &mut session).map(|history| {
+            Arc::new(Recorded {
+                calibration: input.calibrate.then(|| history.calibration().clone()),
+                history,
+            })
+        });
     if let Some(mix) = spec.mix() {
         let mix = mix.take_load(&mut variant.form).map_err(Failure::Question)?;
         cluster.form = variant.form;
@@ -166,7 +176,7 @@ fn study(
         let mut site = cluster.site.clone();
         shift_downtime(&mut site, workload.origin.since(loaded.origin));
         let fitted = fit(workload, &variant.form, options.conf(), &fleet, &site, variant.policy.clone())?;
-        fitted.notes.into_iter().for_each(|note| said.say(note));
+        fitted.notes.into_iter().for_each(|note| session.say(note));
         if variant.grants_preemption {
             give_rights(&mut cluster.site, &fitted.workload.jobs, &fitted.policy);
         }
@@ -195,9 +205,9 @@ fn baseline(
     options: &MachineOptions,
     workload: &Workload,
     policy: Policy,
-    said: &mut Once,
+    session: &mut Session,
 ) -> Result<Cluster, Failure> {
-    let (Some(fleet_spec), fleet) = options.fleet(workload, said)? else {
+    let (Some(fleet_spec), fleet) = options.fleet(workload, session)? else {
         return refuse!(
             "--what-if needs a job trace, not pods; for generated jobs on these nodes, use --fleet with --mix"
         );
@@ -205,9 +215,9 @@ fn baseline(
     // The spares are among the nodes after resizing, so they are checked last.
     let mut spec = options.spec.clone();
     let spares = spec.spares.take();
-    let mut conditions = conditions::of(&spec, &fleet, workload, said)?.unwrap_or_default();
+    let mut conditions = conditions::of(&spec, &fleet, workload, session)?.unwrap_or_default();
     conditions.queues = Arc::clone(&options.queues);
-    let site = site::of(options, &fleet, workload, said)?;
+    let site = site::of(options, &fleet, workload, session)?;
     let mut cluster = Cluster {
         // A slurm.conf whose scheduler isn't supported can still describe the nodes.
         conf_policy: options.conf().and_then(|conf| policy_of(conf).ok()).map(|(policy, _)| policy),

@@ -9,12 +9,13 @@ use switchyard_experiment::trial::Trial;
 use switchyard_experiment::what_if::{Cluster, Jobs, Study};
 use switchyard_scheduler::metrics::{MetricsOptions, SizeOf};
 use switchyard_scheduler::{Policy, ReplayOptions};
+use switchyard_setup::experiment::replicate;
+use switchyard_setup::experiment::trial::Wanted;
 use switchyard_workload::{LimitModel, Recipe, Workload};
 
 use super::CompareArgs;
-use crate::experiment::trial::Wanted;
-use crate::experiment::{pool, replicate};
 use crate::failure::Failure;
+use crate::pool;
 use crate::show::progress::Runs;
 
 /// Describes the runs of the study. `trace` is the whole trace, if the jobs come from one.
@@ -71,7 +72,12 @@ pub(super) fn trials(
     };
     let mut progress = Runs::new(sides.len() * study.seeds.len());
     let of_side = |side| {
-        pool::map(args.replicates.threads(), study.seeds.len(), |run| trial(side, run), || progress.tick())
+        pool::map(
+            pool::threads(args.replicates.jobs),
+            study.seeds.len(),
+            |run| trial(side, run),
+            || progress.tick(),
+        )
     };
     let trials = sides.iter().map(of_side).collect();
     progress.clear();

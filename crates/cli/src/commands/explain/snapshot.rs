@@ -4,21 +4,23 @@ use std::sync::Arc;
 
 use serde_json::json;
 use switchyard_forecast::{Answer, Forecaster, LIMIT_BASED_START, LiveCluster, NO_NEW_JOBS, Question, Row};
+use switchyard_setup::snapshot;
+use switchyard_setup::snapshot::json as now_json;
 
 use super::ExplainArgs;
-use crate::commands::now;
 use crate::failure::{Failure, refuse};
-use crate::show::{self, now_json};
+use crate::{session, show};
 
 pub(super) fn page(args: &ExplainArgs) -> Result<String, Failure> {
-    let files = now::files_at(&args.input.trace)?;
-    if !files.iter().any(|(name, bytes)| now::is_snapshot(name, bytes)) {
+    let session = session::new();
+    let files = snapshot::files_at(&args.input.trace, &session)?;
+    if !files.iter().any(|(name, bytes)| snapshot::is_snapshot(name, bytes)) {
         return refuse!(
             "a trace needs --at TIME and --policy NAME; only a snapshot or a kubectl dump can be explained without them"
         );
     }
-    let live = Arc::new(now::read_files(&args.input.trace, files, &args.input.slurm, None)?);
-    let found = now::find_job(&live, &args.job).map_err(Failure::Question)?[0];
+    let live = Arc::new(snapshot::read_files(&args.input.trace, files, &args.input.slurm, None, &session)?);
+    let found = snapshot::find_job(&live, &args.job).map_err(Failure::Question)?[0];
     let question = Question { find: args.job.clone(), rows: usize::MAX, ..Question::default() };
     let answer = Forecaster::new(Arc::clone(&live))?.answer(&question)?;
     // Of the tasks of an array, this is the first to start.

@@ -96,7 +96,7 @@ pub(super) fn looks_like_hardware(name: &str, head: &[u8]) -> bool {
 pub(super) fn read(name: &str, bytes: &[u8]) -> Result<Hardware, Failure> {
     let text = switchyard_workload::text_of(name, bytes)?;
     Hardware::from_json(&switchyard_workload::plain_json(&text))
-        .map_err(|error| Failure::Invalid { file: name.to_owned(), problem: error.to_string() })
+        .map_err(|error| Failure::in_file(name, error.to_string()))
 }
 
 impl HardwareArgs {

@@ -8,21 +8,24 @@ use switchyard_experiment::text::counted;
 use switchyard_forecast::backtest::{Backtest, Sample, Score};
 use switchyard_forecast::{NO_NEW_JOBS, Question, REQUIRED_FORECASTS};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_setup::load;
+use switchyard_setup::snapshot::given_conf;
+use switchyard_setup::snapshot::json::calibrated;
 use switchyard_workload::{ReadOptions, read_from, text_of};
 
-use super::{NowArgs, given_conf};
+use super::NowArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::show::ledger::percent;
-use crate::show::now_json::calibrated;
 use crate::show::progress::Bar;
-use crate::{load, open, show};
+use crate::{open, session, show};
 
 pub(super) fn run(args: &NowArgs, history: &Path) -> Result<Exit, Failure> {
     let name = open::name_of(history);
     // Jobs that are still running held their nodes in the past, too.
     let options = ReadOptions { keep_running: true, skip_damaged: true, ..ReadOptions::default() };
-    let workload = load::reported(&name, read_from(&name, open::reader_of(history)?, &options)?);
+    let workload =
+        load::reported(&name, read_from(&name, open::reader_of(history)?, &options)?, &mut session::new());
     let backtest = Backtest::new(workload, site_files(args)?)?;
 
     let moments = backtest.moments(args.moments.into());
@@ -57,7 +60,7 @@ fn site_files(args: &NowArgs) -> Result<SiteFiles, Failure> {
     for path in &args.files {
         files.push((open::name_of(path), open::bytes_of(path)?));
     }
-    let given = given_conf(&args.slurm, &args.files, &mut files)?;
+    let given = given_conf(&args.slurm, &args.files, &mut files, &session::new())?;
     let texts = files.iter().map(|(name, bytes)| text_of(name, bytes)).collect::<Result<Vec<_>, _>>()?;
     let named: Vec<(&str, &str)> =
         files.iter().zip(&texts).map(|((name, _), text)| (&**name, &**text)).collect();

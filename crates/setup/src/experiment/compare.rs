@@ -1,0 +1,180 @@
+//! Runs several policies on the same workloads.
+
+use std::sync::Arc;
+
+use switchyard_experiment::comparison::{Design, named_apart};
+use switchyard_experiment::recorded::{Calibration, Check, Waits};
+use switchyard_experiment::replay::{has_teams, reservations_caveat};
+use switchyard_experiment::settings::{Unused, Variant};
+use switchyard_experiment::text::counted;
+use switchyard_experiment::trial::Trial;
+use switchyard_workload::kubernetes::PodTrace;
+
+use super::Experiment;
+use super::trial::Wanted;
+use crate::error::refuse;
+use crate::options::{InputArgs, ReplicateArgs, SlowdownArgs};
+use crate::setting::MachineOptions;
+use crate::{Error, Session, notes, policy, unused};
+
+/// One run, by its number.
+pub type Task<'a> = &'a (dyn Fn(usize) -> Result<Trial, Error> + Sync);
+
+/// Performs this many runs, and returns their results in order.
+pub type Executor<'a> = &'a mut dyn FnMut(usize, Task<'_>) -> Result<Vec<Trial>, Error>;
+
+/// What to compare the policies on.
+pub struct Request<'a> {
+    pub input: &'a InputArgs,
+    pub replicates: &'a ReplicateArgs,
+    pub slowdown: &'a SlowdownArgs,
+    /// Whether the first workload's runs keep their curves.
+    pub curves: bool,
+    /// Whether every run keeps its detailed metrics.
+    pub metrics: bool,
+}
+
+/// The runs of a comparison.
+pub struct Runs {
+    pub design: Design,
+    /// By policy, then by workload.
+    pub trials: Vec<Vec<Trial>>,
+    /// How they compare with the trace's recorded waits, if it has any.
+    pub recorded: Option<Check>,
+    pub unused: Vec<Unused>,
+}
+
+/// Runs each variant on each workload. The first variant is the baseline.
+pub fn run(
+    request: &Request<'_>,
+    mut machine_options: MachineOptions,
+    mut variants: Vec<Variant>,
+    execute: Executor<'_>,
+    session: &mut Session,
+) -> Result<Runs, Error> {
+    let Request { input, replicates, slowdown, .. } = *request;
+    name_apart(&mut variants)?;
+    policy::check_config_is_used(input, variants.iter().map(|variant| &variant.policy))?;
+    variants.iter().flat_map(|variant| &variant.notes).for_each(|note| session.say(note.clone()));
+    machine_options.use_queues(has_teams(variants.iter().map(|variant| &variant.policy)));
+    let experiment = Experiment::prepare(machine_options, input, replicates, slowdown, session)?;
+    variants.iter().try_for_each(|variant| experiment.say_about_qos(variant, session))?;
+    let runs: Vec<_> = variants.iter().map(|variant| experiment.run_of(&variant.policy)).collect();
+    let unused = unused::report(input, experiment.machine_options.priorities, &runs, session);
+    let (trials, recorded) = checked_trials(request, &experiment, &variants, execute, session)?;
+    say_never_started(&experiment, &variants, &trials, session);
+    if let Some(why) = trials.iter().flatten().find_map(|trial| notes::given_up(trial.stopped)) {
+        session.say(why);
+    }
+    let notes = experiment.machine_options.pods.as_ref().map_or(&[][..], |pods| &pods.notes);
+    let unreserved =
+        variants.iter().filter_map(|variant| reservations_caveat(&variant.policy, &experiment.site));
+    let design = Design {
+        not_modeled: PodTrace::cautions_among(notes).cloned().chain(unreserved).collect(),
+        policies: variants.into_iter().map(|variant| variant.policy).collect(),
+        fleet: experiment.fleet,
+        trace: experiment.trace,
+        replicates: experiment.replicates,
+        limits: experiment.machine_options.spec.limits.unwrap_or_default(),
+        overrun: input.overrun.name(),
+        slowdown: experiment.slowdown,
+    };
+    Ok(Runs { design, trials, recorded, unused })
+}
+
+/// Gives each variant a name of its own, and checks that there are at least two.
+fn name_apart(variants: &mut [Variant]) -> Result<(), Error> {
+    let names: Vec<_> =
+        variants.iter().map(|variant| (variant.policy.clone(), variant.form.limits)).collect();
+    for (index, (policy, limits)) in names.iter().enumerate() {
+        if names[..index].iter().any(|(other, its)| other.name == policy.name && its == limits) {
+            return refuse!("the policy {} is listed twice", policy.name);
+        }
+    }
+    variants.iter_mut().zip(named_apart(&names)).for_each(|(variant, policy)| variant.policy = policy);
+    match variants {
+        [] => refuse!("a comparison needs at least two policies"),
+        [only] => {
+            refuse!("a comparison needs at least two policies, but only {} was given", only.policy.name)
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The [`trials`], and how they compare with the trace's recorded waits.
+fn checked_trials(
+    request: &Request<'_>,
+    experiment: &Experiment<'_>,
+    variants: &[Variant],
+    execute: Executor<'_>,
+    session: &mut Session,
+) -> Result<(Vec<Vec<Trial>>, Option<Check>), Error> {
+    let Some(history) = experiment.history(session) else {
+        return Ok((trials(request, experiment, variants, &Calibration::default(), execute)?, None));
+    };
+    let policies: Vec<_> = variants.iter().map(|variant| &variant.policy).collect();
+    let verified = history.verify(
+        request.input.calibrate.then(|| history.calibration()),
+        &policies,
+        &mut |calibration| {
+            let mut trials = trials(request, experiment, variants, calibration, execute)?;
+            let of_variant = |(variant, trials): (&Variant, &mut Vec<Trial>)| Waits {
+                policy: Arc::clone(&variant.policy.name),
+                jobs: trials.iter_mut().flat_map(|trial| std::mem::take(&mut trial.waits.jobs)).collect(),
+            };
+            let waits = variants.iter().zip(&mut trials).map(of_variant).collect();
+            Ok::<_, Error>((trials, waits))
+        },
+    )?;
+    Ok((verified.results, Some(verified.check)))
+}
+
+/// All policies on all workloads.
+fn trials(
+    request: &Request<'_>,
+    experiment: &Experiment<'_>,
+    variants: &[Variant],
+    calibration: &Calibration,
+    execute: Executor<'_>,
+) -> Result<Vec<Vec<Trial>>, Error> {
+    let per_variant = experiment.replicates.len();
+    let count = variants.len() * per_variant;
+    let work = |task: usize| {
+        // A report shows the course of the first workload.
+        let wanted = Wanted {
+            curves: request.curves && task.is_multiple_of(per_variant),
+            metrics: request.metrics,
+            teams: experiment.machine_options.has_teams(),
+            // Slices add up to the whole trace, while repeats would only replace the first one's waits.
+            waits: experiment.trace.is_some()
+                && (request.replicates.slices.is_some() || task.is_multiple_of(per_variant)),
+        };
+        let (variant, replicate) =
+            (&variants[task / per_variant], &experiment.replicates[task % per_variant]);
+        experiment.run_with(calibration, variant, replicate, wanted)
+    };
+    let mut all = execute(count, &work)?.into_iter();
+    Ok(variants.iter().map(|_| all.by_ref().take(per_variant).collect()).collect())
+}
+
+/// Figures over different jobs can't be compared, so this has to be known.
+fn say_never_started(
+    experiment: &Experiment<'_>,
+    variants: &[Variant],
+    trials: &[Vec<Trial>],
+    session: &mut Session,
+) {
+    for (variant, of_variant) in variants.iter().zip(trials) {
+        let count = |trial: &Trial| trial.summary.never_started;
+        let all: usize = of_variant.iter().map(count).sum();
+        let first = experiment.replicates.iter().zip(of_variant).find(|(_, trial)| count(trial) > 0);
+        if let Some((replicate, trial)) = first {
+            let name = &variant.policy.name;
+            let jobs = counted(all, "job");
+            session.say(format!(
+                "{name}: {jobs} never started. Jobs that never start are excluded from its metrics. The first one is in {replicate}: {}",
+                trial.never.as_deref().unwrap_or_default()
+            ));
+        }
+    }
+}
