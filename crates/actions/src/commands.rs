@@ -91,6 +91,8 @@ pub fn describe_command(fleet: &Fleet, names: &Names, command: &Command) -> Comm
             format!("You turned backfill {}.", if *on { "on" } else { "off" })),
         Command::SetPolicy(name) => row(Switch, None, name,
             format!("You changed the scheduling policy to {}.", policy_title(name))),
+        Command::SetScript(_) => row(Switch, None, "Run your scheduler",
+            "You switched to your own scheduler.".to_owned()),
         Command::SetQueues(_) => row(Switch, None, "Change queues",
             "You changed the queues.".to_owned()),
         Command::SetReclaim(on) => row(Switch, None, "Toggle reclaim",

@@ -190,7 +190,11 @@ pub fn mark(world: &World, event: &Event) -> Mark {
 pub fn axis_mark(world: &World, event: &Event) -> Option<Mark> {
     match event {
         Event::Intervened(
-            Command::SetBackfill(_) | Command::SetPolicy(_) | Command::SetQueues(_) | Command::SetReclaim(_),
+            Command::SetBackfill(_)
+            | Command::SetPolicy(_)
+            | Command::SetScript(_)
+            | Command::SetQueues(_)
+            | Command::SetReclaim(_),
         ) => None,
         Event::Intervened(_)
         | Event::BackfillSet(_)

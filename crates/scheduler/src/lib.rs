@@ -4,6 +4,7 @@
 //! - A [`Scheduler`] runs the policy. Each scheduling pass reads a [`Cluster`] and returns a [`Plan`], which lists
 //!   starts, preemptions, reservations and a [`Reason`] for each pending job.
 //! - [`replay`](fn@replay) runs a whole trace under a policy, and [`metrics`] measures the result.
+//! - [`custom`] runs schedulers that users write, in Rust or Rhai.
 //! - [`run_pods`] compares placement policies for pods that share GPUs.
 //!
 //! Replays and the simulated cluster's leader use the same scheduler. Like a real one, [`Scheduler::plan`] sees
@@ -29,6 +30,7 @@
 mod amount;
 mod cluster;
 mod consumables;
+pub mod custom;
 mod deprecated;
 mod domains;
 mod forecast;
@@ -57,6 +59,7 @@ mod usage;
 mod work;
 
 pub use cluster::{Cluster, ClusterError, Machines, NodeSet, NodeState, Pending, Running};
+pub use custom::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView, Script};
 pub use limits::{Excess, LimitScope, Limited};
 pub use metrics::{P95_RULE, SlowdownRule, Summary, SummaryOptions, UtilisationOf};
 pub use order::{

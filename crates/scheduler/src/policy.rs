@@ -104,10 +104,10 @@ impl Policy {
     }
 
     /// The same policy without backfill. If the result equals a named policy, it takes that name. Kubernetes policies
-    /// have no such setting and are returned unchanged.
+    /// and a custom `schedule` have no such setting, and are returned unchanged.
     #[must_use]
     pub fn backfill_off(&self) -> Policy {
-        if !self.has_backfill() || self.discipline.binds_pods() {
+        if !self.has_backfill() || self.discipline.binds_pods() || self.discipline == Discipline::Custom {
             return self.clone();
         }
         let discipline = match self.discipline {

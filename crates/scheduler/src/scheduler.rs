@@ -13,7 +13,7 @@ use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::queue_tracker::QueueTracker;
 use crate::pass::standstill::Standstill;
 use crate::queue::{DisciplineState, Quotas};
-use crate::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, Throttle, Usage, Work};
+use crate::{BoundPod, Cluster, CustomError, Plan, Policy, PriorityBreakdown, Throttle, Usage, Work};
 
 /// Runs a [`Policy`].
 ///
@@ -198,6 +198,22 @@ impl Scheduler {
     /// pending, or the policy doesn't order by [priority](crate::Multifactor).
     pub fn priority_of(&self, cluster: &Cluster, job: JobId, now: SimTime) -> Option<PriorityBreakdown> {
         self.ranker.priority_of(cluster, cluster.pending_job(job)?, now)
+    }
+
+    /// The priority that a [custom scheduler](crate::custom) gives a pending job at `now`. `None` if the job isn't pending, or
+    /// the scheduler has no working `priority`.
+    pub fn score_of(&self, cluster: &Cluster, job: JobId, now: SimTime) -> Option<f64> {
+        self.ranker.custom_priority(cluster.pending_job(job)?, now)
+    }
+
+    /// The error of a custom scheduler. Passes go on without the function that failed: jobs are then ordered by arrival,
+    /// placed on the first nodes that have room, or started strictly in queue order.
+    pub fn custom_error(&self) -> Option<&CustomError> {
+        let of_schedule = || match &self.discipline_state {
+            DisciplineState::Custom(custom) => custom.error(),
+            _ => None,
+        };
+        self.ranker.custom_error().or_else(|| self.room.custom()?.error()).or_else(of_schedule)
     }
 
     /// Runs one scheduling pass, which decides which jobs start now and why the others stay pending.

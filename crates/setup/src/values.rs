@@ -13,6 +13,7 @@ pub fn file_named<'a>(setting: &Setting, value: &'a str, session: &Session) -> O
     let is_file = match setting.source {
         Source::TextOrFile => session.is_file(path),
         Source::Path => *setting != table::FLEET || session.exists(path) || value == "-",
+        Source::Contents => true,
         _ => false,
     };
     is_file.then_some(path)
@@ -26,6 +27,10 @@ pub fn parse_value<T>(
     label: &str,
     session: &Session,
 ) -> Result<T, Error> {
+    if setting.is_some_and(|setting| setting.source == Source::Contents) {
+        let path = Path::new(value);
+        return parse(&session.text_of(path)?).map_err(|problem| Error::invalid(path, &problem));
+    }
     let inlined = setting.filter(|setting| setting.source == Source::TextOrFile);
     if let Some(path) = inlined.and_then(|setting| file_named(setting, value, session)) {
         return parse(&plain_json(&session.text_of(path)?)).map_err(|problem| Error::invalid(path, &problem));

@@ -193,6 +193,9 @@ pub enum Command {
     SetQueues(#[serde(with = "queues_as_text")] Arc<Queues>),
     /// The operator turns reclaim on or off in all queues.
     SetReclaim(bool),
+    /// The operator asks the control plane to schedule by this [`Script`](switchyard_scheduler::Script), with EASY backfill if
+    /// backfill is on.
+    SetScript(Arc<str>),
 }
 
 impl Command {

@@ -90,6 +90,8 @@ pub(crate) struct SimContext {
     pub(crate) timing: Arc<Timing>,
     pub(crate) fleet: Arc<Fleet>,
     pub(crate) policies: Arc<Policies>,
+    /// The last failure of a custom scheduler, with the order that holds that scheduler. It outlives the leader.
+    pub(crate) script_error: Option<(switchyard_scheduler::Order, switchyard_scheduler::CustomError)>,
     pub(crate) truths: Arc<BTreeMap<JobId, Truth>>,
     pub(crate) progress: AttemptProgress,
     /// The attempts that have ended, of the jobs that have checkpoint settings.
@@ -157,6 +159,7 @@ impl SimContext {
             timing: Arc::new(timing),
             fleet,
             policies: Arc::new(policies),
+            script_error: None,
             truths: Arc::new(truths),
             progress: AttemptProgress::default(),
             goodput: GoodputTally::default(),

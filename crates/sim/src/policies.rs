@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
-use switchyard_scheduler::{Policy, Preempt};
+use switchyard_scheduler::{CustomError, PlacementRule, Policy, Preempt, Script};
 use thiserror::Error;
 
 use crate::cluster_state::Op;
@@ -44,12 +44,17 @@ pub enum PolicyProblem {
         "policy \"{name}\" uses preemption, which needs partitions or QOS, and this run has neither; use replay with a site, or remove preempt"
     )]
     Preempts { name: Arc<str> },
+    /// A script doesn't compile.
+    #[error("script, {0}")]
+    Script(CustomError),
 }
 
 /// The policies that a run can choose from: the built-in ones and the scenario's own.
 #[derive(Clone, Debug)]
 pub struct Policies {
     own: Vec<Policy>,
+    /// The policies of the scripts that were set during the run. The log refers to them by name, like any other policy.
+    scripted: Vec<Policy>,
     first: Setting,
     /// The policy that the run begins with.
     start: Policy,
@@ -84,7 +89,7 @@ impl Policies {
         }
         let start = usable(&known, first)?;
         let first = Setting { policy: Arc::clone(first), backfill: start.has_backfill() };
-        Ok(Policies { own: known, first, start })
+        Ok(Policies { own: known, scripted: Vec::new(), first, start })
     }
 
     /// The names of the built-in policies, followed by the scenario's own.
@@ -97,7 +102,29 @@ impl Policies {
     /// # Errors
     /// When there is none, or it can't be used in this world.
     pub fn get(&self, name: &Arc<str>) -> Result<Policy, PolicyProblem> {
-        usable(&self.own, name)
+        self.scripted(name).map_or_else(|| usable(&self.own, name), Ok)
+    }
+
+    fn scripted(&self, name: &str) -> Option<Policy> {
+        self.scripted.iter().find(|policy| &*policy.name == name).cloned()
+    }
+
+    /// The policy that [`Command::SetScript`](crate::Command::SetScript) switches to: FCFS or EASY backfill with the script.
+    /// Without a `node_score`, it places jobs as the run's first policy does.
+    ///
+    /// # Errors
+    /// When the script doesn't compile.
+    pub fn for_script(&self, text: &str, backfill: bool) -> Result<Policy, PolicyProblem> {
+        let script = Script::compile(text).map_err(PolicyProblem::Script)?;
+        let base = usable(&[], &if backfill { "easy-machine" } else { "fcfs" }.into())?;
+        let placement = Some(self.start.placement).filter(|rule| *rule != PlacementRule::Custom);
+        Ok(Policy { placement: placement.unwrap_or_default(), ..base }.with_script(script))
+    }
+
+    pub(crate) fn add_scripted(&mut self, policy: Policy) {
+        if self.scripted(&policy.name).is_none() {
+            self.scripted.push(policy);
+        }
     }
 
     /// How the scheduler is set when the run begins.
@@ -108,7 +135,8 @@ impl Policies {
     /// The effective policy for `setting`: the chosen policy, with backfill turned on or off if necessary.
     pub fn in_force(&self, setting: &Setting) -> Policy {
         // No setting names a policy that is not there: neither a scenario nor a command could.
-        let chosen = find(&self.own, &setting.policy).unwrap_or_else(|| self.start.clone());
+        let chosen = self.scripted(&setting.policy).or_else(|| find(&self.own, &setting.policy));
+        let chosen = chosen.unwrap_or_else(|| self.start.clone());
         if setting.backfill { chosen.backfill_on() } else { chosen.backfill_off() }
     }
 
@@ -151,7 +179,7 @@ fn names(own: &[Policy]) -> impl Iterator<Item = &str> {
 fn find(own: &[Policy], name: &str) -> Option<Policy> {
     let own = own.iter().find(|policy| &*policy.name == name).cloned();
     let policy = own.or_else(|| Policy::named(name).ok())?;
-    Some(Policy { discipline: policy.discipline.with_whole_jobs(), ..policy })
+    Some(Policy { discipline: policy.discipline.with_whole_jobs(), ..policy }.following_hooks())
 }
 
 fn usable(own: &[Policy], name: &Arc<str>) -> Result<Policy, PolicyProblem> {

@@ -54,9 +54,10 @@ impl Cause {
             | Reason::FragmentedResources(_)
             | Reason::ScatteredDomains { .. }
             | Reason::TooSpread { .. } => Cause::Scattered,
-            Reason::WouldDelayReservation { .. } | Reason::BehindHead { .. } | Reason::NotReached { .. } => {
-                Cause::Priority
-            }
+            Reason::WouldDelayReservation { .. }
+            | Reason::BehindHead { .. }
+            | Reason::NotReached { .. }
+            | Reason::NotChosen => Cause::Priority,
             Reason::NodesUnavailable { .. } | Reason::ReservedNodes { .. } | Reason::Reservation { .. } => {
                 Cause::NodesAway
             }

@@ -23,7 +23,10 @@ use crate::{paths, pool, session};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("policy", |arg| arg.help("The baseline for --what-if; same as --policies with one name").long_help(None)))]
+#[command(
+    mut_arg("policy", |arg| arg.help("The baseline for --what-if; same as --policies with one name").long_help(None)),
+    mut_arg("script", |arg| arg.help("Also run each policy with your own Rhai script").long_help(None))
+)]
 pub(crate) struct CompareArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
@@ -73,10 +76,15 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     let CompareArgs { input, replicates, slowdown, .. } = args;
     let mut session = session::new();
     let machine_options = MachineOptions::read(input, &spec, &mut session)?;
+    let mut plain = spec.clone();
+    let script = plain.script.take();
     let variant = |name| {
-        policy::build(Some(name), &[&spec], input.form(&spec), input, machine_options.conf(), &session)
+        policy::build(Some(name), &[&plain], input.form(&spec), input, machine_options.conf(), &session)
     };
-    let variants = args.policies.iter().chain(&spec.policy).map(variant).collect::<Result<_, _>>()?;
+    let mut variants = args.policies.iter().chain(&spec.policy).map(variant).collect::<Result<_, _>>()?;
+    if let Some(script) = script {
+        variants = compare::with_custom_copies(variants, &|policy| policy.with_script(script.clone()))?;
+    }
     let request = Request { input, replicates, slowdown, curves: args.html.is_some(), metrics: args.metrics };
     let mut execute = |count, task: Task<'_>| {
         let mut runs = Runs::new(count);

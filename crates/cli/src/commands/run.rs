@@ -6,6 +6,7 @@ use switchyard_experiment::settings::duration;
 use switchyard_model::SimTime;
 use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_run::scenario_file::node_name_warning;
+use switchyard_scheduler::ReplayError;
 use switchyard_setup::fleet::described;
 use switchyard_setup::scenario;
 use switchyard_setup::scenario::Prepared;
@@ -151,6 +152,9 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     }
     for (at, refusal) in world.left_out() {
         show::say(&format!("{at}: skipped an intervention: {refusal}"));
+    }
+    if let Some(error) = world.script_error() {
+        return Err(ReplayError::Custom(error.clone()).into());
     }
     let unmet = world.unmet();
     for unmet in &unmet {

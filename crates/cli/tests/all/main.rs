@@ -27,6 +27,7 @@ mod recorded;
 mod refusals;
 mod replay;
 mod run;
+mod scripts;
 mod settings;
 mod sites;
 mod slurm;

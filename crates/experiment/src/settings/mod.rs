@@ -27,6 +27,7 @@ pub mod values;
 use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{Repair, SimDuration};
 use switchyard_queues::Team;
+use switchyard_scheduler::Script;
 use switchyard_workload::{LimitModel, LoadScale, Shake};
 
 use crate::what_if::MixKind;
@@ -64,6 +65,7 @@ pub struct RunSpec {
     pub weight_fairshare: Option<u32>,
     pub weight_size: Option<u32>,
     pub backfill: Option<bool>,
+    pub script: Option<Script>,
 
     pub mix: Option<MixKind>,
     pub load: Option<LoadScale>,
@@ -102,7 +104,8 @@ impl RunSpec {
     /// # Errors
     /// Says what was expected. The spec is unchanged.
     pub fn set(&mut self, setting: &Setting, text: &str) -> Result<(), String> {
-        (setting.field.parse)(self, text.trim())
+        // Errors in a file give line numbers, so its first lines must stay.
+        (setting.field.parse)(self, if setting.source == Source::Contents { text } else { text.trim() })
     }
 
     /// The value of a setting in a form that [`set`](Self::set) reads, if it has one.

@@ -122,6 +122,11 @@ impl Variant {
             self.apply_each(specs, &WEIGHTS.map(|(setting, _)| setting))?;
         }
         self.apply_each(specs, &[&table::BACKFILL])?;
+        self.policy = match specs.iter().rev().find_map(|spec| spec.script.clone()) {
+            Some(script) => self.policy.clone().with_script(script),
+            // A new order removes a script that the policy had.
+            None => self.policy.clone().following_hooks(),
+        };
         self.policy.check().map_err(|error| error.to_string())
     }
 
@@ -199,6 +204,7 @@ pub fn modify_policy(policy: &mut Policy, key: &str, value: &str) -> Result<Vec<
         "order" => policy.clone().with_order(value),
         "discipline" => policy.clone().with_discipline(value),
         "placement" => policy.clone().with_placement(value),
+        "script" => return Err("a script is not a modifier; use --script FILE".to_owned()),
         "backfill" if policy.discipline.binds_pods() => {
             let scheduler = policy.discipline.queue_kind().map_or("kube-scheduler", Kind::project);
             return Err(format!("{scheduler} has no backfill to turn on or off"));

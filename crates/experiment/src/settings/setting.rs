@@ -67,6 +67,8 @@ pub enum Source {
     TextOrFile,
     /// The value is a path, which the command opens when it builds the run.
     Path,
+    /// The value is the text of a file. The command takes the file's path, and reads it.
+    Contents,
 }
 
 /// Reads and writes one field of a [`RunSpec`].

@@ -15,6 +15,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::custom::CustomOrder;
+
 pub use factors::PriorityBreakdown;
 pub use multifactor::{
     Charge, FairShare, Multifactor, PriorityError, SizeRule, TresWeights, UsageReset, Weights,
@@ -54,6 +56,9 @@ pub enum Order {
     Multifactor(Multifactor),
     /// Multifactor priority with additional options. [`Order::multifactor`] returns the settings of either variant.
     MultifactorWith(Multifactor, Arc<PriorityOptions>),
+    /// By a [custom scheduler](crate::custom).
+    #[serde(rename = "script")]
+    Custom(CustomOrder),
 }
 
 impl Order {
@@ -83,6 +88,7 @@ impl Order {
             Order::F3 => "f3",
             Order::F4 => "f4",
             Order::Multifactor(_) | Order::MultifactorWith(..) => "multifactor",
+            Order::Custom(_) => "custom",
         }
     }
 }

@@ -51,7 +51,7 @@ impl PriorityOptions {
 impl Order {
     /// The multifactor settings, if this is a multifactor order.
     pub const fn multifactor(&self) -> Option<&Multifactor> {
-        match self {
+        match self.built_in() {
             Order::Multifactor(rules) | Order::MultifactorWith(rules, _) => Some(rules),
             _ => None,
         }
@@ -59,14 +59,14 @@ impl Order {
 
     /// Mutable access to the multifactor settings, if this is a multifactor order.
     pub const fn multifactor_mut(&mut self) -> Option<&mut Multifactor> {
-        match self {
+        match self.built_in_mut() {
             Order::Multifactor(rules) | Order::MultifactorWith(rules, _) => Some(rules),
             _ => None,
         }
     }
 
     pub(crate) fn options(&self) -> Arc<PriorityOptions> {
-        match self {
+        match self.built_in() {
             Order::MultifactorWith(_, options) => Arc::clone(options),
             _ => Arc::default(),
         }

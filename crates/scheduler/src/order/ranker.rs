@@ -9,8 +9,9 @@ use super::factors::{Scale, Whole};
 use super::score::{changes_with_time, score};
 use super::shares::Place;
 use super::{Multifactor, Order, PriorityBreakdown, ShareRow};
+use crate::custom::{CustomOrder, Runner};
 use crate::pass::ranking::Rank;
-use crate::{Cluster, Pending, Running, Start, Usage};
+use crate::{Cluster, CustomError, JobView, Pending, Running, Start, Usage};
 
 /// What speaks for a job however long it waits.
 #[derive(Clone, Copy, Debug, Default)]
@@ -32,6 +33,8 @@ pub(crate) struct Ranker {
     statics: Vec<StaticFactors>,
     /// There was a tick since the last pass.
     ticked: bool,
+    /// The custom scheduler, if it has a `priority`.
+    custom: Option<Runner>,
 }
 
 impl Ranker {
@@ -46,7 +49,17 @@ impl Ranker {
             newcomers: BTreeMap::new(),
             statics: Vec::new(),
             ticked: false,
+            custom: order.custom().map(CustomOrder::runner).filter(|runner| runner.hooks.priority),
         }
+    }
+
+    pub(crate) fn custom_error(&self) -> Option<&CustomError> {
+        self.custom.as_ref()?.error()
+    }
+
+    /// The priority that the custom scheduler gives a job. It runs on a copy, so that looking can't make the run fail.
+    pub(crate) fn custom_priority(&self, job: &Pending, now: SimTime) -> Option<f64> {
+        self.custom.clone()?.priority(&JobView::pending(job, now))
     }
 
     /// What everyone has used.
@@ -151,6 +164,9 @@ impl Ranker {
     /// Gets ready for a pass. Whether all ranks have to be taken anew.
     pub(crate) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
         self.look_at(cluster);
+        if let Some(custom) = &self.custom {
+            return !custom.hooks.priority_is_fixed || custom.error().is_some();
+        }
         let Some(rules) = self.order.multifactor() else { return changes_with_time(&self.order) };
         if rules.calc_period.is_zero() {
             self.books.tick(rules, now);
@@ -172,6 +188,9 @@ impl Ranker {
     /// The rank of a job that has [arrived](Self::arrived), as it is now, lowest first. `id` is its number: to look it up takes
     /// longer than all the rest.
     pub(crate) fn rank(&self, id: JobId, job: &Pending, now: SimTime) -> Rank {
+        if let Some(custom) = &self.custom {
+            return Rank::new(job.tier(), -custom.priority(&JobView::pending(job, now)).unwrap_or(0.0));
+        }
         match self.order.multifactor() {
             Some(rules) => {
                 let known = self.statics.get(job.handle.index()).copied().unwrap_or_default();

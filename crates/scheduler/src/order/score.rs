@@ -29,12 +29,13 @@ pub(super) fn score(order: &Order, job: &Pending, now: SimTime) -> Option<f64> {
         Order::F3 => r * n + 6.86e6 * libm::log10(s),
         Order::F4 => r * libm::sqrt(n) + 5.3e5 * libm::log10(s),
         Order::Multifactor(_) | Order::MultifactorWith(..) => return None,
+        Order::Custom(custom) => return score(&custom.base, job, now),
     })
 }
 
 /// Whether the score of a waiting job changes as time goes on.
 pub(super) const fn changes_with_time(order: &Order) -> bool {
-    matches!(order, Order::Wfp3 | Order::Unicep)
+    matches!(order.built_in(), Order::Wfp3 | Order::Unicep)
 }
 
 fn cube(x: f64) -> f64 {

@@ -8,6 +8,7 @@ use switchyard_model::{Fleet, GpuSet, JobId, NodeId, NodeShare, Placement, Resou
 use super::bookings::Bookings;
 use super::topology::TopologyState;
 use crate::cluster::{Pending, ReservedWindow, ReservedWindows, Segments, without};
+use crate::custom::{CustomOrder, Runner};
 use crate::free_tree::FreeTree;
 use crate::place::Mix;
 use crate::request::parts_on;
@@ -31,6 +32,8 @@ pub(crate) struct FreeCapacity {
     rule: PlacementRule,
     /// What the queue asks for, if the rule looks at that.
     mix: Option<Mix>,
+    /// The scheduler that scores the nodes, under a custom rule.
+    custom: Option<Runner>,
     pub(crate) topology: TopologyState,
     /// Who holds what and when, on a cluster with named resources, and wherever else free amounts don't tell whether a job fits.
     pub(crate) bookings: Option<Box<Bookings>>,
@@ -74,7 +77,16 @@ impl FreeCapacity {
 
     /// A room in which jobs are placed as this policy says.
     pub(crate) fn for_policy(policy: &Policy) -> Self {
-        FreeCapacity { topology: TopologyState::new(policy), ..FreeCapacity::ruled_by(policy.placement) }
+        let custom = policy
+            .order
+            .custom()
+            .filter(|_| policy.placement == PlacementRule::Custom)
+            .map(CustomOrder::runner);
+        FreeCapacity {
+            topology: TopologyState::new(policy),
+            custom,
+            ..FreeCapacity::ruled_by(policy.placement)
+        }
     }
 
     /// Starts over from what is free in `cluster`.
@@ -140,6 +152,10 @@ impl FreeCapacity {
     /// The rule by which jobs are placed.
     pub(crate) const fn rule(&self) -> PlacementRule {
         self.rule
+    }
+
+    pub(crate) const fn custom(&self) -> Option<&Runner> {
+        self.custom.as_ref()
     }
 
     pub(crate) const fn tree(&self) -> &FreeTree {

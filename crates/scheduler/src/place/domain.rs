@@ -28,6 +28,7 @@ pub(super) fn in_one(
         PlacementRule::FirstFit => domains.next(),
         PlacementRule::BestFit | PlacementRule::Consecutive => domains.min_by_key(|domain| free(domain)),
         PlacementRule::WorstFit => domains.min_by_key(|domain| Reverse(free(domain))),
+        PlacementRule::Custom => domains.min_by_key(|domain| domain.iter().map(view.custom_rank()).min()),
         PlacementRule::Topology | PlacementRule::Domain | PlacementRule::Block | PlacementRule::Tree => {
             drop(domains);
             subtree::smallest_group(view, each, &Level::DOMAINS, &pieces, parts)

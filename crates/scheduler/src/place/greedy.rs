@@ -76,7 +76,7 @@ pub(super) fn most_left(parts: u32, each: &Resources, candidates: &[Candidate]) 
 }
 
 /// Fills one candidate after the other, those with the smallest keys first; ties to the first.
-fn fill<K: Ord>(parts: u32, candidates: &[Candidate], key: impl Fn(&Candidate) -> K) -> Taken {
+pub(super) fn fill<K: Ord>(parts: u32, candidates: &[Candidate], key: impl Fn(&Candidate) -> K) -> Taken {
     if parts == 1 {
         let best = candidates.iter().min_by_key(|candidate| key(candidate));
         return in_order(parts, best.into_iter());

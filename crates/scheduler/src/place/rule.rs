@@ -69,6 +69,8 @@ pub enum PlacementRule {
     /// Slurm's `topology/tree`: one leaf switch of the cluster's [tree](Fleet::tree) after the other. A job can wait for
     /// [few switches](switchyard_model::JobOption::SWITCHES).
     Tree,
+    /// The nodes with the highest [`node_score`](crate::CustomScheduler::node_score), each filled before the next.
+    Custom,
 }
 
 impl PlacementRule {
@@ -87,7 +89,7 @@ impl PlacementRule {
     pub const NAMES: [&str; 7] =
         ["first-fit", "best-fit", "worst-fit", "topology", "domain", "least-fragmentation", "consecutive"];
 
-    /// Every rule.
+    /// Every built-in rule.
     pub fn all() -> impl Iterator<Item = PlacementRule> + Clone {
         PlacementRule::ALL.into_iter().chain([PlacementRule::Block, PlacementRule::Tree])
     }
@@ -118,6 +120,7 @@ impl PlacementRule {
             PlacementRule::Consecutive => "consecutive",
             PlacementRule::Block => "block",
             PlacementRule::Tree => "tree",
+            PlacementRule::Custom => "custom",
         }
     }
 
@@ -147,6 +150,7 @@ impl PlacementRule {
             PlacementRule::Tree => {
                 "Slurm's topology/tree: tries to place a job on a small number of nearby leaf switches."
             }
+            PlacementRule::Custom => "The nodes with the highest score from your scheduler.",
         }
     }
 
@@ -225,6 +229,7 @@ impl PlacementRule {
             PlacementRule::FirstFit => greedy::in_order(parts, candidates.iter()),
             PlacementRule::BestFit => greedy::least_left(parts, each, candidates),
             PlacementRule::WorstFit => greedy::most_left(parts, each, candidates),
+            PlacementRule::Custom => greedy::fill(parts, candidates, view.custom_rank()),
             PlacementRule::Domain if each.gpus > 0 => {
                 subtree::smallest(view, each, &Level::DOMAINS, candidates, parts)
             }

@@ -8,7 +8,7 @@ use super::candidate::Candidate;
 /// Chooses `n` of a candidate's GPUs; `None` when it has fewer.
 pub(super) fn pick(rule: PlacementRule, fleet: &Fleet, from: &Candidate, n: u32) -> Option<GpuSet> {
     let slots = from.slots;
-    if rule == PlacementRule::FirstFit || n == 0 || n >= slots.len() {
+    if matches!(rule, PlacementRule::FirstFit | PlacementRule::Custom) || n == 0 || n >= slots.len() {
         return slots.lowest(n);
     }
     let domains = fleet.domains_at(from.node).map(|domain| domain.gpus.intersection(slots));

@@ -1,13 +1,15 @@
 //! What a rule chooses from: the nodes as they are now, or as they are going to be.
 
-use switchyard_model::{Fleet, GpuSet, NodeId, Resources};
+use switchyard_model::{Fleet, GpuSet, NodeId, Resources, SimTime};
 
 use super::candidate::Candidate;
 use super::layout::Layout;
 use super::mix::Mix;
 use crate::cluster::Pending;
+use crate::custom::{JobView, NodeView, Runner};
 use crate::free_tree::FreeTree;
 use crate::pass::free_capacity::FreeCapacity;
+use crate::pass::ranking::Rank;
 use crate::request::parts_on;
 
 /// What a job may use of a node, and which GPUs; `None` if it may not go there.
@@ -27,6 +29,9 @@ pub(super) struct PlacementView<'a> {
     mix: Option<&'a Mix>,
     /// The most that may be taken of each node.
     cap: Option<&'a [Resources]>,
+    /// The scheduler that scores the nodes, under a custom rule.
+    custom: Option<&'a Runner>,
+    now: SimTime,
 }
 
 impl<'a> PlacementView<'a> {
@@ -44,7 +49,28 @@ impl<'a> PlacementView<'a> {
     pub(super) fn then(job: &'a Pending, room: &'a FreeCapacity, usable: &'a Usable<'a>) -> Option<Self> {
         let fleet = room.fleet()?;
         let layout = room.topology.layout().map(|layout| layout.of(job));
-        Some(PlacementView { job, fleet, layout, usable, tree: None, mix: room.mix(), cap: None })
+        let (custom, now) = (room.custom(), room.now());
+        Some(PlacementView {
+            job,
+            fleet,
+            layout,
+            usable,
+            tree: None,
+            mix: room.mix(),
+            cap: None,
+            custom,
+            now,
+        })
+    }
+
+    /// A sort key that puts the node with the highest custom score first.
+    pub(super) fn custom_rank(&self) -> impl Fn(&Candidate) -> Rank {
+        let job = JobView::pending(self.job, self.now);
+        move |candidate| {
+            let node = self.fleet.node(candidate.node).map(|node| NodeView::new(node, &candidate.free));
+            let score = self.custom.zip(node).and_then(|(custom, node)| custom.node_score(&job, &node));
+            Rank::new(0, -score.unwrap_or(0.0))
+        }
     }
 
     /// Who could take at least one part, in node order.

@@ -22,6 +22,7 @@ use switchyard_model::{JobId, SimTime};
 use switchyard_queues::Kind;
 
 use crate::Cluster;
+use crate::custom::CustomPass;
 use crate::pass::Pass;
 
 use conservative::Conservative;
@@ -90,6 +91,8 @@ pub enum Discipline {
     /// Kueue, Volcano or KAI, on the [cluster's queues](Cluster::queues). A job starts once all its pods are bound. An
     /// evicted job is requeued whole, at once and with its original submit time. There are no reservations.
     Queues(Kind),
+    /// The [`schedule`](crate::CustomScheduler::schedule) function of a custom scheduler. There are no reservations.
+    Custom,
 }
 
 impl Discipline {
@@ -147,6 +150,7 @@ pub(crate) enum DisciplineState {
     Slurm(Box<Slurm>),
     Kubernetes(Box<Kubernetes>),
     Quotas(Box<Quotas>),
+    Custom(CustomPass),
 }
 
 impl DisciplineState {
@@ -168,6 +172,7 @@ impl DisciplineState {
                 DisciplineState::Kubernetes(Box::new(Kubernetes::new(*profile)))
             }
             Discipline::Queues(kind) => DisciplineState::Quotas(Box::new(Quotas::new(*kind))),
+            Discipline::Custom => DisciplineState::Custom(CustomPass::default()),
         }
     }
 
@@ -194,13 +199,14 @@ impl DisciplineState {
             DisciplineState::Slurm(slurm) => slurm.run(pass, planned),
             DisciplineState::Kubernetes(kubernetes) => kubernetes.run(pass),
             DisciplineState::Quotas(quotas) => quotas.run(pass),
+            DisciplineState::Custom(custom) => custom.run(pass),
         }
     }
 
     /// When the next pass is due even if nothing else happens.
     pub(crate) fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         match self {
-            DisciplineState::Easy(_) => None,
+            DisciplineState::Easy(_) | DisciplineState::Custom(_) => None,
             DisciplineState::Conservative(conservative) => conservative.wake_at(cluster, now),
             DisciplineState::Slurm(slurm) => slurm.wake_at(cluster, now),
             DisciplineState::Kubernetes(kubernetes) => kubernetes.wake_at(),

@@ -103,6 +103,8 @@ pub enum Reason {
         /// What will let the scheduler reach it.
         passing: PassingBy,
     },
+    /// The job fits, but a custom scheduler didn't start it.
+    NotChosen,
     /// It would fit if all nodes were in service, with all their GPUs.
     NodesUnavailable {
         /// The job's request.

@@ -55,6 +55,7 @@ impl Reason {
                 "A running job has to finish before reservations can move earlier.".to_owned()
             }
             Reason::NotReached { .. } => "A scheduling pass or backfill cycle has to reach it.".to_owned(),
+            Reason::NotChosen => "Your scheduler has to start it.".to_owned(),
             Reason::NodesUnavailable { unavailable: 0, .. } => {
                 "The broken GPUs have to be reset, or their nodes restarted.".to_owned()
             }

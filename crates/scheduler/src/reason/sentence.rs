@@ -47,6 +47,7 @@ impl Reason {
                 write!(f, "Queued behind job {head}.", head = wording.job(*head))
             }
             Reason::NotReached { .. } => write!(f, "Fits, but the scheduler has not reached it yet."),
+            Reason::NotChosen => write!(f, "Fits, but your scheduler didn't start it."),
             Reason::NodesUnavailable { ask, unavailable: 0, broken_gpus, .. } => {
                 write!(f, "Needs {}; {} broken.", pieces(ask), gpus_are(*broken_gpus))
             }

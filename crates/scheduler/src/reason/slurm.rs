@@ -24,7 +24,7 @@ impl Reason {
             Reason::Topology(problem) => problem.slurm_code(),
             Reason::Licences { .. } => "Licenses",
             Reason::WouldDelayReservation { .. } | Reason::BehindHead { .. } => "Priority",
-            Reason::NotReached { .. } => "None",
+            Reason::NotReached { .. } | Reason::NotChosen => "None",
             Reason::NodesUnavailable { .. } => "ReqNodeNotAvail",
             Reason::ReservedNodes { maintenance: true, .. } => "ReqNodeNotAvail, Reserved for maintenance",
             Reason::ReservedNodes { .. } => "ReqNodeNotAvail, May be reserved for other job",

@@ -220,6 +220,9 @@ impl Driver {
     /// One scheduling pass. Whether it freed nodes at once, so that another is due.
     fn pass(&mut self) -> Result<bool, ReplayError> {
         let plan = self.scheduler.plan(&self.cluster, self.now);
+        if let Some(error) = self.scheduler.custom_error() {
+            return Err(ReplayError::Custom(error.clone()));
+        }
         self.note_eviction_loop();
         if self.scheduler.explains() {
             self.last = Some((self.now, plan.clone()));

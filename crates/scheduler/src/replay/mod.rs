@@ -27,7 +27,7 @@ use switchyard_queues::QueueError;
 use thiserror::Error;
 
 use crate::metrics::UsageLedger;
-use crate::{ClusterError, Policy};
+use crate::{ClusterError, CustomError, Policy};
 
 pub use conditions::{Conditions, PartFault, Stopped};
 use driver::Driver;
@@ -107,6 +107,9 @@ pub enum ReplayError {
     /// The queues are invalid, or a job's account has none.
     #[error(transparent)]
     Queues(#[from] QueueError),
+    /// A custom scheduler failed.
+    #[error("your scheduler failed: {0}")]
+    Custom(CustomError),
 }
 
 /// Runs `jobs` on `fleet` under `policy` until all that can run have ended.

@@ -74,6 +74,14 @@ pub enum SettingError {
         /// The policy's name.
         policy: String,
     },
+    /// A Kubernetes scheduler was given a custom scheduler.
+    #[error(
+        "policy {policy} does its own ordering and placement, so it can't run your scheduler; use fcfs, easy, conservative or slurm"
+    )]
+    KubernetesScript {
+        /// The policy's name.
+        policy: String,
+    },
     /// The priority settings are invalid.
     #[error(transparent)]
     Priority(#[from] PriorityError),
@@ -123,7 +131,7 @@ impl Policy {
             };
             let mut options = (*self.order.options()).clone();
             let notes = options.set(&mut rules, key, value)?;
-            self.order = Order::of_priorities(rules, options);
+            *self.order.built_in_mut() = Order::of_priorities(rules, options);
             return Ok(notes);
         }
         if preempt::is_ours(key) {
@@ -181,6 +189,9 @@ impl Policy {
     /// # Errors
     /// When the priority settings are invalid, or a Kubernetes policy is given an order, placement or preemption.
     pub fn check(&self) -> Result<(), SettingError> {
+        if self.discipline.binds_pods() && self.order.custom().is_some() {
+            return Err(SettingError::KubernetesScript { policy: self.name.to_string() });
+        }
         let has_parts =
             self.order != Order::Fifo || self.placement != PlacementRule::FirstFit || self.preempt.is_some();
         if self.discipline.binds_pods() && has_parts {

@@ -8,6 +8,7 @@ use switchyard_experiment::replay::{has_teams, reservations_caveat};
 use switchyard_experiment::settings::{Unused, Variant};
 use switchyard_experiment::text::counted;
 use switchyard_experiment::trial::Trial;
+use switchyard_scheduler::Policy;
 use switchyard_workload::kubernetes::PodTrace;
 
 use super::Experiment;
@@ -80,6 +81,22 @@ pub fn run(
         slowdown: experiment.slowdown,
     };
     Ok(Runs { design, trials, recorded, unused })
+}
+
+/// The variants, followed by a copy of each one that can run a custom scheduler. `customize` adds that scheduler.
+pub fn with_custom_copies(
+    mut variants: Vec<Variant>,
+    customize: &dyn Fn(Policy) -> Policy,
+) -> Result<Vec<Variant>, Error> {
+    let mut copies = variants.clone();
+    copies.iter_mut().for_each(|copy| copy.policy = customize(copy.policy.clone()));
+    let problem = copies.first().and_then(|copy| copy.policy.check().err());
+    copies.retain(|copy| copy.policy.check().is_ok());
+    if let Some(problem) = problem.filter(|_| copies.is_empty()) {
+        return Err(problem.into());
+    }
+    variants.extend(copies);
+    Ok(variants)
 }
 
 /// Gives each variant a name of its own, and checks that there are at least two.

@@ -18,6 +18,7 @@ mod progress_strip;
 mod query;
 mod queues;
 mod requests;
+mod scripts;
 mod sensors;
 mod setup;
 mod weight;
@@ -235,6 +236,7 @@ impl World {
             }
             Command::Inject(fault) | Command::Repair(fault) => self.check_fault(fault)?,
             Command::SetPolicy(_) | Command::SetQueues(_) => self.check_queue_change(command)?,
+            Command::SetScript(text) => self.policy_for_script(text).map(drop)?,
             Command::SetLimits(model) => limit_model(model).map(drop)?,
             Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
             Command::SubmitJob(job) => self.job_for(job).map(drop)?,
@@ -275,6 +277,7 @@ impl World {
         match command {
             Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), context),
             Command::SetPolicy(name) => self.login.ask(Op::SetPolicy(Arc::clone(name)), context),
+            Command::SetScript(text) => self.set_script(text)?,
             Command::Ask { at, by } => self.login.inquire(*at, *by, context),
             Command::Order(order) => {
                 if let Some(order_error) = context.recorder.cluster_state().order_error(*order) {

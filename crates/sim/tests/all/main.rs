@@ -27,6 +27,7 @@ mod replay_equals_world;
 mod same_bits;
 mod scenario_sites;
 mod scenarios;
+mod scripts;
 mod services;
 mod silent_faults;
 mod snapshots;

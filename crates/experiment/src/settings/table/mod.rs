@@ -80,6 +80,7 @@ pub(super) static ALL: &[&Setting] = &[
     &BORROW,
     &RECLAIM,
     &NIC_FAILOVER,
+    &SCRIPT,
 ];
 
 /// An entry that every front end supports and that always has an effect. Entries override what differs.

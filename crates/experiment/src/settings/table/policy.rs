@@ -1,11 +1,11 @@
 //! The settings that choose a scheduling policy and modify it.
 
-use switchyard_scheduler::{Discipline, NamedPolicy, Order, PlacementRule};
+use switchyard_scheduler::{Discipline, NamedPolicy, Order, PlacementRule, Script};
 
 use super::setting;
 use crate::settings::Group::Policy;
 use crate::settings::policy::part_name;
-use crate::settings::{Setting, Usage, values};
+use crate::settings::{Setting, Source, Usage, values};
 
 const PREEMPTION_TYPES: [&str; 4] = ["qos", "partition", "none", "never"];
 
@@ -22,6 +22,7 @@ pub static ORDER: Setting = Setting {
     help: "Override the policy's queue order",
     choices: || Order::NAMES.into_iter().chain(["multifactor"]).collect(),
     example: "shortest",
+    ignored: |run| run.policy.hooks().priority.then_some("the script's priority function orders the queue"),
     ..setting(Policy, "order", "NAME", field!(order, |name| part_name("order", name)))
 };
 
@@ -29,6 +30,7 @@ pub static DISCIPLINE: Setting = Setting {
     help: "Override the policy's backfill rule",
     choices: || Discipline::NAMES.to_vec(),
     example: "strict",
+    ignored: with_schedule,
     ..setting(Policy, "discipline", "NAME", field!(discipline, |name| part_name("discipline", name)))
 };
 
@@ -36,13 +38,26 @@ pub static PLACEMENT: Setting = Setting {
     help: "Override how the policy selects nodes",
     choices: || PlacementRule::all().map(PlacementRule::name).collect(),
     example: "best-fit",
+    ignored: |run| {
+        run.policy.hooks().node_score.then_some("the script's node_score function places the jobs")
+    },
     ..setting(Policy, "placement", "NAME", field!(placement, |name| part_name("placement", name)))
 };
 
 pub static BACKFILL: Setting = Setting {
     help: "Turn the policy's backfill on or off",
     example: "off",
+    ignored: with_schedule,
     ..setting(Policy, "backfill", "on|off", field!(backfill, values::switch, |on| values::print_switch(*on)))
+};
+
+pub static SCRIPT: Setting = Setting {
+    help: "Schedule with your own Rhai script\n\n\
+           fn priority(job) orders the queue, highest first, and fn node_score(job, node) places jobs. Both keep the policy's \
+           backfill rule. fn schedule(cluster) replaces that rule, and starts jobs itself.",
+    example: "fn priority(job) { -job.limit_minutes }",
+    source: Source::Contents,
+    ..setting(Policy, "script", "FILE", field!(script, compile, |script| script.text().to_owned()))
 };
 
 pub static PREEMPT: Setting = Setting {
@@ -89,6 +104,14 @@ pub static WEIGHT_SIZE: Setting = Setting {
     ignored: without_multifactor,
     ..setting(Policy, "weight-size", "N", field!(weight_size, weight))
 };
+
+fn compile(text: &str) -> Result<Script, String> {
+    Script::compile(text).map_err(|error| error.to_string())
+}
+
+fn with_schedule(run: &Usage<'_>) -> Option<&'static str> {
+    run.policy.hooks().schedule.then_some("the script's schedule function decides which jobs start")
+}
 
 fn preemption_type(text: &str) -> Result<String, String> {
     if !PREEMPTION_TYPES.contains(&text) {

@@ -215,6 +215,11 @@ impl LeaderController {
         self.planner.scheduler.priority_of(self.planner.cluster.as_ref()?, job, now)
     }
 
+    /// The priority that a custom scheduler gives a pending job at `now`.
+    pub fn score_of(&self, job: JobId, now: SimTime) -> Option<f64> {
+        self.planner.scheduler.score_of(self.planner.cluster.as_ref()?, job, now)
+    }
+
     /// The leader's scheduler.
     pub const fn scheduler(&self) -> &Scheduler {
         &self.planner.scheduler

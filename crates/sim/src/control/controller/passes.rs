@@ -115,6 +115,9 @@ impl LeaderController {
         context.passes += 1;
         cluster.follow_outages(context.now);
         let mut plan = self.planner.scheduler.plan(cluster, context.now);
+        if let Some(error) = self.planner.scheduler.custom_error() {
+            context.script_error = Some((self.planner.scheduler.policy().order.clone(), error.clone()));
+        }
         if context.broken != Broken::default() {
             mislead(&mut plan, &self.planner.scheduler, cluster, context.broken, context.now);
         }

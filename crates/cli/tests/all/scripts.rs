@@ -1,0 +1,78 @@
+//! `--script` in each command, and scripts in scenario files.
+
+use serde_json::json;
+
+use crate::common::{figures, file, scratch, switchyard};
+
+const SHORTEST: &str = "fn priority(job) { -job.limit_minutes }\n";
+const JOBS: [&str; 2] = ["--generate", "yard:150:1"];
+
+fn scenario(name: &str, more: &serde_json::Value) -> String {
+    let mut scenario = json!({"version": 1, "name": "s", "seed": 7, "policy": "easy", "workload": {"generate": {"name": "yard", "jobs": 60, "seed": 5}}});
+    scenario.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+    file(name, &scenario.to_string())
+}
+
+#[test]
+fn replay_compare_and_sweep_agree_with_the_built_in_order() {
+    let script = file("agree.rhai", SHORTEST);
+    let replay = |more: &[&str]| {
+        figures(&[&["replay", "--policy", "easy"], &JOBS[..], more].concat())["mean_wait_secs"].clone()
+    };
+    let expected = replay(&["--order", "shortest"]);
+    assert!(expected.is_number() && expected != replay(&[]));
+    assert_eq!(replay(&["--script", &script]), expected);
+
+    let compared =
+        figures(&[&["compare", "--policies", "easy,kubernetes", "--script", &script], &JOBS[..]].concat());
+    let names: Vec<_> = compared["policies"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|policy| policy["name"].as_str().unwrap())
+        .collect();
+    assert!(matches!(names[..], ["easy", "kubernetes", own] if own.starts_with("easy+script=")), "{names:?}");
+
+    let (table, other) = (scratch("scripts.csv"), file("agree-big.rhai", "fn priority(job) { job.gpus }"));
+    drop(std::fs::remove_file(&table));
+    let vary = format!("script={script},{other}");
+    let said = switchyard(
+        &[&["sweep", "--policies", "easy", "--vary", &vary, "--output", table.to_str().unwrap()], &JOBS[..]]
+            .concat(),
+    );
+    assert_eq!(said.code, 0, "{}", said.err);
+    assert_eq!(std::fs::read_to_string(&table).unwrap().matches("easy+script=").count(), 2);
+}
+
+#[test]
+fn a_scenario_can_hold_a_script() {
+    let plain = scenario("script-plain.json", &json!({}));
+    let by_flag = figures(&["run", &plain, "--script", &file("flag.rhai", SHORTEST)]);
+    let windows = file("flag-windows.rhai", &format!("\u{feff}{}", SHORTEST.replace('\n', "\r\n")));
+    assert_eq!(figures(&["run", &plain, "--script", &windows])["digest"], by_flag["digest"]);
+    assert_ne!(figures(&["run", &plain])["digest"], by_flag["digest"]);
+
+    let own = json!({"policy": "mine", "policies": [{"name": "mine", "order": {"script": SHORTEST}, "discipline": "easy_count"}]});
+    assert_eq!(figures(&["run", &scenario("script-own.json", &own)])["digest"], by_flag["digest"]);
+
+    let later = json!({"interventions": [{"at": "1 min", "do": {"set_script": "fn priority(job) {\n job.runtime }"}}]});
+    let said = switchyard(&["run", &scenario("script-later.json", &later)]);
+    assert!(said.code == 2 && said.err.contains("line 2: a job has no field \"runtime\""), "{}", said.err);
+}
+
+#[test]
+fn errors_give_the_line() {
+    let replay = |policy: &str, script: &str| {
+        switchyard(&[&["replay", "--policy", policy, "--script", script], &JOBS[..]].concat())
+    };
+    let said = replay("easy", &file("syntax.rhai", "\n\nfn priority(job) { 1 + }"));
+    assert!(said.code != 0 && said.err.contains("syntax.rhai: line 3"), "{}", said.err);
+    let said = replay("easy", &file("endless.rhai", "fn priority(job) {\n  loop {}\n}"));
+    assert!(
+        said.code == 2 && said.err.contains("line 2") && said.err.contains("endless loop"),
+        "{}",
+        said.err
+    );
+    let said = replay("kueue", &file("kueue.rhai", SHORTEST));
+    assert!(said.code == 2 && said.err.contains("can't run your scheduler"), "{}", said.err);
+}

@@ -1,0 +1,4 @@
+// A job goes to the node with the highest score.
+fn node_score(job, node) {
+    node.idle_gpus  // emptiest node first
+}

@@ -1,0 +1,134 @@
+//! Schedulers that users write: in Rust with [`CustomScheduler`], or in [Rhai](https://rhai.rs) as a [`Script`].
+//!
+//! This one starts the job with the shortest time limit first, and keeps EASY backfill:
+//!
+//! ```
+//! use std::sync::Arc;
+//! use switchyard_scheduler::{CustomError, CustomScheduler, Hooks, JobView, Policy};
+//!
+//! struct ShortestFirst;
+//!
+//! impl CustomScheduler for ShortestFirst {
+//!     fn hooks(&self) -> Hooks {
+//!         Hooks::PRIORITY
+//!     }
+//!
+//!     fn priority(&self, job: &JobView) -> Result<f64, CustomError> {
+//!         Ok(-job.limit_minutes)
+//!     }
+//! }
+//!
+//! let policy = Policy::named("easy")?.with_custom(Arc::new(ShortestFirst));
+//! assert!(policy.has_backfill());
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+
+mod cluster_view;
+mod order;
+mod pass;
+mod runner;
+mod script;
+mod views;
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::JobId;
+
+pub use cluster_view::ClusterView;
+pub use order::CustomOrder;
+pub(crate) use pass::CustomPass;
+pub(crate) use runner::Runner;
+pub use script::{Example, Script};
+pub use views::{JobView, NodeView};
+
+/// A scheduler of your own. Implement any of its three functions, and list them in [`hooks`](Self::hooks).
+///
+/// The functions may be called at any time and in any order, for example to forecast start times. A run is only reproducible
+/// if their results depend on nothing but their arguments. An error ends a replay.
+pub trait CustomScheduler: Send + Sync {
+    /// Which of the other functions to call.
+    fn hooks(&self) -> Hooks;
+
+    /// Orders the queue, highest first. Ties go to the job that arrived first.
+    ///
+    /// # Errors
+    /// When the scheduler can't go on.
+    fn priority(&self, _job: &JobView) -> Result<f64, CustomError> {
+        Ok(0.0)
+    }
+
+    /// Scores a node that has room for the job, or for a part of it. The job goes to the nodes with the highest scores.
+    ///
+    /// # Errors
+    /// When the scheduler can't go on.
+    fn node_score(&self, _job: &JobView, _node: &NodeView) -> Result<f64, CustomError> {
+        Ok(0.0)
+    }
+
+    /// Starts jobs, in place of the policy's backfill rule. It is called whenever a job or a node has changed.
+    ///
+    /// # Errors
+    /// When the scheduler can't go on.
+    fn schedule(&self, _cluster: &mut ClusterView) -> Result<(), CustomError> {
+        Ok(())
+    }
+}
+
+/// Which functions a [`CustomScheduler`] has. Combine them with struct update syntax.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Hooks {
+    /// [`CustomScheduler::priority`] orders the queue.
+    pub priority: bool,
+    /// A job's priority doesn't change while it is pending, so it is computed only once.
+    pub priority_is_fixed: bool,
+    /// [`CustomScheduler::node_score`] places jobs.
+    pub node_score: bool,
+    /// [`CustomScheduler::schedule`] starts jobs.
+    pub schedule: bool,
+}
+
+impl Hooks {
+    /// No functions.
+    pub const NONE: Hooks =
+        Hooks { priority: false, priority_is_fixed: false, node_score: false, schedule: false };
+    /// Only `priority`.
+    pub const PRIORITY: Hooks = Hooks { priority: true, ..Hooks::NONE };
+    /// Only `node_score`.
+    pub const NODE_SCORE: Hooks = Hooks { node_score: true, ..Hooks::NONE };
+    /// Only `schedule`.
+    pub const SCHEDULE: Hooks = Hooks { schedule: true, ..Hooks::NONE };
+}
+
+/// Why a custom scheduler failed, or a script doesn't compile.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct CustomError {
+    /// What went wrong, without the position or the job.
+    pub message: String,
+    /// The line of the script, starting at 1.
+    pub line: Option<u32>,
+    /// The column of the script, starting at 1.
+    pub column: Option<u32>,
+    /// The job that was being scored.
+    pub job: Option<JobId>,
+}
+
+impl CustomError {
+    /// An error without a position.
+    pub fn new(message: impl Into<String>) -> CustomError {
+        CustomError { message: message.into(), line: None, column: None, job: None }
+    }
+}
+
+impl fmt::Display for CustomError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(line) = self.line {
+            write!(f, "line {line}: ")?;
+        }
+        f.write_str(&self.message)?;
+        self.job.map_or(Ok(()), |job| write!(f, " (for job {job})"))
+    }
+}
+
+impl std::error::Error for CustomError {}

@@ -1,0 +1,176 @@
+//! How a policy holds a custom scheduler.
+
+use std::fmt;
+use std::sync::Arc;
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+use super::{CustomScheduler, Hooks, Runner, Script};
+use crate::{Discipline, Order, PlacementRule, Policy};
+
+/// A custom scheduler, and the order that applies if it has no `priority`.
+///
+/// The policy's placement rule and discipline use the same scheduler if they are `Custom`. In JSON, this is the text of the
+/// script, or `{"text": ..., "order": ...}`. A scheduler that isn't a script can't be written to JSON.
+#[derive(Clone)]
+pub struct CustomOrder {
+    code: Code,
+    pub(crate) base: Box<Order>,
+}
+
+#[derive(Clone)]
+enum Code {
+    Script(Script),
+    Native(Arc<dyn CustomScheduler>),
+}
+
+impl CustomOrder {
+    /// The script, unless the scheduler is written in another language.
+    pub const fn script(&self) -> Option<&Script> {
+        if let Code::Script(script) = &self.code { Some(script) } else { None }
+    }
+
+    /// Which functions the scheduler has.
+    pub fn hooks(&self) -> Hooks {
+        match &self.code {
+            Code::Script(script) => script.hooks(),
+            Code::Native(scheduler) => scheduler.hooks(),
+        }
+    }
+
+    pub(crate) fn runner(&self) -> Runner {
+        Runner::new(match &self.code {
+            Code::Script(script) => Arc::new(script.clone()),
+            Code::Native(scheduler) => Arc::clone(scheduler),
+        })
+    }
+}
+
+impl Order {
+    /// The custom scheduler, if there is one.
+    pub const fn custom(&self) -> Option<&CustomOrder> {
+        if let Order::Custom(custom) = self { Some(custom) } else { None }
+    }
+
+    /// The order that a custom scheduler leaves in place, or else this order.
+    pub(crate) const fn built_in(&self) -> &Order {
+        if let Order::Custom(custom) = self { &custom.base } else { self }
+    }
+
+    pub(crate) const fn built_in_mut(&mut self) -> &mut Order {
+        match self {
+            Order::Custom(custom) => &mut custom.base,
+            order => order,
+        }
+    }
+}
+
+impl Policy {
+    /// The same policy with a script in place of the parts that the script has functions for. Its name ends in the script's
+    /// [fingerprint](Script::fingerprint).
+    #[must_use]
+    pub fn with_script(self, script: Script) -> Policy {
+        let name = format!("{}+script={}", self.name, script.fingerprint());
+        self.with_code(name, Code::Script(script))
+    }
+
+    /// The same policy with a custom scheduler in place of the parts that it has [functions for](CustomScheduler::hooks).
+    #[must_use]
+    pub fn with_custom(self, scheduler: Arc<dyn CustomScheduler>) -> Policy {
+        let name = format!("{}+custom", self.name);
+        self.with_code(name, Code::Native(scheduler))
+    }
+
+    /// The policy's script, if it has one.
+    pub fn script(&self) -> Option<&Script> {
+        self.order.custom()?.script()
+    }
+
+    /// Which parts of the policy a custom scheduler replaces.
+    pub fn hooks(&self) -> Hooks {
+        self.order.custom().map_or(Hooks::NONE, CustomOrder::hooks)
+    }
+
+    fn with_code(self, name: String, code: Code) -> Policy {
+        let order = Order::Custom(CustomOrder { code, base: Box::new(self.order.built_in().clone()) });
+        Policy { name: name.into(), order, ..self }.following_hooks()
+    }
+
+    /// Sets each part to `Custom` if and only if the custom scheduler has a function for it, so that files needn't say so.
+    ///
+    /// Kubernetes policies are left alone, for [`check`](Self::check) to reject.
+    #[must_use]
+    pub fn following_hooks(mut self) -> Policy {
+        if self.discipline.binds_pods() {
+            return self;
+        }
+        let hooks = self.hooks();
+        if let Order::Custom(custom) = &mut self.order
+            && hooks.priority
+        {
+            *custom.base = Order::Fifo;
+        }
+        self.placement = match self.placement {
+            _ if hooks.node_score => PlacementRule::Custom,
+            PlacementRule::Custom => PlacementRule::FirstFit,
+            rule => rule,
+        };
+        self.discipline = match self.discipline {
+            _ if hooks.schedule => Discipline::Custom,
+            Discipline::Custom => Discipline::Strict,
+            discipline => discipline,
+        };
+        self
+    }
+}
+
+impl PartialEq for CustomOrder {
+    fn eq(&self, other: &CustomOrder) -> bool {
+        self.base == other.base
+            && match (&self.code, &other.code) {
+                (Code::Script(own), Code::Script(other)) => own == other,
+                (Code::Native(own), Code::Native(other)) => Arc::ptr_eq(own, other),
+                _ => false,
+            }
+    }
+}
+
+impl Eq for CustomOrder {}
+
+impl fmt::Debug for CustomOrder {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("CustomOrder").field("script", &self.script()).field("base", &self.base).finish()
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(untagged, expecting = "the text of a script, or an object with \"text\" and \"order\"")]
+enum Stored {
+    Text(String),
+    WithOrder { text: String, order: Box<Order> },
+}
+
+impl Serialize for CustomOrder {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let unstorable =
+            || serde::ser::Error::custom("only a custom scheduler that is a script can be stored");
+        let text = self.script().ok_or_else(unstorable)?.text().to_owned();
+        match *self.base {
+            Order::Fifo => Stored::Text(text),
+            _ => Stored::WithOrder { text, order: self.base.clone() },
+        }
+        .serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for CustomOrder {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<CustomOrder, D::Error> {
+        let (text, base) = match Stored::deserialize(deserializer)? {
+            Stored::Text(text) => (text, Order::Fifo),
+            Stored::WithOrder { text, order } => (text, order.built_in().clone()),
+        };
+        let script =
+            Script::compile(&text).map_err(|error| serde::de::Error::custom(format!("script, {error}")))?;
+        Ok(CustomOrder { code: Code::Script(script), base: Box::new(base) })
+    }
+}

@@ -1,0 +1,117 @@
+//! Jobs, nodes and the cluster as Rhai values.
+
+use std::sync::{Arc, Mutex, PoisonError};
+
+use rhai::{Array, Dynamic, Module};
+
+use super::Fallible;
+use super::limits::{BOXED_ITEM, Budget, too_much_data};
+use crate::custom::{ClusterView, JobView, NodeView};
+
+type Field<T> = (&'static str, fn(&T) -> Dynamic);
+
+const JOB_FIELDS: [Field<JobView>; 11] = [
+    ("gpus", |job| int(job.gpus)),
+    ("nodes", |job| int(job.nodes)),
+    ("pending_minutes", |job| job.pending_minutes.into()),
+    ("limit_minutes", |job| job.limit_minutes.into()),
+    ("team", |job| (*job.team).into()),
+    ("user", |job| (*job.user).into()),
+    ("cpus", |job| int(job.cpus)),
+    ("memory_gib", |job| job.memory_gib.into()),
+    ("remaining_minutes", |job| job.remaining_minutes.into()),
+    ("attempt", |job| int(job.attempt)),
+    ("id", |job| job.id.0.cast_signed().into()),
+];
+
+const NODE_FIELDS: [Field<NodeView>; 8] = [
+    ("idle_gpus", |node| int(node.idle_gpus)),
+    ("idle_cpus", |node| int(node.idle_cpus)),
+    ("idle_memory_gib", |node| node.idle_memory_gib.into()),
+    ("gpus", |node| int(node.gpus)),
+    ("cpus", |node| int(node.cpus)),
+    ("memory_gib", |node| node.memory_gib.into()),
+    ("rack", |node| int(node.rack)),
+    ("id", |node| int(node.id.0)),
+];
+
+const CLUSTER_FIELDS: [Field<ClusterView>; 6] = [
+    ("pending", |cluster| cluster.pending().into_iter().map(Dynamic::from).collect::<Array>().into()),
+    ("running", |cluster| cluster.running().iter().cloned().map(Dynamic::from).collect::<Array>().into()),
+    ("nodes", |cluster| cluster.nodes().into_iter().map(Dynamic::from).collect::<Array>().into()),
+    ("idle_gpus", |cluster| int(cluster.idle_gpus())),
+    ("idle_cpus", |cluster| int(cluster.idle_cpus())),
+    ("idle_memory_gib", |cluster| cluster.idle_memory_gib().into()),
+];
+
+fn int(value: u32) -> Dynamic {
+    i64::from(value).into()
+}
+
+/// The fields of the type that scripts know by this name.
+pub(super) fn fields_of(type_name: &str) -> Option<Vec<&'static str>> {
+    Some(match type_name {
+        "job" => JOB_FIELDS.map(|(name, _)| name).to_vec(),
+        "node" => NODE_FIELDS.map(|(name, _)| name).to_vec(),
+        "cluster" => CLUSTER_FIELDS.map(|(name, _)| name).to_vec(),
+        _ => return None,
+    })
+}
+
+/// Rhai passes values by copy, and all copies of the cluster have to see the same starts.
+#[derive(Clone)]
+pub(super) struct SharedCluster(Arc<Mutex<Metered>>);
+
+struct Metered {
+    cluster: ClusterView,
+    /// The part of [`Budget::items`] that the script has spent on the cluster.
+    spent: i64,
+}
+
+impl SharedCluster {
+    pub(super) fn new(cluster: ClusterView) -> SharedCluster {
+        SharedCluster(Arc::new(Mutex::new(Metered { cluster, spent: 0 })))
+    }
+
+    pub(super) fn take(&self) -> ClusterView {
+        std::mem::take(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner).cluster)
+    }
+
+    /// Runs `work`, which returns its result and its cost.
+    fn metered<T>(&self, work: impl FnOnce(&mut ClusterView) -> (T, i64)) -> Fallible<T> {
+        let mut metered = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let (result, cost) = work(&mut metered.cluster);
+        metered.spent += cost;
+        if metered.spent > Budget::SCHEDULE.items { Err(too_much_data()) } else { Ok(result) }
+    }
+}
+
+pub(super) fn register(library: &mut Module) {
+    library.set_custom_type::<JobView>("job");
+    library.set_custom_type::<NodeView>("node");
+    library.set_custom_type::<SharedCluster>("cluster");
+    for (name, get) in JOB_FIELDS {
+        library.set_getter_fn(name, move |job: &mut JobView| Ok(get(job)));
+    }
+    for (name, get) in NODE_FIELDS {
+        library.set_getter_fn(name, move |node: &mut NodeView| Ok(get(node)));
+    }
+    for (name, get) in CLUSTER_FIELDS {
+        library.set_getter_fn(name, move |cluster: &mut SharedCluster| {
+            cluster.metered(|cluster| {
+                let value = get(cluster);
+                let cost = value.as_array_ref().map_or(0, |items| items.len() as i64 * BOXED_ITEM);
+                (value, cost)
+            })
+        });
+    }
+    library.set_native_fn("fits", |cluster: &mut SharedCluster, job: JobView| {
+        cluster.metered(|cluster| (cluster.fits(job.id), cluster.size() as i64 / 16))
+    });
+    library.set_native_fn("start", |cluster: &mut SharedCluster, job: JobView| {
+        let started = cluster.metered(|cluster| (cluster.start(job.id), cluster.size() as i64 / 16))?;
+        started.map_err(|error| error.message.into())
+    });
+    library.set_native_fn("==", |a: JobView, b: JobView| Ok(a.id == b.id));
+    library.set_native_fn("!=", |a: JobView, b: JobView| Ok(a.id != b.id));
+}

@@ -1,0 +1,220 @@
+//! Custom schedulers written in Rhai.
+//!
+//! A script can come from a link, so it is untrusted. It sees nothing but its arguments, keeps no state between calls, and
+//! runs within the [`limits`]. Those count work instead of time, so a script fails at the same point on every computer.
+
+mod api;
+mod collections;
+mod errors;
+mod limits;
+mod math;
+
+use std::fmt;
+use std::sync::{Arc, LazyLock};
+
+use rhai::packages::{ArithmeticPackage, BasicIteratorPackage, BasicStringPackage, LogicPackage, Package};
+use rhai::{
+    AST, CallFnOptions, Dynamic, Engine, FuncArgs, Module, Position, Scope, ScriptFuncDef, ScriptFuncPayload,
+};
+use switchyard_model::RunDigest;
+
+use self::api::SharedCluster;
+use self::errors::at;
+use self::limits::Budget;
+use super::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
+
+/// The result of a function that a script calls.
+type Fallible<T> = Result<T, Box<rhai::EvalAltResult>>;
+
+/// Every function that scripts can call. Rhai's other packages can sleep, read the clock, or do unbounded work in one step.
+static LIBRARY: LazyLock<Arc<Module>> = LazyLock::new(|| {
+    let mut library = Module::new();
+    ArithmeticPackage::init(&mut library);
+    LogicPackage::init(&mut library);
+    BasicIteratorPackage::init(&mut library);
+    BasicStringPackage::init(&mut library);
+    math::register(&mut library);
+    collections::register(&mut library);
+    api::register(&mut library);
+    library.build_index();
+    Arc::new(library)
+});
+
+/// A compiled [Rhai](https://rhai.rs) script with at least one of `fn priority(job)`, `fn node_score(job, node)` and
+/// `fn schedule(cluster)`. It is cheap to clone.
+#[derive(Clone)]
+pub struct Script(Arc<Compiled>);
+
+struct Compiled {
+    text: String,
+    ast: AST,
+    scoring: Engine,
+    scheduling: Engine,
+    /// Where the result of each function comes from, for errors about that result.
+    priority: Option<Position>,
+    node_score: Option<Position>,
+    schedule: Option<Position>,
+}
+
+/// A script to start from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Example {
+    /// What it does, in a few words.
+    pub name: &'static str,
+    /// The script.
+    pub text: &'static str,
+}
+
+impl Script {
+    /// The longest script, in bytes.
+    pub const MAX_BYTES: usize = 16_384;
+
+    /// The examples that the page offers.
+    pub const EXAMPLES: [Example; 6] = [
+        Example { name: "First come, first served", text: include_str!("../../../scripts/fcfs.rhai") },
+        Example { name: "Short jobs first", text: include_str!("../../../scripts/short-first.rhai") },
+        Example { name: "Big jobs first", text: include_str!("../../../scripts/big-first.rhai") },
+        Example { name: "Cap the wait", text: include_str!("../../../scripts/cap-the-wait.rhai") },
+        Example { name: "Spread across nodes", text: include_str!("../../../scripts/spread.rhai") },
+        Example { name: "EASY backfill", text: include_str!("../../../scripts/easy.rhai") },
+    ];
+
+    /// Compiles a script. Line endings, a byte order mark and whitespace at the end make no difference.
+    ///
+    /// # Errors
+    /// When the text is too long, has a syntax error, or has none of the three functions.
+    pub fn compile(text: &str) -> Result<Script, CustomError> {
+        let text = text.trim_start_matches('\u{feff}').trim_end().replace("\r\n", "\n").replace('\r', "\n");
+        if text.len() > Script::MAX_BYTES {
+            let (length, limit) = (text.len(), Script::MAX_BYTES);
+            return Err(CustomError::new(format!("the script has {length} bytes, but the limit is {limit}")));
+        }
+        let [scoring, scheduling] = [Budget::SCORE, Budget::SCHEDULE].map(|budget| engine(budget, &text));
+        let ast = scoring.compile(&text).map_err(|error| errors::of_syntax(&error, &text))?;
+        let priority = find(&ast, &text, "priority", &["job"])?;
+        let node_score = find(&ast, &text, "node_score", &["job", "node"])?;
+        let schedule = find(&ast, &text, "schedule", &["cluster"])?;
+        if priority.or(node_score).or(schedule).is_none() {
+            let message =
+                "the script needs fn priority(job), fn node_score(job, node) or fn schedule(cluster)";
+            return Err(at(
+                ast.iter_fn_def().map(|function| start_of(function)).min().unwrap_or(Position::START),
+                message,
+            ));
+        }
+        Ok(Script(Arc::new(Compiled { text, ast, scoring, scheduling, priority, node_score, schedule })))
+    }
+
+    /// The script's text, with Unix line endings.
+    pub fn text(&self) -> &str {
+        &self.0.text
+    }
+
+    /// Eight hexadecimal digits that identify the text.
+    pub fn fingerprint(&self) -> String {
+        let mut digest = RunDigest::default();
+        digest.absorb(self.text().as_bytes());
+        digest.to_string().chars().take(8).collect()
+    }
+
+    fn call(&self, engine: &Engine, name: &str, args: impl FuncArgs) -> Fallible<Dynamic> {
+        // The statements outside functions run before each call, and their constants stay in scope.
+        let options = CallFnOptions::new().rewind_scope(false);
+        engine.call_fn_with_options(options, &mut Scope::new(), &self.0.ast, name, args)
+    }
+
+    fn score(
+        &self,
+        name: &str,
+        result_at: Option<Position>,
+        args: impl FuncArgs,
+    ) -> Result<f64, CustomError> {
+        let result_at = result_at.unwrap_or(Position::START);
+        let result = self.call(&self.0.scoring, name, args);
+        let result = result.map_err(|error| errors::of_call(&error, name, Budget::SCORE, result_at))?;
+        match math::number(&result) {
+            Ok(score) if score.is_nan() => Err(at(
+                result_at,
+                format!(
+                    "{name} returned NaN (not a number), which comes from a calculation such as 0.0 / 0.0"
+                ),
+            )),
+            Ok(score) => Ok(score),
+            Err(_) => Err(at(
+                result_at,
+                format!("{name} must return a number, but it returned {}", errors::kind_of(&result)),
+            )),
+        }
+    }
+}
+
+impl CustomScheduler for Script {
+    fn hooks(&self) -> Hooks {
+        Hooks {
+            priority: self.0.priority.is_some(),
+            // No other field of a pending job changes, and a script can't read a field without naming it.
+            priority_is_fixed: !self.text().contains("pending_minutes"),
+            node_score: self.0.node_score.is_some(),
+            schedule: self.0.schedule.is_some(),
+        }
+    }
+
+    fn priority(&self, job: &JobView) -> Result<f64, CustomError> {
+        self.score("priority", self.0.priority, (job.clone(),))
+    }
+
+    fn node_score(&self, job: &JobView, node: &NodeView) -> Result<f64, CustomError> {
+        self.score("node_score", self.0.node_score, (job.clone(), *node))
+    }
+
+    fn schedule(&self, cluster: &mut ClusterView) -> Result<(), CustomError> {
+        let shared = SharedCluster::new(std::mem::take(cluster));
+        let result = self.call(&self.0.scheduling, "schedule", (shared.clone(),));
+        *cluster = shared.take();
+        let fallback = self.0.schedule.unwrap_or(Position::START);
+        result.map(drop).map_err(|error| errors::of_call(&error, "schedule", Budget::SCHEDULE, fallback))
+    }
+}
+
+fn engine(budget: Budget, text: &str) -> Engine {
+    let mut engine = Engine::new_raw();
+    engine.register_global_module(Arc::clone(&LIBRARY)).set_fail_on_invalid_map_property(true);
+    // Rhai's fast `**` calls the platform's `pow`, whose last bit differs between computers.
+    engine.set_fast_operators(!text.contains("**"));
+    limits::apply(&mut engine, budget);
+    engine
+}
+
+/// Finds a function, and returns the position of the statement that gives its result.
+fn find(ast: &AST, text: &str, name: &str, params: &[&str]) -> Result<Option<Position>, CustomError> {
+    let named = || ast.iter_fn_def().filter(|function| function.name == name);
+    let Some(function) = named().find(|function| function.params.len() == params.len()) else {
+        let wrong = named().map(|function| start_of(function)).min();
+        let message = || format!("this function must be written as fn {name}({})", params.join(", "));
+        return wrong.map_or(Ok(None), |position| Err(at(position, message())));
+    };
+    let ScriptFuncPayload::Statements(body) = &function.body;
+    // With `return`, the result could come from anywhere in the function.
+    let last = body.statements().last().filter(|_| !text.contains("return "));
+    Ok(Some(last.map(rhai::Stmt::position).filter(|last| !last.is_none()).unwrap_or(body.position())))
+}
+
+fn start_of(function: &ScriptFuncDef) -> Position {
+    let ScriptFuncPayload::Statements(body) = &function.body;
+    body.position()
+}
+
+impl PartialEq for Script {
+    fn eq(&self, other: &Script) -> bool {
+        self.text() == other.text()
+    }
+}
+
+impl Eq for Script {}
+
+impl fmt::Debug for Script {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Script").field(&self.text()).finish()
+    }
+}
