@@ -12,7 +12,7 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    # As root on Debian, xtask installs Node.js, the browsers, and Hugo. Ubuntu ships its browsers only as snaps.
+    # As root on Debian, xtask installs Node.js, Python, the browsers, and Hugo. Ubuntu ships its browsers only as snaps.
     container:
       image: rust:1-bookworm
       options: --shm-size 2g

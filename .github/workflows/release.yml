@@ -1,4 +1,4 @@
-# For a tag, drafts a release with the command-line tool, the site, the npm package, and checksums, then publishes the package to npm.
+# For a tag, drafts a release with the command-line tool, the site, the npm package, the Python wheels, and checksums, then publishes the package to npm.
 name: Release
 
 on:
@@ -69,6 +69,45 @@ jobs:
           path: archives
           if-no-files-found: error
 
+  wheel:
+    strategy:
+      matrix:
+        include:
+          - { os: ubuntu-24.04, target: x86_64-unknown-linux-gnu }
+          - { os: ubuntu-24.04-arm, target: aarch64-unknown-linux-gnu }
+          - { os: macos-15, target: aarch64-apple-darwin }
+          - { os: macos-15-intel, target: x86_64-apple-darwin }
+          - { os: windows-2025, target: x86_64-pc-windows-msvc }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    env:
+      TARGET: ${{ matrix.target }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.12"
+      - run: rustup toolchain install --no-self-update
+      - name: Build
+        run: |
+          python -m pip install --constraint crates/python/requirements-check.txt 'maturin[zig]'
+          node xtask/publish/licenses.mjs switchyard-python "$TARGET" extension > LICENSE-THIRD-PARTY
+          options=(--release --target "$TARGET" --out wheels)
+          # Zig links against glibc 2.17, so the wheel installs on old clusters too.
+          if [[ "$RUNNER_OS" == Linux ]]; then options+=(--zig --compatibility manylinux2014); fi
+          maturin build "${options[@]}"
+      - name: Check that it installs and runs
+        run: |
+          python -m pip install --no-index --find-links wheels switchyard
+          python -c "import switchyard; print(switchyard.replay(generate='yard:100:1'))"
+      - uses: actions/upload-artifact@v6
+        with:
+          name: wheel-${{ matrix.target }}
+          path: wheels
+          if-no-files-found: error
+
   site:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -91,7 +130,7 @@ jobs:
 
   # The only job that may write runs no code of the project or its dependencies.
   draft:
-    needs: [check, command, site]
+    needs: [check, command, wheel, site]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -2,4 +2,49 @@
 
 export default function init(options: { module_or_path: Response | BufferSource }): Promise<unknown>;
 
+/** Strings are JSON, except for keys, paths and names. */
+export class Simulation {
+  set(key: string, value: string): void;
+  file(path: string, contents: Uint8Array): void;
+  scheduler(name: string, functions: Functions): void;
+  jobs(): string;
+  replay(): string;
+  compare(): string;
+  forecast(): string;
+  cluster(): Cluster;
+  free(): void;
+}
+
+export class Cluster {
+  advance(duration: string): void;
+  finish(): void;
+  inject(action: string): void;
+  copy(): Cluster;
+  notes(): string;
+  state(): string;
+  jobs(): string;
+  nodes(): string;
+  events(): string;
+  free(): void;
+}
+
+export interface Functions {
+  has(name: 'priority' | 'priorityIsFixed' | 'nodeScore' | 'schedule'): boolean;
+  priority(job: string): number;
+  nodeScore(job: string, node: string): number;
+  schedule(cluster: ClusterView): void;
+}
+
+export class ClusterView {
+  pending(): string;
+  running(): string;
+  nodes(): string;
+  idle_gpus(): number;
+  idle_cpus(): number;
+  idle_memory_gib(): number;
+  fits(job: bigint): boolean;
+  start(job: bigint): void;
+  free(): void;
+}
+
 export function version(): string;

@@ -1,29 +1,35 @@
-// Loads the engine's WebAssembly module, in a browser, a web worker or Node.js.
+// Loads the engine's WebAssembly modules, in a browser, a web worker or Node.js.
 
-/** @type {Promise<typeof import('./core.js')> | undefined} */
-let core;
+/** @typedef {typeof import('./core.js')} Bindings */
 
-/**
- * The exports of `crates/js`. All callers share one download and one instance, and a failed download is tried again.
- * @returns {Promise<typeof import('./core.js')>}
- */
-export function loadCore() {
-  core ??= instantiate(import('./core.js'), new URL('./core_bg.wasm', import.meta.url)).catch((error) => {
-    core = undefined;
-    throw error;
-  });
-  return core;
-}
+export const IS_NODE = Boolean(globalThis.process?.versions?.node);
+
+/** The exports of `crates/js`. */
+export const loadCore = loader(() => import('./core.js'), new URL('./core_bg.wasm', import.meta.url));
+
+/** The same exports with the file readers. It doesn't need the core. */
+export const loadFull = loader(() => import('./full.js'), new URL('./full_bg.wasm', import.meta.url));
 
 /**
- * @template {{ default: typeof import('./core.js').default }} Bindings
- * @param {Promise<Bindings>} importing
+ * All callers of the returned function share one download and one instance. A failed download is tried again.
+ * @param {() => Promise<Bindings>} importBindings
  * @param {URL} url
  */
-async function instantiate(importing, url) {
-  const [bindings, module] = await Promise.all([importing, open(url)]);
-  await bindings.default({ module_or_path: module });
-  return bindings;
+function loader(importBindings, url) {
+  /** @type {Promise<Bindings> | undefined} */
+  let loading;
+  const load = async () => {
+    const [bindings, module] = await Promise.all([importBindings(), open(url)]);
+    await bindings.default({ module_or_path: module });
+    return bindings;
+  };
+  return () => {
+    loading ??= load().catch((error) => {
+      loading = undefined;
+      throw error;
+    });
+    return loading;
+  };
 }
 
 /** @param {URL} url */

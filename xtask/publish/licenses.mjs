@@ -1,5 +1,5 @@
 // The license texts of all that is linked into a program, from the crates' own files.
-// node xtask/publish/licenses.mjs PACKAGE TARGET prints them.
+// node xtask/publish/licenses.mjs PACKAGE TARGET [FEATURES] prints them.
 
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -24,11 +24,12 @@ const cargo = (...words) => execFileSync('cargo', [...words, '--locked', '--quie
  * `cargo tree` knows the features of this one build, `cargo metadata` where the sources lie.
  * @param {string} name
  * @param {string} target
+ * @param {string} features
  */
-function linkedCrates(name, target) {
-  const tree = cargo('tree', '--package', name, '--target', target, '--edges', 'normal,no-proc-macro', '--prefix', 'none');
+function linkedCrates(name, target, features) {
+  const tree = cargo('tree', '--package', name, '--target', target, '--features', features, '--edges', 'normal,no-proc-macro', '--prefix', 'none');
   /** @type {Crate[]} */
-  const known = JSON.parse(cargo('metadata', '--format-version', '1', '--filter-platform', target)).packages;
+  const known = JSON.parse(cargo('metadata', '--format-version', '1', '--all-features', '--filter-platform', target)).packages;
   return [...new Set(tree.match(/^\S+ v\S+/gm))].sort().map((line) => {
     const crate = known.find(({ name, version }) => line === `${name} v${version}`);
     if (!crate) throw new Error(`"cargo metadata" does not list ${line}, so its license can't be found.`);
@@ -57,8 +58,8 @@ export function textsOf({ name, license, authors, manifest_path }) {
  * @param {string} name a package of the workspace
  * @param {string} target
  */
-export function licenses(name, target) {
-  const crates = linkedCrates(name, target);
+export function licenses(name, target, features = '') {
+  const crates = linkedCrates(name, target, features);
   const [mit, apache] = [read(CHECKOUT, 'LICENSE-MIT'), read(CHECKOUT, 'LICENSE-APACHE')];
   const fonts = { part: 'Fonts (renamed subsets of IBM Plex)', terms: 'OFL-1.1', texts: [read(CHECKOUT, 'crates/panels/fonts/OFL.txt')] };
   const parts = [
@@ -84,4 +85,4 @@ export function licenses(name, target) {
   return ['Switchyard contains the following software. The license texts follow the list.\n', ...list, ...texts, ''].join('\n');
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) process.stdout.write(licenses(process.argv[2], process.argv[3]));
+if (process.argv[1] === fileURLToPath(import.meta.url)) process.stdout.write(licenses(process.argv[2], process.argv[3], process.argv[4]));

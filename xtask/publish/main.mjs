@@ -7,6 +7,7 @@ import { BEST_QUALITY, Compressor } from './compress.mjs';
 import { CHECKOUT, readFolder, sha256, writeFolder } from './files.mjs';
 import { licenses } from './licenses.mjs';
 import { MINIMAL_ZIP, minimalFolder } from './minimal.mjs';
+import { withoutNames } from './names.mjs';
 import { publishedPage } from './page.mjs';
 import { zip } from './zip.mjs';
 
@@ -25,6 +26,7 @@ async function main() {
   const compressor = new Compressor(resolve(CHECKOUT, process.env.CARGO_TARGET_DIR ?? 'target', 'compressed'));
 
   const { files, firstVisit, version } = await publishedPage(site, compressor, address);
+  for (const [name, bytes] of files) if (/^engine\/.*\.wasm$/.test(name)) files.set(name, withoutNames(bytes));
   for (const [name, bytes] of readFolder(join(CHECKOUT, 'web/hugo'), 'hugo/')) files.set(name, bytes);
   files.set('opengraph.png', readFileSync(join(CHECKOUT, 'assets/poster/opengraph.png')));
   const notices = [licenses('switchyard-app', 'wasm32-unknown-unknown'), files.get('manual/notices.txt')];

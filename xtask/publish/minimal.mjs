@@ -5,6 +5,8 @@
 export const MINIMAL_ZIP = 'switchyard-minimal.zip';
 const LIMIT_BYTES = 12_000_000;
 const LEFT_OUT = /^(manual\/|examples\/|manifest\.json$)|\.(br|zip|wasm|data\.js)$|(?<!\.wasm)\.gz$/;
+/** Figures need only the library's core. */
+const ENGINE_CORE = /^engine\/(load\.js|core\.js|core_bg\.wasm)$/;
 
 /**
  * Keeps only the gzipped module, which the page decompresses itself, so the download is the same on every host.
@@ -12,7 +14,7 @@ const LEFT_OUT = /^(manual\/|examples\/|manifest\.json$)|\.(br|zip|wasm|data\.js
  * @returns {Files}
  */
 export function minimalFolder(published) {
-  const files = new Map([...published].filter(([name]) => !LEFT_OUT.test(name)));
+  const files = new Map([...published].filter(([name]) => (name.startsWith('engine/') ? ENGINE_CORE.test(name) : !LEFT_OUT.test(name))));
   const page = String(files.get('index.html'))
     .replace(/data-module="(.*?)"/, 'data-module="$1.gz"')
     // These would point to files that were left out.

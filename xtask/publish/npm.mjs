@@ -1,4 +1,4 @@
-// Packs the minimal folder as an npm package, and prints the path of the tarball. `cargo xtask dist` runs it.
+// Packs the minimal folder and the library as an npm package, and prints the path of the tarball. `cargo xtask dist` runs it.
 
 import { execSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -24,6 +24,7 @@ function main([site, output, ...rest]) {
   files.set('package.json', Buffer.from(`${JSON.stringify({ name, version, ...fields, repository }, null, 2)}\n`));
   for (const license of ['LICENSE-APACHE', 'LICENSE-MIT']) files.set(license, readFileSync(join(CHECKOUT, license)));
   for (const [path, bytes] of minimalFolder(published)) files.set(`site/${path}`, bytes);
+  for (const [path, bytes] of published) if (/^engine\/.*\.(js|ts|wasm)$/.test(path)) files.set(path, bytes);
 
   const staging = mkdtempSync(join(tmpdir(), 'switchyard-npm-'));
   try {

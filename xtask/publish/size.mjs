@@ -1,4 +1,4 @@
-// Prints what a first visit fetches, from the manifest, and fails if it is too much.
+// Prints what a first visit fetches and the size of the library, from the manifest. Fails if a first visit is too large.
 // node xtask/publish/size.mjs MANIFEST
 
 import { readFileSync } from 'node:fs';
@@ -13,6 +13,8 @@ const LIMITS = /** @type {const} */ ([['brotli', 5_000_000, 'with brotli'], ['by
 /** @type {Manifest} */
 const { first_visit: total, files } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
 console.table({ ...Object.fromEntries(total.files.map((name) => [name, files[name]])), 'first visit': total }, ['bytes', 'gzip', 'brotli']);
+const modules = Object.entries(files).filter(([name]) => /^engine\/.*\.wasm$/.test(name));
+if (modules.length > 0) console.table(Object.fromEntries(modules), ['bytes', 'gzip', 'brotli']);
 for (const [key, limit, how] of LIMITS) {
   if (total[key] < limit) continue;
   console.error(`A first visit downloads ${total[key]} bytes ${how}, but must stay below ${limit}. Run "cargo xtask size --crates" for a breakdown.`);

@@ -16,6 +16,7 @@ Tasks:
   docs                          Build the manual into dist/manual/ and check its links
   test                          Run all checks, including the browser tests
   check-package                 Package the crates, then install and run the command-line tool
+  check-python                  Lint the Python package, then build, install and test its wheel
   check-trunk [--release]       Check that Trunk builds the same site
   measure                       Benchmark WebAssembly against native code (needs Node.js)
   size [--crates]               Report the download size of a first visit
@@ -71,6 +72,8 @@ pub(crate) enum Task {
     },
     /// Package the crates and install the command.
     CheckPackage,
+    /// Lint, build and test the Python package.
+    CheckPython,
     /// Compare the site with what Trunk builds.
     CheckTrunk {
         /// As it is published.
@@ -113,6 +116,7 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         "measure" => Ok(Task::Measure),
         "size" => Ok(Task::Size { crates }),
         "check-package" => Ok(Task::CheckPackage),
+        "check-python" => Ok(Task::CheckPython),
         "check-trunk" => Ok(Task::CheckTrunk { release }),
         "tidy" => Ok(Task::Tidy),
         "test" => Ok(Task::Test),

@@ -4,13 +4,14 @@ use std::path::Path;
 
 use crate::problem::Outcome;
 use crate::run::{command, run, step};
-use crate::{build, docs, node, page, paths, size};
+use crate::{build, docs, engine, node, page, paths, size};
 
 /// Builds, packages and weighs. `url` is where the folder will lie.
 pub(crate) fn dist(url: Option<&str>) -> Outcome {
     // Before the long build, not after it.
     node::ensure_packages()?;
     build::build(true)?;
+    engine::build(true)?;
     package(url)?;
     size::size()?;
     step("Packing the npm package", "a few seconds", || {

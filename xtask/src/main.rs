@@ -19,6 +19,7 @@ mod page;
 mod paths;
 mod problem;
 mod progress;
+mod python;
 mod real_hosts;
 mod run;
 mod serve;
@@ -66,6 +67,7 @@ fn perform(task: &Task) -> Outcome {
         Task::Size { crates: false } => size::size(),
         Task::Size { crates: true } => size::crates(),
         Task::CheckPackage => package::check(),
+        Task::CheckPython => python::lint().and_then(|()| python::test()),
         Task::CheckTrunk { release } => build::build(release).and_then(|_| trunk::check(release)),
         Task::Tidy => tidy::tidy(),
         Task::Test => test::test(),

@@ -24,10 +24,15 @@ pub(crate) fn check() -> Outcome {
 /// It has its own target directory, so that it can run during the tests without replacing the command that they use.
 pub(crate) fn install() -> Command {
     let mut install = cargo(&["install", "--path", "crates/cli", "--locked", "--debug", "--force"]);
-    install.arg("--root").arg(root()).arg("--target-dir").arg(root().join("target"));
+    install.arg("--root").arg(root()).arg("--target-dir").arg(target());
     // Nothing here needs debug information, and it slows down the build.
     install.env("CARGO_PROFILE_DEV_DEBUG", "false");
     install
+}
+
+/// The target directory of [`install`].
+pub(crate) fn target() -> PathBuf {
+    root().join("target")
 }
 
 fn root() -> PathBuf {

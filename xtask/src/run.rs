@@ -80,6 +80,14 @@ impl Background {
     pub(crate) fn start(command: &mut Command) -> Outcome<Background> {
         spawn(command).map(Background)
     }
+
+    /// Waits for it to end, which it must do successfully.
+    pub(crate) fn finish(mut self) -> Outcome {
+        match self.0.wait() {
+            Ok(status) if status.success() => Ok(()),
+            _ => Err(Problem::new("A build in the background failed. See its output above.")),
+        }
+    }
 }
 
 impl Drop for Background {

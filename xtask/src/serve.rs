@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 use tiny_http::{Header, Request, Response, Server};
 
 use crate::problem::{Outcome, Problem};
-use crate::{build, paths};
+use crate::{build, engine, paths};
 
 /// What the page is made from.
 const SOURCES: [&str; 8] =
@@ -27,13 +27,17 @@ pub(crate) fn serve(port: u16, release: bool) -> Outcome {
     build::build(release)?;
     println!("\n== Serving at http://127.0.0.1:{port}/ and watching for changes. Press Ctrl+C to stop.");
     std::thread::spawn(move || answer_all(&server, &paths::site()));
+    // Only the figures need the engine, so the app is served meanwhile.
+    if let Err(problem) = engine::build(release) {
+        println!("\nerror: {problem} Serving the app without the JavaScript library.");
+    }
     loop {
         std::thread::sleep(PAUSE);
         let changed = newest(&paths::root());
         if changed != built {
             built = changed;
-            match build::build(release) {
-                Ok(_) => println!("\n== Rebuilt. Reload http://127.0.0.1:{port}/ to see the changes."),
+            match build::build(release).and_then(|_| engine::build(release)) {
+                Ok(()) => println!("\n== Rebuilt. Reload http://127.0.0.1:{port}/ to see the changes."),
                 Err(problem) => println!("\nerror: {problem} Still serving the previous build."),
             }
         }

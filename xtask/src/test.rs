@@ -6,7 +6,9 @@ use std::time::Instant;
 use crate::problem::{Outcome, Problem};
 use crate::run::{Background, answer, cargo, command, run, run_reading, step, step_table};
 use crate::skipped::{self, Skipped};
-use crate::{apt, browsers, build, dist, node, package, paths, real_hosts, size, tidy, tools, trunk};
+use crate::{
+    apt, browsers, build, dist, engine, node, package, paths, python, real_hosts, size, tidy, tools, trunk,
+};
 
 /// Checks everything, stops at the first failure, and prints how long each step took and what was skipped.
 pub(crate) fn test() -> Outcome {
@@ -31,8 +33,9 @@ fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     step("Repository conventions", "a few seconds", tidy::tidy)?;
     node::ensure_packages()?;
     step("Linting JavaScript", "a few seconds", || run(command("npm").args(["run", "lint"])))?;
+    python::lint()?;
     step("Linting native code", "about two minutes the first time", || {
-        lint(&["--workspace", "--all-targets", HEADLESS])
+        lint(&["--workspace", "--all-targets", HEADLESS, "--features=switchyard-python/extension"])
     })?;
     tools::ensure_wasm_target()?;
     step("Linting the app", "about two minutes the first time", lint_page)?;
@@ -43,14 +46,18 @@ fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     })?;
     // The same goes for the install, since cargo runs only one test executable at a time.
     let install = Background::start(package::install().stderr(Stdio::null()))?;
+    let engine = engine::start_build()?;
     let native = step("Rust tests", "about five minutes", || test_crates(skipped))?;
     package::check()?;
     drop(install);
+    python::test()?;
+    step("Finishing the JavaScript engine", "a few minutes", || engine.finish())?;
     // What is tested is what is published.
     build::build(true)?;
     drop(app);
     real_hosts::check(skipped)?;
     trunk::check(true)?;
+    engine::copy_into_site(true)?;
     dist::package(None)?;
     size::size()?;
     Ok((native, test_in_browser(skipped)?))
@@ -62,7 +69,16 @@ fn lint(arguments: &[&str]) -> Outcome {
 
 /// In the site's own profile, so that build scripts and macros are compiled once for both.
 fn lint_page() -> Outcome {
-    lint(&["--package", "switchyard-app", "--target", tools::WASM, "--profile", "wasm-published"])
+    lint(&[
+        "-p",
+        "switchyard-app",
+        "-p",
+        "switchyard-js",
+        "--target",
+        tools::WASM,
+        "--profile",
+        "wasm-published",
+    ])
 }
 
 /// Runs the ordinary tests, then those ignored tests whose third-party traces are present.

@@ -1,10 +1,13 @@
 //! The WebAssembly module behind `web/engine/`. It is empty on other targets, and `cargo xtask engine` builds it.
 #![cfg(target_arch = "wasm32")]
 
+mod scheduler;
+mod simulation;
+
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The version of this build.
 #[wasm_bindgen]
 pub fn version() -> String {
-    switchyard_experiment::VERSION.to_owned()
+    switchyard::VERSION.to_owned()
 }

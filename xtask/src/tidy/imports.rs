@@ -22,6 +22,7 @@ const LAYERS: &[&str] = &[
     "terminal",
     "run",
     "setup",
+    "switchyard",
     "lessons",
     "link",
     "classroom",
@@ -30,6 +31,7 @@ const LAYERS: &[&str] = &[
     "view",
     "panels",
     "js",
+    "python",
 ];
 
 /// Crates that may depend on no others of ours than these.
@@ -63,7 +65,8 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     };
     let allowed = ONLY.iter().find(|(name, _)| *name == library).map_or(&LAYERS[..layer], |(_, only)| only);
     for (line, dependency) in dependencies(&file.text) {
-        let ours = dependency.strip_prefix("switchyard-");
+        let ours =
+            dependency.strip_prefix("switchyard-").or((dependency == "switchyard").then_some(dependency));
         if ours.is_some_and(|name| name == NEVER || !allowed.contains(&name)) {
             let says = format!("{library} must not depend on {dependency}");
             findings.push(Finding::new(file, line, says));

@@ -11,7 +11,6 @@ use switchyard_experiment::settings::PolicySpec;
 use switchyard_setup::experiment::compare;
 use switchyard_setup::experiment::compare::{Request, Task};
 use switchyard_setup::options::{InputArgs, ReplicateArgs, SlowdownArgs};
-use switchyard_setup::policy;
 use switchyard_setup::setting::MachineOptions;
 
 use crate::exit::Exit;
@@ -76,15 +75,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     let CompareArgs { input, replicates, slowdown, .. } = args;
     let mut session = session::new();
     let machine_options = MachineOptions::read(input, &spec, &mut session)?;
-    let mut plain = spec.clone();
-    let script = plain.script.take();
-    let variant = |name| {
-        policy::build(Some(name), &[&plain], input.form(&spec), input, machine_options.conf(), &session)
-    };
-    let mut variants = args.policies.iter().chain(&spec.policy).map(variant).collect::<Result<_, _>>()?;
-    if let Some(script) = script {
-        variants = compare::with_custom_copies(variants, &|policy| policy.with_script(script.clone()))?;
-    }
+    let variants = compare::variants(&args.policies, &spec, input, &machine_options, &session)?;
     let request = Request { input, replicates, slowdown, curves: args.html.is_some(), metrics: args.metrics };
     let mut execute = |count, task: Task<'_>| {
         let mut runs = Runs::new(count);

@@ -15,6 +15,7 @@ mod inspect;
 mod interruptions;
 mod lab_comparison;
 mod labs;
+mod library;
 mod manual;
 mod merge;
 mod now;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_experiment::comparison::{Design, named_apart};
 use switchyard_experiment::recorded::{Calibration, Check, Waits};
 use switchyard_experiment::replay::{has_teams, reservations_caveat};
-use switchyard_experiment::settings::{Unused, Variant};
+use switchyard_experiment::settings::{PolicySpec, RunSpec, Unused, Variant};
 use switchyard_experiment::text::counted;
 use switchyard_experiment::trial::Trial;
 use switchyard_scheduler::Policy;
@@ -81,6 +81,25 @@ pub fn run(
         slowdown: experiment.slowdown,
     };
     Ok(Runs { design, trials, recorded, unused })
+}
+
+/// The policies that `names` or the `policy` setting name, followed by their copies with the `script` setting.
+pub fn variants(
+    names: &[PolicySpec],
+    spec: &RunSpec,
+    input: &InputArgs,
+    machine_options: &MachineOptions,
+    session: &Session,
+) -> Result<Vec<Variant>, Error> {
+    let mut plain = spec.clone();
+    let script = plain.script.take();
+    let variant =
+        |name| policy::build(Some(name), &[&plain], input.form(spec), input, machine_options.conf(), session);
+    let variants = names.iter().chain(&spec.policy).map(variant).collect::<Result<_, _>>()?;
+    match script {
+        Some(script) => with_custom_copies(variants, &|policy| policy.with_script(script.clone())),
+        None => Ok(variants),
+    }
 }
 
 /// The variants, followed by a copy of each one that can run a custom scheduler. `customize` adds that scheduler.

@@ -1,0 +1,145 @@
+//! A custom scheduler whose functions are written in JavaScript. Jobs and nodes are passed as JSON.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use switchyard::{CustomError, CustomScheduler, Hooks, JobId, JobView, NodeView, Value, json};
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+
+use crate::simulation::with_kind;
+
+#[wasm_bindgen]
+extern "C" {
+    /// The adapter of `web/engine/scheduler.js`.
+    pub type Functions;
+
+    #[wasm_bindgen(method)]
+    fn has(this: &Functions, name: &str) -> bool;
+
+    #[wasm_bindgen(method, catch)]
+    fn priority(this: &Functions, job: &str) -> Result<f64, JsValue>;
+
+    #[wasm_bindgen(method, catch, js_name = nodeScore)]
+    fn node_score(this: &Functions, job: &str, node: &str) -> Result<f64, JsValue>;
+
+    #[wasm_bindgen(method, catch)]
+    fn schedule(this: &Functions, cluster: ClusterView) -> Result<(), JsValue>;
+}
+
+pub(crate) struct Scheduler {
+    functions: Functions,
+    hooks: Hooks,
+}
+
+impl Scheduler {
+    pub(crate) fn new(functions: Functions) -> Scheduler {
+        let hooks = Hooks {
+            priority: functions.has("priority"),
+            priority_is_fixed: functions.has("priorityIsFixed"),
+            node_score: functions.has("nodeScore"),
+            schedule: functions.has("schedule"),
+        };
+        Scheduler { functions, hooks }
+    }
+}
+
+impl CustomScheduler for Scheduler {
+    fn hooks(&self) -> Hooks {
+        self.hooks
+    }
+
+    fn priority(&self, job: &JobView) -> Result<f64, CustomError> {
+        self.functions.priority(&job_json(job).to_string()).map_err(thrown)
+    }
+
+    fn node_score(&self, job: &JobView, node: &NodeView) -> Result<f64, CustomError> {
+        self.functions.node_score(&job_json(job).to_string(), &node_json(node).to_string()).map_err(thrown)
+    }
+
+    fn schedule(&self, cluster: &mut switchyard::ClusterView) -> Result<(), CustomError> {
+        let lent = ClusterView(Arc::new(Mutex::new(std::mem::take(cluster))));
+        let result = self.functions.schedule(lent.clone());
+        *cluster = std::mem::take(&mut lent.get());
+        result.map_err(thrown)
+    }
+}
+
+/// The adapter keeps the exception, and throws it again when the run has ended.
+fn thrown(_: JsValue) -> CustomError {
+    CustomError::new("the function threw an exception")
+}
+
+/// See [`switchyard::ClusterView`]. It is empty after the call of `schedule`.
+#[wasm_bindgen]
+#[derive(Clone)]
+pub struct ClusterView(Arc<Mutex<switchyard::ClusterView>>);
+
+#[wasm_bindgen]
+#[allow(missing_docs, reason = "each method is that of the wrapped type")]
+impl ClusterView {
+    pub fn pending(&self) -> String {
+        self.get().pending().iter().map(job_json).collect::<Value>().to_string()
+    }
+
+    pub fn running(&self) -> String {
+        self.get().running().iter().map(job_json).collect::<Value>().to_string()
+    }
+
+    pub fn nodes(&self) -> String {
+        self.get().nodes().iter().map(node_json).collect::<Value>().to_string()
+    }
+
+    pub fn idle_gpus(&self) -> u32 {
+        self.get().idle_gpus()
+    }
+
+    pub fn idle_cpus(&self) -> u32 {
+        self.get().idle_cpus()
+    }
+
+    pub fn idle_memory_gib(&self) -> f64 {
+        self.get().idle_memory_gib()
+    }
+
+    pub fn fits(&self, job: u64) -> bool {
+        self.get().fits(JobId(job))
+    }
+
+    pub fn start(&self, job: u64) -> Result<(), JsValue> {
+        self.get().start(JobId(job)).map_err(|error| with_kind("scheduler", &error.to_string()))
+    }
+}
+
+impl ClusterView {
+    fn get(&self) -> MutexGuard<'_, switchyard::ClusterView> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn job_json(job: &JobView) -> Value {
+    json!({
+        "id": job.id.0,
+        "gpus": job.gpus,
+        "cpus": job.cpus,
+        "memory_gib": job.memory_gib,
+        "nodes": job.nodes,
+        "pending_minutes": job.pending_minutes,
+        "limit_minutes": job.limit_minutes,
+        "remaining_minutes": job.remaining_minutes,
+        "team": *job.team,
+        "user": *job.user,
+        "attempt": job.attempt,
+    })
+}
+
+fn node_json(node: &NodeView) -> Value {
+    json!({
+        "id": node.id.0,
+        "rack": node.rack,
+        "gpus": node.gpus,
+        "cpus": node.cpus,
+        "memory_gib": node.memory_gib,
+        "idle_gpus": node.idle_gpus,
+        "idle_cpus": node.idle_cpus,
+        "idle_memory_gib": node.idle_memory_gib,
+    })
+}

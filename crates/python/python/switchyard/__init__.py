@@ -1,0 +1,39 @@
+"""A deterministic simulator of GPU clusters and their schedulers.
+
+>>> import switchyard
+>>> result = switchyard.replay(generate="yard:100:1", policy="easy")
+>>> result.metrics["jobs"]
+100
+
+Keyword arguments are the flags of the `switchyard` command, with `_` in place of `-`. Tables are
+dicts of lists, which `pandas.DataFrame` and `polars.DataFrame` accept.
+
+An invalid setting or input raises `ValueError`, a file that can't be read raises `OSError`, and a
+script that fails raises `RuntimeError`. An exception in your scheduler ends the run and propagates.
+"""
+
+from ._cluster import Cluster, State
+from ._convert import Table
+from ._native import VERSION, ClusterView, Job, Node
+from ._runs import Comparison, Forecast, Jobs, Replay, compare, forecast, jobs, replay
+from ._scheduler import Scheduler
+
+__version__ = VERSION
+
+__all__ = [
+    "Cluster",
+    "ClusterView",
+    "Comparison",
+    "Forecast",
+    "Job",
+    "Jobs",
+    "Node",
+    "Replay",
+    "Scheduler",
+    "State",
+    "Table",
+    "compare",
+    "forecast",
+    "jobs",
+    "replay",
+]

@@ -1,0 +1,133 @@
+from collections.abc import Sequence
+from typing import final
+
+from ._scheduler import Scheduler
+
+__all__ = ["VERSION", "Cluster", "ClusterView", "Job", "Node", "Replay", "Simulation"]
+
+VERSION: str
+
+@final
+class Job:
+    """A pending or running job. A scheduler never sees how long it will really run."""
+
+    @property
+    def id(self) -> int:
+        """The job's ID."""
+    @property
+    def gpus(self) -> int:
+        """Its GPUs, on all nodes together."""
+    @property
+    def cpus(self) -> int:
+        """Its CPUs, on all nodes together."""
+    @property
+    def memory_gib(self) -> float:
+        """Its memory in GiB, on all nodes together."""
+    @property
+    def nodes(self) -> int:
+        """The fewest nodes that it fits on, or the nodes that it runs on."""
+    @property
+    def pending_minutes(self) -> float:
+        """How long it has been pending, or was pending before it started."""
+    @property
+    def limit_minutes(self) -> float:
+        """Its time limit."""
+    @property
+    def remaining_minutes(self) -> float:
+        """How much of its time limit is left."""
+    @property
+    def team(self) -> str:
+        """The account that submitted it."""
+    @property
+    def user(self) -> str:
+        """The user who submitted it."""
+    @property
+    def attempt(self) -> int:
+        """The attempt number, starting at 1."""
+
+@final
+class Node:
+    """A node that is in service."""
+
+    @property
+    def id(self) -> int:
+        """Its position in the cluster, starting at 0."""
+    @property
+    def rack(self) -> int:
+        """The position of its rack, starting at 0."""
+    @property
+    def gpus(self) -> int:
+        """All of its GPUs."""
+    @property
+    def cpus(self) -> int:
+        """All of its CPUs."""
+    @property
+    def memory_gib(self) -> float:
+        """All of its memory, in GiB."""
+    @property
+    def idle_gpus(self) -> int:
+        """The GPUs that no job uses."""
+    @property
+    def idle_cpus(self) -> int:
+        """The CPUs that no job uses."""
+    @property
+    def idle_memory_gib(self) -> float:
+        """The memory that no job uses, in GiB."""
+
+@final
+class ClusterView:
+    """The queue, the running jobs and the nodes during one call of `schedule`."""
+
+    @property
+    def pending(self) -> list[Job]:
+        """The jobs that could start, in queue order."""
+    @property
+    def running(self) -> list[Job]:
+        """The running jobs, starting with the one that reaches its time limit first."""
+    @property
+    def nodes(self) -> list[Node]:
+        """The nodes that are in service."""
+    @property
+    def idle_gpus(self) -> int:
+        """The GPUs that no job uses."""
+    @property
+    def idle_cpus(self) -> int:
+        """The CPUs that no job uses."""
+    @property
+    def idle_memory_gib(self) -> float:
+        """The memory that no job uses, in GiB."""
+    def fits(self, job: Job) -> bool:
+        """Return whether the job is pending, and the nodes have room for it now."""
+    def start(self, job: Job) -> None:
+        """Start a pending job. Raises `ValueError` if it doesn't fit."""
+
+# The rest is internal. Its strings are JSON.
+
+@final
+class Simulation:
+    def __new__(cls, settings: str, schedulers: Sequence[Scheduler]) -> Simulation: ...
+    def jobs(self) -> str: ...
+    def replay(self) -> Replay: ...
+    def compare(self) -> str: ...
+    def forecast(self) -> str: ...
+    def cluster(self) -> Cluster: ...
+
+@final
+class Replay:
+    def policy(self) -> str: ...
+    def notes(self) -> list[str]: ...
+    def metrics(self) -> str: ...
+    def jobs(self) -> str: ...
+    def never_started(self) -> str: ...
+
+@final
+class Cluster:
+    def advance(self, duration: str) -> None: ...
+    def finish(self) -> None: ...
+    def inject(self, action: str) -> None: ...
+    def copy(self) -> Cluster: ...
+    def notes(self) -> list[str]: ...
+    def state(self) -> str: ...
+    def jobs(self) -> str: ...
+    def nodes(self) -> str: ...
+    def events(self) -> str: ...

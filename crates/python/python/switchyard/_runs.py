@@ -1,0 +1,128 @@
+"""Runs that go to their end in one call, and their results."""
+
+import json
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any, cast
+
+from . import _native
+from ._convert import Paths, Table, Trace
+from ._scheduler import AnyScheduler, simulation
+
+
+@dataclass(frozen=True)
+class Jobs:
+    """The result of `jobs`."""
+
+    table: Table = field(repr=False)
+    """One row for each job, with times in seconds. It can be passed back as a trace."""
+    notes: list[str]
+    """What the reader skipped or assumed."""
+
+
+class Replay:
+    """The result of `replay`. It can be pickled."""
+
+    policy: str
+    """The name of the policy, with its modifiers."""
+    metrics: dict[str, float]
+    """Every metric that applies, by its ID, such as `mean_pending_s`."""
+    notes: list[str]
+    """What was assumed, skipped or ignored."""
+
+    def __init__(self, native: _native.Replay) -> None:
+        self._native = native
+        self.policy = native.policy()
+        self.metrics = json.loads(native.metrics())
+        self.notes = native.notes()
+
+    @cached_property
+    def jobs(self) -> Table:
+        """One row for each attempt of a job, with times in seconds."""
+        return cast(Table, json.loads(self._native.jobs()))
+
+    @cached_property
+    def never_started(self) -> Table:
+        """One row for each job that never started, with the reason."""
+        return cast(Table, json.loads(self._native.never_started()))
+
+    def __getstate__(self) -> dict[str, object]:
+        names = ("policy", "metrics", "notes", "jobs", "never_started")
+        return {name: getattr(self, name) for name in names}
+
+    def __repr__(self) -> str:
+        return f"Replay(policy={self.policy!r}, metrics={self.metrics}, notes={self.notes})"
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """The result of `compare`."""
+
+    summary: Table = field(repr=False)
+    """One row for each metric and policy, with its paired difference from the first policy."""
+    runs: Table = field(repr=False)
+    """One row for each policy and workload, with a column for each metric."""
+    notes: list[str]
+    """What was assumed, skipped or ignored, and how far the differences can be trusted."""
+
+
+@dataclass(frozen=True)
+class Forecast:
+    """The result of `forecast`."""
+
+    jobs: Table = field(repr=False)
+    """One row for each pending job, with ISO 8601 times in the cluster's time zone."""
+    details: dict[str, Any] = field(repr=False)
+    """Everything that `switchyard now --json` prints."""
+    notes: list[str]
+    """What the forecast assumes."""
+
+
+def jobs(trace: Trace | None = None, **settings: object) -> Jobs:
+    """Load the jobs of a trace, or generate them, as in `jobs(generate="yard:500:1")`."""
+    return Jobs(**json.loads(simulation({"trace": trace, **settings}).jobs()))
+
+
+def replay(
+    trace: Trace | None = None, *, scheduler: AnyScheduler | None = None, **settings: object
+) -> Replay:
+    """Run jobs under one policy, like `switchyard replay`.
+
+    Args:
+        trace: One or more paths, a DataFrame, a dict of columns, or a list of rows. Leave it out
+            to use the `generate` or `mix` setting.
+        scheduler: A priority function or a `Scheduler`, which replaces parts of the policy.
+        **settings: The command's flags, such as `policy="fcfs"`, `nodes=16` or `script="my.rhai"`.
+            The default policy is `easy`.
+    """
+    return Replay(simulation({"trace": trace, **settings}, scheduler).replay())
+
+
+def compare(
+    trace: Trace | None = None,
+    *,
+    policies: str | Iterable[str] | None = None,
+    scheduler: AnyScheduler | Iterable[AnyScheduler] | None = None,
+    **settings: object,
+) -> Comparison:
+    """Run the same jobs under several policies, like `switchyard compare`.
+
+    Args:
+        trace: As in `replay`.
+        policies: Their names, with the baseline first.
+        scheduler: One or more schedulers. Each policy also runs with each of them.
+        **settings: The command's flags, such as `seeds=range(10)` or `slices=8`.
+    """
+    given = {"trace": trace, "policies": policies, **settings}
+    return Comparison(**json.loads(simulation(given, scheduler).compare()))
+
+
+def forecast(snapshot: Paths, **settings: object) -> Forecast:
+    """Predict when the pending jobs of a real cluster will start, like `switchyard now`.
+
+    Args:
+        snapshot: The path of a Slurm snapshot or a kubectl dump, or several paths.
+        **settings: The command's flags, such as `draws=30` or `drain="n[01-04]"`.
+    """
+    return Forecast(**json.loads(simulation({"snapshot": snapshot, **settings}).forecast()))

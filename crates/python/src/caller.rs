@@ -1,0 +1,66 @@
+//! Runs the engine on behalf of Python: releases the GIL, notices Ctrl+C, and turns errors into exceptions.
+
+use std::io;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
+
+use pyo3::exceptions::{PyRuntimeError, PyValueError};
+use pyo3::prelude::*;
+use switchyard::{Error, ErrorKind};
+
+/// Checking for signals needs the GIL, which a busy thread gives up only after 5 ms.
+const SIGNAL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// What the engine's callbacks share with the call that started the run.
+#[derive(Clone)]
+pub(crate) struct Caller {
+    /// A scheduler in Python would have to wait for the GIL in each of its calls, so its runs keep it.
+    keeps_gil: bool,
+    /// What a scheduler or a signal handler raised.
+    exception: Arc<Mutex<Option<PyErr>>>,
+}
+
+impl Caller {
+    pub(crate) fn new(keeps_gil: bool) -> Caller {
+        Caller { keeps_gil, exception: Arc::default() }
+    }
+
+    /// Keeps an exception, to be raised when the run has ended.
+    pub(crate) fn raise_later(&self, exception: PyErr) {
+        self.exception.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(exception);
+    }
+
+    /// A stop check that runs Python's signal handlers now and then.
+    pub(crate) fn stop_check(&self) -> impl Fn() -> bool + Send + Sync + use<> {
+        let (caller, due) = (self.clone(), Mutex::new(Instant::now() + SIGNAL_INTERVAL));
+        move || {
+            let (now, mut due) = (Instant::now(), due.lock().unwrap_or_else(PoisonError::into_inner));
+            if now < *due {
+                return false;
+            }
+            *due = now + SIGNAL_INTERVAL;
+            drop(due);
+            let handled = Python::attach(|py| py.check_signals());
+            handled.map_err(|exception| caller.raise_later(exception)).is_err()
+        }
+    }
+
+    pub(crate) fn run<T: Send>(
+        &self,
+        py: Python<'_>,
+        work: impl FnOnce() -> Result<T, Error> + Send,
+    ) -> PyResult<T> {
+        let result = if self.keeps_gil { work() } else { py.detach(work) };
+        let raised = self.exception.lock().unwrap_or_else(PoisonError::into_inner).take();
+        raised.map_or_else(|| result.map_err(|error| exception(&error)), Err)
+    }
+}
+
+fn exception(error: &Error) -> PyErr {
+    let message = error.to_string();
+    match error.kind() {
+        ErrorKind::Io(kind) => io::Error::new(kind, message).into(),
+        ErrorKind::Setting | ErrorKind::Input => PyValueError::new_err(message),
+        _ => PyRuntimeError::new_err(message),
+    }
+}

@@ -1,0 +1,78 @@
+//! A custom scheduler whose functions are written in Python.
+
+use pyo3::exceptions::PyTypeError;
+use pyo3::prelude::*;
+use switchyard::{CustomError, CustomScheduler, Hooks, JobView, NodeView};
+
+use crate::caller::Caller;
+use crate::views::{ClusterView, Job, Node};
+
+/// The attributes of a `switchyard.Scheduler`.
+#[derive(FromPyObject)]
+pub(crate) struct Functions {
+    pub(crate) name: String,
+    priority: Option<Py<PyAny>>,
+    node_score: Option<Py<PyAny>>,
+    schedule: Option<Py<PyAny>>,
+    priority_is_fixed: bool,
+}
+
+pub(crate) struct Scheduler {
+    pub(crate) functions: Functions,
+    pub(crate) caller: Caller,
+}
+
+impl Scheduler {
+    /// Calls one of the functions, if there is one. Its exception ends the run, and is raised again afterward.
+    fn call<T: Default>(
+        &self,
+        function: Option<&Py<PyAny>>,
+        call: impl FnOnce(&Bound<'_, PyAny>) -> PyResult<T>,
+    ) -> Result<T, CustomError> {
+        let Some(function) = function else { return Ok(T::default()) };
+        Python::attach(|py| call(function.bind(py))).map_err(|exception| {
+            let error = CustomError::new(exception.to_string());
+            self.caller.raise_later(exception);
+            error
+        })
+    }
+}
+
+impl CustomScheduler for Scheduler {
+    fn hooks(&self) -> Hooks {
+        let Functions { priority, node_score, schedule, priority_is_fixed, .. } = &self.functions;
+        Hooks {
+            priority: priority.is_some(),
+            priority_is_fixed: *priority_is_fixed,
+            node_score: node_score.is_some(),
+            schedule: schedule.is_some(),
+        }
+    }
+
+    fn priority(&self, job: &JobView) -> Result<f64, CustomError> {
+        self.call(self.functions.priority.as_ref(), |priority| {
+            number("priority", &priority.call1((Job(job.clone()),))?)
+        })
+    }
+
+    fn node_score(&self, job: &JobView, node: &NodeView) -> Result<f64, CustomError> {
+        self.call(self.functions.node_score.as_ref(), |score| {
+            number("node_score", &score.call1((Job(job.clone()), Node(*node)))?)
+        })
+    }
+
+    fn schedule(&self, cluster: &mut switchyard::ClusterView) -> Result<(), CustomError> {
+        self.call(self.functions.schedule.as_ref(), |schedule| {
+            let lent = Bound::new(schedule.py(), ClusterView(std::mem::take(cluster)))?;
+            let result = schedule.call1((&lent,));
+            *cluster = std::mem::take(&mut lent.try_borrow_mut()?.0);
+            result.map(drop)
+        })
+    }
+}
+
+fn number(function: &str, value: &Bound<'_, PyAny>) -> PyResult<f64> {
+    value
+        .extract()
+        .map_err(|_| PyTypeError::new_err(format!("{function} must return a number, but returned {value:?}")))
+}

@@ -1,0 +1,147 @@
+//! The classes of the `switchyard` crate, with JSON in place of its tables and values.
+
+use std::sync::{Mutex, MutexGuard};
+
+use pyo3::exceptions::{PyRuntimeError, PyValueError};
+use pyo3::prelude::*;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use switchyard::{Map, Value};
+
+use crate::caller::Caller;
+use crate::scheduler::{Functions, Scheduler};
+
+#[pyclass(frozen, module = "switchyard._native")]
+pub(crate) struct Simulation {
+    inner: switchyard::Simulation,
+    caller: Caller,
+}
+
+#[pymethods]
+impl Simulation {
+    #[new]
+    fn new(settings: &str, schedulers: Vec<Functions>) -> PyResult<Simulation> {
+        let caller = Caller::new(!schedulers.is_empty());
+        let mut inner = switchyard::Simulation::new().stop_if(caller.stop_check());
+        for (key, value) in parse::<Map<String, Value>>(settings)? {
+            inner = inner.set(&key, value);
+        }
+        for functions in schedulers {
+            inner = inner.scheduler(&functions.name.clone(), Scheduler { functions, caller: caller.clone() });
+        }
+        Ok(Simulation { inner, caller })
+    }
+
+    fn jobs(&self, py: Python<'_>) -> PyResult<String> {
+        json(&self.caller.run(py, || self.inner.jobs())?)
+    }
+
+    fn replay(&self, py: Python<'_>) -> PyResult<Replay> {
+        self.caller.run(py, || self.inner.replay()).map(Replay)
+    }
+
+    fn compare(&self, py: Python<'_>) -> PyResult<String> {
+        json(&self.caller.run(py, || self.inner.compare())?)
+    }
+
+    fn forecast(&self, py: Python<'_>) -> PyResult<String> {
+        json(&self.caller.run(py, || self.inner.forecast())?)
+    }
+
+    fn cluster(&self, py: Python<'_>) -> PyResult<Cluster> {
+        let inner = Mutex::new(self.caller.run(py, || self.inner.cluster())?);
+        Ok(Cluster { inner, caller: self.caller.clone() })
+    }
+}
+
+#[pyclass(frozen, module = "switchyard._native")]
+pub(crate) struct Replay(switchyard::Replay);
+
+#[pymethods]
+impl Replay {
+    fn policy(&self) -> &str {
+        self.0.policy()
+    }
+
+    fn notes(&self) -> Vec<String> {
+        self.0.notes().to_vec()
+    }
+
+    fn metrics(&self) -> PyResult<String> {
+        json(self.0.metrics())
+    }
+
+    fn jobs(&self) -> PyResult<String> {
+        json(&self.0.jobs())
+    }
+
+    fn never_started(&self) -> PyResult<String> {
+        json(&self.0.never_started())
+    }
+}
+
+#[pyclass(frozen, module = "switchyard._native")]
+pub(crate) struct Cluster {
+    inner: Mutex<switchyard::Cluster>,
+    caller: Caller,
+}
+
+#[pymethods]
+impl Cluster {
+    fn advance(&self, py: Python<'_>, duration: &str) -> PyResult<()> {
+        let (duration, cluster) = (parse::<Value>(duration)?, &mut *self.lock()?);
+        self.caller.run(py, || cluster.advance(duration))
+    }
+
+    fn finish(&self, py: Python<'_>) -> PyResult<()> {
+        let cluster = &mut *self.lock()?;
+        self.caller.run(py, || cluster.finish())
+    }
+
+    fn inject(&self, py: Python<'_>, action: &str) -> PyResult<()> {
+        let (action, cluster) = (parse::<Value>(action)?, &mut *self.lock()?);
+        self.caller.run(py, || cluster.inject(action))
+    }
+
+    fn copy(&self) -> PyResult<Cluster> {
+        Ok(Cluster { inner: Mutex::new(self.lock()?.clone()), caller: self.caller.clone() })
+    }
+
+    fn notes(&self) -> PyResult<Vec<String>> {
+        Ok(self.lock()?.notes().to_vec())
+    }
+
+    fn state(&self) -> PyResult<String> {
+        json(&self.lock()?.state())
+    }
+
+    fn jobs(&self, py: Python<'_>) -> PyResult<String> {
+        // Explaining why jobs are pending can call the scheduler.
+        let cluster = &mut *self.lock()?;
+        json(&self.caller.run(py, move || Ok(cluster.jobs()))?)
+    }
+
+    fn nodes(&self) -> PyResult<String> {
+        json(&self.lock()?.nodes())
+    }
+
+    fn events(&self) -> PyResult<String> {
+        json(&self.lock()?.events())
+    }
+}
+
+impl Cluster {
+    /// Waiting for the lock could never end if the cluster's own scheduler is the caller.
+    fn lock(&self) -> PyResult<MutexGuard<'_, switchyard::Cluster>> {
+        let busy = "the cluster is running, so neither another thread nor its own scheduler can use it";
+        self.inner.try_lock().map_err(|_| PyRuntimeError::new_err(busy))
+    }
+}
+
+fn parse<T: DeserializeOwned>(text: &str) -> PyResult<T> {
+    serde_json::from_str(text).map_err(|error| PyValueError::new_err(error.to_string()))
+}
+
+fn json(value: &impl Serialize) -> PyResult<String> {
+    serde_json::to_string(value).map_err(|error| PyRuntimeError::new_err(error.to_string()))
+}

@@ -1,0 +1,39 @@
+"""Runs the Python examples of docs/library.md and the README, and the notebook's cells."""
+
+import contextlib
+import io
+import json
+import re
+from pathlib import Path
+
+import pytest
+
+CHECKOUT = Path(__file__).parents[3]
+# A `text` block right after an example is its output.
+EXAMPLE = re.compile(r"```python\n(.*?)```\n(?:\n<!--[^\n]*\n```text\n(.*?)```)?", re.DOTALL)
+
+
+def output_of(code, names):
+    printed = io.StringIO()
+    with contextlib.redirect_stdout(printed):
+        exec(code, names)
+    return printed.getvalue()
+
+
+@pytest.mark.parametrize("page", ["docs/library.md", "README.md", "crates/python/README.md"])
+def test_documented_examples(page, monkeypatch):
+    monkeypatch.chdir(CHECKOUT)
+    examples, names = EXAMPLE.findall((CHECKOUT / page).read_text()), {}
+    assert examples
+    for code, shown in examples:
+        printed = output_of(code, names)
+        assert not shown or printed.split() == shown.split(), printed
+
+
+def test_notebook_prints_what_it_shows():
+    notebook = json.loads((CHECKOUT / "crates/python/examples/backfill.ipynb").read_text())
+    cells, names = [cell for cell in notebook["cells"] if cell["cell_type"] == "code"], {}
+    assert cells
+    for cell in cells:
+        shown = "".join(line for output in cell["outputs"] for line in output["text"])
+        assert output_of("".join(cell["source"]), names).split() == shown.split()

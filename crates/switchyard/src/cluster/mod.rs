@@ -1,0 +1,149 @@
+//! A live cluster with its control plane, which runs step by step.
+
+mod build;
+mod tables;
+
+use std::fmt;
+
+use serde::Serialize;
+use serde_json::Value;
+use switchyard_experiment::settings::duration;
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_scheduler::{CustomError, ReplayError};
+use switchyard_setup::{Error as SetupError, StopCheck, scenario};
+use switchyard_sim::{Command, World};
+
+use crate::Error;
+use crate::options::invalid;
+use crate::table::text;
+
+/// A simulated cluster with replicas, node agents and a network between them. [`Simulation::cluster`](crate::Simulation::cluster)
+/// creates one. A clone continues independently, so it can serve as a baseline.
+#[derive(Clone)]
+pub struct Cluster {
+    world: World,
+    /// The time of the scenario's last intervention or expectation.
+    planned: SimTime,
+    /// When the scenario or the settings say that the run ends.
+    until: Option<SimTime>,
+    expects_harm: bool,
+    should_stop: StopCheck,
+    /// The scheduler's error that has been returned already.
+    reported: Option<CustomError>,
+    notes: Vec<String>,
+}
+
+/// The main numbers of a [`Cluster`] at one moment.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct State {
+    /// The simulated time, in seconds.
+    pub simulated_s: f64,
+    /// The policy in force.
+    pub policy: String,
+    /// The letter of the replica that leads, if any does.
+    pub leader: Option<String>,
+    /// The jobs that are pending.
+    pub pending: u32,
+    /// The jobs that are running.
+    pub running: u32,
+    /// The jobs that have ended, with any outcome.
+    pub finished: u32,
+    /// How many times a job was requeued.
+    pub requeued: u32,
+    /// How many starts were backfills.
+    pub backfilled: u32,
+    /// The mean time from submission to start, over all starts so far.
+    pub mean_wait_per_start_s: Option<f64>,
+    /// Whether no job is left that can run.
+    pub done: bool,
+    /// A sentence for each violation of an invariant.
+    pub violations: Vec<String>,
+    /// A hash of everything that has happened. It is the same on every platform.
+    pub digest: String,
+}
+
+impl Cluster {
+    /// Runs for a number of seconds, or for a duration such as `"10min"`.
+    ///
+    /// # Errors
+    /// When the duration is invalid, or a custom scheduler fails. The cluster then stops at that moment, and can go on without
+    /// the scheduler.
+    pub fn advance(&mut self, duration: impl Into<Value>) -> Result<(), Error> {
+        let text = text(&duration.into());
+        let duration = duration::parse(&text).map_err(|problem| invalid("the duration", &text, &problem))?;
+        self.run(Some(self.world.now() + duration))
+    }
+
+    /// Runs until all jobs have ended or nothing makes progress any more, or until the scenario's `until` or `stop_after`.
+    ///
+    /// # Errors
+    /// When a custom scheduler fails.
+    pub fn finish(&mut self) -> Result<(), Error> {
+        self.run(self.until.map(|until| until.max(self.world.now())))
+    }
+
+    /// Applies a fault, a repair or a request now. It is written like the `do` of a scenario's intervention, as in
+    /// `json!({"crash_node": "n3"})` or `"heal"`.
+    ///
+    /// # Errors
+    /// When the action is unknown or impossible, such as killing a node that is down. Nothing changes in that case.
+    pub fn inject(&mut self, action: impl Into<Value>) -> Result<(), Error> {
+        let action = action.into().to_string();
+        let command: Command = serde_json::from_str(&action).map_err(|error| {
+            Error::setting(format!(
+                "invalid action {action}: {}",
+                switchyard_workload::json_problem(&action, &error)
+            ))
+        })?;
+        self.world.apply(command).map_err(|error| Error::setting(error.to_string()))
+    }
+
+    /// The main numbers now.
+    pub fn state(&self) -> State {
+        let (world, counts) = (&self.world, self.world.counts());
+        let violations = world.violations().iter();
+        State {
+            simulated_s: world.now().as_secs_f64(),
+            policy: world.policy().name.to_string(),
+            leader: world.leader().map(|(leader, _)| leader.id().letter().to_string()),
+            pending: counts.pending,
+            running: counts.running,
+            finished: counts.finished,
+            requeued: counts.requeued,
+            backfilled: counts.backfilled,
+            mean_wait_per_start_s: world.mean_wait().map(SimDuration::as_secs_f64),
+            done: world.is_done(),
+            violations: violations
+                .map(|one| format!("{}: {}: {}", one.at, one.invariant.name(), one.seen))
+                .collect(),
+            digest: world.digest().to_string(),
+        }
+    }
+
+    /// What was assumed, skipped or ignored when the cluster was built.
+    pub fn notes(&self) -> &[String] {
+        &self.notes
+    }
+
+    fn run(&mut self, until: Option<SimTime>) -> Result<(), Error> {
+        let Cluster { world, should_stop, reported, .. } = self;
+        let mut watch = |world: &World| match world.script_error() {
+            Some(error) if reported.as_ref() != Some(error) => {
+                Err(ReplayError::Custom(reported.insert(error.clone()).clone()).into())
+            }
+            _ if should_stop() => Err(SetupError::Interrupted),
+            _ => Ok(()),
+        };
+        Ok(match until {
+            Some(until) => scenario::run_until(world, until, &mut watch),
+            None => scenario::run_to_end(world, self.planned, self.expects_harm, &mut watch),
+        }?)
+    }
+}
+
+impl fmt::Debug for Cluster {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Cluster").field(&self.state()).finish()
+    }
+}

@@ -1,0 +1,133 @@
+//! The same jobs under several policies.
+
+use serde::Serialize;
+use serde_json::Value;
+use switchyard_experiment::comparison::{self, Row};
+use switchyard_experiment::metric::Metric;
+use switchyard_experiment::settings::{FrontEnd, PolicySpec, Variant};
+use switchyard_scheduler::metrics::Verdict;
+use switchyard_setup::experiment::compare::{self, Request, Runs, Task};
+use switchyard_setup::list;
+use switchyard_setup::options::{InputArgs, ReplicateArgs};
+use switchyard_setup::setting::MachineOptions;
+
+use crate::options::Options;
+use crate::replay::{metrics_of, say_recorded};
+use crate::{Error, Simulation, Table};
+
+/// The result of [`Simulation::compare`].
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Comparison {
+    /// One row for each metric and policy, with its `mean` and `sd` over the workloads. For all policies but the first, it also
+    /// has the paired `difference` from the first, its 95% interval from `low` to `high`, and a `verdict`.
+    pub summary: Table,
+    /// One row for each policy and workload, with the [metrics](crate::Replay::metrics) as columns.
+    pub runs: Table,
+    /// What was assumed, skipped or ignored, and how far the differences can be trusted.
+    pub notes: Vec<String>,
+}
+
+impl Simulation {
+    /// Runs each of the `policies` on the same workloads, with the first as the baseline. The settings `seeds`, `slices` and
+    /// `repeats` choose several workloads.
+    ///
+    /// With a script or [custom schedulers](Self::scheduler), each policy also runs with each of those.
+    ///
+    /// # Errors
+    /// When a setting or an input is invalid, or a custom scheduler fails.
+    pub fn compare(&self) -> Result<Comparison, Error> {
+        let mut options = Options::new(self, "compare");
+        let (input, slowdown) = (options.input()?, options.slowdown()?);
+        let replicates = replicates(&mut options, &input)?;
+        let policies: Vec<PolicySpec> = options.list("policies")?.unwrap_or_default();
+        let spec = options.spec(FrontEnd::Replay)?;
+        if policies.is_empty() == spec.policy.is_none() {
+            return Err(Error::setting(
+                "compare needs either policies, such as fcfs and easy, or one policy and a scheduler",
+            ));
+        }
+        let mut session = options.session;
+        let machines = MachineOptions::read(&input, &spec, &mut session)?;
+        let mut variants = compare::variants(&policies, &spec, &input, &machines, &session)?;
+        let plain: Vec<Variant> =
+            variants.iter().filter(|variant| variant.policy.script().is_none()).cloned().collect();
+        for custom in &self.schedulers {
+            let with_copies =
+                compare::with_custom_copies(plain.clone(), &|policy| custom.replace_in(policy))?;
+            variants.extend(with_copies.into_iter().skip(plain.len()));
+        }
+        let request = Request {
+            input: &input,
+            replicates: &replicates,
+            slowdown: &slowdown,
+            curves: false,
+            metrics: false,
+        };
+        let mut in_turn = |count, task: Task<'_>| (0..count).map(task).collect();
+        let runs = compare::run(&request, machines, variants, &mut in_turn, &mut session)?;
+        let compared = comparison::Comparison::new(&runs.design, &runs.trials);
+        say_recorded(runs.recorded.as_ref(), &mut session);
+        [compared.unmodeled_settings(), compared.cautions(), runs.design.not_modeled.clone()]
+            .concat()
+            .into_iter()
+            .for_each(|note| session.say(note));
+        Ok(Comparison { summary: summary(&compared), runs: table_of(&runs), notes: session.into_notes() })
+    }
+}
+
+fn replicates(options: &mut Options, input: &InputArgs) -> Result<ReplicateArgs, Error> {
+    let replicates = ReplicateArgs {
+        seeds: options.parse("seeds", list::seeds)?,
+        slices: options.count("slices", 1..=10_000)?,
+        repeats: options.count("repeats", 1..=1000)?,
+        jobs: None,
+    };
+    if replicates.repeats.is_some() && (replicates.seeds.is_some() || replicates.slices.is_some()) {
+        return Err(Error::setting("repeats can't be combined with seeds or slices"));
+    } else if replicates.slices.is_some() && input.trace.is_empty() {
+        return Err(Error::setting("slices requires a trace; to generate several workloads, use seeds"));
+    }
+    Ok(replicates)
+}
+
+fn summary(comparison: &comparison::Comparison<'_>) -> Table {
+    let mut rows: Vec<(Metric, &str, &Row)> = Vec::new();
+    for compared in comparison.shown() {
+        let Some(metric) = compared.figure.metric() else { continue };
+        rows.extend(comparison.names().zip(&compared.rows).map(|(policy, row)| (metric, policy, row)));
+    }
+    let interval = |row: &Row| row.paired.and_then(|paired| paired.interval);
+    let verdict = |verdict| match verdict {
+        Verdict::Better => "better",
+        Verdict::Worse => "worse",
+        Verdict::Equal => "no clear difference",
+    };
+    let mut table = Table::default();
+    let mut add = |name, value: &dyn Fn(&(Metric, &str, &Row)) -> Value| table.add(name, &rows, value);
+    add("metric", &|(metric, ..)| metric.id().into());
+    add("policy", &|(_, policy, _)| (*policy).into());
+    add("mean", &|(.., row)| row.sample.mean.into());
+    add("sd", &|(.., row)| row.sample.sd.into());
+    add("difference", &|(.., row)| row.paired.map(|paired| paired.difference.mean).into());
+    add("low", &|(.., row)| interval(row).map(|interval| interval.low).into());
+    add("high", &|(.., row)| interval(row).map(|interval| interval.high).into());
+    add("verdict", &|(.., row)| row.verdict.map(verdict).into());
+    table
+}
+
+fn table_of(Runs { design, trials, .. }: &Runs) -> Table {
+    let (mut labels, mut metrics) = (Vec::new(), Vec::new());
+    for (policy, trials) in design.policies.iter().zip(trials) {
+        labels.extend(design.replicates.iter().map(|replicate| (&*policy.name, replicate)));
+        metrics.extend(trials.iter().map(metrics_of));
+    }
+    let mut table = Table::default();
+    table.add("policy", &labels, &|(policy, _)| (*policy).into());
+    table.add("seed", &labels, &|(_, replicate)| replicate.seed().into());
+    table.add("slice", &labels, &|(_, replicate)| replicate.slice().into());
+    for (name, values) in Table::from_rows(&metrics.iter().collect::<Vec<_>>()).columns() {
+        table.push(name, values.to_vec());
+    }
+    table
+}

@@ -1,0 +1,70 @@
+//! Switchyard as a library: a deterministic simulator of GPU clusters and their schedulers.
+//!
+//! Describe a [`Simulation`] with the settings of the `switchyard` command, and run it:
+//!
+//! ```
+//! use switchyard::Simulation;
+//!
+//! let simulation = Simulation::new().set("generate", "yard:100:1").set("fleet", "yard");
+//! let fcfs = simulation.clone().set("policy", "fcfs").replay()?;
+//! let easy = simulation.set("policy", "easy").replay()?;
+//! assert!(easy.metric("mean_to_last_start_s") < fcfs.metric("mean_to_last_start_s"));
+//! println!("{}", easy.jobs().to_csv());
+//! # Ok::<(), switchyard::Error>(())
+//! ```
+//!
+//! | To | Call | Same numbers as |
+//! |---|---|---|
+//! | load or generate jobs | [`Simulation::jobs`] | `switchyard convert`, `switchyard generate` |
+//! | run jobs under one policy | [`Simulation::replay`] | `switchyard replay` |
+//! | run them under several | [`Simulation::compare`] | `switchyard compare` |
+//! | predict start times on a real cluster | [`Simulation::forecast`] | `switchyard now` |
+//! | step a live cluster and inject faults | [`Simulation::cluster`] | `switchyard run` |
+//!
+//! To try a scheduler of your own, implement [`CustomScheduler`]:
+//!
+//! ```
+//! use switchyard::{CustomError, CustomScheduler, Hooks, JobView, Simulation};
+//!
+//! struct ShortestFirst;
+//!
+//! impl CustomScheduler for ShortestFirst {
+//!     fn hooks(&self) -> Hooks {
+//!         Hooks::PRIORITY
+//!     }
+//!
+//!     fn priority(&self, job: &JobView) -> Result<f64, CustomError> {
+//!         Ok(-job.limit_minutes)
+//!     }
+//! }
+//!
+//! let simulation = Simulation::new().set("generate", "yard:100:1");
+//! let own = simulation.clone().scheduler("shortest", ShortestFirst).replay()?;
+//! assert_eq!(own.jobs(), simulation.set("order", "shortest").replay()?.jobs());
+//! # Ok::<(), switchyard::Error>(())
+//! ```
+
+mod cluster;
+mod compare;
+mod error;
+mod forecast;
+mod jobs;
+mod options;
+mod replay;
+mod simulation;
+mod table;
+
+pub use cluster::{Cluster, State};
+pub use compare::Comparison;
+pub use error::{Error, ErrorKind};
+pub use forecast::Forecast;
+pub use jobs::Jobs;
+pub use replay::Replay;
+pub use serde_json::{Map, Value, json};
+pub use simulation::Simulation;
+pub use switchyard_model::{JobId, NodeId};
+pub use switchyard_scheduler::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
+pub use table::Table;
+
+/// The version of this build with its commit, as in `0.2.0+1a2b3c4`.
+pub const VERSION: &str = switchyard_experiment::VERSION;

@@ -1,0 +1,158 @@
+//! Jobs under one policy.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use serde_json::{Map, Value};
+use switchyard_experiment::metric::Metric;
+use switchyard_experiment::recorded::Check;
+use switchyard_experiment::trial::Trial;
+use switchyard_model::{Names, Outcome, SimTime};
+use switchyard_scheduler::{Run, Span};
+use switchyard_setup::setting::prepare;
+use switchyard_setup::{Session, notes};
+use switchyard_workload::Workload;
+
+use crate::options::Options;
+use crate::{Error, Simulation, Table};
+
+/// The result of [`Simulation::replay`].
+pub struct Replay {
+    metrics: Map<String, Value>,
+    notes: Vec<String>,
+    run: Run,
+    workload: Workload,
+    names: Names,
+}
+
+impl Simulation {
+    /// Runs the jobs under one policy, without a control plane.
+    ///
+    /// # Errors
+    /// When a setting or an input is invalid, or a custom scheduler fails.
+    pub fn replay(&self) -> Result<Replay, Error> {
+        let mut options = Options::new(self, "replay");
+        let (input, slowdown) = (options.input()?, options.slowdown()?);
+        let spec = options.spec_with_policy(&input)?;
+        let (custom, mut session) = (self.only_scheduler()?, options.session);
+        let customize = |policy| match custom {
+            Some(custom) => custom.add_to(policy),
+            None => Ok(policy),
+        };
+        let mut setting = prepare(&input, &spec, &customize, &mut session)?;
+        notes::before_replay(&setting, &mut session);
+        let (replayed, recorded) = setting.replay(&input, &mut |_| ())?;
+        let trial = replayed.trial(slowdown.rule(input.generate.as_ref()));
+        notes::after_replay(&setting, &replayed, &mut session);
+        notes::about_queues(&setting, &trial, &mut session);
+        trial.queue_notes.not_modeled().into_iter().for_each(|note| session.say(note));
+        say_recorded(recorded.as_ref(), &mut session);
+        Ok(Replay {
+            metrics: metrics_of(&trial),
+            notes: session.into_notes(),
+            run: replayed.run,
+            workload: setting.workload,
+            names: setting.names,
+        })
+    }
+}
+
+impl Replay {
+    /// The name of the policy, with its modifiers.
+    pub fn policy(&self) -> &str {
+        &self.run.policy
+    }
+
+    /// Every metric that applies, by its ID, and the counts `jobs`, `never_started`, `backfilled` and `preemptions`.
+    pub const fn metrics(&self) -> &Map<String, Value> {
+        &self.metrics
+    }
+
+    /// One of the [`metrics`](Self::metrics), such as `mean_pending_s`.
+    pub fn metric(&self, id: &str) -> Option<f64> {
+        self.metrics.get(id)?.as_f64()
+    }
+
+    /// What the command would print on standard error: what was assumed, skipped or ignored.
+    pub fn notes(&self) -> &[String] {
+        &self.notes
+    }
+
+    /// One row for each attempt of a job, in the order of submission. Times are in seconds on the trace's clock.
+    pub fn jobs(&self) -> Table {
+        let mut spans: Vec<&Span> = self.run.spans.iter().collect();
+        spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
+        let specs: BTreeMap<_, _> = self.workload.jobs.iter().map(|job| (job.spec.id, &job.spec)).collect();
+        let origin = self.workload.origin.since(SimTime::ZERO);
+        let seconds = |at: SimTime| Value::from((at != SimTime::MAX).then(|| (at + origin).as_secs_f64()));
+        let mut table = Table::default();
+        let mut add = |name, value: &dyn Fn(&&Span) -> Value| table.add(name, &spans, value);
+        add("job_id", &|span| span.job.0.into());
+        if self.names.jobs().next().is_some() {
+            add("name", &|span| self.names.job(span.job).into());
+        }
+        add("attempt", &|span| span.attempt.into());
+        add("user", &|span| specs.get(&span.job).map(|spec| &*spec.user).into());
+        add("account", &|span| specs.get(&span.job).map(|spec| &*spec.account).into());
+        add("nodes", &|span| span.placement.len().into());
+        add("gpus", &|span| span.placement.total().gpus.into());
+        add("cpus", &|span| span.placement.total().cpus.into());
+        add("limit_s", &|span| specs.get(&span.job).map(|spec| spec.limit.as_secs_f64()).into());
+        add("submit_s", &|span| seconds(span.submit));
+        add("start_s", &|span| seconds(span.start));
+        add("end_s", &|span| seconds(span.end));
+        add("wait_s", &|span| span.start.since(span.submit).as_secs_f64().into());
+        add("backfilled", &|span| span.backfilled.into());
+        add("state", &|span| if span.end == SimTime::MAX { "running" } else { state(span.outcome) }.into());
+        add("node_list", &|span| span.placement.to_string().into());
+        table
+    }
+
+    /// One row for each job that never started, with its `job_id` and the `reason`.
+    pub fn never_started(&self) -> Table {
+        let (mut table, jobs) = (Table::default(), &self.run.never_started);
+        table.add("job_id", jobs, &|(job, _)| job.0.into());
+        table.add("reason", jobs, &|(_, reason)| format!("{reason} {}", reason.evidence()).trim_end().into());
+        table
+    }
+}
+
+impl fmt::Debug for Replay {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Replay")
+            .field("policy", &self.policy())
+            .field("metrics", &self.metrics)
+            .finish_non_exhaustive()
+    }
+}
+
+pub(crate) const fn state(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Completed => "completed",
+        Outcome::TimeLimit => "timed_out",
+        Outcome::Failed => "failed",
+        Outcome::NodeFail => "node_failed",
+        Outcome::Preempted => "preempted",
+        Outcome::Cancelled => "canceled",
+    }
+}
+
+pub(crate) fn metrics_of(trial: &Trial) -> Map<String, Value> {
+    let summary = &trial.summary;
+    let counts = [
+        ("jobs", summary.jobs),
+        ("never_started", summary.never_started),
+        ("backfilled", summary.backfilled),
+        ("preemptions", summary.preemptions),
+    ];
+    let counts = counts.map(|(key, count)| (key.to_owned(), count.into()));
+    let value = |metric: &Metric| Some((metric.id().to_owned(), metric.of(trial)?.into()));
+    Metric::ALL.iter().filter_map(value).chain(counts).collect()
+}
+
+/// Says how the run compares with the waits that its trace recorded.
+pub(crate) fn say_recorded(check: Option<&Check>, session: &mut Session) {
+    let Some(check) = check else { return };
+    session.say(check.warning().unwrap_or_else(|| check.headline()));
+    check.calibration_note().into_iter().for_each(|note| session.say(note));
+}

@@ -1,0 +1,157 @@
+//! The library on small cases that were worked out by hand. The command's tests compare the two.
+#![allow(clippy::unwrap_used, clippy::print_stdout, missing_docs)]
+
+use switchyard::{
+    ClusterView, CustomError, CustomScheduler, ErrorKind, Hooks, Simulation, Table, Value, json,
+};
+
+/// On two nodes, job 2 needs both and waits for job 1 until 100 s. Job 3 fits into the gap.
+fn three_jobs() -> Simulation {
+    let jobs = json!({
+        "submit": [0, 10, 20], "runtime": [100, 50, 30], "limit": [100, 50, 30], "nodes": [1, 2, 1], "cpus": [4, 4, 4],
+    });
+    Simulation::new().set("trace", jobs).set("nodes", 2).set("cpus", 4)
+}
+
+fn column(table: &Table, name: &str) -> Value {
+    table.column(name).unwrap().into()
+}
+
+/// Starts whatever fits, or fails.
+struct Greedy {
+    fails: bool,
+}
+
+impl CustomScheduler for Greedy {
+    fn hooks(&self) -> Hooks {
+        Hooks::SCHEDULE
+    }
+
+    fn schedule(&self, cluster: &mut ClusterView) -> Result<(), CustomError> {
+        for job in cluster.pending() {
+            if self.fails || cluster.fits(job.id) {
+                cluster.start(job.id)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+#[test]
+fn the_example_in_the_manual() -> Result<(), switchyard::Error> {
+    use switchyard::Simulation;
+
+    let simulation = Simulation::new().set("generate", "yard:300:0");
+    for policy in ["fcfs", "easy"] {
+        let replay = simulation.clone().set("policy", policy).replay()?;
+        println!("{policy}: {:?}", replay.metric("mean_to_last_start_s"));
+    }
+    let mut cluster = simulation.cluster()?;
+    cluster.advance("10min")?;
+    cluster.inject(switchyard::json!({"crash_node": "n3"}))?;
+    Ok(())
+}
+
+#[test]
+fn backfill_starts_the_short_job_in_the_gap() {
+    let fcfs = three_jobs().set("policy", "fcfs").replay().unwrap();
+    assert_eq!(column(&fcfs.jobs(), "start_s"), json!([0.0, 100.0, 150.0]));
+    let easy = three_jobs().replay().unwrap();
+    assert_eq!(column(&easy.jobs(), "wait_s"), json!([0.0, 90.0, 0.0]));
+    assert_eq!(column(&easy.jobs(), "backfilled"), json!([false, false, true]));
+    assert_eq!((easy.policy(), easy.metric("mean_to_last_start_s")), ("easy", Some(30.0)));
+}
+
+#[test]
+fn a_job_that_fits_nowhere_is_listed_with_its_reason() {
+    let replay = three_jobs().set("nodes", 1).replay().unwrap();
+    assert_eq!(column(&replay.jobs(), "job_id"), json!([1, 3]));
+    assert_eq!(column(&replay.never_started(), "job_id"), json!([2]));
+    assert!(replay.notes().iter().any(|note| note.contains("1 job never started")), "{:?}", replay.notes());
+}
+
+#[test]
+fn a_table_of_jobs_can_be_passed_back() {
+    let generated = Simulation::new().set("generate", "yard:40:3").set("fleet", "yard");
+    let table = generated.jobs().unwrap().table;
+    let again = Simulation::new().set("trace", table).set("fleet", "yard");
+    assert_eq!(again.replay().unwrap().jobs(), generated.replay().unwrap().jobs());
+}
+
+#[test]
+fn files_in_memory_can_include_each_other() {
+    let simulation = three_jobs()
+        .set("nodes", Value::Null)
+        .set("cpus", Value::Null)
+        .set("slurm_conf", "site/slurm.conf")
+        .file("site/slurm.conf", *b"Include nodes*.conf\nPartitionName=all Nodes=ALL Default=YES\n")
+        .file("site/nodes-1.conf", *b"NodeName=a[1-4] CPUs=4\n");
+    assert_eq!(column(&simulation.cluster().unwrap().nodes(), "name"), json!(["a1", "a2", "a3", "a4"]));
+}
+
+#[test]
+fn a_parameter_joins_the_list_of_parameters_in_any_order() {
+    let simulation =
+        three_jobs().set("policy", "slurm").set("bf_window", 60).set("param", json!({"bf_interval": 5}));
+    assert_eq!(simulation.replay().unwrap().policy(), "slurm+bf_interval=5+bf_window=60");
+}
+
+#[test]
+fn a_comparison_runs_each_policy_with_and_without_the_scheduler() {
+    let simulation = three_jobs().set("policy", "fcfs").scheduler("greedy", Greedy { fails: false });
+    let comparison = simulation.compare().unwrap();
+    assert_eq!(column(&comparison.runs, "policy"), json!(["fcfs", "fcfs+greedy"]));
+    assert_eq!(column(&comparison.runs, "max_to_last_start_s"), json!([130.0, 90.0]));
+}
+
+#[test]
+fn a_crashed_node_loses_its_job_and_a_copy_does_not() {
+    let mut cluster = three_jobs().cluster().unwrap();
+    cluster.advance(15).unwrap();
+    assert_eq!(column(&cluster.jobs(), "state"), json!(["running", "pending"]));
+    let mut baseline = cluster.clone();
+    cluster.inject(json!({"crash_node": "n0"})).unwrap();
+    cluster.advance("1min").unwrap();
+    assert_eq!(column(&cluster.nodes(), "state"), json!(["down", "up"]));
+    assert_eq!(cluster.state().requeued, 1);
+    assert_eq!(cluster.inject(json!({"crash_node": "n0"})).unwrap_err().kind(), ErrorKind::Setting);
+    baseline.finish().unwrap();
+    assert_eq!(column(&baseline.jobs(), "start_s"), json!([0.0, 100.0, 20.0]));
+}
+
+#[test]
+fn a_live_cluster_reports_a_failed_scheduler_once_and_goes_on() {
+    let mut cluster = three_jobs().scheduler("reckless", Greedy { fails: true }).cluster().unwrap();
+    assert_eq!(cluster.finish().unwrap_err().kind(), ErrorKind::Scheduler);
+    assert_eq!(cluster.state().finished, 0);
+    cluster.finish().unwrap();
+    assert_eq!(cluster.state().finished, 3);
+}
+
+#[test]
+fn the_stop_check_ends_every_kind_of_run() {
+    let stopped = three_jobs().stop_if(|| true);
+    let errors = [
+        stopped.replay().err(),
+        stopped.clone().set("policy", "kube-scheduler").replay().err(),
+        stopped.clone().set("policies", "fcfs,easy").compare().err(),
+        stopped.cluster().unwrap().finish().err(),
+    ];
+    assert_eq!(errors.map(|error| error.unwrap().kind()), [ErrorKind::Interrupted; 4]);
+}
+
+#[test]
+fn errors_name_their_cause() {
+    for (simulation, kind, named) in [
+        (Simulation::new(), ErrorKind::Setting, "exactly one of trace, generate and mix"),
+        (three_jobs().set("nodez", 2), ErrorKind::Setting, "no setting \"nodez\""),
+        (three_jobs().set("seeds", 2), ErrorKind::Setting, "no setting \"seeds\""),
+        (three_jobs().set("nodes", "many"), ErrorKind::Setting, "\"many\" for --nodes"),
+        (three_jobs().set("trace", "none.csv"), ErrorKind::Io(std::io::ErrorKind::NotFound), "none.csv"),
+        (three_jobs().set("trace", json!({"a": [1], "b": [1, 2]})), ErrorKind::Input, "column \"b\""),
+        (three_jobs().set("script", "fn priority(job) {\n job.size }"), ErrorKind::Scheduler, "line 2"),
+    ] {
+        let error = simulation.replay().unwrap_err();
+        assert!(error.kind() == kind && error.to_string().contains(named), "{error:?}");
+    }
+}

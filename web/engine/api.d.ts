@@ -1,0 +1,231 @@
+// Switchyard as a library: a deterministic simulator of GPU clusters and their schedulers.
+// Each call runs on the calling thread, so use a web worker for long ones.
+
+/** Loads the jobs of a trace, or generates them. The table can be changed and passed back as a `trace`. */
+export function jobs(settings: Settings): Promise<Jobs>;
+/** Runs jobs under one policy, like `switchyard replay`. */
+export function replay(settings: Settings): Promise<Replay>;
+/** Runs the same jobs under several policies, like `switchyard compare`. */
+export function compare(settings: CompareSettings): Promise<Comparison>;
+/** Predicts when the pending jobs of a real cluster will start, like `switchyard now`. */
+export function forecast(settings: ForecastSettings): Promise<Forecast>;
+/** Builds a live cluster at time zero, from the settings of a replay or from a `scenario`. */
+export function cluster(settings: Settings & { scenario?: InputFile | object }): Promise<Cluster>;
+/** Fetches a file from a URL, or in Node.js, reads it from a path. */
+export function file(location: string | URL): Promise<FileContents>;
+
+export interface FileContents {
+  name: string;
+  contents: string | Uint8Array | ArrayBuffer;
+}
+
+/** Any setting that names a file on the command line takes one of these. */
+export type InputFile = FileContents | Promise<FileContents> | Blob;
+
+/** The flags of the `switchyard` command, with `_` in place of `-`. */
+interface CommonSettings {
+  /** One or more files, an array of jobs, or an object of columns. */
+  trace?: InputFile | InputFile[] | object[] | Record<string, ArrayLike<unknown>>;
+  /** A synthetic workload, such as `yard:500:1`. */
+  generate?: string;
+  /** A policy's name, with modifiers as in `easy+order=shortest`. The default is `easy`. */
+  policy?: string;
+  /** The text of a Rhai script. */
+  script?: string | InputFile;
+  /** Files that other files refer to, such as a `gres.conf` or a scenario's trace. */
+  files?: InputFile[];
+  [setting: string]: unknown;
+}
+
+export interface Settings extends CommonSettings {
+  /** Replaces parts of the policy. */
+  scheduler?: Priority | Scheduler;
+}
+
+export interface CompareSettings extends CommonSettings {
+  /** Their names, with the baseline first. */
+  policies?: string | string[];
+  /** One workload for each, such as `'0..9'` or `[1, 4, 7]`. */
+  seeds?: string | number[];
+  /** Each policy also runs with each of these. */
+  scheduler?: Priority | Scheduler | (Priority | Scheduler)[];
+}
+
+/** The flags of `switchyard now`, with `_` in place of `-`. */
+export interface ForecastSettings {
+  /** A Slurm snapshot or a kubectl dump. */
+  snapshot: InputFile | InputFile[];
+  files?: InputFile[];
+  [setting: string]: unknown;
+}
+
+/** What a call throws, unless your scheduler threw something or an argument has the wrong type. */
+export interface EngineError extends Error {
+  kind: 'setting' | 'input' | 'scheduler' | 'internal';
+}
+
+/** Orders the queue, highest first. */
+export type Priority = (job: Job) => number;
+
+/** A run is only reproducible if these functions depend on nothing but their arguments. */
+export interface Scheduler {
+  priority?: Priority;
+  /** Places each job on the nodes with the highest scores. */
+  nodeScore?(job: Job, node: Node): number;
+  /** Starts jobs, in place of the policy's backfill rule. */
+  schedule?(cluster: ClusterView): void;
+  /** Whether `priority` ignores `pending_minutes`, so that one call for each job is enough. */
+  priorityIsFixed?: boolean;
+  /** Results call the combination `POLICY+NAME`. */
+  name?: string;
+}
+
+/** A pending or running job. Its resources are totals over all its nodes. */
+export interface Job {
+  id: number;
+  gpus: number;
+  cpus: number;
+  memory_gib: number;
+  nodes: number;
+  pending_minutes: number;
+  limit_minutes: number;
+  remaining_minutes: number;
+  team: string;
+  user: string;
+  attempt: number;
+}
+
+interface Idle {
+  readonly idle_gpus: number;
+  readonly idle_cpus: number;
+  readonly idle_memory_gib: number;
+}
+
+/** A node that is in service. */
+export interface Node extends Idle {
+  id: number;
+  rack: number;
+  gpus: number;
+  cpus: number;
+  memory_gib: number;
+}
+
+/** It is only valid during one call of `schedule`. */
+export interface ClusterView extends Idle {
+  /** The jobs that could start, in queue order. */
+  readonly pending: Job[];
+  /** The running jobs, starting with the one that reaches its time limit first. */
+  readonly running: Job[];
+  readonly nodes: Node[];
+  /** Whether the job is pending, and the nodes have room for it now. */
+  fits(job: Job): boolean;
+  /** Starts a pending job, or throws if it doesn't fit. */
+  start(job: Job): void;
+}
+
+interface WithNotes {
+  /** What was assumed, skipped or ignored. */
+  notes: string[];
+}
+
+/** Every metric that applies, by its ID, such as `mean_pending_s`. */
+export type Metrics = Record<string, number>;
+
+export interface Jobs extends WithNotes {
+  /** One row for each job, with times in seconds. */
+  table: ({ job_id: number; submit: number; runtime: number; limit: number | null; gpus: number; cpus: number } & Record<string, unknown>)[];
+}
+
+interface JobRow {
+  job_id: number;
+  attempt: number;
+  user: string;
+  account: string;
+  gpus: number;
+  cpus: number;
+  limit_s: number;
+  submit_s: number;
+  end_s: number | null;
+  backfilled: boolean;
+  state: 'pending' | 'running' | 'completed' | 'timed_out' | 'failed' | 'node_failed' | 'preempted' | 'canceled';
+}
+
+export interface Replay extends WithNotes {
+  policy: string;
+  metrics: Metrics;
+  /** One row for each attempt of a job. Only the jobs of a kubectl dump have names. */
+  jobs: (JobRow & { name?: string; nodes: number; start_s: number; wait_s: number; node_list: string })[];
+  neverStarted: { job_id: number; reason: string }[];
+}
+
+export interface Comparison extends WithNotes {
+  /** One row for each metric and policy. The paired `difference` from the first policy has a 95% interval from `low` to `high`. */
+  summary: {
+    metric: string;
+    policy: string;
+    mean: number;
+    sd: number | null;
+    difference: number | null;
+    low: number | null;
+    high: number | null;
+    verdict: 'better' | 'worse' | 'no clear difference' | null;
+  }[];
+  /** One row for each policy and workload. */
+  runs: ({ policy: string; seed: number | null; slice: number | null } & Metrics)[];
+}
+
+export interface Forecast extends WithNotes {
+  /** One row for each pending job, with ISO 8601 times in the cluster's time zone. */
+  jobs: {
+    job_id: string;
+    name: string | null;
+    user: string;
+    place: number | null;
+    reason: string;
+    reported_reason: string | null;
+    earliest: string | null;
+    about: string | null;
+    latest: string | null;
+    by_limits: string | null;
+    never: boolean;
+  }[];
+  /** Everything that `switchyard now --json` prints. */
+  details: Record<string, unknown>;
+}
+
+export interface State {
+  simulated_s: number;
+  policy: string;
+  leader: string | null;
+  pending: number;
+  running: number;
+  finished: number;
+  requeued: number;
+  backfilled: number;
+  mean_wait_per_start_s: number | null;
+  done: boolean;
+  violations: string[];
+  /** A hash of everything that has happened. It is the same on every platform. */
+  digest: string;
+}
+
+/** A simulated cluster with its control plane. */
+export interface Cluster extends WithNotes {
+  /** Runs for a number of seconds, or for a duration such as `'10min'`. */
+  advance(duration: number | string): void;
+  /** Runs until all jobs have ended, or nothing makes progress any more. */
+  finish(): void;
+  /** Applies a scenario's intervention now, such as `{ crash_node: 'n3' }` or `'heal'`. */
+  inject(action: string | object): void;
+  /** A cluster that continues independently from this moment. */
+  copy(): Cluster;
+  state(): State;
+  /** One row for each accepted job. A pending job has a `reason`. */
+  jobs(): (JobRow & { start_s: number | null; node_list: string | null; reason: string | null })[];
+  /** One row for each node, as the control plane sees it. `node` is the name that `inject` takes. */
+  nodes(): { node: string; name: string; rack: number; gpus: number; cpus: number; state: 'joining' | 'up' | 'suspect' | 'down'; drained: boolean }[];
+  /** The latest 20,000 events. */
+  events(): { at_s: number; kind: string; text: string }[];
+  /** Releases its memory now, instead of at garbage collection. It can't be used afterward. */
+  free(): void;
+}

@@ -1,0 +1,78 @@
+// Adapts schedulers that are written in JavaScript to the engine, which passes jobs and nodes as JSON.
+
+/** @import { ClusterView, Priority, Scheduler } from './api.js' */
+/** @import * as Native from './core.js' */
+
+/** Carries a scheduler's exception past the engine, which only learns that there was one. */
+export class Exceptions {
+  /** @type {unknown[]} */
+  #thrown = [];
+
+  /** Calls a scheduler's function. @template T @param {() => T} call */
+  record(call) {
+    try {
+      return call();
+    } catch (error) {
+      this.#thrown.push(error);
+      throw error;
+    }
+  }
+
+  /** Calls the engine, and throws what a scheduler threw meanwhile in place of the engine's own error. @template T @param {() => T} call */
+  rethrow(call) {
+    let result;
+    try {
+      result = call();
+    } catch (error) {
+      this.#thrown.push(error);
+    }
+    if (this.#thrown.length > 0) throw this.#thrown.splice(0)[0];
+    return /** @type {T} */ (result);
+  }
+}
+
+/**
+ * @param {Scheduler | Priority} given
+ * @param {Exceptions} exceptions
+ * @returns {[name: string, functions: Native.Functions]}
+ */
+export function adapt(given, exceptions) {
+  // A function without a name of its own is named after the setting.
+  const scheduler = typeof given === 'function' ? { priority: given, name: given.name === 'scheduler' ? '' : given.name } : given;
+  if (!(scheduler?.priority || scheduler?.nodeScore || scheduler?.schedule)) {
+    throw new TypeError('scheduler must be a function, or an object with priority, nodeScore or schedule');
+  }
+  return [scheduler.name || 'custom', {
+    has: (name) => Boolean(scheduler[name]),
+    priority: (job) => exceptions.record(() => number('priority', scheduler.priority?.(JSON.parse(job)))),
+    nodeScore: (job, node) => exceptions.record(() => number('nodeScore', scheduler.nodeScore?.(JSON.parse(job), JSON.parse(node)))),
+    schedule: (cluster) => exceptions.record(() => {
+      try {
+        const result = /** @type {unknown} */ (scheduler.schedule?.(viewOf(cluster)));
+        if (result instanceof Promise) throw new TypeError("schedule can't be an async function");
+      } finally {
+        cluster.free();
+      }
+    }),
+  }];
+}
+
+/** @param {string} name @param {unknown} value */
+function number(name, value) {
+  if (typeof value !== 'number') throw new TypeError(`${name} must return a number, but returned ${String(value)}`);
+  return value;
+}
+
+/** @param {Native.ClusterView} cluster @returns {ClusterView} */
+function viewOf(cluster) {
+  return {
+    get pending() { return JSON.parse(cluster.pending()); },
+    get running() { return JSON.parse(cluster.running()); },
+    get nodes() { return JSON.parse(cluster.nodes()); },
+    get idle_gpus() { return cluster.idle_gpus(); },
+    get idle_cpus() { return cluster.idle_cpus(); },
+    get idle_memory_gib() { return cluster.idle_memory_gib(); },
+    fits: (job) => cluster.fits(BigInt(job.id)),
+    start: (job) => cluster.start(BigInt(job.id)),
+  };
+}
