@@ -413,8 +413,8 @@ pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> Str
     match evidence {
         Evidence::Report => format!("{node} reported that the job is not running there"),
         Evidence::Silence { since } => format!("{node} has not responded since {}", clock(since)),
-        Evidence::LeaseEnded { at } if !lease_rules_were_kept(world) => {
-            format!("the leader marked {node} down, assuming that its lease expired at {}", clock(at))
+        Evidence::LeaseEnded { .. } if !lease_rules_were_kept(world) => {
+            format!("the leader marked {node} down, assuming that it had stopped its jobs")
         }
         Evidence::LeaseEnded { at } => {
             format!("{node}'s lease expired at {}", clock(at))

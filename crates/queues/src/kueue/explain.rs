@@ -142,7 +142,7 @@ fn explain_absent(job: &Job, now: SimTime, log: &mut Log) {
         if !status.is_deactivated {
             let delay = status.requeue_at.unwrap_or(now).since(now);
             let detail = format!("Its pods didn't all start in time. It returns to its queue in {delay}.");
-            (format!("{name} is backing off."), detail)
+            (format!("{name} timed out and must wait to try again."), detail)
         } else if status.timeouts > 0 {
             (
                 format!("{name} was deactivated."),

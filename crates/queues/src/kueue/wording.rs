@@ -191,7 +191,7 @@ impl Planner<'_> {
         } else if is_capped {
             format!("Queue {queue} would exceed its borrowing limit.")
         } else {
-            "The cohort has no more to lend.".to_owned()
+            "The other queues in its cohort have no more to lend.".to_owned()
         };
         (text, detail)
     }
