@@ -152,7 +152,7 @@ fn playback_ui(ui: &mut Ui, view: &ActionBarView, mut row: Rect, has_speed: bool
     };
     ui.interact(row, ui.id().with("clock"), Sense::hover())
         .reads(time)
-        .explained("Simulated time since the start of the run, in hours and minutes");
+        .explained("Simulated time since the start of the run, in hours, minutes and seconds");
 }
 
 /// In one row, or in two if `room` is high enough.

@@ -12,7 +12,7 @@ const KEEPS_UP: f64 = 0.85;
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActionBarView {
     pub pace: Pace,
-    /// The time of day, as precise as can be read at this speed.
+    /// The time of day. It always has seconds, so that hours and minutes can't be read as minutes and seconds.
     pub clock: String,
     /// Only from the second day on, or when the run has a calendar.
     pub day: Option<String>,
@@ -51,11 +51,7 @@ impl ActionBarView {
     pub fn follow(&mut self, world: &World, pace: Pace) {
         let now = world.now();
         self.pace = pace;
-        self.clock = match pace.speed {
-            speed if speed < 1.0 => clock_millis(now),
-            speed if speed < 30.0 || !pace.playing => clock(now),
-            _ => clock(now).chars().take("00:00".len()).collect(),
-        };
+        self.clock = if pace.speed < 1.0 { clock_millis(now) } else { clock(now) };
         self.day = (day(now) > 1).then(|| format!("day {}", day(now)));
         let lags = pace.playing && pace.reached > 0.0 && pace.reached < pace.speed * KEEPS_UP;
         self.actual_speed = lags.then(|| pace::words(pace.reached));

@@ -1,6 +1,6 @@
 //! A job's progress along a time axis: saved work, checkpoints, lost work and restarts.
 
-use switchyard_actions::words::{counted, minute, unit};
+use switchyard_actions::words::{counted, day, minute, unit};
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::{StretchKind, World};
 
@@ -79,7 +79,10 @@ impl StripCard {
             _ if !has_checkpoints => figures += ", no checkpoints",
             _ => {}
         }
-        let times = [minute(start, now), format!("Now {}", minute(now, now)), minute(end, now)];
+        // On a strip that reaches beyond the first day, every time names its day.
+        let time =
+            |at| if day(end) > 1 { format!("day {}, {}", day(at), minute(at, at)) } else { minute(at, at) };
+        let times = [time(start), format!("Now {}", time(now)), time(end)];
         Some(StripCard { title, figures, color, segments: segments.collect(), now: place(now), times })
     }
 }
