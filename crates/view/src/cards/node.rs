@@ -74,8 +74,12 @@ impl NodeCard {
     }
 }
 
-/// `GPU 3`, `GPUs 0–3, 6`, or `Part of GPU 7`.
+/// `GPU 3`, `GPUs 0–3, 6`, `Part of GPU 7`, or `GPUs 2–7, part of GPU 1`.
 fn gpus(slots: &Slots<'_>, units: &[u32]) -> String {
+    let (instances, whole): (Vec<u32>, Vec<u32>) = units.iter().partition(|unit| slots.is_instance(**unit));
+    if !instances.is_empty() && !whole.is_empty() {
+        return format!("{}, {}", gpus(slots, &whole), gpus(slots, &instances).replace("Part", "part"));
+    }
     let mut numbers: Vec<u32> = units.iter().map(|unit| slots.gpu_of(*unit)).collect();
     numbers.sort_unstable();
     numbers.dedup();
