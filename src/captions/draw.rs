@@ -60,7 +60,17 @@ fn draw(
     let seen = |anchor| on_screen(&anchor_bounds(&scene.0, anchor)?, &sight);
     let arrow = |&(from, to, tone)| Some((seen(Anchor::Thing(from))?, seen(Anchor::Thing(to))?, tone));
     let scenery = if focus.notes.is_empty() { Vec::new() } else { scenery_bounds(&scene.0) };
+    let (is_election, in_lab) = (focus.shot == Shot::ControlPlane, labs.view().is_some());
+    // The large role labels of Present can't move, so they come first and the notes keep off them.
+    let has_roles =
+        page.0.projector && is_election && free.width() >= ROLE_WIDTH * scene.0.replicas.len() as f32;
+    let role_labels = if has_roles {
+        paint_roles(&painter.with_clip_rect(free), &roles(&scene, &sight))
+    } else {
+        Vec::new()
+    };
     let annotations = Annotations {
+        labels: role_labels.iter().map(|(_, rect)| *rect).collect(),
         notes: focus.notes.iter().filter_map(|note| Some((note, seen(note.anchor)?))).collect(),
         arrows: focus.arrows.iter().filter_map(arrow).collect(),
         subjects: spotlight.boxes.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
@@ -90,7 +100,6 @@ fn draw(
         return Ok(());
     }
     // Racks and queue positions are named only for those who are reading about them, and only where there is room.
-    let (is_election, in_lab) = (focus.shot == Shot::ControlPlane, labs.view().is_some());
     let is_roomy = free.height() >= ROOMY;
     let is_detailed = is_roomy && (in_lab || page.0.open_tab().is_some() && focus.lit.is_empty());
     let labels = if is_detailed && !is_election {
@@ -117,8 +126,8 @@ fn draw(
         .filter_map(|replica| seen(Anchor::Thing(Thing::Replica(replica.id))))
         .collect();
     let space = LabelSpace { free, notes: &notes, replicas: &replicas, palette: scene.0.palette };
-    drawn.labels = if page.0.projector && is_election && free.width() >= ROLE_WIDTH * replicas.len() as f32 {
-        paint_roles(&painter.with_clip_rect(free), &roles(&scene, &sight))
+    drawn.labels = if has_roles {
+        role_labels
     } else {
         paint_labels(&painter, space, &labels, UiColours::of_context(ctx))
     };

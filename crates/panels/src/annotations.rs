@@ -21,6 +21,8 @@ pub struct Annotations<'a> {
     pub subjects: Vec<Rect>,
     /// Racks, replicas and jobs. Labels keep off them where there is room.
     pub scenery: Vec<Rect>,
+    /// Other labels, which are never covered.
+    pub labels: Vec<Rect>,
 }
 
 /// Paints them within `free`, and returns each label's text and place.
@@ -42,7 +44,7 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
     }
     let memory = Id::new("places of notes");
     let previous: Vec<(Anchor, Slot)> = painter.ctx().data(|data| data.get_temp(memory)).unwrap_or_default();
-    let (mut texts, mut labels, mut slots) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut texts, mut labels, mut slots) = (Vec::new(), view.labels.clone(), Vec::new());
     for (note, subject) in view.notes.iter().filter(|(_, subject)| free.intersects(*subject)) {
         let subject = stand_ins.iter().find(|(from, _)| from == subject).map_or(subject, |(_, arrow)| arrow);
         let ink = colors.tone(note.tone);
@@ -82,7 +84,7 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
         slots.push((note.anchor, slot));
     }
     painter.ctx().data_mut(|data| data.insert_temp(memory, slots));
-    texts.into_iter().zip(labels).collect()
+    texts.into_iter().zip(labels.split_off(view.labels.len())).collect()
 }
 
 fn leads_down(from: Rect, to: Rect) -> bool {
