@@ -183,9 +183,8 @@ pub(super) fn refresh(
     if view.lab.as_ref() != labs.view() {
         view.lab = labs.view().cloned();
     }
-    let diagram = labs.view().and_then(|lab| lab.diagram.as_ref());
     view.diagram =
-        diagram.map(|diagram| DiagramView::of(diagram, world, simulation.scene_builder.accounts()));
+        labs.view().and_then(|lab| DiagramView::of(lab, world, simulation.scene_builder.accounts()));
     if let Some(TabView::Compare(compare)) = &mut view.tab {
         *compare = comparison.view();
     }

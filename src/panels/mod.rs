@@ -215,7 +215,7 @@ fn draw(
     (shown, page, simulation, scene): (Res<Shown>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
     (mut captions, mut drawn_caption): (ResMut<Captions>, ResMut<Drawn>),
     mut intents: ResMut<PanelIntents>,
-    mut free_rect: ResMut<FreeRect>,
+    (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::redraw::RedrawState>),
     (presenter, browser): (Res<Presenter>, Res<Browser>),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
@@ -235,6 +235,9 @@ fn draw(
     } else {
         page_ui.ui(ctx, view, captions.shown(), stage, &mut intents.0)
     };
+    if drawn.is_animated {
+        redraw.wake();
+    }
     let free = drawn.free;
     (captions.is_hovered, drawn_caption.band) = (drawn.is_caption_hovered, drawn.caption);
     drawn_caption.breadcrumb = drawn.breadcrumb;

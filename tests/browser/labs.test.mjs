@@ -75,6 +75,26 @@ test("job 7's time limit can be dragged, and changed with the keyboard", async (
   assertNoErrors(visited);
 });
 
+test("a lab's slider follows the keyboard and a finger, and a link keeps its position", async (t) => {
+  const visited = await visitQuickly(t, { hash: 'v=1&lab=checkpoints&step=why', settings: { ...PHONE, deviceScaleFactor: 1 } });
+  const { digest } = await reach(visited, 'checkpoints', 'why');
+  await visited.untilText(/2 min: Useful work.+3 h: Useful work 31%/, 'Diagram');
+  const slider = visited.page.getByRole('slider', { name: 'Checkpoint interval' });
+  /** @param {string} start */
+  const reads = (start) => slider.and(visited.page.locator(`[aria-valuetext^="${start}"]`)).waitFor({ state: 'attached' });
+  await reads('5 min: Useful work 43%');
+  await slider.focus();
+  await visited.frames(4);
+  await visited.key('End');
+  await reads('3 h: Useful work 31%');
+  const [x, y] = await visited.locate('Checkpoint interval');
+  await visited.page.touchscreen.tap(x, y);
+  await reads('20 min (best)');
+  assert.match(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), /s100\.4/);
+  assert.equal((await visited.state()).digest, digest);
+  assertNoErrors(visited);
+});
+
 test('a visitor strays, goes back, acts early, starts again and leaves', async (t) => {
   const visited = await visitReady(t);
   await visited.key('g');
@@ -85,6 +105,10 @@ test('a visitor strays, goes back, acts early, starts again and leaves', async (
   await visited.until('the partition is undone', (state) => state.digest === first.digest && state.lab?.ready);
 
   await visited.key('k');
+  for (const phase of [/called a pre-vote/, /becomes a candidate/, /has 2 votes/]) {
+    await visited.untilText(phase, CAPTION);
+    await visited.press('Continue', 'Actions');
+  }
   const watched = await visited.until('the election, at its own speed', ({ lab }) => lab?.step === 'see' && lab.ready);
   await visited.press('Back', 'Actions');
   await reach(visited, 'leader-lost', 'look');

@@ -67,7 +67,7 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
   await visited.press('Turn on backfill');
   await visited.until('the next step plays', (state) => state.lab?.step !== 'act' && state.backfill);
   await openLink(visited, `${link}&step=see&path=n,a2,b0,n,n`);
-  await visited.untilText(/job 2 doesn't finish any sooner/, 'Lab');
+  await visited.untilText(/job 2 doesn't finish any sooner/, 'Your answer');
   assertNoErrors(visited);
 });
 

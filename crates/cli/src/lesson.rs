@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use clap::Args;
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_lessons::lab::{Control, Figure, Lab, LabView, Player};
+use switchyard_lessons::lab::{Control, Figure, Lab, LabView, Player, SweepRuns};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -83,9 +83,13 @@ fn play(
 ) -> Result<(), String> {
     let mut player = Player::new(Arc::clone(lab), seed)?;
     let mut presses = presses.iter().peekable();
+    let mut runs = SweepRuns::default();
     for _ in 0..MOST_STEPS {
         while !player.prepare()? {}
-        let view = player.view();
+        let mut view = player.view();
+        // Only a listing of the steps shows the sweep, and measuring over seeds doesn't need it.
+        while seed.is_none() && !player.advance_sweep(&mut runs)? {}
+        view.sweep = player.sweep_view(&runs);
         if !goes_on(&player, &view) {
             return Ok(());
         }
@@ -125,6 +129,14 @@ fn describe(view: &LabView, lines: &mut Vec<String>) {
     view.goals
         .iter()
         .for_each(|(goal, is_met)| add(format!("{}: {goal}", if *is_met { "met" } else { "not met" })));
+    if let Some(sweep) = &view.sweep {
+        add(format!("{} | {}", sweep.label, sweep.axis));
+        for (index, point) in sweep.points.iter().enumerate() {
+            let Some(result) = &point.result else { continue };
+            let best = if sweep.best == Some(index) { " (best)" } else { "" };
+            add(format!("{}{best} | {} | {}", point.label, sweep.summary(result), result.text));
+        }
+    }
     view.reply.iter().for_each(|(answer, reply)| add(format!("\"{answer}\" {reply}")));
     add(controls(view).map(|(words, _)| format!("[{words}]")).collect::<Vec<_>>().join(" "));
 }

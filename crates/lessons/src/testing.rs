@@ -11,7 +11,7 @@ use switchyard_run::run_source::RunSource;
 use switchyard_sim::World;
 
 use crate::incident::{Case, Incident, Library, Ticket};
-use crate::lab::{Control, Effect, Lab, LabView, Session};
+use crate::lab::{Control, Effect, Lab, LabView, Session, SweepView};
 
 pub fn text_of(path: &str) -> String {
     std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
@@ -87,6 +87,10 @@ impl Page {
     }
 
     pub fn frame(&mut self, secs: f64) -> &mut Self {
+        self.session.press(&LabIntent::Continue, self.time.world()).unwrap();
+        if self.playing.is_some_and(|(_, until)| until == self.time.world().now()) {
+            self.settle();
+        }
         let (speed, until) = self.playing.unwrap();
         let target = self.time.world().now() + SimDuration::from_micros((speed * secs * 1e6) as u64);
         self.time.run_until(target.min(until), u64::MAX, speed);
@@ -100,6 +104,16 @@ impl Page {
             self.frame(frame_secs);
         }
         self
+    }
+
+    /// Lets frames pass until the sweep that the step shows is complete.
+    pub fn sweep(&mut self) -> SweepView {
+        let mut last = None;
+        while last != self.view().sweep {
+            last = self.view().sweep;
+            self.settle();
+        }
+        last.unwrap()
     }
 
     #[track_caller]

@@ -32,7 +32,12 @@ fn sent(page: &Page, base: Base) -> Page {
         playing: until.map(|until| (speed, until)),
     };
     other.settle();
-    assert_eq!((other.view(), other.playing), (page.view(), page.playing), "{text}");
+    // The two sweeps may have come differently far.
+    let seen = |page: &Page| {
+        let mut view = page.view();
+        (view.sweep.take().map(|sweep| sweep.chosen), view, page.playing)
+    };
+    assert_eq!(seen(&other), seen(page), "{text}");
     assert_eq!(other.time.world().digest(), page.time.world().digest(), "{text}");
     other
 }
@@ -73,6 +78,9 @@ fn share_after_every_move(name: &str) {
 }
 
 fn change_settings(page: &mut Page, turn: usize) {
+    if page.view().sweep.is_some() {
+        page.send(&LabIntent::Set(switchyard_lessons::lab::SLIDER, turn % 3));
+    }
     if !page.view().settings.is_empty() {
         page.send(&LabIntent::Set(0, 0)).send(&LabIntent::Set(turn % 2, 1));
     }

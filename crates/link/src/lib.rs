@@ -141,7 +141,7 @@ impl Link {
             event: is_amid.then(|| time.position()),
             end: (head.now() > world.now() && !self.baseline).then(|| head.now()),
         };
-        let run = lab.and_then(Session::run);
+        let run = lab.and_then(|session| session.run(time.world().now()));
         self.speed = Some(speed).filter(|speed| speed.total_cmp(&run.map_or(SPEED, |run| run.0)).is_ne());
         self.paused = (playing != (lab.is_none() || run.is_some())).then_some(!playing);
         // Where a lab may choose another, the default has to be said too.

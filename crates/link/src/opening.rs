@@ -198,7 +198,7 @@ impl Opening {
 
     /// The speed, whether time passes, and where a lab's step stops it.
     pub fn playback(&self) -> (f64, bool, Option<SimTime>) {
-        let run = self.session.as_ref().and_then(Session::run);
+        let run = self.session.as_ref().and_then(|session| session.run(self.time.world().now()));
         let paused = self.link.paused.unwrap_or(self.session.is_some() && run.is_none());
         let usual = if self.source.hidden.is_empty() { SPEED } else { 1.0 };
         (self.link.speed.or(run.map(|run| run.0)).unwrap_or(usual), !paused, run.map(|run| run.1))

@@ -7,6 +7,7 @@ use egui::{
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::keymap::key_for;
 use switchyard_actions::mark::Mark;
+use switchyard_lessons::lab::LabView;
 use switchyard_view::embed::Controls;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::raft::RaftView;
@@ -42,7 +43,8 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
     let panel = ui.max_rect();
     let mut rest = panel.shrink2(vec2(if panel.width() >= ROOMY { 22.0 } else { 12.0 }, 0.0));
     let row_height = if has_keys(ui) { 30.0 } else { 36.0 };
-    if controls == Controls::Full && (page.lab.is_none() || panel.height() >= LOW_IN_LAB) {
+    let is_cramped = |lab: &LabView| panel.height() < LOW_IN_LAB || lab.is_focused && panel.width() < ROOMY;
+    if controls == Controls::Full && !page.lab.as_ref().is_some_and(is_cramped) {
         if page.lab.is_none() && panel.height() >= 440.0 && panel.width() >= ROOMY {
             numbers_ui(ui, &page.metrics, take_top(&mut rest, 72.0));
         }
@@ -101,7 +103,9 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
             crate::queues::tab_ui(ui, view.as_ref(), *has_leader, page.selected, out);
         }
         TabView::Raft(view) => raft_ui(ui, view, out),
-        TabView::Terminal(view) => terminal_ui(ui, view, out),
+        TabView::Terminal(view) => {
+            terminal_ui(ui, view, page.lab.as_ref().map_or(&[], |lab| &lab.highlight), out)
+        }
         TabView::Events(view) => events_ui(ui, view, out),
         TabView::Invariants(view) => invariants_ui(ui, view, out),
         TabView::Automation(view) => crate::automation::automation_ui(ui, view, out),

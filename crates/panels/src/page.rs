@@ -33,7 +33,7 @@ use crate::forms::Forms;
 use crate::header::{navigation_ui, navigation_width, paint_brand};
 use crate::help::help_ui;
 use crate::import::import_ui;
-use crate::lab::{diagram_ui, has_many_buttons, has_worksheet, worksheet_ui};
+use crate::lab::{diagram_ui, has_many_buttons, has_worksheet, verdict_ui, worksheet_ui};
 use crate::menu::menu_ui;
 use crate::metrics::metrics_ui;
 
@@ -46,6 +46,10 @@ use crate::tape::timeline_ui;
 use crate::ui_colours::UiColours;
 use crate::widgets::show_scroll_bars;
 
+/// The widest that the closing question's cards get.
+const QUIZ_WIDTH: f32 = 620.0;
+/// Below a slider's chart, the worksheet scrolls if it is higher than this.
+const BELOW_SLIDER: f32 = 110.0;
 const WORKSHEET_MARGIN: Margin = Margin { left: 16, right: 12, top: 12, bottom: 10 };
 
 /// Everything that the page shows, except for the caption.
@@ -96,6 +100,8 @@ pub struct Drawn {
     pub caption: Option<Rect>,
     pub breadcrumb: Option<Rect>,
     pub is_caption_hovered: bool,
+    /// Whether a diagram is moving by itself, and so needs another frame.
+    pub is_animated: bool,
     /// What the visitor has asked of the browser.
     pub enlarge: Option<Enlarge>,
 }
@@ -125,15 +131,29 @@ impl PageUi {
         out: &mut Outbox,
     ) -> Drawn {
         let (colors, controls) = (UiColours::of_context(ctx), stage.around.controls);
-        let worksheet = view.lab.as_ref().filter(|lab| has_worksheet(lab));
+        let (lab, has_strip) = (view.lab.as_ref(), Form::of(ctx.content_rect(), controls) == Form::Desktop);
+        let worksheet = lab.filter(|lab| has_worksheet(lab, has_strip));
+        let has_slider = matches!(view.diagram, Some(DiagramView::Slider(_)));
         let contents = Contents {
             controls,
             caption: controls != Controls::None || view.state.captions(),
             lab: view.lab.is_some(),
             many_buttons: view.lab.as_ref().is_some_and(has_many_buttons),
-            worksheet: worksheet.map(|_| self.worksheet.1),
+            worksheet: worksheet
+                .map(|_| self.worksheet.1.min(if has_slider { BELOW_SLIDER } else { f32::MAX })),
             diagram: view.diagram.is_some(),
-            wide_diagram: matches!(view.diagram, Some(DiagramView::Queues(_))),
+            wide_diagram: view.diagram.as_ref().is_some_and(DiagramView::is_wide),
+            // A diagram always leaves room for a verdict, so that it doesn't move when one appears.
+            verdict: has_strip
+                && lab.is_some_and(|lab| {
+                    lab.verdict.is_some()
+                        || view
+                            .diagram
+                            .as_ref()
+                            .is_some_and(|diagram| !matches!(diagram, DiagramView::Slider(_)))
+                }),
+            quiz: lab.is_some_and(|lab| lab.quiz.is_some()),
+            focused: lab.is_some_and(|lab| lab.is_focused),
             details: view.tab.is_some(),
             details_width: self.details_width,
         };
@@ -147,13 +167,23 @@ impl PageUi {
                 caption_ui(ui, caption, caption_room(band, &layout), out);
             });
         }
+        let mut is_animated = false;
         if let Some((diagram, place)) = view.diagram.as_ref().zip(layout.diagram) {
             area(ctx, "diagram", place, Frame::new().fill(colors.backdrop), |ui| {
-                diagram_ui(ui, diagram, out);
+                is_animated = diagram_ui(ui, diagram, out);
+            });
+        }
+        if let Some((lab, place)) = lab.zip(layout.verdict) {
+            let card = Rect::from_center_size(
+                place.center() - vec2(0.0, 5.0),
+                vec2((place.width() - 48.0).min(1_120.0), place.height() - 12.0),
+            );
+            area(ctx, "verdict", place, Frame::new().fill(colors.backdrop), |ui| {
+                verdict_ui(ui, lab, Some(card))
             });
         }
         if let Some((lab, place)) = worksheet.zip(layout.worksheet) {
-            self.worksheet_area(ctx, lab, place, out);
+            self.worksheet_area(ctx, lab, place, has_strip, out);
         }
         let bar = layout
             .bar
@@ -166,12 +196,19 @@ impl PageUi {
         }
         let mut metrics = layout.metrics;
         let has_tools = view.tab.is_some() && layout.form == Form::Desktop && view.lab.is_none();
-        let cards = CardPlaces::of(&view.cards, &mut free, &mut metrics);
+        // The cards explain the scene, so they go when it does.
+        let no_cards = Cards::default();
+        let shown_cards = if contents.diagram || contents.quiz { &no_cards } else { &view.cards };
+        let cards = CardPlaces::of(shown_cards, &mut free, &mut metrics);
         if let Some(place) = metrics {
             let is_opaque = stage.is_zoomed || layout.diagram.is_some() || place.top() >= free.bottom();
             let fill =
                 colors.backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
-            area(ctx, "metrics", place, Frame::new().fill(fill), |ui| metrics_ui(ui, &view.metrics));
+            area(ctx, "metrics", place, Frame::new().fill(fill), |ui| {
+                if !contents.focused {
+                    metrics_ui(ui, &view.metrics);
+                }
+            });
         }
         if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
             panel(ctx, "details", place, Margin::ZERO, |ui| {
@@ -186,7 +223,7 @@ impl PageUi {
         }
         let breadcrumb = cards_ui(
             ctx,
-            (&view.cards, view.legend.by.palette()),
+            (shown_cards, view.legend.by.palette()),
             (cards, free),
             controls != Controls::None,
             out,
@@ -201,16 +238,29 @@ impl PageUi {
         self.dialogs(ctx, view, out);
         let is_caption_hovered =
             ctx.pointer_hover_pos().is_some_and(|at| band.is_some_and(|band| band.contains(at)));
-        Drawn { free, caption: band, breadcrumb, is_caption_hovered, enlarge: bar.enlarge }
+        Drawn { free, caption: band, breadcrumb, is_caption_hovered, is_animated, enlarge: bar.enlarge }
     }
 
-    fn worksheet_area(&mut self, ctx: &Context, lab: &LabView, place: Rect, out: &mut Outbox) {
+    fn worksheet_area(
+        &mut self,
+        ctx: &Context,
+        lab: &LabView,
+        place: Rect,
+        has_strip: bool,
+        out: &mut Outbox,
+    ) {
         let contents = Id::new((&lab.title, &lab.step, lab.note.is_some(), place.width() as u32));
         panel(ctx, "worksheet", place, WORKSHEET_MARGIN, |ui| {
+            let mut room = ui.max_rect();
+            if lab.quiz.is_some() {
+                room = room.shrink2(vec2((room.width() - QUIZ_WIDTH).max(0.0) / 2.0, 0.0));
+                room.min.y += (room.height() - 400.0).max(0.0) / 2.0;
+            }
+            let ui = &mut ui.new_child(egui::UiBuilder::new().max_rect(room));
             // A new id for each step, so that it is read from the top.
             ui.push_id(contents, |ui| {
                 scrolling(ui, &mut |ui| {
-                    worksheet_ui(ui, lab, out);
+                    worksheet_ui(ui, lab, has_strip, out);
                     let height = ui.min_rect().height().ceil() + WORKSHEET_MARGIN.sum().y;
                     if !ui.is_sizing_pass() && (self.worksheet.0 != contents || self.worksheet.1 < height) {
                         self.worksheet = (contents, height);

@@ -25,6 +25,9 @@ const TALL: f32 = 740.0;
 const METRICS_WIDTH: f32 = 260.0;
 const WORKSHEET_WIDTH: f32 = 320.0;
 const SMALL_SCENE_HEIGHT: f32 = 220.0;
+const VERDICT_HEIGHT: f32 = 72.0;
+/// Below a diagram, Details leaves it this much height.
+const LEAST_DIAGRAM_HEIGHT: f32 = 150.0;
 
 /// The kinds of layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,7 +40,7 @@ pub(crate) enum Form {
 }
 
 impl Form {
-    fn of(page: Rect, controls: Controls) -> Self {
+    pub(crate) fn of(page: Rect, controls: Controls) -> Self {
         match page.width() {
             _ if controls != Controls::Full || page.height() < LOW => Form::Compact,
             width if width < MIDDLE => Form::Phone,
@@ -61,8 +64,14 @@ pub(crate) struct Contents {
     pub worksheet: Option<f32>,
     /// Whether the lab's step has a diagram.
     pub diagram: bool,
-    /// Whether that diagram has a right column of its own.
+    /// Whether that diagram does without the small scene and the metrics.
     pub wide_diagram: bool,
+    /// Whether the verdict on a guess, which is above the action bar, needs room.
+    pub verdict: bool,
+    /// Whether the worksheet is a lab's closing question, which covers the scene.
+    pub quiz: bool,
+    /// Whether the lab hides the metrics.
+    pub focused: bool,
     pub details: bool,
     pub details_width: f32,
 }
@@ -76,6 +85,7 @@ pub(crate) struct PanelLayout {
     pub metrics: Option<Rect>,
     pub worksheet: Option<Rect>,
     pub diagram: Option<Rect>,
+    pub verdict: Option<Rect>,
     pub details: Option<Rect>,
     pub bar: Option<Rect>,
     /// The height of the actions, if they are above the playback controls instead of beside them.
@@ -129,6 +139,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         metrics: None,
         worksheet: None,
         diagram: None,
+        verdict: None,
         details: None,
         bar,
         stacked_actions,
@@ -136,12 +147,16 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     };
     let is_beside =
         form == Form::Desktop || form == Form::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
+    if contents.quiz && !contents.details {
+        layout.worksheet = Some(layout.free);
+        return layout;
+    }
     if contents.details || contents.worksheet.is_some() {
         place_panels(&mut layout, contents, is_beside);
     } else if contents.diagram && !contents.wide_diagram && form == Form::Desktop {
         // As wide as a worksheet, so that the diagram doesn't move from step to step.
         layout.metrics = Some(take_right(&mut layout.free, WORKSHEET_WIDTH));
-    } else if contents.controls != Controls::None && !contents.diagram {
+    } else if contents.controls != Controls::None && !contents.diagram && !contents.focused {
         let free = &mut layout.free;
         layout.metrics = Some(match form {
             Form::Desktop => take_right(free, METRICS_WIDTH),
@@ -153,11 +168,13 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
             Form::Phone | Form::Compact => take_bottom(free, 46.0),
         });
     }
+    layout.verdict = contents.verdict.then(|| take_bottom(&mut layout.free, VERDICT_HEIGHT));
     if contents.diagram {
         layout.diagram = Some(layout.free);
         let column = layout.metrics.as_mut().or(layout.worksheet.as_mut());
         // The scene moves to the top of the right column, unless the worksheet needs that room.
-        if let Some(column) = column.filter(|_| form == Form::Desktop && !contents.details)
+        if let Some(column) =
+            column.filter(|_| form == Form::Desktop && !contents.details && !contents.wide_diagram)
             && column.height() - SMALL_SCENE_HEIGHT >= contents.worksheet.unwrap_or(0.0)
         {
             layout.free = take_top(column, SMALL_SCENE_HEIGHT);
@@ -178,7 +195,11 @@ fn place_panels(layout: &mut PanelLayout, contents: Contents, is_beside: bool) {
         (true, false) => take_right(free, WORKSHEET_WIDTH.min(free.width() * 0.45).round()),
         (false, true) => {
             let wanted = (free.height() * 0.62).max(300.0) + worksheet;
-            take_bottom(free, wanted.min(free.height() * if worksheet > 0.0 { 0.8 } else { 0.72 }).round())
+            let most = match contents.diagram {
+                true => (free.height() - LEAST_DIAGRAM_HEIGHT).max(free.height() * 0.6),
+                false => free.height() * if worksheet > 0.0 { 0.8 } else { 0.72 },
+            };
+            take_bottom(free, wanted.min(most).round())
         }
         (false, false) => take_bottom(free, worksheet.min(free.height() * 0.55).round()),
     };
@@ -215,6 +236,9 @@ mod tests {
                 worksheet: None,
                 diagram: false,
                 wide_diagram: false,
+                verdict: false,
+                quiz: false,
+                focused: false,
                 details: false,
                 details_width: DETAILS_WIDTH,
             }
@@ -248,13 +272,14 @@ mod tests {
     proptest! {
         #[test]
         fn no_panel_covers_the_scene_or_another(
-            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, many_buttons: bool, details: bool, diagram: bool, wide_diagram: bool,
+            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, many_buttons: bool, details: bool, diagram: bool, wide_diagram: bool, verdict: bool, focused: bool,
             worksheet in proptest::option::of(20.0f32..900.0), details_width in 0.0f32..5_000.0,
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
-            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, details, details_width };
+            let verdict = verdict && Form::of(page(width, height), controls) == Form::Desktop;
+            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, verdict, quiz: false, focused, details, details_width };
             let layout = places(page(width, height), contents);
-            let parts = [layout.caption, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
+            let parts = [layout.caption, layout.verdict, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();
             for (place, part) in parts.iter().enumerate() {
                 prop_assert!(part.width() > 0.0 && part.height() > 0.0, "{layout:?}");

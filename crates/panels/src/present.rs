@@ -72,7 +72,14 @@ impl PageUi {
             }
         });
         self.dialogs(ctx, view, out);
-        Drawn { free, caption: Some(band), breadcrumb: None, is_caption_hovered: false, enlarge: None }
+        Drawn {
+            free,
+            caption: Some(band),
+            breadcrumb: None,
+            is_caption_hovered: false,
+            is_animated: false,
+            enlarge: None,
+        }
     }
 }
 

@@ -28,7 +28,8 @@ struct Typed {
     drawn: u64,
 }
 
-pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
+/// Lines of output that contain one of the `highlights` stand out.
+pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, highlights: &[String], out: &mut Outbox) {
     let font = FontId::monospace(12.0);
     let row = ui.spacing().interact_size.y;
     // Tables keep their columns instead of wrapping, so a scroll bar has to show that there is more to the right.
@@ -43,7 +44,7 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
                 "Run commands such as squeue and sinfo against this cluster. Type help for a list. Press Tab to complete a command, or Esc to leave the terminal.",
             ));
         } else {
-            transcript_ui(ui, view.transcript.trim_end(), &font, whole.width() - 10.0);
+            transcript_ui(ui, view.transcript.trim_end(), highlights, &font, whole.width() - 10.0);
         }
     });
     ui.horizontal(|ui| {
@@ -64,13 +65,22 @@ fn is_tabular(line: &str) -> bool {
 }
 
 /// Wraps long messages and log lines at `width`.
-fn transcript_ui(ui: &mut Ui, transcript: &str, font: &FontId, width: f32) {
+fn transcript_ui(ui: &mut Ui, transcript: &str, highlights: &[String], font: &FontId, width: f32) {
     let columns = (width / ui.fonts_mut(|fonts| fonts.glyph_width(font, 'm'))) as usize;
     let wraps = |line: &str| line.len() > columns && !is_tabular(line);
     let lines: Vec<&str> = transcript.lines().collect();
-    for chunk in lines.chunk_by(|a, b| wraps(a) == wraps(b)) {
+    let stands_out =
+        |line: &str| !line.starts_with(PROMPT) && highlights.iter().any(|text| line.contains(text.as_str()));
+    for chunk in lines.chunk_by(|a, b| (wraps(a), stands_out(a)) == (wraps(b), stands_out(b))) {
         let limit = if wraps(chunk[0]) { width } else { f32::INFINITY };
         let text = ui.painter().layout(chunk.join("\n"), font.clone(), ui.visuals().text_color(), limit);
+        if stands_out(chunk[0]) {
+            let (rect, gold) = (
+                egui::Rect::from_min_size(ui.cursor().min, vec2(width.max(text.size().x), text.size().y)),
+                UiColours::of(ui).accent,
+            );
+            ui.painter().rect(rect, 2.0, gold.gamma_multiply(0.22), (1.0, gold), egui::StrokeKind::Inside);
+        }
         ui.add(Label::new(text).selectable(true));
     }
 }

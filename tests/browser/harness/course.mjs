@@ -30,6 +30,7 @@ export function visitQuickly(t, { settings, ...options }) {
 /**
  * Runs in the page. Lets the step settle, and returns the text of each region and what is out of sight.
  * @param {{ hasDiagram: boolean, isFigure: boolean }} expected
+ * @returns {Promise<{ problems: string[], texts: Record<string, string> }>}
  */
 async function inspect({ hasDiagram, isFigure }) {
   const app = window.wasmBindings;
@@ -65,7 +66,8 @@ async function inspect({ hasDiagram, isFigure }) {
   }
   if (isFigure) problems.push(...[...document.querySelectorAll('[aria-label="Lab"] [data-clipped]')].map((one) => `"${one.textContent}" needs scrolling`));
   const textOf = (/** @type {Element} */ one) => [...one.querySelectorAll('*')].map((part) => part.ariaLabel ?? part.textContent).join('\n');
-  return { problems, texts: Object.fromEntries(regions.map((one) => [one.ariaLabel, textOf(one)])) };
+  const texts = Object.fromEntries(regions.map((one) => [one.ariaLabel, textOf(one)]));
+  return { problems, texts: { ...texts, Lab: `${texts['Your answer'] ?? ''}\n${texts.Lab ?? ''}` } };
 }
 
 /**
@@ -92,11 +94,13 @@ export async function playLab(visited, name, { opposite = false, isFigure = fals
   /** @type {string[]} */
   const problems = [];
   /** @param {string} id */
-  const stepOf = (id) => lab.steps.find((/** @type {{ id: string }} */ step) => step.id === id) ?? lab.steps.at(-1);
+  const stepOf = (id) => lab.steps.find((/** @type {{ id: string }} */ step) => step.id === id) ?? { diagram: 'scene' };
   /** @param {string} id */
   const look = async (id) => {
     await reach(visited, name, id).catch(async () => assert.fail(`${name} did not reach ${id}:\n${await visited.text()}`));
-    const seen = await visited.page.evaluate(inspect, { hasDiagram: 'diagram' in stepOf(id), isFigure });
+    // A sweep's results arrive over several frames.
+    if (stepOf(id).diagram?.bars) await visited.untilText(/Climate \d+ min/, 'Diagram');
+    const seen = await visited.page.evaluate(inspect, { hasDiagram: (stepOf(id).diagram ?? lab.diagram ?? 'scene') !== 'scene', isFigure });
     problems.push(...seen.problems.map((problem) => `${name}, ${id}: ${problem}`));
     return seen.texts;
   };

@@ -4,7 +4,7 @@ import { TIMEOUT_MS } from './browser.mjs';
 
 /** @import { Visit } from './visit.mjs' */
 
-/** The region of the page that shows a step's text. Its tables, goals and replies are in the region "Lab". */
+/** The region of the page that shows a step's text. Its tables and goals are in the region "Lab", and on a desktop a reply is in "Your answer". */
 export const CAPTION = 'What is happening';
 
 /**
@@ -34,7 +34,7 @@ export const WAYS = {
     ['see', 'Next', /30 min.+150 min/], ['why', 'Test yourself'],
   ],
   'inside-a-node': [
-    ['look', 'Next'], ['guess', 'About 10% slower'], ['compare', 'Next', /27 GB\/s/], ['guess-again', 'It slows down'],
+    ['look', 'Next'], ['guess', 'About 10% slower'], ['compare', 'Next', /1\.20 s.+Over PCIe.+3\.96 s/, 'Diagram'], ['guess-again', 'It slows down'],
     ['act', 'Fail NVSwitch 2'], ['see', 'Next', /Job 1 aborted/, CAPTION], ['why', 'Test yourself'],
   ],
   placement: [
@@ -50,7 +50,7 @@ export const WAYS = {
     ['result', 'Next', /job 8 is pending/, CAPTION], ['why', 'Test yourself'],
   ],
   checkpoints: [
-    ['look', 'Next'], ['guess', 'Every 5 minutes'], ['act', 'Run 12 hours'], ['see', 'Next', /ETTR 59%/],
+    ['look', 'Next'], ['guess', 'Every 5 minutes'], ['act', 'Run 12 hours'], ['see', 'Next', /30 min: 59% useful work/, 'Diagram'],
     ['often', 'Next'], ['rarely', 'Next'], ['why', 'Test yourself'],
   ],
   scale: [
@@ -61,8 +61,12 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'They stop'], ['act', 'k'], ['see', 'Next', /No, they keep running/], ['guess-count', 'Skip the question'],
     ['second', 'Kill the leader'], ['third', 'k'], ['stuck', 'Restart replica C'], ['recovered', 'Next'], ['why', 'Test yourself'],
   ],
+  minority: [
+    ['look', 'Next'], ['guess', 'A accepts it'], ['act', 'Partition and submit'], ['stored', 'Next', /A: Leader.+2 of 5: no quorum/, 'Diagram'],
+    ['guess-heal', 'The logs merge'], ['heal', 'Heal the network'], ['erased', 'Next', /No, Raft never merges logs/], ['why', 'Test yourself'],
+  ],
   partition: [
-    ['look', 'Partition rack R1'], ['guess', 'Immediately'], ['twice', 'Show the solution', /Running copies of job 1, 2/],
+    ['look', 'Partition rack R1'], ['guess', 'Immediately'], ['twice', 'Show the solution', /Two copies of job 1 are running/, 'Diagram'],
     ['stopped', 'Next'], ['why', 'Test yourself'],
   ],
   durable: [
@@ -103,7 +107,7 @@ export const WAYS = {
     ['cost', 'Test yourself'],
   ],
   'five-schedulers': [
-    ['look', 'Next'], ['guess', 'Slurm'], ['slurm', 'Replay with kube-scheduler', /Preemptions, 0/], ['kubernetes', 'Replay with Kueue'],
+    ['look', 'Next'], ['guess', 'Slurm'], ['slurm', 'Replay with kube-scheduler', /Slurm: Climate 68 min/, 'Diagram'], ['kubernetes', 'Replay with Kueue'],
     ['kueue', 'Replay with Volcano'], ['volcano', 'Replay with KAI'], ['kai', 'Next'], ['why', 'Test yourself'],
   ],
   'broken-database': [
@@ -146,6 +150,7 @@ export async function reach(visited, name, step) {
       if (isThere && !playing) return;
       if (isThere) app.switchyard_act('"pause"');
       else if (playing) app.switchyard_seek(1e12);
+      else app.switchyard_act('{"lab": "continue"}');
     }
     throw new Error(`the lab ${name} didn't reach the step ${step}`);
   }, { name, step, timeoutMs: TIMEOUT_MS });

@@ -38,10 +38,12 @@ pub enum LabIntent {
     Leave,
     Answer(usize),
     Press(usize),
-    /// A setting of a tuning gets an option.
+    /// A setting of a tuning gets an option, or the slider gets a value.
     Set(usize, usize),
     /// On without an answer, or to the end of a step that runs.
     Next,
+    /// Plays on after one of the pauses within a step.
+    Continue,
     /// To the last step at which the clock stood.
     Back,
     /// The scene shows this step again.

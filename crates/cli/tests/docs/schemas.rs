@@ -69,6 +69,8 @@ fn words(node: &Value) -> BTreeSet<String> {
 /// The words that a parser offers in place of `?`. Nothing where it ignores unknown keys.
 fn offered(error: &str) -> Option<BTreeSet<String>> {
     let words: Vec<_> = match error.split_once("choose one of ") {
+        // Metrics take arguments, so the schema can't list them.
+        Some(_) if error.contains("unknown metric") => return None,
         Some((_, list)) => list.split(", ").collect(),
         None => error.split_once("`?`, expected")?.1.split('`').skip(1).step_by(2).collect(),
     };

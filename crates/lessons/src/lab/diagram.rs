@@ -1,14 +1,18 @@
 //! The large drawings that a step can show in place of the scene. `switchyard-view` fills them in from the world.
 
 use serde::Deserialize;
-use switchyard_model::{JobId, SimDuration};
+use switchyard_fabric::Hardware;
+use switchyard_model::{JobId, NodeId, SimDuration};
 use switchyard_sim::{World, scenario_syntax};
 
+use super::expression::{Condition, Text};
 use super::fragmentation::Fragmentation;
 
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "snake_case")]
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Diagram {
+    /// Shows the scene although the lab has a default diagram. Reading the file replaces it with `None`.
+    Scene,
     /// Nodes against time, with the gap before a large job.
     Gap(Gap),
     /// Every GPU of every node, once for each of these definitions, or once without any.
@@ -17,6 +21,31 @@ pub enum Diagram {
     Log,
     /// The queues of Kueue, Volcano or KAI, with the scheduler's reasoning.
     Queues,
+    /// The replicas with their roles, timers and votes, and optionally their logs.
+    Replicas {
+        #[serde(default)]
+        log: bool,
+    },
+    /// Each team's usage so far, the running jobs, and the queue in order.
+    Shares,
+    /// How each job has spent its time.
+    Timelines(JobChart),
+    /// How much of each job's work is done, against time.
+    Progress(JobChart),
+    /// Which GPUs each job has, and how long its training step takes.
+    Placements(Vec<JobId>),
+    /// An all-reduce inside a job's node, and optionally the same on another hardware preset.
+    AllReduce { job: JobId, versus: Option<String> },
+    /// The slots of GPUs that are divided with MIG.
+    Mig(Mig),
+    /// The clocks with which a node and the leader count down the node's lease.
+    Lease { node: NodeId, job: JobId, clocks: Vec<LeaseSide> },
+    /// Labeled boxes on a grid, such as services that depend on each other.
+    Boxes(Boxes),
+    /// The lab's sweep as curves, with a slider.
+    Slider,
+    /// This many values of the lab's sweep as groups of bars.
+    Bars(usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -31,24 +60,137 @@ pub struct Gap {
     pub resize: Option<JobId>,
 }
 
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct JobChart {
+    /// The length of the time axis, which starts at 0.
+    #[serde(with = "scenario_syntax::duration")]
+    pub span: SimDuration,
+    /// Each job with its label.
+    pub jobs: Vec<(JobId, Text)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Mig {
+    pub node: NodeId,
+    pub gpus: Vec<u32>,
+    /// The profile of an instance that the visitor can drag over the slots.
+    pub drag: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum LeaseSide {
+    Node,
+    Leader,
+}
+
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Boxes {
+    /// One for each column, or none.
+    #[serde(default)]
+    pub headings: Vec<String>,
+    pub items: Vec<BoxItem>,
+}
+
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BoxItem {
+    /// Its column and row, from 0.
+    pub at: (u8, u8),
+    /// How many columns and rows it covers, if more than one.
+    pub size: Option<(u8, u8)>,
+    pub name: String,
+    pub text: Text,
+    /// Whether an arrow leads to the next column.
+    #[serde(default)]
+    pub arrow: bool,
+    /// The first whose condition holds replaces the text.
+    #[serde(default)]
+    pub states: Vec<(Condition, BoxState, Text)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum BoxState {
+    Ok,
+    Waiting,
+    Failed,
+}
+
 impl Diagram {
-    /// Whether the cluster is small enough for the drawing to be legible.
+    /// Whether the cluster has what the drawing shows, and is small enough for it to be legible.
     pub(super) fn check(&self, world: &World) -> Result<(), &'static str> {
-        let nodes = world.fleet().nodes();
-        match self {
+        let (nodes, hardware) =
+            (world.fleet().nodes(), world.fabric().map(switchyard_fabric::Fabric::hardware));
+        Err(match self {
             Diagram::Gap(gap) if gap.span.is_zero() || nodes.len() > 64 => {
-                Err("a \"gap\" diagram needs a \"span\" above zero and at most 64 nodes")
+                "a \"gap\" diagram needs a \"span\" above zero and at most 64 nodes"
             }
             Diagram::Gpus(definitions)
                 if definitions.len() > 3
                     || nodes.len() > 16
                     || nodes.iter().any(|node| !(1..=8).contains(&node.capacity.gpus)) =>
             {
-                Err(
-                    "a \"gpus\" diagram can show up to 3 definitions, and up to 16 nodes with 1 to 8 GPUs each",
-                )
+                "a \"gpus\" diagram can show up to 3 definitions, and up to 16 nodes with 1 to 8 GPUs each"
             }
-            _ => Ok(()),
-        }
+            Diagram::Timelines(chart) if chart.span.is_zero() || !(1..=16).contains(&chart.jobs.len()) => {
+                "a \"timelines\" diagram needs a \"span\" above zero and 1 to 16 jobs"
+            }
+            Diagram::Progress(chart) if chart.span.is_zero() || !(1..=3).contains(&chart.jobs.len()) => {
+                "a \"progress\" diagram needs a \"span\" above zero and 1 to 3 jobs"
+            }
+            Diagram::Placements(jobs)
+                if hardware.is_none() || nodes.len() > 64 || !(1..=3).contains(&jobs.len()) =>
+            {
+                "a \"placements\" diagram needs \"hardware\", at most 64 nodes, and 1 to 3 jobs"
+            }
+            Diagram::AllReduce { versus, .. }
+                if hardware.is_none()
+                    || versus.as_ref().is_some_and(|name| Hardware::preset(name).is_none()) =>
+            {
+                "an \"all_reduce\" diagram needs \"hardware\", and \"versus\" must name a hardware preset"
+            }
+            Diagram::Mig(mig) if !hardware.is_some_and(|hardware| mig.fits(hardware, nodes.len())) => {
+                "a \"mig\" diagram needs a node with 1 to 4 GPUs that support MIG, and \"drag\" must name one of their profiles"
+            }
+            Diagram::Lease { node, .. } if node.index() >= nodes.len() => {
+                "the node of the \"lease\" diagram doesn't exist"
+            }
+            Diagram::Boxes(boxes)
+                if !(1..=24).contains(&boxes.items.len()) || !boxes.items.iter().all(BoxItem::fits) =>
+            {
+                "a \"boxes\" diagram needs 1 to 24 items, within 4 columns and 6 rows"
+            }
+            _ => return Ok(()),
+        })
+    }
+
+    pub(super) const fn needs_sweep(&self) -> bool {
+        matches!(self, Diagram::Slider | Diagram::Bars(_))
+    }
+}
+
+impl Mig {
+    fn fits(&self, hardware: &Hardware, nodes: usize) -> bool {
+        let is_wanted = |name: String| self.drag.as_ref().is_none_or(|drag| *drag == name);
+        self.node.index() < nodes
+            && (1..=4).contains(&self.gpus.len())
+            && self.gpus.iter().all(|gpu| *gpu < hardware.node.gpus)
+            && hardware.mig_profiles().iter().any(|profile| is_wanted(profile.to_string()))
+    }
+}
+
+impl BoxItem {
+    /// The column and the row after its last ones.
+    pub fn end(&self) -> (u8, u8) {
+        let (columns, rows) = self.size.unwrap_or((1, 1));
+        (self.at.0.saturating_add(columns.max(1)), self.at.1.saturating_add(rows.max(1)))
+    }
+
+    fn fits(&self) -> bool {
+        self.end().0 <= 4 && self.end().1 <= 6
     }
 }

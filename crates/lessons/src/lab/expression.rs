@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use serde::Deserialize;
 use serde::de::value::{Error, StrDeserializer};
-use switchyard_sim::scenario_syntax;
+use switchyard_sim::{World, scenario_syntax};
 
 use super::figure::{Facts, Figure, Unit};
 
@@ -13,11 +13,11 @@ const MOST_WORDS: usize = 50;
 const MOST_CHARACTERS: usize = 300;
 
 /// Comparisons joined by `and`, and those by `or`: `replicas_off >= 3 and leaders == 0`.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(try_from = "String")]
-pub(super) struct Condition(Vec<Vec<Comparison>>);
+pub struct Condition(Vec<Vec<Comparison>>);
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 struct Comparison {
     figure: Figure,
     allowed: &'static [Ordering],
@@ -25,6 +25,11 @@ struct Comparison {
 }
 
 impl Condition {
+    /// Outside a step, `visits` is 1.
+    pub fn holds_in(&self, world: &World) -> bool {
+        self.holds(Facts { world, visits: 1 })
+    }
+
     pub(super) fn holds(&self, facts: Facts<'_>) -> bool {
         let holds = |one: &Comparison| {
             one.figure.value(facts).is_some_and(|value| one.allowed.contains(&value.cmp(&one.value)))
@@ -73,15 +78,20 @@ fn comparison(text: &str) -> Result<Comparison, String> {
 }
 
 /// Words with figures of the run in them: `{waiting} jobs wait.`
-#[derive(Clone, Debug, Default, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(try_from = "String")]
-pub(super) struct Text {
+pub struct Text {
     /// Each figure with the words before it.
     parts: Vec<(String, Figure)>,
     end: String,
 }
 
 impl Text {
+    /// Outside a step, `visits` is 1.
+    pub fn fill_in(&self, world: &World) -> String {
+        self.fill(Facts { world, visits: 1 })
+    }
+
     pub(super) fn says_yes(&self) -> bool {
         switchyard_incident::says_yes(self.parts.first().map_or(&self.end, |(before, _)| before))
     }

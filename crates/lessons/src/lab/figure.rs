@@ -1,10 +1,12 @@
 //! Named figures of a run, of which a lab's conditions and the numbers in its texts are made.
 
+mod control;
 mod queues;
 mod training;
 
 use std::collections::BTreeSet;
 
+use serde::Deserialize;
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, minute};
@@ -15,6 +17,7 @@ use switchyard_sim::{
     Agent, Command, Entry, Event, Invariant, JobRecord, JobState, Op, Replica, Request, World,
 };
 
+pub use self::control::votes;
 use super::fragmentation::{Fragmentation, free_gpus};
 
 /// What figures are read from.
@@ -105,11 +108,34 @@ static FIGURES: [(&str, Argument, Unit, Read); 42] = [
 ];
 
 /// A figure with its argument: `waiting`, `start 3`, `mean_wait vision`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Deserialize)]
+#[serde(try_from = "String")]
 pub struct Figure {
     pub unit: Unit,
+    name: Name,
     read: Read,
-    argument: String,
+    pub(super) argument: String,
+}
+
+/// An alias, so that serde doesn't try to borrow the name from the file.
+type Name = &'static str;
+
+impl PartialEq for Figure {
+    fn eq(&self, other: &Figure) -> bool {
+        (self.name, &self.argument) == (other.name, &other.argument)
+    }
+}
+
+impl TryFrom<String> for Figure {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        Figure::parse(&text)
+    }
+}
+
+fn rows() -> impl Iterator<Item = &'static (&'static str, Argument, Unit, Read)> {
+    FIGURES.iter().chain(&training::FIGURES).chain(&queues::FIGURES).chain(&control::FIGURES)
 }
 
 impl Figure {
@@ -117,9 +143,7 @@ impl Figure {
     /// When there is no such figure, or its argument doesn't fit.
     pub fn parse(text: &str) -> Result<Self, String> {
         let (name, argument) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-        let Some(&(_, takes, unit, read)) =
-            FIGURES.iter().chain(&training::FIGURES).chain(&queues::FIGURES).find(|row| row.0 == name)
-        else {
+        let Some(&(name, takes, unit, read)) = rows().find(|row| row.0 == name) else {
             return Err(format!("unknown metric \"{name}\"; choose one of {}", Self::names().join(", ")));
         };
         let argument = argument.trim().to_owned();
@@ -141,15 +165,15 @@ impl Figure {
                 Err(format!("{name} needs a hardware preset and a job ID, as in \"{name} pcie 3\""))
             }
             Argument::Invariant if !argument.is_empty() => match argument.parse::<Invariant>() {
-                Ok(_) => Ok(Figure { unit, read, argument }),
+                Ok(_) => Ok(Figure { unit, name, read, argument }),
                 Err(error) => Err(error.to_string()),
             },
-            _ => Ok(Figure { unit, read, argument }),
+            _ => Ok(Figure { unit, name, read, argument }),
         }
     }
 
     pub fn names() -> Vec<&'static str> {
-        FIGURES.iter().chain(&training::FIGURES).chain(&queues::FIGURES).map(|row| row.0).collect()
+        rows().map(|row| row.0).collect()
     }
 
     /// Nothing for the start of a job that hasn't started, the term while nobody leads, and the like.

@@ -14,6 +14,7 @@ use switchyard_workload::{ReadOptions, read};
 use super::diagram::Diagram;
 use super::expression::{Condition, Text};
 use super::question::Question;
+use super::sweep::Sweep;
 use super::tuning::Tuning;
 
 const VERSION: u32 = 1;
@@ -43,6 +44,12 @@ pub struct Lab {
     /// The terminal gets more room.
     #[serde(default)]
     pub(super) large_terminal: bool,
+    /// Hides the metrics, and on a narrow page the tabs of Details.
+    #[serde(default)]
+    pub(super) focused: bool,
+    /// Only while the file is read. It then becomes the diagram of every step that has none.
+    diagram: Option<Diagram>,
+    pub(super) sweep: Option<Sweep>,
     /// The lines of a table of jobs, which take the place of the scenario's.
     #[serde(default)]
     jobs: Vec<String>,
@@ -83,6 +90,9 @@ pub(super) struct Step {
     #[serde(default)]
     pub point: Vec<(Thing, Text)>,
     pub diagram: Option<Diagram>,
+    /// Terminal lines that contain one of these stand out.
+    #[serde(default)]
+    pub highlight: Vec<String>,
     /// The first and the last rack that the camera shows.
     pub frame: Option<(RackId, RackId)>,
     #[serde(default)]
@@ -118,6 +128,9 @@ pub(super) struct Run {
     #[serde(rename = "for", with = "scenario_syntax::duration")]
     pub lasts: SimDuration,
     pub until: Option<Condition>,
+    /// The clock stops when each of these first holds, in order, and the text replaces the step's.
+    #[serde(default)]
+    pub pauses: Vec<(Condition, Text)>,
     /// Whatever the visitor does belongs to the lab.
     #[serde(default)]
     pub free: bool,
@@ -171,10 +184,22 @@ impl Lab {
         let text = decode(bytes);
         let mut lab: Lab =
             serde_json::from_str(&text).map_err(|error| switchyard_workload::json_message(&text, &error))?;
-        lab.check_scenario()?;
-        let summary = lab.steps.last().ok_or("steps: a lab needs at least one step")?;
+        lab.text = text;
+        check_source(&lab.source())?;
+        if lab.steps.is_empty() {
+            return Err("steps: a lab needs at least one step".to_owned());
+        }
+        let default = lab.diagram.take();
+        for step in &mut lab.steps {
+            step.diagram =
+                step.diagram.take().or_else(|| default.clone()).filter(|one| *one != Diagram::Scene);
+        }
+        if let Some(mut sweep) = lab.sweep.take() {
+            sweep.prepare(&lab).map_err(|problem| format!("sweep: {problem}"))?;
+            lab.sweep = Some(sweep);
+        }
         if let Some(question) = lab.question.take() {
-            let steps = question.into_steps(summary)?;
+            let steps = question.into_steps()?;
             lab.steps.extend(steps);
             lab.has_question = true;
         }
@@ -184,7 +209,7 @@ impl Lab {
         for (index, step) in lab.steps.iter().enumerate() {
             lab.check_step(index, step).map_err(|problem| step.error(&problem))?;
         }
-        Ok(Lab { text, ..lab })
+        Ok(lab)
     }
 
     /// The names of its steps.
@@ -223,40 +248,17 @@ impl Lab {
 
     /// Its run without any acts.
     pub fn source(&self) -> RunSource {
-        let mut scenario = self.scenario.clone();
-        if self.jobs.is_empty() {
+        self.source_with(self.scenario.clone(), true)
+    }
+
+    /// The run of another scenario, with or without the lab's table of jobs.
+    pub(super) fn source_with(&self, mut scenario: Scenario, has_jobs: bool) -> RunSource {
+        if self.jobs.is_empty() || !has_jobs {
             return RunSource::new(scenario, JobSource::Scenario);
         }
         *scenario.jobs_mut() = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
         let bytes = (self.jobs.join("\n") + "\n").into_bytes();
         RunSource::new(scenario, JobSource::File(InputFile::new(JOBS_FILE, &bytes)))
-    }
-
-    fn check_scenario(&self) -> Result<(), String> {
-        if self.scenario.version != switchyard_sim::SCENARIO_VERSION {
-            return Err(switchyard_sim::ScenarioError::Version { found: self.scenario.version }.to_string());
-        }
-        let classes = self.scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
-        let most = if self.scenario.hardware().is_some() { MOST_NODES_WITH_HARDWARE } else { MOST_NODES };
-        if !(1..=most).contains(&classes.map(|class| u64::from(class.count)).sum()) {
-            return Err(format!(
-                "scenario: \"fleet\" must have 1 to {MOST_NODES} nodes, or up to {MOST_NODES_WITH_HARDWARE} with \"hardware\""
-            ));
-        }
-        match (self.scenario.jobs(), self.source().jobs) {
-            // Strictly: the page would skip a damaged row.
-            (_, JobSource::File(file)) => read(JOBS_FILE, &file.bytes, &ReadOptions::default())
-                .map(drop)
-                .map_err(|error| error.to_string()),
-            (WorkloadSource::Trace { .. }, _) => {
-                Err("scenario: a lab can't refer to a trace file; put the lines of the trace in \"jobs\""
-                    .to_owned())
-            }
-            (WorkloadSource::Generate { jobs, .. }, _) if *jobs > MOST_JOBS => {
-                Err(format!("scenario: a lab can generate at most {MOST_JOBS} jobs"))
-            }
-            _ => Ok(()),
-        }
     }
 
     fn check_step(&self, index: usize, step: &Step) -> Result<(), String> {
@@ -281,12 +283,44 @@ impl Lab {
             "the last step can't have \"run\", answers or buttons; add a closing step after it"
         } else if step.start_at.is_some() && step.resume.is_some() {
             "\"start_at\" and \"resume\" can't be used together; remove one"
+        } else if self.sweep.is_none() && step.diagram.as_ref().is_some_and(Diagram::needs_sweep) {
+            "the \"slider\" and \"bars\" diagrams show the lab's \"sweep\"; add one"
+        } else if step.run.as_ref().is_some_and(|run| run.free && !run.pauses.is_empty()) {
+            "\"pauses\" and \"free\" can't be used together; remove one"
         } else if step.columns.is_some() && step.run.is_some() {
             "\"columns\" and \"run\" can't be used together; move the comparison to its own step"
         } else {
             return step.tuning.as_ref().map_or(Ok(()), Tuning::check);
         };
         Err(problem.to_owned())
+    }
+}
+
+/// Whether the player can run a scenario between two frames.
+pub(super) fn check_source(source: &RunSource) -> Result<(), String> {
+    if source.scenario.version != switchyard_sim::SCENARIO_VERSION {
+        return Err(switchyard_sim::ScenarioError::Version { found: source.scenario.version }.to_string());
+    }
+    let classes = source.scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
+    let most = if source.scenario.hardware().is_some() { MOST_NODES_WITH_HARDWARE } else { MOST_NODES };
+    if !(1..=most).contains(&classes.map(|class| u64::from(class.count)).sum()) {
+        return Err(format!(
+            "scenario: \"fleet\" must have 1 to {MOST_NODES} nodes, or up to {MOST_NODES_WITH_HARDWARE} with \"hardware\""
+        ));
+    }
+    match (source.scenario.jobs(), &source.jobs) {
+        // Strictly: the page would skip a damaged row.
+        (_, JobSource::File(file)) => {
+            read(JOBS_FILE, &file.bytes, &ReadOptions::default()).map(drop).map_err(|error| error.to_string())
+        }
+        (WorkloadSource::Trace { .. }, _) => {
+            Err("scenario: a lab can't refer to a trace file; put the lines of the trace in \"jobs\""
+                .to_owned())
+        }
+        (WorkloadSource::Generate { jobs, .. }, _) if *jobs > MOST_JOBS => {
+            Err(format!("scenario: a lab can generate at most {MOST_JOBS} jobs"))
+        }
+        _ => Ok(()),
     }
 }
 

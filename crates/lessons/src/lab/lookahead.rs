@@ -23,7 +23,7 @@ impl Lookahead {
     }
 
     /// Goes on for a slice. `ends` is asked between moments only, where the page's clock can stop too.
-    pub(super) fn advance(&mut self, ends: &dyn Fn(&World) -> bool) -> Result<(), String> {
+    pub(super) fn advance(&mut self, ends: &mut dyn FnMut(&World) -> bool) -> Result<(), String> {
         let pause = self.world.steps() + SLICE;
         while !self.is_done && self.world.steps() < pause {
             let next = self.world.next_at().map_or(self.limit, |next| next.min(self.limit));

@@ -13,19 +13,22 @@ mod player;
 mod question;
 mod retrace;
 mod session;
+mod sweep;
 #[cfg(test)]
 mod tests;
 mod transcript;
 mod tuning;
 mod view;
 
-pub use diagram::{Diagram, Gap};
-pub use figure::{Figure, Unit};
+pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig};
+pub use expression::{Condition, Text};
+pub use figure::{Figure, Unit, votes};
 pub use file::{Lab, Measured};
 pub use fragmentation::Fragmentation;
 pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
 pub use player::Player;
 pub use retrace::{Move, Retrace};
 pub use session::{Effect, Session};
+pub use sweep::{SLIDER, SweepPoint, SweepResult, SweepRuns, SweepView};
 pub use transcript::{Answer, Question, Transcript};
-pub use view::{Control, LabView};
+pub use view::{Choice, Control, LabView, Quiz};

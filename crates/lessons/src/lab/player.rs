@@ -12,6 +12,7 @@ use super::figure::{Facts, Figure};
 use super::file::{Button, Lab, Step};
 use super::lookahead::{Lookahead, run_to};
 use super::retrace::Move;
+use super::sweep::{SLIDER, Sweep};
 use super::tuning::Trial;
 
 /// A lab at one of its steps. Errors of its methods are mistakes in the lab's file.
@@ -28,6 +29,10 @@ pub struct Player {
     pub(super) deadline: SimTime,
     /// The end of a step that runs, or the second column of a step that compares.
     pub(super) ahead: Option<Lookahead>,
+    /// When the clock stops on the way there, and what the caption then says.
+    pub(super) pauses: Vec<(SimTime, String)>,
+    /// The index of the sweep's value at which the slider is.
+    pub(super) slider: usize,
     /// The step and the number of the last answer.
     pub(super) guess: Option<(usize, usize)>,
     /// The current trial of a tuning, and the first.
@@ -59,6 +64,8 @@ impl Player {
             world: source.world()?,
             visits: vec![0; lab.steps.len()],
             kept: vec![None; lab.steps.len()],
+            pauses: Vec::new(),
+            slider: lab.sweep.as_ref().map_or(0, Sweep::start),
             lab,
             source,
             index: 0,
@@ -97,7 +104,7 @@ impl Player {
     /// When the step takes too long.
     pub fn prepare(&mut self) -> Result<bool, String> {
         if let Some(mut approach) = self.approach.take() {
-            approach.advance(&|_| false).map_err(|problem| self.step().error(&problem))?;
+            approach.advance(&mut |_| false).map_err(|problem| self.step().error(&problem))?;
             if !approach.is_done {
                 self.approach = Some(approach);
                 return Ok(false);
@@ -107,11 +114,15 @@ impl Player {
         }
         let Some(ahead) = &mut self.ahead else { return Ok(true) };
         let (step, visits) = (&self.lab.steps[self.index], self.visits[self.index]);
-        let ends = |world: &World| match &step.run {
-            Some(run) => run.until.as_ref().is_some_and(|until| until.holds(Facts { world, visits })),
-            None => has_come_as_far(&self.world, world),
+        let mut ends = |world: &World| {
+            let Some(run) = &step.run else { return has_come_as_far(&self.world, world) };
+            let facts = Facts { world, visits };
+            let is_over = run.until.as_ref().is_some_and(|until| until.holds(facts));
+            let pause = run.pauses.get(self.pauses.len()).filter(|(when, _)| !is_over && when.holds(facts));
+            self.pauses.extend(pause.map(|(_, text)| (world.now(), text.fill(facts))));
+            is_over
         };
-        ahead.advance(&ends).map_err(|problem| step.error(&problem))?;
+        ahead.advance(&mut ends).map_err(|problem| step.error(&problem))?;
         Ok(ahead.is_done)
     }
 
@@ -132,6 +143,10 @@ impl Player {
             }
             LabIntent::Press(number) if number < step.buttons.len() => {
                 self.press_button(&step.buttons[number])
+            }
+            LabIntent::Set(SLIDER, value) => {
+                self.slider = lab.sweep.as_ref().map_or(0, |sweep| value.min(sweep.len() - 1));
+                Ok(())
             }
             LabIntent::Set(setting, option) => {
                 self.set(setting, option).map_err(|problem| step.error(&problem))
@@ -200,6 +215,7 @@ impl Player {
 
     fn enter(&mut self, index: usize) -> Result<(), String> {
         self.index = index;
+        self.pauses.clear();
         self.visits[index] += 1;
         let Some(at) = self.step().start_at else { return self.arrive() };
         self.approach = Some(Lookahead::new(self.source.world()?, at));

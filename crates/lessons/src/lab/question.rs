@@ -1,12 +1,13 @@
 //! The question that closes a lab. It is played as two ordinary steps, so links and the player know nothing of it.
 
 use serde::Deserialize;
+use switchyard_actions::intent::Intent;
 
 use super::expression::Text;
 use super::figure::Facts;
 use super::file::{Button, Lab, Step};
 use super::player::Player;
-use super::view::LabView;
+use super::view::{Choice, LabView, Quiz};
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -16,8 +17,8 @@ pub(super) struct Question {
 }
 
 impl Question {
-    /// The steps that ask and answer it. They keep the picture of the lab's `summary`.
-    pub(super) fn into_steps(self, summary: &Step) -> Result<[Step; 2], &'static str> {
+    /// The steps that ask and answer it. It is about a new situation, so they show nothing of the run.
+    pub(super) fn into_steps(self) -> Result<[Step; 2], &'static str> {
         let is_plain = |answer: &Button| answer.reply.is_some() && answer.is_passive();
         if self.answers.len() < 2 || !self.answers.iter().all(is_plain) {
             return Err("question: it needs two or more answers, each with only \"text\" and \"reply\"");
@@ -28,8 +29,7 @@ impl Question {
         let step = |id: &str| Step {
             id: id.to_owned(),
             text: self.text.clone(),
-            diagram: summary.diagram.clone(),
-            frame: summary.frame,
+            intents: vec![Intent::CloseDetails],
             ..Step::default()
         };
         let (question, answer) = (step("question"), step("answer"));
@@ -56,15 +56,27 @@ impl Button {
 }
 
 impl Player {
-    /// On the last step, replaces the question by the reply to the visitor's answer.
+    /// Adds the closing question's choices. On the last step, the reply to the visitor's answer replaces the question.
     pub(super) fn add_question(&self, facts: Facts<'_>, view: &mut LabView) {
-        if self.lab.question_index() == Some(self.index) {
-            view.hint = "This question is about a new situation, not the one shown.";
-        }
-        let Some(question) = self.lab.question_index().filter(|_| self.is_last()) else { return };
+        let Some(question) = self.lab.question_index().filter(|question| self.index >= *question) else {
+            return;
+        };
         let answers = &self.lab.steps[question].answers;
-        let Some(correct) = answers.iter().find(|answer| answer.is_correct()) else { return };
-        let given = self.guess.filter(|(step, _)| *step == question).map(|(_, number)| &answers[number]);
+        let given =
+            self.guess.filter(|(step, _)| *step == question && self.is_last()).map(|(_, number)| number);
+        let choice = |(number, answer): (usize, &Button)| Choice {
+            text: answer.text.fill(facts),
+            is_correct: self.is_last() && answer.is_correct(),
+            is_given: given == Some(number),
+        };
+        view.quiz = Some(Quiz {
+            question: given.map(|_| view.text.clone()),
+            choices: answers.iter().enumerate().map(choice).collect(),
+        });
+        let Some(correct) = answers.iter().find(|answer| self.is_last() && answer.is_correct()) else {
+            return;
+        };
+        let given = given.map(|number| &answers[number]);
         // Someone who skipped the question still sees it, above its answer.
         if let Some((answer, reply)) = given.and_then(|answer| Some((answer, answer.reply.as_ref()?))) {
             view.text = reply.fill(facts);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_model::SimTime;
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, Intervention, World};
 
@@ -11,6 +11,7 @@ use super::figure::begins_with;
 use super::file::{Button, Lab};
 use super::player::Player;
 use super::retrace::Move;
+use super::sweep::SweepRuns;
 use super::view::{Control, LabView};
 
 /// Steps that "Back" remembers.
@@ -56,6 +57,7 @@ pub struct Session {
     asked: Option<Effect>,
     /// The card that stays while the next step's figures are not known.
     interim: LabView,
+    sweep: SweepRuns,
 }
 
 impl Session {
@@ -77,6 +79,7 @@ impl Session {
             phase: Phase::Starting,
             earlier: Vec::new(),
             stray: Vec::new(),
+            sweep: SweepRuns::default(),
         }
     }
 
@@ -105,9 +108,10 @@ impl Session {
         &mut self.player.outbox
     }
 
-    /// The speed and the end of a step in which time passes.
-    pub fn run(&self) -> Option<(f64, SimTime)> {
-        self.player.step().run.as_ref().map(|run| (run.speed, self.end()))
+    /// The speed of a step in which time passes, and where the clock stops next, which may be `now`.
+    pub fn run(&self, now: SimTime) -> Option<(f64, SimTime)> {
+        let pause = self.player.pauses.iter().map(|(at, _)| *at).find(|at| *at >= now);
+        self.player.step().run.as_ref().map(|run| (run.speed, pause.unwrap_or(self.end())))
     }
 
     /// Goes on with the page as a link has set it up. Acts that are not the lab's were not taken from the sender either.
@@ -148,6 +152,12 @@ impl Session {
             LabIntent::Set(..) => return self.player.make(Move::Press(intent.clone())),
             LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
             LabIntent::Return => {}
+            LabIntent::Continue => {
+                if self.is_at_pause(page) {
+                    self.asked = Some(self.play(page));
+                }
+                return Ok(());
+            }
             LabIntent::ShowList
             | LabIntent::CloseList
             | LabIntent::Open(_)
@@ -201,10 +211,9 @@ impl Session {
                 return Ok(effects);
             }
             self.phase = Phase::Showing;
-            let run = self.player.step().run.as_ref();
-            effects
-                .push(run.map_or(Effect::Pause, |run| Effect::Play { speed: run.speed, until: self.end() }));
+            effects.push(self.play(page));
         }
+        self.player.advance_sweep(&mut self.sweep)?;
         effects.extend(self.asked.take().map(|asked| match asked {
             Effect::Hurry(at) => Effect::Hurry(at.min(self.end())),
             other => other,
@@ -221,7 +230,11 @@ impl Session {
         let is_live = self.is_ready() && self.player.step().run.is_some();
         let mut view = self.player.view_of(if is_live { page } else { &self.player.world });
         view.can_go_back = !self.earlier.is_empty();
+        view.sweep = self.player.sweep_view(&self.sweep);
         if is_live {
+            if let Some((_, text)) = self.player.pauses.iter().rfind(|(at, _)| *at <= page.now()) {
+                view.text.clone_from(text);
+            }
             let since = |at: SimTime| at.since(self.player.world.now()).as_secs_f64();
             view.progress = Some((since(page.now()) / since(self.end()).max(1e-6)).min(1.0) as f32);
         }
@@ -231,6 +244,10 @@ impl Session {
             view.pointers.clear();
             let back = Control::new("Return to the lab", LabIntent::Return);
             view.note = Some(("You have left the lab's scenario. Feel free to explore.", back));
+        } else if !playing && self.is_at_pause(page) {
+            view.progress = None;
+            view.buttons
+                .insert(0, Control { is_main: true, ..Control::new("Continue", LabIntent::Continue) });
         } else if is_live && (!playing || self.player.step().is_free()) {
             let (text, intent) = if playing { ("Pause", Intent::Pause) } else { ("Play", Intent::Play) };
             view.buttons.push(Control { leads_on: false, ..Control::sending(text, intent) });
@@ -244,6 +261,16 @@ impl Session {
         !self.stray.is_empty()
             || !step.is_free() && !page.interventions().starts_with(world.interventions())
             || step.run.is_none() && page.now() != world.now()
+    }
+
+    /// Plays up to the step's next pause or to its end, if time passes in it.
+    fn play(&self, page: &World) -> Effect {
+        let run = self.run(page.now() + SimDuration::from_micros(1));
+        run.map_or(Effect::Pause, |(speed, until)| Effect::Play { speed, until })
+    }
+
+    fn is_at_pause(&self, page: &World) -> bool {
+        self.is_ready() && self.player.pauses.iter().any(|(at, _)| *at == page.now())
     }
 
     /// Where the clock stops in this step.
@@ -262,7 +289,8 @@ impl Session {
 
     pub(super) fn go_on(&mut self, next: Player) {
         let left = std::mem::replace(&mut self.player, next);
-        self.interim = LabView { can_go_back: !self.earlier.is_empty(), ..left.view() };
+        let sweep = left.sweep_view(&self.sweep);
+        self.interim = LabView { can_go_back: !self.earlier.is_empty(), sweep, ..left.view() };
         if left.step().run.is_none() && left.visits != self.player.visits {
             if self.earlier.len() == MOST_BACK {
                 self.earlier.remove(0);

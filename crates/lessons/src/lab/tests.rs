@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod course;
+mod sweep;
 mod wording;
 
 use std::collections::BTreeSet;
@@ -253,7 +254,8 @@ fn a_button_that_the_visitor_made_impossible_leaves_a_free_step_as_it_is() {
 
 #[test]
 fn a_step_that_asks_for_the_baseline_opens_the_charts() {
-    let text = text_of("traces/labs/priorities.json").replace(r#""do": [{"open_tab": "charts"}],"#, "");
+    let text = text_of("traces/labs/priorities.json")
+        .replace(r#""finished == 14""#, r#""finished == 14", "baseline": true"#);
     let mut player = Player::new(Arc::new(Lab::read(text.as_bytes()).unwrap()), None).unwrap();
     let charts = Intent::OpenTab(Tab::Charts);
     while player.step().id != "watch" {

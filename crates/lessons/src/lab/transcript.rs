@@ -133,9 +133,11 @@ impl Transcript {
             return None;
         }
         let mut changed = Vec::new();
-        for (position, (own, other)) in
-            self.moves.iter().zip(moves).enumerate().filter(|(_, (own, other))| own != other)
-        {
+        let is_slider = |one: &Move| matches!(one, Move::Press(LabIntent::Set(super::SLIDER, _)));
+        for (position, (own, other)) in self.moves.iter().zip(moves).enumerate() {
+            if own == other || is_slider(own) && is_slider(other) {
+                continue;
+            }
             let (Move::Press(LabIntent::Answer(own)), Move::Press(LabIntent::Answer(other))) = (own, other)
             else {
                 return None;

@@ -9,6 +9,7 @@ use switchyard_sim::World;
 use super::diagram::Diagram;
 use super::file::{Button, Measured};
 use super::player::Player;
+use super::sweep::SweepView;
 
 /// A button of the card.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,6 +36,22 @@ impl Control {
     }
 }
 
+/// The closing question, which takes the scene's place.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Quiz {
+    /// The question, once the reply has replaced it in the caption.
+    pub question: Option<String>,
+    pub choices: Vec<Choice>,
+}
+
+/// One answer to the closing question. Both flags are false until the question has been answered or skipped.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    pub text: String,
+    pub is_correct: bool,
+    pub is_given: bool,
+}
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LabView {
     pub title: String,
@@ -49,6 +66,9 @@ pub struct LabView {
     pub buttons: Vec<Control>,
     /// The visitor's answer, and the reply to it.
     pub reply: Option<(String, String)>,
+    /// Whether that answer was correct, if its question has a correct answer.
+    pub verdict: Option<bool>,
+    pub quiz: Option<Quiz>,
     /// Heads of the table's columns after the first.
     pub columns: Vec<String>,
     pub rows: Vec<Vec<String>>,
@@ -61,6 +81,12 @@ pub struct LabView {
     pub pointers: Vec<(Thing, String)>,
     /// A drawing that takes the scene's place.
     pub diagram: Option<Diagram>,
+    /// The results for a diagram that shows the lab's sweep.
+    pub sweep: Option<SweepView>,
+    /// Terminal lines that contain one of these stand out.
+    pub highlight: Vec<String>,
+    /// Whether the page hides its metrics, and on a narrow page the tabs of Details.
+    pub is_focused: bool,
     /// The first and the last rack that the camera shows.
     pub frame: Option<(RackId, RackId)>,
     /// How much of the step's time has passed, from 0 to 1.
@@ -118,8 +144,10 @@ impl Player {
         let controls = |buttons: &[Button], intent: fn(usize) -> LabIntent| {
             buttons.iter().enumerate().map(|(number, button)| control(button, intent(number))).collect()
         };
-        let guess =
-            self.guess.filter(|_| step.reply).map(|(step, number)| &self.lab.steps[step].answers[number]);
+        let guessed =
+            self.guess.filter(|_| step.reply).map(|(step, number)| (&self.lab.steps[step].answers, number));
+        let guess = guessed.map(|(answers, number)| &answers[number]);
+        let is_graded = guessed.is_some_and(|(answers, _)| answers.iter().any(Button::is_correct));
         let mut view = LabView {
             title: self.lab.title.clone(),
             step: step.id.clone(),
@@ -133,6 +161,9 @@ impl Player {
             measured: self.lab.measured.as_ref().filter(|_| self.index == self.lab.summary_index()).cloned(),
             reading: if self.is_last() { self.lab.reading.clone() } else { Vec::new() },
             diagram: step.diagram.clone(),
+            verdict: guess.filter(|answer| is_graded && answer.reply.is_some()).map(Button::is_correct),
+            highlight: step.highlight.clone(),
+            is_focused: self.lab.focused,
             frame: step.frame,
             pointers: step.point.iter().map(|(thing, text)| (*thing, text.fill(facts))).collect(),
             is_last: self.is_last(),

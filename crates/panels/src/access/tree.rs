@@ -8,9 +8,10 @@ use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
 use super::Item;
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
-const REGIONS: [(&str, &str); 12] = [
+const REGIONS: [(&str, &str); 13] = [
     ("caption", "What is happening"),
     ("diagram", "Diagram"),
+    ("verdict", "Your answer"),
     ("worksheet", "Lab"),
     ("pen hint", "Draw a partition"),
     ("actions", "Actions"),

@@ -4,6 +4,7 @@ use egui::{Align, FontId, Id, Rect, Sense, Ui, pos2, vec2};
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_lessons::lab::{self, LabView};
 
+use super::answers::card_id;
 use crate::access::Accessible;
 use crate::action_bar::grid;
 use crate::control::{Control, Look, put_text, take_left, take_right, wrapped};
@@ -18,7 +19,8 @@ const LONGEST_ANSWER: usize = 44;
 const MOST_ANSWERS: usize = 4;
 
 pub(super) fn answers_fit_in_bar(view: &LabView) -> bool {
-    view.answers.len() <= MOST_ANSWERS
+    view.quiz.is_none()
+        && view.answers.len() <= MOST_ANSWERS
         && view.answers.iter().all(|answer| answer.text.chars().count() <= LONGEST_ANSWER)
 }
 
@@ -60,10 +62,14 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
     let takes_focus = ui
         .data(|data| data.get_temp::<(Id, bool)>(memory))
         .is_some_and(|(last, had_focus)| had_focus && last != step);
-    let mut has_focus = false;
+    let cards = view.quiz.as_ref().map_or(0, |_| view.answers.len());
+    if takes_focus && cards > 0 {
+        ui.memory_mut(|memory| memory.request_focus(card_id(0)));
+    }
+    let mut has_focus = (0..cards).any(|card| ui.memory(|memory| memory.has_focus(card_id(card))));
     for (place, ((control, intent, key), cell)) in controls.into_iter().zip(places).enumerate() {
         let response = control.show(ui, step.with(place), cell).shortcut(key);
-        if takes_focus && place == usize::from(view.can_go_back) {
+        if takes_focus && cards == 0 && place == usize::from(view.can_go_back) {
             response.request_focus();
         }
         has_focus |= response.has_focus();

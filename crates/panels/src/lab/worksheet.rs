@@ -5,6 +5,7 @@ use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::mark::Mark;
 use switchyard_lessons::lab::{Control, LabView, Measured};
 
+use super::answers::{quiz_ui, verdict_ui};
 use super::steps::answers_fit_in_bar;
 use crate::access::Accessible;
 use crate::control::text_width;
@@ -17,9 +18,10 @@ use crate::widgets::{has_keys, muted, small, strong, strong_font};
 /// The width of a column of numbers, where there are two.
 const COLUMN: f32 = 70.0;
 
-pub(crate) fn has_worksheet(view: &LabView) -> bool {
+/// `has_strip` says that the verdict on a guess has a place of its own, above the buttons.
+pub(crate) fn has_worksheet(view: &LabView, has_strip: bool) -> bool {
     view.note.is_some()
-        || view.reply.is_some()
+        || view.reply.is_some() && !(has_strip && view.verdict.is_some())
         || view.measured.is_some()
         || !answers_fit_in_bar(view)
         || !(view.hint.is_empty()
@@ -29,7 +31,7 @@ pub(crate) fn has_worksheet(view: &LabView) -> bool {
             && view.goals.is_empty())
 }
 
-pub(crate) fn worksheet_ui(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
+pub(crate) fn worksheet_ui(ui: &mut Ui, view: &LabView, has_strip: bool, out: &mut Outbox) {
     ui.spacing_mut().item_spacing = vec2(6.0, 8.0);
     if let Some((words, back)) = &view.note {
         well(ui, &mut |ui| {
@@ -37,13 +39,20 @@ pub(crate) fn worksheet_ui(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
             button(ui, Button::new(&back.text), back, out);
         });
     }
+    if let Some(quiz) = &view.quiz {
+        quiz_ui(ui, view, quiz, out);
+        return reading_ui(ui, &view.reading, out);
+    }
     for answer in view.answers.iter().filter(|_| !answers_fit_in_bar(view)) {
         let wide = Button::new(&answer.text).right_text("").wrap().min_size(vec2(ui.available_width(), 30.0));
         button(ui, wide, answer, out);
     }
     // Above the reply, so that they don't move when choosing one changes it.
     settings(ui, view, out);
-    if let Some((answer, reply)) = &view.reply {
+    if !has_strip {
+        verdict_ui(ui, view, None);
+    }
+    if let Some((answer, reply)) = view.reply.as_ref().filter(|_| view.verdict.is_none()) {
         well(ui, &mut |ui| {
             ui.label(small(ui, format!("Your answer: {answer}")));
             ui.label(RichText::new(reply).size(15.0));

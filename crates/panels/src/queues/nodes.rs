@@ -15,19 +15,23 @@ const NODE_GAP: f32 = 16.0;
 
 pub(super) fn ui(ui: &mut Ui, view: &QueuesView, row: &QueueRow, height: f32, choice: &mut Choice) {
     let (colors, width) = (UiColours::of(ui), ui.available_width() - 8.0);
-    let band = ((height - 24.0) / 3.0).clamp(74.0, 170.0).floor();
-    let (mut rest, response) = ui.allocate_exact_size(vec2(width, 3.0 * band + 20.0), Sense::hover());
+    let bands = if view.has_quota { 3.0 } else { 2.0 };
+    let band = ((height - 24.0) / bands).clamp(74.0, 510.0 / bands).floor();
+    let (mut rest, response) = ui.allocate_exact_size(vec2(width, bands * band + 20.0), Sense::hover());
     response.reads(|| {
         let nodes =
             view.nodes.iter().map(|node| format!(" {} has {} idle.", node.name, gpu_count(node.idle)));
-        row.summary() + &nodes.collect::<String>()
+        (if view.has_quota { row.summary() } else { String::new() }) + &nodes.collect::<String>()
     });
     let has_column = width >= 640.0;
     let sees = format!("What {} counts", view.scheduler.project());
     let [quota, nodes, pending] =
         [("Quota", &*sees), ("Nodes", "Where pods run"), ("Pending", "")].map(|(name, about)| {
+            if name == "Quota" && !view.has_quota {
+                return Rect::NOTHING;
+            }
             let mut lane = take_top(&mut rest, band);
-            if name != "Quota" {
+            if name == "Pending" || name == "Nodes" && view.has_quota {
                 ui.painter().hline(lane.x_range(), lane.top(), Stroke::new(1.0, colors.line));
             }
             let middle = lane.center().y + if name == "Pending" { -0.06 * band } else { 8.0 };
@@ -52,6 +56,19 @@ pub(super) fn ui(ui: &mut Ui, view: &QueuesView, row: &QueueRow, height: f32, ch
     let total: f64 = view.nodes.iter().map(|node| node.gpus).sum();
     let unit = (nodes.width() - NODE_GAP * (view.nodes.len() - 1) as f32) / total.max(row.quota) as f32;
 
+    if view.has_quota {
+        quota_ui(ui, quota, row, unit, has_column, choice);
+    }
+    let mut lane = nodes;
+    for (index, node) in view.nodes.iter().enumerate() {
+        node_ui(ui, 2 + index * 100, take_left(&mut lane, node.gpus as f32 * unit), node, choice);
+        lane.min.x += NODE_GAP;
+    }
+    pending_ui(ui, pending, view, row, unit, choice);
+}
+
+fn quota_ui(ui: &Ui, quota: Rect, row: &QueueRow, unit: f32, has_column: bool, choice: &mut Choice) {
+    let colors = UiColours::of(ui);
     let inside = quota.with_max_x(quota.left() + row.quota as f32 * unit);
     paint_box(ui, inside, colors.text);
     paint_captions(
@@ -70,13 +87,6 @@ pub(super) fn ui(ui: &mut Ui, view: &QueuesView, row: &QueueRow, height: f32, ch
         &format!("{left} left"),
         colors.muted,
     );
-
-    let mut lane = nodes;
-    for (index, node) in view.nodes.iter().enumerate() {
-        node_ui(ui, 2 + index * 100, take_left(&mut lane, node.gpus as f32 * unit), node, choice);
-        lane.min.x += NODE_GAP;
-    }
-    pending_ui(ui, pending, view, row, unit, choice);
 }
 
 /// Text above the left and the right end of a box.

@@ -155,7 +155,10 @@ fn pointer_defects(page: &Page) -> Vec<String> {
         ("details", screen.view.tab.is_some() && (is_full || area("worksheet").is_none())),
         (
             "metrics",
-            screen.view.tab.is_none() && area("worksheet").is_none() && screen.view.diagram.is_none(),
+            screen.view.tab.is_none()
+                && area("worksheet").is_none()
+                && screen.view.diagram.is_none()
+                && !screen.view.lab.as_ref().is_some_and(|lab| lab.is_focused),
         ),
         ("worksheet", false),
         ("diagram", screen.view.diagram.is_some()),
@@ -171,7 +174,8 @@ fn pointer_defects(page: &Page) -> Vec<String> {
     }
     // The timeline straddles the edge of the action bar, and the scene's tools reach into its corners.
     let scene = drawn.unwrap().free.shrink2(vec2(3.0, 16.0));
-    let is_replaced = area("diagram").is_some_and(|diagram| diagram.contains_rect(scene));
+    let is_replaced =
+        ["diagram", "worksheet"].into_iter().filter_map(area).any(|panel| panel.contains_rect(scene));
     if !is_replaced && (!scene.is_positive() || points(scene).any(is_owned)) {
         defects.push("the scene doesn't get the pointer".to_owned());
     }

@@ -46,6 +46,20 @@ impl Visit {
         unreachable!("the page never catches up with {}", self.session.view(self.time.world(), false).title);
     }
 
+    /// The step's view, once its sweep is complete.
+    fn view(&mut self) -> LabView {
+        loop {
+            let view = self.session.view(self.time.world(), self.until.is_some());
+            if view.sweep.is_none() {
+                return view;
+            }
+            self.session.update(self.time.world()).unwrap();
+            if self.session.view(self.time.world(), false).sweep == view.sweep {
+                return view;
+            }
+        }
+    }
+
     /// The first answer comes last and so is followed first: a step is then seen with its reply.
     fn ways_on(&self, view: &LabView) -> Vec<Visit> {
         let mut ways = Vec::new();
@@ -60,6 +74,7 @@ impl Visit {
         if let Some(until) = self.until {
             let mut next = self.clone();
             next.time.run_until(until, u64::MAX, 3_600.0);
+            next.session.press(&LabIntent::Continue, next.time.world()).unwrap();
             ways.push(next);
         }
         ways
@@ -79,8 +94,8 @@ pub(crate) fn screens() -> Vec<(String, Screen)> {
         let session = Session::new(Arc::clone(&lab)).unwrap();
         let first = Visit { session, time: before.clone(), state: PageState::default(), until: None };
         let (mut open, mut seen) = (vec![first], BTreeSet::new());
-        while let Some(visit) = open.pop().filter(|_| !missing.is_empty()).map(Visit::settle) {
-            let mut view = visit.session.view(visit.time.world(), visit.until.is_some());
+        while let Some(mut visit) = open.pop().filter(|_| !missing.is_empty()).map(Visit::settle) {
+            let mut view = visit.view();
             // The same step can lead elsewhere in another run.
             if seen.insert((view.step.clone(), visit.time.world().digest().to_string())) {
                 open.extend(visit.ways_on(&view));
@@ -91,10 +106,7 @@ pub(crate) fn screens() -> Vec<(String, Screen)> {
                 let mut shown =
                     screen(&visit.time, None, Open { tab: visit.state.open_tab(), ..Open::default() });
                 let world = visit.time.world();
-                shown.view.diagram = view
-                    .diagram
-                    .as_ref()
-                    .map(|diagram| DiagramView::of(diagram, world, &Accounts::of(world.jobs())));
+                shown.view.diagram = DiagramView::of(&view, world, &Accounts::of(world.jobs()));
                 (shown.caption, shown.view.lab) = (Caption::of_lab(&view), Some(view));
                 screens.push((name, shown));
             }

@@ -6,8 +6,8 @@ use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{counted, minute, node_name};
 use switchyard_lessons::lab::Gap;
-use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
-use switchyard_sim::{Command, JobRecord, Order, World};
+use switchyard_model::{JobId, NodeId, Outcome, SimDuration, SimTime};
+use switchyard_sim::{Command, JobRecord, JobState, Order, World};
 
 /// A dragged time limit is a multiple of this.
 pub const LIMIT_STEP: f32 = 5.0;
@@ -17,6 +17,7 @@ const TOLERANCE: f32 = 0.25;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BlockKind {
     Ended,
+    TimedOut,
     Running,
     /// Where a pending job would be backfilled, judging by the time limits.
     Planned,
@@ -126,7 +127,13 @@ impl GapView {
                     held_until[*node] = end;
                 }
             }
-            let kind = if attempt.until.is_some() { BlockKind::Ended } else { BlockKind::Running };
+            let kind = match attempt.until {
+                None => BlockKind::Running,
+                Some(_) if attempt.lost.is_none() && job.state == JobState::Finished(Outcome::TimeLimit) => {
+                    BlockKind::TimedOut
+                }
+                Some(_) => BlockKind::Ended,
+            };
             view.add(job, accounts, kind, &nodes, start..end);
             if attempt.job == gap.before {
                 (view.deadline, view.reserved) = (Some(start), nodes);
@@ -203,6 +210,9 @@ impl GapView {
         let mut text = "Chart of node usage over time.".to_owned();
         if let Some(size) = self.gap_size() {
             text += &format!(" The gap before job {} is {size}.", self.before);
+        }
+        for block in self.blocks.iter().filter(|block| block.kind == BlockKind::TimedOut) {
+            text += &format!(" Job {} timed out.", block.job);
         }
         for job in &self.queue {
             text += &format!(" Job {} is pending, with a limit of {:.0} minutes.", job.job, job.limit);

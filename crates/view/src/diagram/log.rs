@@ -53,7 +53,7 @@ impl LogView {
             let Cell::Entry { term, word, safety } = *cell? else { return None };
             let label = match word {
                 SUBMISSION => "Your job",
-                "no-op" => "New leader",
+                "no-op" => "Empty entry",
                 "start" => "Job starts",
                 _ => "Other entry",
             };

@@ -27,6 +27,8 @@ pub struct QueuesView {
     pub rows: Vec<QueueRow>,
     /// The nodes of a small cluster with a single queue, where placement matters more than sharing. Otherwise empty.
     pub nodes: Vec<NodeRow>,
+    /// Whether quotas are configured. Otherwise, the single queue's quota only follows its demand, and isn't shown.
+    pub has_quota: bool,
     /// Shown with the nodes.
     pub meters: Vec<Meter>,
     /// Recent decisions, newest first.
@@ -52,6 +54,7 @@ impl QueuesView {
             scheduler,
             rows,
             nodes: Vec::new(),
+            has_quota: true,
             meters: Vec::new(),
             decisions: Vec::new(),
             pending,
@@ -84,11 +87,12 @@ impl QueuesView {
         view.warning = world.eviction_loop().map(|jobs| EvictionLoop::sentence_with(jobs, world.names()));
         view.mark_preemptors();
         if let [row] = &mut view.rows[..] {
+            view.has_quota = !(world.queues().teams.is_empty() && world.queues().objects.is_empty());
             view.nodes = nodes::of(scheduler, row);
             view.meters = if view.nodes.is_empty() {
                 Vec::new()
             } else {
-                nodes::meters(scheduler, row, &view.nodes, now)
+                nodes::meters(scheduler, row, &view.nodes, view.has_quota, now)
             };
         }
         Some(view)

@@ -72,6 +72,7 @@ pub(super) fn meters(
     scheduler: &QueueScheduler,
     row: &QueueRow,
     nodes: &[NodeRow],
+    has_quota: bool,
     now: SimTime,
 ) -> Vec<Meter> {
     let total: f64 = nodes.iter().map(|node| node.gpus).sum();
@@ -87,10 +88,8 @@ pub(super) fn meters(
     let longest = waiting
         .filter_map(|block| Some((scheduler.job(block.job?)?.created, block)))
         .min_by_key(|(created, _)| *created);
-    let mut meters = vec![
-        share("Quota in use", row.used, row.quota, false),
-        share("GPU utilization", busy, total, longest.is_some() && busy < total / 2.0),
-    ];
+    let mut meters = Vec::from_iter(has_quota.then(|| share("Quota in use", row.used, row.quota, false)));
+    meters.push(share("GPU utilization", busy, total, longest.is_some() && busy < total / 2.0));
     meters.extend(longest.map(|(created, block)| Meter {
         label: "Longest wait",
         value: span(now.since(created)),

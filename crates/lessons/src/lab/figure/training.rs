@@ -1,16 +1,16 @@
 //! The metrics of training jobs: step times on the hardware, checkpoints and failures.
 
 use switchyard_fabric::{Collective, Hardware, Traffic};
-use switchyard_model::SimDuration;
+use switchyard_model::{Outcome, SimDuration};
 use switchyard_sim::{JobState, ProgressStrip, StretchKind};
 
-use super::{Argument, Facts, Read, Unit, job_id, record};
+use super::{Argument, Facts, Read, Unit, job_id, record, records};
 
 /// The size at which a collective's bandwidth has leveled off.
 const LARGE_MESSAGE: u64 = 8 << 30;
 
 #[rustfmt::skip]
-pub(super) static FIGURES: [(&str, Argument, Unit, Read); 14] = [
+pub(super) static FIGURES: [(&str, Argument, Unit, Read); 18] = [
     ("step", Argument::Job, Unit::Step, |f, job| micros(traffic(f, job)?.now.total())),
     ("best_step", Argument::Job, Unit::Step, |f, job| micros(traffic(f, job)?.best.total())),
     ("step_on", Argument::PresetAndJob, Unit::Step, step_on),
@@ -21,6 +21,10 @@ pub(super) static FIGURES: [(&str, Argument, Unit, Read); 14] = [
     ("ettr", Argument::Job, Unit::Count, |f, job| percent(strip(f, job)?.ettr?)),
     ("interruptions", Argument::Job, Unit::Count, |f, job| Some(strip(f, job)?.interruptions.into())),
     ("checkpoints", Argument::Job, Unit::Count, |f, job| Some(strip(f, job)?.checkpoints.into())),
+    ("checkpoint_share", Argument::Job, Unit::Count, |f, job| share(f, job, &[StretchKind::Checkpoint])),
+    ("lost_share", Argument::Job, Unit::Count, |f, job| share(f, job, &[StretchKind::Lost, StretchKind::Restart])),
+    ("turnaround", Argument::Job, Unit::Duration, turnaround),
+    ("delay", Argument::Account, Unit::Duration, delay),
     ("lost_time", Argument::Job, Unit::Duration, lost_time),
     ("lost_hours", Argument::Job, Unit::Count, |f, job| Some(strip(f, job)?.lost.as_hours_f64().round() as u64)),
     ("time_to_failure", Argument::Nodes, Unit::Duration, |f, nodes| Some(time_to_failure(f, nodes)?.as_micros())),
@@ -68,9 +72,32 @@ fn end(facts: Facts<'_>, job: &str) -> Option<u64> {
 }
 
 fn lost_time(facts: Facts<'_>, job: &str) -> Option<u64> {
+    Some(time_in(facts, &strip(facts, job)?, &[StretchKind::Lost]))
+}
+
+/// The microseconds that a job has spent in stretches of these kinds so far.
+fn time_in(facts: Facts<'_>, strip: &ProgressStrip, kinds: &[StretchKind]) -> u64 {
+    let stretches = strip.stretches.iter().filter(|stretch| kinds.contains(&stretch.kind));
+    stretches.map(|stretch| stretch.until.min(facts.world.now()).since(stretch.from).as_micros()).sum()
+}
+
+/// The same as a percentage of its time on nodes.
+fn share(facts: Facts<'_>, job: &str, kinds: &[StretchKind]) -> Option<u64> {
+    use StretchKind::{Checkpoint, Lost, Restart, Saved, Unsaved};
     let strip = strip(facts, job)?;
-    let lost = strip.stretches.iter().filter(|stretch| stretch.kind == StretchKind::Lost);
-    Some(lost.map(|stretch| stretch.until.since(stretch.from).as_micros()).sum())
+    let on_nodes = time_in(facts, &strip, &[Checkpoint, Lost, Restart, Saved, Unsaved]);
+    percent(time_in(facts, &strip, kinds) as f64 / on_nodes as f64)
+}
+
+fn turnaround(facts: Facts<'_>, job: &str) -> Option<u64> {
+    let job = record(facts, job).filter(|job| job.state == JobState::Finished(Outcome::Completed))?;
+    Some(job.ended_at.since(job.spec.submit).as_micros())
+}
+
+fn delay(facts: Facts<'_>, account: &str) -> Option<u64> {
+    let jobs = records(facts).filter(|job| account.is_empty() || *job.spec.account == *account);
+    let kinds = [StretchKind::Pending, StretchKind::Lost, StretchKind::Restart];
+    jobs.map(|job| Some(time_in(facts, &facts.world.progress_strip(job.spec.id)?, &kinds))).sum()
 }
 
 fn time_to_failure(facts: Facts<'_>, nodes: &str) -> Option<SimDuration> {

@@ -31,7 +31,7 @@ pub(super) fn gap_ui(ui: &Ui, mut rect: Rect, view: &GapView, out: &mut Outbox) 
     let is_wide = rect.width() >= 600.0;
     let axis = take_bottom(&mut rect, 18.0);
     let mut names = take_left(&mut rect, if is_wide { 62.0 } else { 26.0 });
-    let queue_height = (rect.height() * 0.3).clamp(if view.resize.is_some() { 66.0 } else { 0.0 }, 160.0);
+    let queue_height = (rect.height() * 0.34).clamp(if view.resize.is_some() { 66.0 } else { 0.0 }, 160.0);
     let queue = take_top(&mut rect, queue_height);
     let queue = queue.with_max_y(queue.bottom() - 6.0);
     let (painter, colors) = (ui.painter(), UiColours::of(ui));
@@ -55,13 +55,9 @@ pub(super) fn gap_ui(ui: &Ui, mut rect: Rect, view: &GapView, out: &mut Outbox) 
     }
 }
 
-/// The gap gets the most height, and nodes that the large job doesn't need get the least.
+/// The nodes that the large job needs are drawn to scale. The others are squeezed, and their blocks say so.
 fn lanes(view: &GapView, plot: Rect) -> Vec<f32> {
-    let weight = |node| match (view.gap.contains(&node), view.reserved.contains(&node)) {
-        (true, _) => 1.0,
-        (false, true) => 5.0 / (view.reserved.len() - view.gap.len()).max(10) as f32,
-        (false, false) => 0.2,
-    };
+    let weight = |node| if view.reserved.contains(&node) { 1.0 } else { 0.2 };
     let total: f32 = (0..view.node_names.len()).map(weight).sum();
     let mut edges = vec![plot.bottom()];
     for node in 0..view.node_names.len() {
@@ -144,6 +140,12 @@ impl Chart<'_> {
         let fill = self.colors.backdrop.lerp_to_gamma(color, strength);
         self.painter.rect_filled(rect, 3.0, fill);
         let name = format!("Job {}", block.job);
+        if block.kind == BlockKind::TimedOut {
+            self.painter.rect_filled(rect, 3.0, self.colors.bad);
+            let texts = [&*format!("{name} timed out"), "Timed out", "Killed", &block.job.to_string()];
+            label(self.painter, rect, Align2::CENTER_CENTER, &texts, self.text_size, ink_on(self.colors.bad));
+            return;
+        }
         if block.kind == BlockKind::Reserved {
             self.painter.rect_stroke(rect, 3.0, Stroke::new(1.5, color), StrokeKind::Inside);
             let title = if view.has_backfill {
@@ -161,6 +163,9 @@ impl Chart<'_> {
             return self.titled(room.shrink(4.0), &[&title, &name], &detail, self.colors.text);
         }
         let long = match block.kind {
+            _ if !view.reserved.is_empty() && !view.reserved.contains(&block.nodes.start) => {
+                format!("{name} ({}, not to scale)", counted(block.nodes.len() as u64, "node"))
+            }
             BlockKind::Ended => format!("{name} ended"),
             BlockKind::Planned => format!("{name} goes first"),
             _ => name.clone(),
@@ -237,11 +242,19 @@ impl Chart<'_> {
         if self.view.now >= self.view.span {
             return;
         }
-        let rows = (room.height() / 15.0) as usize;
-        let shown = if jobs.len() > rows { rows.saturating_sub(1) } else { jobs.len() };
-        let (mut rest, height) = (room, (room.height() / jobs.len().min(rows).max(1) as f32).min(30.0));
-        for job in &jobs[..shown] {
-            let row = take_top(&mut rest, height).shrink2(vec2(0.0, 1.0));
+        // Each bar's height is in proportion to its nodes, and the smallest still has room for its label.
+        let nodes = jobs.iter().map(|job| job.nodes as f32);
+        let (total, least) = (nodes.clone().sum::<f32>(), nodes.fold(f32::MAX, f32::min).max(1.0));
+        let in_plot = self.edges.windows(2).map(|lane| lane[0] - lane[1]).fold(0.0, f32::max);
+        let unit = (room.height() / total.max(1.0)).min(in_plot).max(13.0 / least);
+        let (mut rest, mut shown) = (room, 0);
+        for job in jobs {
+            let height = unit * job.nodes as f32;
+            if height + if unit * total > room.height() + 0.5 { 13.0 } else { -0.5 } > rest.height() {
+                break;
+            }
+            shown += 1;
+            let row = take_top(&mut rest, height).shrink2(vec2(0.0, 0.5));
             let bar = self.bar(job, job.limit, row.y_range());
             let size = counted(job.nodes as u64, "node");
             label(

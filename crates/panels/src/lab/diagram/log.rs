@@ -61,7 +61,7 @@ pub(super) fn log_ui(ui: &Ui, rect: Rect, view: &LogView) {
     }
 }
 
-fn entry_ui(ui: &Ui, cell: Rect, entry: &LogEntry, is_wide: bool) {
+pub(super) fn entry_ui(ui: &Ui, cell: Rect, entry: &LogEntry, is_wide: bool) {
     let (painter, colors) = (ui.painter(), UiColours::of(ui));
     let (color, is_written) = (colors.term(entry.term), entry.safety != Safety::Volatile);
     // The job stands out from the entries around it, which are only tinted.
@@ -81,11 +81,19 @@ fn entry_ui(ui: &Ui, cell: Rect, entry: &LogEntry, is_wide: bool) {
         label(painter, room, Align2::CENTER_CENTER, &texts, 12.0, ink);
         return;
     }
+    let short = entry.label.split(' ').next().unwrap_or_default();
     let is_large = is_wide && room.height() >= 50.0;
     let has_third_line = !is_wide && room.height() >= 46.0;
     let (upper, mut lower) =
         room.split_top_bottom_at_y(room.center().y + if has_third_line { -7.0 } else { 0.0 });
-    label(painter, upper, Align2::CENTER_BOTTOM, &[entry.label], if is_large { 20.0 } else { 13.0 }, ink);
+    label(
+        painter,
+        upper,
+        Align2::CENTER_BOTTOM,
+        &[entry.label, short],
+        if is_large { 20.0 } else { 13.0 },
+        ink,
+    );
     if has_third_line {
         label(painter, take_top(&mut lower, 14.0), Align2::CENTER_TOP, &[&term], 12.0, ink);
         label(painter, lower, Align2::CENTER_TOP, &[entry.safety_name()], 12.0, ink);

@@ -220,6 +220,12 @@ impl LeaderController {
         self.planner.scheduler.score_of(self.planner.cluster.as_ref()?, job, now)
     }
 
+    /// When the node's lease is certain to have ended, by the leader's clock. It lags while the node's heartbeats are
+    /// [skipped](crate::World::skips_heartbeats).
+    pub fn lease_bound(&self, node: NodeId) -> Option<SimTime> {
+        Some(self.liveness_of.get(node.index())?.lease_bound)
+    }
+
     /// The leader's scheduler.
     pub const fn scheduler(&self) -> &Scheduler {
         &self.planner.scheduler

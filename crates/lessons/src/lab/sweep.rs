@@ -1,0 +1,330 @@
+//! A lab's sweep: its scenario, run once for each value of one setting. A slider or a bar chart shows the results.
+
+use std::sync::Arc;
+
+use serde::Deserialize;
+use serde::de::value::{Error, StrDeserializer};
+use serde_json::{Map, Value};
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_run::run_source::RunSource;
+use switchyard_sim::{World, scenario_syntax};
+
+use super::diagram::Diagram;
+use super::expression::{Condition, Text};
+use super::figure::{Facts, Figure, Unit};
+use super::file::{Lab, check_source};
+use super::lookahead::Lookahead;
+
+/// The setting number with which `LabIntent::Set` moves the slider. A tuning numbers its settings from 0.
+pub const SLIDER: usize = 100;
+const MOST_VALUES: usize = 24;
+const PLACEHOLDER: &str = "\"$value\"";
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Sweep {
+    label: String,
+    values: Vec<Setting>,
+    /// The label of the value at which the slider starts.
+    start: Option<String>,
+    #[serde(default)]
+    logarithmic: bool,
+    /// Keys that replace those of the lab's scenario.
+    scenario: Map<String, Value>,
+    #[serde(rename = "for", with = "scenario_syntax::duration")]
+    lasts: SimDuration,
+    until: Option<Condition>,
+    /// The title of the results.
+    axis: String,
+    /// Follows each result that is a plain number.
+    #[serde(default)]
+    unit: String,
+    series: Vec<(String, Figure)>,
+    /// Stands in for a result that has no value.
+    missing: Option<String>,
+    best: Option<Best>,
+    text: Text,
+    diagram: Option<Diagram>,
+    /// The run for each value, once the file has been read.
+    #[serde(skip)]
+    sources: Vec<RunSource>,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Best {
+    Highest,
+    Lowest,
+}
+
+/// A value and its label. A duration is stored in microseconds, which every key of a scenario accepts.
+#[derive(Debug, Deserialize)]
+#[serde(try_from = "Value")]
+struct Setting {
+    label: String,
+    value: Value,
+}
+
+impl TryFrom<Value> for Setting {
+    type Error = String;
+
+    fn try_from(written: Value) -> Result<Self, String> {
+        let setting = match &written {
+            Value::String(label) => {
+                scenario_syntax::duration::deserialize(StrDeserializer::<Error>::new(label))
+                    .ok()
+                    .map(|duration| Setting { label: label.clone(), value: duration.as_micros().into() })
+            }
+            Value::Array(pair) => match &pair[..] {
+                [Value::String(label), value @ (Value::String(_) | Value::Number(_))] => {
+                    Some(Setting { label: label.clone(), value: value.clone() })
+                }
+                _ => None,
+            },
+            _ => None,
+        };
+        setting.ok_or_else(|| {
+            format!("invalid value {written}; expected a duration such as \"5 min\", or a label and a value such as [\"8 nodes\", 8]")
+        })
+    }
+}
+
+impl Sweep {
+    /// Checks the sweep, and builds the scenario for each value from the lab's file.
+    pub(super) fn prepare(&mut self, lab: &Lab) -> Result<(), String> {
+        let unit = self.series.first().map(|(_, figure)| figure.unit);
+        let numbers: Vec<f64> = self.values.iter().filter_map(|setting| setting.value.as_f64()).collect();
+        let problem = if !(2..=MOST_VALUES).contains(&self.values.len()) {
+            "\"values\" needs 2 to 24 entries"
+        } else if !numbers.is_sorted_by(|a, b| a < b)
+            || self.logarithmic && numbers.first().is_none_or(|first| *first <= 0.0)
+        {
+            "\"values\" must be in ascending order, and above zero for a logarithmic scale"
+        } else if !(1..=3).contains(&self.series.len())
+            || self.series.iter().any(|(_, figure)| Some(figure.unit) != unit)
+        {
+            "\"series\" needs 1 to 3 metrics with the same unit"
+        } else if self.start.is_some()
+            && !self.values.iter().any(|setting| Some(&setting.label) == self.start.as_ref())
+        {
+            "\"start\" must be the label of one of the values"
+        } else if self.diagram.as_ref().is_some_and(|diagram| {
+            !matches!(
+                diagram,
+                Diagram::Timelines(_)
+                    | Diagram::Progress(_)
+                    | Diagram::Placements(_)
+                    | Diagram::Gap(super::Gap { resize: None, .. })
+            )
+        }) {
+            "\"diagram\" must be timelines, progress, placements, or gap without resize"
+        } else {
+            return self.build_sources(lab);
+        };
+        Err(problem.to_owned())
+    }
+
+    fn build_sources(&mut self, lab: &Lab) -> Result<(), String> {
+        let mut file: Value = serde_json::from_str(&lab.text).map_err(|error| error.to_string())?;
+        let scenario =
+            file.get_mut("scenario").and_then(Value::as_object_mut).ok_or("the lab has no scenario")?;
+        scenario.extend(self.scenario.clone());
+        let template = file["scenario"].to_string();
+        if !template.contains(PLACEHOLDER) {
+            return Err(format!("\"scenario\" must contain {PLACEHOLDER} where the value goes"));
+        }
+        for Setting { label, value } in &self.values {
+            let text = template.replace(PLACEHOLDER, &value.to_string());
+            let source = serde_json::from_str(&text)
+                .map_err(|error| error.to_string())
+                .map(|scenario| lab.source_with(scenario, !self.scenario.contains_key("workload")))
+                .and_then(|source| check_source(&source).map(|()| source));
+            self.sources.push(source.map_err(|problem| format!("with {label}: {problem}"))?);
+        }
+        Ok(())
+    }
+
+    pub(super) fn start(&self) -> usize {
+        self.values.iter().position(|setting| Some(&setting.label) == self.start.as_ref()).unwrap_or(0)
+    }
+
+    pub(super) const fn len(&self) -> usize {
+        self.values.len()
+    }
+
+    /// The values that a diagram shows, with the most urgent one first.
+    fn wanted(&self, diagram: &Diagram, chosen: usize) -> Vec<usize> {
+        match diagram {
+            Diagram::Slider => [chosen].into_iter().chain(0..self.len()).collect(),
+            Diagram::Bars(count) => (0..self.len().min(*count)).collect(),
+            _ => Vec::new(),
+        }
+    }
+}
+
+/// The finished run for one value.
+#[derive(Debug)]
+pub struct SweepResult {
+    /// One for each series.
+    pub values: Vec<Option<u64>>,
+    pub text: String,
+    /// The world at the end of the run, if the sweep has a diagram of it.
+    pub world: Option<World>,
+}
+
+impl PartialEq for SweepResult {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct SweepPoint {
+    pub label: String,
+    /// Where it is on the axis: its value, or its index if the values aren't numbers.
+    pub x: f64,
+    /// `None` until its run has finished.
+    pub result: Option<Arc<SweepResult>>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct SweepView {
+    pub label: String,
+    pub axis: String,
+    pub is_logarithmic: bool,
+    /// Each one's label, and the argument of its metric, which may be an account.
+    pub series: Vec<(String, String)>,
+    pub points: Vec<SweepPoint>,
+    /// The index of the slider's value.
+    pub chosen: usize,
+    /// The index of the value with the best result in the first series, once all of them are known.
+    pub best: Option<usize>,
+    /// What to draw of the chosen value's run.
+    pub diagram: Option<Diagram>,
+    pub unit: Unit,
+    /// How many slices have been simulated. It changes while there is work left, which keeps the page awake.
+    slices: u64,
+    suffix: String,
+    missing: String,
+}
+
+impl SweepView {
+    /// A result in words.
+    pub fn words(&self, value: Option<u64>) -> String {
+        value.map_or_else(|| self.missing.clone(), |value| self.unit.words(value) + &self.suffix)
+    }
+
+    /// The results for one value, in words: `Useful work 59%, Lost 12%`.
+    pub fn summary(&self, result: &SweepResult) -> String {
+        let values = self.series.iter().zip(&result.values);
+        values
+            .map(|((name, _), value)| format!("{name} {}", self.words(*value)))
+            .collect::<Vec<_>>()
+            .join(", ")
+    }
+}
+
+/// Runs a sweep one slice at a time, so that no frame waits for it, and keeps the results from step to step.
+#[derive(Clone, Debug, Default)]
+pub struct SweepRuns {
+    results: Vec<Option<Arc<SweepResult>>>,
+    current: Option<(usize, Lookahead)>,
+    slices: u64,
+}
+
+impl SweepRuns {
+    /// Does one slice of the work for a diagram. Returns whether it was already done.
+    pub(super) fn advance(
+        &mut self,
+        sweep: &Sweep,
+        diagram: &Diagram,
+        chosen: usize,
+    ) -> Result<bool, String> {
+        self.results.resize(sweep.len(), None);
+        let Some((index, mut run)) = self.current.take() else {
+            let Some(index) =
+                sweep.wanted(diagram, chosen).into_iter().find(|index| self.results[*index].is_none())
+            else {
+                return Ok(true);
+            };
+            let world = sweep.sources[index].world()?;
+            sweep.diagram.as_ref().map_or(Ok(()), |diagram| diagram.check(&world))?;
+            self.current = Some((index, Lookahead::new(world, SimTime::ZERO + sweep.lasts)));
+            self.slices += 1;
+            return Ok(false);
+        };
+        run.advance(&mut |world| sweep.until.as_ref().is_some_and(|until| until.holds_in(world)))?;
+        self.slices += 1;
+        if run.is_done {
+            let facts = Facts { world: &run.world, visits: 1 };
+            self.results[index] = Some(Arc::new(SweepResult {
+                values: sweep.series.iter().map(|(_, figure)| figure.value(facts)).collect(),
+                text: sweep.text.fill(facts),
+                world: sweep.diagram.is_some().then_some(run.world),
+            }));
+        } else {
+            self.current = Some((index, run));
+        }
+        Ok(false)
+    }
+
+    pub(super) fn view(&self, sweep: &Sweep, diagram: &Diagram, chosen: usize) -> SweepView {
+        let (wanted, is_numeric) =
+            (sweep.wanted(diagram, chosen), sweep.values.iter().all(|one| one.value.is_number()));
+        let point = |(index, setting): (usize, &Setting)| SweepPoint {
+            label: setting.label.clone(),
+            x: setting.value.as_f64().filter(|_| is_numeric).unwrap_or(index as f64),
+            result: self.results.get(index).filter(|_| wanted.contains(&index)).cloned().flatten(),
+        };
+        let points: Vec<SweepPoint> = sweep.values.iter().enumerate().map(point).collect();
+        let score = |(index, point): (usize, &SweepPoint)| {
+            let value = point.result.as_ref()?.values[0]?;
+            Some((if let Best::Highest = sweep.best? { u64::MAX - value } else { value }, index))
+        };
+        let is_complete = points.iter().all(|point| point.result.is_some());
+        SweepView {
+            label: sweep.label.clone(),
+            axis: sweep.axis.clone(),
+            is_logarithmic: sweep.logarithmic && is_numeric,
+            series: sweep
+                .series
+                .iter()
+                .map(|(name, figure)| (name.clone(), figure.argument.clone()))
+                .collect(),
+            best: points
+                .iter()
+                .enumerate()
+                .filter_map(score)
+                .min()
+                .filter(|_| is_complete)
+                .map(|(_, index)| index),
+            points,
+            chosen,
+            diagram: sweep.diagram.clone(),
+            unit: sweep.series[0].1.unit,
+            slices: self.slices,
+            suffix: sweep.unit.clone(),
+            missing: sweep.missing.clone().unwrap_or_else(|| "none".to_owned()),
+        }
+    }
+}
+
+impl super::Player {
+    fn shown_sweep(&self) -> Option<(&Sweep, &Diagram)> {
+        self.lab.sweep.as_ref().zip(self.step().diagram.as_ref().filter(|diagram| diagram.needs_sweep()))
+    }
+
+    /// Runs one slice of the sweep that the step shows. Returns whether there was nothing left to do.
+    ///
+    /// # Errors
+    /// When one of its scenarios can't be run, or takes too long.
+    pub fn advance_sweep(&self, runs: &mut SweepRuns) -> Result<bool, String> {
+        let Some((sweep, diagram)) = self.shown_sweep() else { return Ok(true) };
+        runs.advance(sweep, diagram, self.slider).map_err(|problem| format!("sweep: {problem}"))
+    }
+
+    /// The results so far, if the step shows the sweep.
+    pub fn sweep_view(&self, runs: &SweepRuns) -> Option<SweepView> {
+        self.shown_sweep().map(|(sweep, diagram)| runs.view(sweep, diagram, self.slider))
+    }
+}
