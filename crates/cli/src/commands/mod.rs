@@ -7,6 +7,7 @@ pub(crate) mod compare;
 pub(crate) mod completions;
 pub(crate) mod convert;
 pub(crate) mod explain;
+pub(crate) mod figure;
 pub(crate) mod generate;
 pub(crate) mod incident;
 pub(crate) mod inspect;
@@ -77,6 +78,8 @@ pub(crate) enum Command {
     Generate(generate::GenerateArgs),
     /// Place GPU-sharing pods on nodes and measure fragmentation
     Pods(pods::PodsArgs),
+    /// Draw the figures of an article as static SVG or PNG files
+    Figure(figure::FigureArgs),
     /// Print a shell completion script
     Completions(completions::CompletionsArgs),
     /// Generate man pages

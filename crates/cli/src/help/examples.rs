@@ -27,7 +27,7 @@ Run `switchyard <COMMAND> --help` for more examples.";
 
 /// `-h` shows the first example of a command, and `--help` shows all of them.
 #[rustfmt::skip]
-pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
+pub(super) const BY_COMMAND: [(&str, &[Example]); 18] = [
     ("replay", &[
         ("Replay 500 generated jobs with EASY backfill",
          "switchyard replay --generate yard:500:1 --policy easy"),
@@ -93,6 +93,12 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
     ("merge", &[
         ("Merge the shards written by a job array",
          "switchyard merge results.shard-*.csv -o results.csv"),
+    ]),
+    ("figure", &[
+        ("Draw each figure of a Hugo post, for its feed",
+         "switchyard figure content/posts/backfill.md -o static/figures"),
+        ("Draw one of them for a slide",
+         "switchyard figure post.html --id backfill --theme dark -o backfill.png"),
     ]),
     ("run", &[
         ("Watch the cluster recover from a leader crash",

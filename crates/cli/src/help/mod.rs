@@ -27,6 +27,8 @@ const COMMON_OPTIONS: [(&str, &[&str]); 10] = [
 /// The command line with its help. Use this instead of `Args::command()`.
 pub(crate) fn command() -> Command {
     Args::command()
+        // Without the blank line after the first, the list of commands fits on one screen.
+        .help_template("{about-with-newline}{usage-heading} {usage}\n\n{all-args}{after-help}")
         .after_help(
             "Run `switchyard <COMMAND> -h` for a summary, or use `--help` for all options and examples.",
         )

@@ -9,6 +9,7 @@ mod convert;
 mod documented;
 mod downtime;
 mod explain;
+mod figure;
 mod fleets;
 mod incidents;
 mod inspect;

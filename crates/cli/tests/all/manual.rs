@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::common::{scratch, switchyard};
 
-const COMMANDS: [&str; 18] = [
+const COMMANDS: [&str; 19] = [
     "replay",
     "explain",
     "now",
@@ -21,6 +21,7 @@ const COMMANDS: [&str; 18] = [
     "convert",
     "generate",
     "pods",
+    "figure",
     "completions",
     "man",
 ];

@@ -1,0 +1,111 @@
+//! `switchyard figure`: the figures of an article as still pictures.
+
+use std::path::{Path, PathBuf};
+
+use switchyard_figure::{Attributes, Figure, Theme, figures_in, still};
+
+use crate::exit::Exit;
+use crate::failure::{Failure, refuse};
+use crate::{open, paths, picture, show};
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct FigureArgs {
+    /// HTML or Markdown file with <switch-yard figure=...> elements or Hugo shortcodes, or `-` for standard input
+    article: PathBuf,
+
+    /// The figure with this id, or with this number, counted from 1
+    #[arg(long)]
+    id: Option<String>,
+
+    /// Write to this .svg or .png file, or write each figure to ID.svg in this existing folder [default: standard output]
+    #[arg(short, long, value_name = "PATH")]
+    output: Option<PathBuf>,
+
+    /// Width in pixels; below 600, the figure has its phone layout
+    #[arg(long, default_value_t = 776, value_parser = clap::value_parser!(u32).range(320..=2_000))]
+    width: u32,
+
+    /// Colors; auto follows the reader's color scheme, and is light in a PNG
+    #[arg(long, default_value = "auto", value_parser = ["auto", "light", "dark"])]
+    theme: String,
+
+    /// The lab file, for a figure that shows a lab
+    #[arg(long, value_name = "FILE")]
+    lab: Option<PathBuf>,
+}
+
+pub(crate) fn run(args: &FigureArgs) -> Result<Exit, Failure> {
+    let folder = args.output.as_deref().filter(|path| path.is_dir());
+    let file = args.output.as_deref().filter(|path| folder.is_none() && path.as_os_str() != "-");
+    paths::check(&[&args.article], &[("--output", file)])?;
+    let figures = chosen(args)?;
+    if figures.len() > 1 && folder.is_none() {
+        let ids: Vec<_> = figures.iter().map(|(id, _)| id.as_str()).collect();
+        return refuse!(
+            "there are several figures ({}); choose one with --id, or give --output a folder",
+            ids.join(", ")
+        );
+    }
+    // A mistake in any figure leaves all files as they were.
+    let pictures: Vec<String> =
+        figures.iter().map(|(id, attributes)| draw(args, id, attributes)).collect::<Result<_, _>>()?;
+    for ((id, _), svg) in figures.iter().zip(&pictures) {
+        match folder.map(|folder| folder.join(format!("{id}.svg"))).as_deref().or(file) {
+            Some(path) => picture::write(path, svg)?,
+            None => show::result(svg.trim_end())?,
+        }
+    }
+    Ok(Exit::Ok)
+}
+
+/// The figures to draw, each with its id. One without an id that can name a file is called `figure-N`.
+fn chosen(args: &FigureArgs) -> Result<Vec<(String, Attributes)>, Failure> {
+    let all = figures_in(&open::text_of(&args.article)?);
+    if all.is_empty() {
+        return Err(Failure::invalid(
+            &args.article,
+            &"it has no <switch-yard> element or shortcode with a figure attribute",
+        ));
+    }
+    let is_file_name = |id: &&String| {
+        !id.is_empty() && id.chars().all(|letter| letter.is_alphanumeric() || "-_".contains(letter))
+    };
+    let (mut ids, mut figures) = (Vec::new(), Vec::new());
+    for (number, attributes) in (1..).zip(all) {
+        let own = attributes.get("id").filter(is_file_name).filter(|id| !ids.contains(*id));
+        let id = own.cloned().unwrap_or_else(|| format!("figure-{number}"));
+        ids.push(id.clone());
+        if args.id.as_ref().is_none_or(|wanted| *wanted == id || wanted.parse() == Ok(number)) {
+            figures.push((id, attributes));
+        }
+    }
+    if figures.is_empty() {
+        return refuse!("--id matches no figure; choose one of {}", ids.join(", "));
+    }
+    Ok(figures)
+}
+
+fn draw(args: &FigureArgs, id: &str, attributes: &Attributes) -> Result<String, Failure> {
+    let figure = if Figure::is_shared(attributes) {
+        let lab =
+            Figure::lab_name(attributes).map(|name| lab_file(args.lab.as_deref(), &name)).transpose()?;
+        Figure::shared(attributes, lab.as_deref())
+    } else {
+        Figure::new(attributes)
+    };
+    let mut figure = figure.map_err(|error| Failure::invalid(&args.article, &format!("{id}: {error}")))?;
+    let theme = match args.theme.as_str() {
+        "light" => Theme::Light,
+        "dark" => Theme::Dark,
+        _ => Theme::Auto,
+    };
+    let at = figure.pictured();
+    Ok(still(&mut figure, at, args.width, theme))
+}
+
+fn lab_file(path: Option<&Path>, name: &str) -> Result<Vec<u8>, Failure> {
+    path.map_or_else(
+        || refuse!("this figure shows a lab; pass labs/{name}.json from the site with --lab"),
+        open::bytes_of,
+    )
+}

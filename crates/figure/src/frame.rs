@@ -1,0 +1,102 @@
+//! Everything that a figure shows at one moment.
+
+use switchyard_sim::Command;
+
+use crate::geometry::Rect;
+use crate::shape::Shape;
+
+/// The room for a drawing, in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Size {
+    pub(crate) width: f64,
+    pub(crate) height: f64,
+    pub(crate) stretch: f64,
+}
+
+impl Size {
+    /// `stretch` is how much wider the host's font is than Helvetica. Absurd values are clamped.
+    pub fn new(width: f64, height: f64, stretch: f64) -> Size {
+        let clamp =
+            |value: f64, least: f64, most| if value.is_nan() { least } else { value.clamp(least, most) };
+        Size {
+            width: clamp(width, 160.0, 8_000.0),
+            height: clamp(height, 120.0, 8_000.0),
+            stretch: clamp(stretch, 0.7, 2.0),
+        }
+    }
+}
+
+/// The live sentence above the drawing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Sentence {
+    /// The part in bold.
+    pub headline: String,
+    /// The rest, which may be empty.
+    pub detail: String,
+}
+
+impl Sentence {
+    pub(crate) const fn new(headline: String, detail: String) -> Sentence {
+        Sentence { headline, detail }
+    }
+}
+
+impl std::fmt::Display for Sentence {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(format!("{} {}", self.headline, self.detail).trim_end())
+    }
+}
+
+/// Something that the reader can do to the cluster.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Action {
+    /// For example, "Kill n7".
+    pub label: String,
+    /// Pass it to [`Figure::act`](crate::Figure::act).
+    pub command: Command,
+}
+
+/// A node or replica that can be clicked.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Target {
+    /// Where it is in the drawing.
+    pub rect: Rect,
+    /// Its state in words, for a screen reader.
+    pub state: String,
+    /// What a click does.
+    pub action: Action,
+}
+
+/// A figure at one moment.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Frame {
+    /// What is going on.
+    pub sentence: Sentence,
+    /// The drawing, from back to front.
+    pub shapes: Vec<Shape>,
+    /// What the drawing is, for a screen reader.
+    pub alt: String,
+    /// The simulated time.
+    pub clock: String,
+    /// The parts of the drawing that can be clicked.
+    pub targets: Vec<Target>,
+    /// The button in the bar, if there is one.
+    pub button: Option<Action>,
+    /// Tells the reader what can be clicked.
+    pub hint: &'static str,
+}
+
+impl Frame {
+    /// The action of the target or button with this label.
+    pub fn action(&self, label: &str) -> Option<&Action> {
+        self.targets
+            .iter()
+            .map(|target| &target.action)
+            .chain(&self.button)
+            .find(|action| action.label == label)
+    }
+}

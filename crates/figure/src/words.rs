@@ -1,0 +1,94 @@
+//! Times and names as a figure's sentences write them.
+
+use switchyard_actions::words::counted;
+use switchyard_model::{JobId, SimDuration, SimTime};
+
+use crate::plot::Axis;
+
+/// A figure that covers less time than this shows seconds instead of hours and minutes.
+const SHORT: SimDuration = SimDuration::from_secs(300);
+
+/// The part of a run that a figure plays.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Window {
+    pub(crate) from: SimTime,
+    pub(crate) until: SimTime,
+}
+
+impl Window {
+    pub(crate) const fn length(self) -> SimDuration {
+        self.until.since(self.from)
+    }
+
+    /// The time that is `part` out of `parts` of the way through.
+    pub(crate) fn part(self, part: u64, parts: u64) -> SimTime {
+        self.from + SimDuration::from_micros(self.length().as_micros().saturating_mul(part) / parts)
+    }
+
+    /// `01:40`, or `4.2 s` in a short figure.
+    pub(crate) fn clock(self, at: SimTime) -> String {
+        let tenths = at.as_micros() / 100_000;
+        if self.length() < SHORT {
+            return format!("{}.{} s", tenths / 10, tenths % 10);
+        }
+        format!("{:02}:{:02}", tenths / 36_000, tenths / 600 % 60)
+    }
+
+    /// A time axis in seconds, with about `ticks` ticks at round times.
+    pub(crate) fn axis(self, ticks: u64) -> Axis {
+        let (from, until) = (self.from.as_micros().div_ceil(1_000_000), self.until.as_micros() / 1_000_000);
+        let finest = if self.length() < SHORT { 1 } else { 60 };
+        let steps = [1, 5, 10, 30, 60, 300, 600, 1_800, 3_600, 7_200, 21_600, 43_200, 86_400];
+        let is_enough = |step: &u64| *step >= finest && step * ticks >= until.saturating_sub(from);
+        let step = steps.into_iter().find(is_enough).unwrap_or(432_000);
+        let times = (from.div_ceil(step)..=until / step).map(|index| SimTime::from_secs(index * step));
+        let ticks = times.map(|at| (at.as_secs_f64(), self.clock(at).replace(".0 s", " s")));
+        Axis::linear(self.from.as_secs_f64(), self.until.as_secs_f64(), ticks.collect())
+    }
+}
+
+/// `45 seconds`, `82 minutes`, `2 hours` or `6.4 hours`.
+pub(crate) fn long_span(span: SimDuration) -> String {
+    let secs = (span.as_micros() + 500_000) / 1_000_000;
+    let minutes = (secs + 30) / 60;
+    match minutes {
+        _ if secs < 60 => counted(secs, "second"),
+        61.. if minutes.is_multiple_of(60) => counted(minutes / 60, "hour"),
+        ..=180 => counted(minutes, "minute"),
+        _ => format!("{:.1} hours", minutes as f64 / 60.0).replace(".0 ", " "),
+    }
+}
+
+/// `45 s`, `82 min` or `6.4 h`.
+pub(crate) fn short_span(span: SimDuration) -> String {
+    let long = long_span(span);
+    long.trim_end_matches('s').replace("second", "s").replace("minute", "min").replace("hour", "h")
+}
+
+/// What a figure calls its jobs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct JobNames {
+    /// The job that the author marked as the reader's.
+    pub(crate) yours: Option<JobId>,
+    pub(crate) given: Vec<(JobId, String)>,
+}
+
+impl JobNames {
+    /// For a label or the start of a sentence.
+    pub(crate) fn title(&self, job: JobId) -> String {
+        self.name(job, "Your job", "Job")
+    }
+
+    /// For the middle of a sentence.
+    pub(crate) fn inline(&self, job: JobId) -> String {
+        self.name(job, "your job", "job")
+    }
+
+    fn name(&self, job: JobId, yours: &str, other: &str) -> String {
+        match self.given.iter().find(|(id, _)| *id == job) {
+            Some((_, name)) => name.clone(),
+            None if self.yours == Some(job) => yours.to_owned(),
+            None => format!("{other} {}", job.0),
+        }
+    }
+}

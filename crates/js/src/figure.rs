@@ -1,0 +1,76 @@
+//! The figures of `web/figure/`. Times are simulated seconds, and structured values are JSON.
+
+use switchyard_figure::{Attributes, Changes, Figure, Size};
+use switchyard_model::SimTime;
+use wasm_bindgen::prelude::{JsError, wasm_bindgen};
+
+/// One figure, and the frame of it that is on the screen.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct LiveFigure {
+    figure: Figure,
+    changes: Changes,
+}
+
+#[wasm_bindgen]
+impl LiveFigure {
+    /// The figure that an element's attributes describe.
+    pub fn described(attributes: &str) -> Result<LiveFigure, JsError> {
+        let attributes: Attributes = serde_json::from_str(attributes)?;
+        Ok(LiveFigure { figure: Figure::new(&attributes)?, changes: Changes::default() })
+    }
+
+    /// Its times and controls.
+    pub fn outline(&self) -> String {
+        self.figure.outline()
+    }
+
+    /// What has changed since the last frame.
+    pub fn frame(&mut self, at: f64, width: f64, height: f64, stretch: f64) -> String {
+        self.changes.update(self.figure.frame(time(at), Size::new(width, height, stretch)))
+    }
+
+    /// Sets a control to one of its options.
+    pub fn choose(&mut self, control: usize, option: usize) -> Result<(), JsError> {
+        Ok(self.figure.choose(control, option)?)
+    }
+
+    /// Carries out the action with this label in the last frame, and returns whether that was possible.
+    pub fn act(&mut self, at: f64, label: &str) -> bool {
+        let command = self.changes.shown().action(label).map(|action| action.command.clone());
+        command.is_some_and(|command| self.figure.act(time(at), command).is_ok())
+    }
+
+    /// Forgets the reader's actions.
+    pub fn reset(&mut self) {
+        self.figure.reset();
+    }
+
+    /// The fragment that opens this moment in the app.
+    pub fn link(&mut self, at: f64) -> Option<String> {
+        self.figure.link(time(at))
+    }
+}
+
+#[cfg(feature = "readers")]
+#[wasm_bindgen]
+impl LiveFigure {
+    /// The lab whose file `shared` needs.
+    pub fn lab(attributes: &str) -> Option<String> {
+        Figure::lab_name(&serde_json::from_str(attributes).ok()?)
+    }
+
+    /// The figure of a link or a lab.
+    pub fn shared(attributes: &str, lab_file: Option<String>) -> Result<LiveFigure, JsError> {
+        let attributes: Attributes = serde_json::from_str(attributes)?;
+        let lab_file = lab_file.map(String::into_bytes);
+        Ok(LiveFigure {
+            figure: Figure::shared(&attributes, lab_file.as_deref())?,
+            changes: Changes::default(),
+        })
+    }
+}
+
+fn time(secs: f64) -> SimTime {
+    SimTime::from_secs_f64(secs).unwrap_or_default()
+}
