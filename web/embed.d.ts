@@ -10,7 +10,8 @@ export interface Attributes {
   policy?: string | null;
   /** A Switchyard link or its fragment. `lab`, `seed`, `t`, and `policy` override it. */
   state?: string | null;
-  controls?: 'minimal' | 'full' | 'none' | null;
+  /** For a figure, up to two controls, such as `backfill`. */
+  controls?: 'minimal' | 'full' | 'none' | (string & {}) | null;
   /** `auto` matches the surrounding page. */
   theme?: 'auto' | 'dark' | 'light' | null;
   start?: 'click' | 'visible' | null;
@@ -25,6 +26,22 @@ export interface Attributes {
   sandbox?: boolean | string | null;
   /** The title on the poster, which is also the accessible name. */
   label?: string | null;
+  /** Draws a light figure instead of the 3D app. The attributes below describe its cluster. */
+  figure?: 'nodes' | 'gantt' | 'chart' | 'raft' | null;
+  plot?: 'pending' | 'utilization' | 'position' | 'progress' | null;
+  nodes?: number | string | null;
+  /** Per node. */
+  gpus?: number | string | null;
+  replicas?: number | string | null;
+  /** One job on each line, such as `at=5min nodes=2 runs=20min`. */
+  jobs?: string | null;
+  /** One event on each line, such as `10min kill n3`. */
+  events?: string | null;
+  /** Such as `placement=best-fit backfill=off`. */
+  settings?: string | null;
+  /** A time with a unit, such as `90min`. */
+  from?: string | null;
+  until?: string | null;
 }
 
 /** Every method except `unload` loads the app if necessary. Each resolves once the request has taken effect, or rejects with a `Problem`. */

@@ -1,4 +1,4 @@
-// <switch-yard> shows a poster, and loads Switchyard in a frame on intent. See embed.d.ts.
+// <switch-yard> shows a poster, and loads Switchyard in a frame on intent. With `figure`, it draws a light figure instead. See embed.d.ts.
 
 /** @import { Command, Methods, Problem, State, Status } from './embed.js' */
 
@@ -10,14 +10,20 @@
   const FEW_FRAMES = 3;
   const LINK_KEYS = ['lab', 'seed', 't', 'policy'];
   const WORDS = { controls: ['minimal', 'full', 'none'], theme: ['auto', 'dark', 'light'], start: ['click', 'visible'] };
-  const ATTRIBUTES = [...LINK_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'label'];
+  const FIGURE_KEYS = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until'];
+  const ATTRIBUTES = [...LINK_KEYS, ...FIGURE_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'label'];
   // A module has no currentScript, and a classic script no import.meta.
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
   const STYLE = `
     :host { display: block; position: relative; min-width: 0; max-width: 100%; aspect-ratio: 4/3; border-radius: 8px; outline: 1px solid #8884; --height: 520px }
     @media (width < 600px) { :host(:is([lab], [state*="lab="], [state*="incident="], [controls=full])) { --height: 640px } }
     :host([controls=none]) { --height: 440px }
-    :host([hidden]), [hidden] { display: none }
+    :host([figure]) { aspect-ratio: auto; outline: 0; container-type: inline-size }
+    :host([figure]) div { background: none; pointer-events: none }
+    section { height: 370px }
+    @container (width < 760px) { section { height: calc(322px + max(var(--controls), 1) * 48px) } }
+    @container (width < 600px) { section { height: calc(414px + var(--controls) * 48px) } }
+    :host([figure]) button, :host(:not([figure])) section, :host([hidden]), [hidden] { display: none }
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
     div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: var(--ink); background: var(--ground) }
     .light { --ink: #1a2230; --ground: #e9e8e4; --bar: #fff }
@@ -49,6 +55,7 @@
 
     #root = this.attachShadow({ mode: 'open' });
     #sheet = new CSSStyleSheet();
+    #section = add('section', this.#root);
     #box = add('div', this.#root);
     #stage = add('div', this.#box);
     #button = add('button', this.#box, { onclick: () => this.load().catch(() => {}) });
@@ -73,6 +80,8 @@
     #settings = {};
     /** @type {HTMLIFrameElement | undefined} */
     #frame;
+    /** @type {Promise<import('./figure/figure.js').Figure> | undefined} */
+    #figure;
     /** @type {State | undefined} */
     #current;
     /** @type {Status} */
@@ -128,6 +137,7 @@
       this.#observer.disconnect();
       this.#visible = false;
       removeEventListener('message', this.#receive);
+      this.#figure?.then((figure) => figure.remove(), () => {});
       this.#stop();
     }
 
@@ -143,11 +153,12 @@
         if (!valid) settings.invalid = `${name}="${settings[name].slice(0, 80)}" must be ${expected}.`;
       };
       for (const [name, words] of Object.entries(WORDS)) {
+        if (settings.figure && name === 'controls') continue;
         settings[name] ||= words[0];
         check(name, words.includes(settings[name]), `one of ${words.join(', ')}`);
       }
       check('seed', /^\d*$/.test(settings.seed), 'a non-negative integer');
-      check('t', +settings.t >= 0, 'a number of seconds');
+      check('t', +settings.t >= 0 || !!settings.figure, 'a number of seconds');
       check('state', /^$|=|^https?:/.test(settings.state), 'a Switchyard link or its fragment');
       for (const name of ['step', 'paused', 'speed', 'tab']) if (this.hasAttribute(name)) settings.invalid = `${name} is not an attribute. Use state="${name}=…" instead.`;
       for (const name of ['width', 'height']) {
@@ -171,8 +182,10 @@
     #update() {
       if (!yards.has(this)) return;
       const settings = this.#read();
-      const { width, height, theme, controls, site, label, invalid = '' } = settings;
-      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: height || 'clamp(360px, 95svh, var(--height))' });
+      const { figure, width, height, theme, controls, site, label, invalid = '' } = settings;
+      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: figure ? '' : height || 'clamp(360px, 95svh, var(--height))' });
+      this.#section.style.height = height;
+      this.#section.style.setProperty('--controls', `${Math.min(controls.match(/[^;\s][^;\n]*/g)?.length ?? 0, 2)}`);
       this.#box.style.colorScheme = theme;
       this.#box.className = theme === 'dark' ? theme : 'light';
       this.#label.textContent = this.#exit.ariaLabel = label;
@@ -184,6 +197,16 @@
         if (invalid) this.#report(problem('attribute', invalid));
       }
       if (invalid) return;
+      if (figure) {
+        if (this.#frame) this.#stop();
+        const url = new URL('figure/figure.js', site).href;
+        if (!this.#figure) {
+          this.#figure = import(/* @vite-ignore */ /* webpackIgnore: true */ url).then(({ Figure }) => new Figure(this, this.#section, this.#show.bind(this)));
+          this.#figure.catch(() => this.#report(problem('site', `Failed to load ${url}. Another origin must allow CORS.`)));
+        }
+      }
+      this.#figure?.then((shown) => (figure ? shown.update(settings) : shown.remove()), () => {});
+      if (figure) return;
       // WebKit doesn't repaint an image when only its fragment changes.
       const poster = settings.poster || new URL(`poster.svg?${theme}#${theme}`, site).href;
       if (poster !== this.#poster.getAttribute('src')) this.#poster.src = poster;
@@ -279,6 +302,7 @@
       this.#update();
       if (!yards.has(this)) throw problem('unloaded', 'The element is not in the document.');
       if (this.#invalid) throw problem('attribute', this.#invalid);
+      if (this.#figure && this.hasAttribute('figure')) return (await this.#figure).call(type, payload);
       this.#wanted = true;
       this.#used = ++lastId;
       // Vue's proxies cannot be posted.

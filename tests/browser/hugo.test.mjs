@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { execFile, spawnSync } from 'node:child_process';
-import { cp, writeFile } from 'node:fs/promises';
+import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
@@ -43,6 +43,16 @@ test('the steps of the manual give a live figure', WITH_HUGO, async (t) => {
   await page.click('switch-yard button');
   await (await new Host(page, errors, new URL(address).origin).embedded()).untilText(/10 nodes are idle/);
   assert.equal(await page.textContent('figcaption'), 'Small jobs fill the gaps.');
+  assert.deepEqual(errors, []);
+});
+
+test('the post in the manual gives a light figure, whatever the defaults of the 3D element are', WITH_HUGO, async (t) => {
+  const post = (await readFile(new URL('../../docs/figures.md', import.meta.url), 'utf8')).match(/^```markdown\n(.*?)^```/ms)?.[1] ?? '';
+  const address = await publish(t, `${post}\n{{< switchyard figure="raft" >}}`, '[params.switchyard]\ncontrols = "full"\n');
+  const { page, errors } = await preparedTab(t, { settings: { reducedMotion: 'reduce' } });
+  await page.goto(address);
+  await page.getByText('Your job started at 00:10 instead of 01:30.').waitFor();
+  await page.getByText('A is the leader in term 1.').waitFor();
   assert.deepEqual(errors, []);
 });
 

@@ -48,3 +48,19 @@ export class ClusterView {
 }
 
 export function version(): string;
+
+/** A figure of `web/figure/`. Structured values are JSON, whose types are in `web/figure/types.d.ts`. */
+export class LiveFigure {
+  static described(attributes: string): LiveFigure;
+  /** Only in the full module. */
+  static lab(attributes: string): string | undefined;
+  /** Only in the full module. */
+  static shared(attributes: string, labFile?: string): LiveFigure;
+  outline(): string;
+  frame(at: number, width: number, height: number, stretch: number): string;
+  choose(control: number, option: number): void;
+  act(at: number, label: string): boolean;
+  reset(): void;
+  link(at: number): string | undefined;
+  free(): void;
+}

@@ -5,10 +5,28 @@ import { copyText } from './report.mjs';
 
 /** Some mail and chat programs cut longer addresses. */
 const SAFE_LENGTH = 2000;
+/** The values of the element's `figure` attribute, with their names. */
+const FIGURES = { '': '3D cluster', nodes: 'Light figure: nodes', gantt: 'Light figure: Gantt chart', chart: 'Light figure: pending jobs', raft: 'Light figure: Raft logs' };
+/** As in crates/figure/src/shared.rs. */
+const FIGURE_NODES = 256;
 
 /** @param {string} text */
 function attribute(text) {
   return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
+}
+
+/** A light figure can't ask its reader for files, or show a very large cluster. @param {string} fragment */
+function hasFigures(fragment) {
+  const keys = new URLSearchParams(fragment);
+  return fragment !== '' && ![...keys.keys()].some((key) => /^(trace|incident)/.test(key)) && Number(keys.get('nodes')) <= FIGURE_NODES;
+}
+
+/** @param {string} name `Embed code` or `Shortcode` @param {string} url @param {string} fragment @param {string} figure */
+function code(name, url, fragment, figure) {
+  const before = figure && `figure="${figure}" ${figure === 'nodes' || figure === 'gantt' ? 'height="520" ' : ''}`;
+  // Hugo drops HTML from Markdown.
+  if (name === 'Shortcode') return `{{< switchyard ${before}state="${fragment}" >}}`;
+  return `<script src="${attribute(new URL('embed.js', url).href)}"></script>\n<switch-yard ${before}state="${attribute(fragment)}"></switch-yard>`;
 }
 
 /**
@@ -20,15 +38,16 @@ export function share(fragment, about, report) {
   document.getElementById('share')?.remove();
   // The query is about the frame that this page stands in.
   const url = Object.assign(new URL(location.href), { search: '', username: '', password: '', hash: fragment }).href;
-  const embed = `<script src="${attribute(new URL('embed.js', url).href)}"></script>\n<switch-yard state="${attribute(fragment)}"></switch-yard>`;
-  // Hugo drops HTML from Markdown.
-  const shortcode = `{{< switchyard state="${fragment}" >}}`;
   const texts = fragment
-    ? [['Copy link', 'Link', url], ['Copy embed code', 'Embed code', embed], ['Copy Hugo shortcode', 'Shortcode', shortcode], ['Copy report', 'Report', `${report}\nLink: ${url}`]]
+    ? [['Copy link', 'Link', url], ['Copy embed code', 'Embed code'], ['Copy Hugo shortcode', 'Shortcode'], ['Copy report', 'Report', `${report}\nLink: ${url}`]]
     : [['Copy report', 'Report', report]];
   const field = make('textarea', { readOnly: true, rows: 5, spellcheck: false, ariaLabel: texts[0][1], value: texts[0][2] });
   const warning = url.length > SAFE_LENGTH ? `This link is ${url.length.toLocaleString('en')} characters long. Some chat apps may truncate it.` : '';
   const status = make('p', { className: 'fine', role: 'status' }, warning);
+
+  const kind = make('select', {}, ...Object.entries(FIGURES).map(([value, name]) => make('option', { value }, name)));
+  kind.onchange = () => Object.assign(field, { ariaLabel: 'Embed code', value: code('Embed code', url, fragment, kind.value) });
+  const embedAs = make('p', { hidden: !hasFigures(fragment) }, make('label', {}, 'Embed as ', kind));
 
   /** @param {string} name @param {string} text */
   async function copy(name, text) {
@@ -43,14 +62,14 @@ export function share(fragment, about, report) {
     status.textContent = copied ? `${name} copied.` : 'The browser blocked access to the clipboard. Copy the selected text manually.';
   }
 
-  const buttons = texts.map(([words, name, text]) => make('button', { onclick: () => copy(name, text) }, words));
+  const buttons = texts.map(([words, name, text]) => make('button', { onclick: () => copy(name, text ?? code(name, url, fragment, kind.value)) }, words));
   if (fragment && matchMedia('(pointer: coarse)').matches && navigator.canShare?.({ url })) {
     const onclick = () => navigator.share({ title: document.title, url }).catch((error) => (error.name === 'AbortError' ? undefined : copy('Link', url)));
     buttons.unshift(make('button', { onclick }, 'Send…'));
   }
   buttons[0].className = 'first';
   const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: () => dialog.close() }, '×');
-  const card = make('div', { className: 'card' }, make('h1', {}, 'Share'), make('p', {}, about), make('div', { className: 'buttons' }, ...buttons), field, status, close);
+  const card = make('div', { className: 'card' }, make('h1', {}, 'Share'), make('p', {}, about), make('div', { className: 'buttons' }, ...buttons), embedAs, field, status, close);
   const dialog = make('dialog', { id: 'share', ariaLabel: 'Share' }, card);
   dialog.onclose = () => dialog.remove();
   dialog.onpointerdown = (event) => { if (event.target === dialog) dialog.close(); };

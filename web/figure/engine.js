@@ -1,0 +1,48 @@
+// Opens a figure in the engine. All figures on a page share one download.
+
+import { loadCore, loadFull } from '../engine/load.js';
+
+const ATTRIBUTES = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'controls', 'from', 'until', 't', 'seed', 'policy', 'state', 'lab'];
+
+/** An invalid attribute, as opposed to a failed download. */
+export class DescriptionError extends Error {}
+
+/** The attributes that describe the figure, as JSON. @param {Element} element */
+export function describe(element) {
+  return JSON.stringify(Object.fromEntries(ATTRIBUTES.filter((name) => element.hasAttribute(name)).map((name) => [name, element.getAttribute(name)])));
+}
+
+/** @type {Promise<unknown>} */
+let turn = Promise.resolve();
+
+/** @param {string} description */
+export async function openFigure(description) {
+  const { state, lab } = JSON.parse(description);
+  if (!state?.trim() && !lab?.trim()) {
+    const { LiveFigure } = await loadCore();
+    return inTurn(() => LiveFigure.described(description));
+  }
+  // Only the larger module can open links.
+  const { LiveFigure } = await loadFull().catch((error) => {
+    throw new Error(`${error.message} A figure with state or lab needs engine/full.js and engine/full_bg.wasm, which the minimal folder leaves out.`);
+  });
+  const name = LiveFigure.lab(description);
+  const response = name === undefined ? undefined : await fetch(new URL(`../labs/${encodeURIComponent(name)}.json`, import.meta.url));
+  if (response && !response.ok) throw new DescriptionError(`lab: there is no lab named "${name}"`);
+  const file = await response?.text();
+  return inTurn(() => LiveFigure.shared(description, file));
+}
+
+/**
+ * Gives each figure a task of its own, so that the page can paint and scroll in between.
+ * @template Result
+ * @param {() => Result} open
+ * @returns {Promise<Result>}
+ */
+function inTurn(open) {
+  const opened = turn.then(open).catch((error) => {
+    throw error instanceof WebAssembly.RuntimeError ? error : new DescriptionError(error.message);
+  });
+  turn = opened.catch(() => {}).then(() => new Promise((resolve) => setTimeout(resolve)));
+  return opened;
+}

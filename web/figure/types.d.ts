@@ -1,0 +1,46 @@
+// The JSON that crates/figure/src/changes.rs writes. Times are simulated seconds.
+
+export interface Control {
+  label: string;
+  style: 'switch' | 'choice' | 'slider';
+  options: string[];
+  chosen: number;
+  /** The first and last option with which the reader's job fits. */
+  fits: [number, number] | null;
+}
+
+export interface Outline {
+  from: number;
+  until: number;
+  pictured: number;
+  speed: number;
+  /** How long an action takes to have its effect. */
+  settle: number;
+  controls: Control[];
+}
+
+export interface Shape {
+  key: string;
+  name: string;
+  attributes: Record<string, string>;
+  /** The class and the text of each part of a label. */
+  spans: [string, string][];
+}
+
+export interface Target {
+  rect: [left: number, top: number, width: number, height: number];
+  state: string;
+  action: string;
+}
+
+export interface Changes {
+  headline: string;
+  detail: string;
+  alt: string;
+  clock: string;
+  hint: string;
+  button: string | null;
+  shapes: Shape[];
+  order: string[] | null;
+  targets: Target[] | null;
+}
