@@ -8,9 +8,6 @@
  * @property {number} entries the height of each replica's log
  */
 
-/** @param {string} nodes one letter for each node */
-const wholeNodes = (nodes) => nodes.split(' ').map((rack) => [...rack]);
-
 /** @type {Record<string, Scene>} by the path of the file, relative to this folder */
 export const SCENES = {
   'poster.svg': {
@@ -30,17 +27,5 @@ export const SCENES = {
     ],
     leader: 3,
     entries: 11,
-  },
-  '../../web/examples/backfill.svg': {
-    racks: wholeNodes('cccc cccc cccc vvvv vvvv vv.. .... ....'),
-    queue: [['l', 20, 8, 2], ['g', 4, 8, 0.25], ['f', 3, 8, 0.5], ['r', 3, 8, 0.33], ['s', 2, 8, 2], ['m', 4, 8, 0.17]],
-    leader: 0,
-    entries: 9,
-  },
-  '../../web/examples/fair-share.svg': {
-    racks: wholeNodes('cccc cccc cccc cccc cccc cccc cccc cccc'),
-    queue: Array.from({ length: 5 }, () => ['c', 8, 8, 1]),
-    leader: 0,
-    entries: 9,
   },
 };

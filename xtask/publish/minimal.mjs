@@ -4,7 +4,7 @@
 
 export const MINIMAL_ZIP = 'switchyard-minimal.zip';
 const LIMIT_BYTES = 12_000_000;
-const LEFT_OUT = /^(manual\/|examples\/|manifest\.json$)|\.(br|zip|wasm|data\.js)$|(?<!\.wasm)\.gz$/;
+const LEFT_OUT = /^(manual\/|essay\/|examples\/|manifest\.json$)|\.(br|zip|wasm|data\.js)$|(?<!\.wasm)\.gz$/;
 /** Figures need only the library's core. */
 const ENGINE_CORE = /^engine\/(load\.js|core\.js|core_bg\.wasm)$/;
 

@@ -1,0 +1,71 @@
+//! Open in 3D, and figures of shared runs.
+
+use switchyard_figure::Figure;
+use switchyard_link::{Files, Link, Opening};
+use switchyard_model::SimTime;
+
+use crate::{BACKFILL, attributes, choose, click, figure, minute};
+
+/// Opens the figure's link as the app does, and compares the two runs.
+fn assert_opens_the_same_run(figure: &mut Figure, at: SimTime) {
+    let link = Link::read(&figure.link(at).unwrap()).unwrap();
+    assert_eq!(link.paused, Some(true));
+    let source = link.origin.source(Files::default()).unwrap();
+    let mut opening = Opening::new(link, source, Files::default()).unwrap();
+    while !opening.advance().unwrap() {}
+    let (opened, own) = (opening.time.world(), figure.seek(at));
+    assert_eq!((opened.now(), opened.digest()), (at, own.digest()));
+}
+
+#[test]
+fn the_link_has_the_controls_and_the_actions() {
+    let mut gantt = figure(&BACKFILL.replace("yours", "yours team='R&D +5% #1'"));
+    choose(&mut gantt, "Off");
+    assert_opens_the_same_run(&mut gantt, minute(70));
+    assert!(gantt.link(minute(70)).unwrap().contains("&sel=job:4&tab=gantt"));
+
+    let mut nodes = figure(&BACKFILL.replace("gantt", "nodes"));
+    click(&mut nodes, minute(12), "Kill n2");
+    assert_opens_the_same_run(&mut nodes, minute(20));
+    assert!(nodes.link(minute(20)).unwrap().contains("&sel=node:1"));
+}
+
+#[test]
+fn every_figure_of_the_essay_opens() {
+    for attributes in crate::essay::figures() {
+        let mut figure = Figure::new(&attributes).unwrap();
+        let at = figure.pictured();
+        assert_opens_the_same_run(&mut figure, at);
+    }
+}
+
+#[test]
+fn a_shared_run_goes_on_with_its_actions() {
+    let state = r#"figure="nodes" state="v=1&nodes=4&t=100&i=50:crash_node:n0,200:crash_node:n1""#;
+    let mut figure = Figure::shared(&attributes(state), None).unwrap();
+    assert_eq!(figure.from(), SimTime::from_secs(100));
+    click(&mut figure, minute(5), "Restart n2");
+    assert_eq!(figure.seek(minute(6)).interventions().len(), 3);
+    assert_opens_the_same_run(&mut figure, minute(6));
+}
+
+#[test]
+fn a_lab_needs_its_file() {
+    let lab = attributes(r#"figure="gantt" lab="backfill""#);
+    assert_eq!(Figure::lab_name(&lab).as_deref(), Some("backfill"));
+    Figure::shared(&lab, Some(include_bytes!("../../../../traces/labs/backfill.json"))).unwrap();
+}
+
+#[test]
+fn what_a_figure_cannot_show_is_refused() {
+    for (rest, field) in [
+        (r#"state="v=1&nodes=512""#, "state"),
+        (r#"state="v=1&trace=1234abcd""#, "state"),
+        (r#"state="v=1" jobs="runs=1h""#, "jobs"),
+    ] {
+        assert_eq!(
+            Figure::shared(&attributes(&format!("figure=nodes {rest}")), None).unwrap_err().field,
+            field
+        );
+    }
+}
