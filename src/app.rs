@@ -104,5 +104,10 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_plugins((input::plugin, panels::plugin, web::plugin, redraw::plugin));
     app.add_plugins((baseline::plugin, compare::plugin, crate::now::plugin, labs::plugin, captions::plugin));
     app.add_plugins((export::plugin, access::plugin, link::plugin, host::plugin, crate::planner::plugin));
-    app.add_plugins((crate::present::plugin, crate::classroom::plugin, replay_check::plugin));
+    app.add_plugins((
+        crate::present::plugin,
+        crate::classroom::plugin,
+        replay_check::plugin,
+        crate::script::plugin,
+    ));
 }

@@ -46,6 +46,7 @@ mod modules {
     pub(crate) mod render;
     pub(crate) mod replay_check;
     pub(crate) mod scene;
+    pub(crate) mod script;
     #[cfg(not(target_arch = "wasm32"))]
     mod tests;
     pub(crate) mod theme;

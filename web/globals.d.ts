@@ -31,6 +31,7 @@ interface Window {
     pickFolder(): void;
     progress: typeof import('./shell/progress.mjs');
     save: typeof import('./shell/save.mjs');
+    script: typeof import('./shell/script/main.mjs');
     showControls(json: string): void;
     stored: typeof import('./shell/stored.mjs');
     workers: typeof import('./shell/workers.mjs');

@@ -83,6 +83,10 @@ pub(crate) enum Command<'a> {
     Announce(&'a str),
     /// Mirrors the panels as HTML for screen readers, given as JSON.
     ShowControls(&'a str),
+    /// Fills the Scheduler view, given as JSON.
+    ShowScript(&'a str),
+    /// Moves that view to a place given as JSON, or hides it.
+    PlaceScript(&'a str),
 
     PickFile,
     PickFolder,

@@ -5,7 +5,7 @@ mod explain;
 
 use bevy::prelude::*;
 use bevy_window::Window;
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Intent, Tab};
 use switchyard_lessons::lab::LabView;
 use switchyard_model::SimTime;
 use switchyard_panels::MIDDLE;
@@ -26,6 +26,7 @@ use crate::panels::{Page, Shown};
 use crate::present::Presenter;
 use crate::redraw::RedrawState;
 use crate::scene::{CurrentScene, Ringed, Selected};
+use crate::script::Scripting;
 
 pub(crate) use self::draw::Drawn;
 pub(crate) use self::explain::TourMessage;
@@ -139,7 +140,7 @@ fn notice_interruptions(
 fn narrate(
     (simulation, scene, baseline, labs): (Res<Simulation>, Res<CurrentScene>, Res<Baseline>, Res<Labs>),
     (page, shown, explanation, presenter): (Res<Page>, Res<Shown>, Res<Explanation>, Res<Presenter>),
-    (time, window): (Res<Time<Real>>, Single<&Window>),
+    (time, window, scripting): (Res<Time<Real>>, Single<&Window>, Res<Scripting>),
     mut last: Local<f64>,
     mut captions: ResMut<Captions>,
     (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
@@ -187,6 +188,7 @@ fn narrate(
             let inside = || Some(inside_node(world, page.0.open_node?, window.width() < MIDDLE));
             selection.or_else(inside).filter(|_| captions.is_selection_newer)
         })
+        .or_else(|| scripting.state.caption(world, page.0.open_tab() == Some(Tab::Script), playing))
         .unwrap_or_else(|| if page.0.captions() { captions.story.clone() } else { headline });
     if controls == Controls::None {
         wanted.offers.clear();
@@ -203,7 +205,8 @@ fn narrate(
     let is_asked =
         |topic| matches!(topic, Topic::Notice | Topic::Explanation | Topic::LabStep | Topic::Selection);
     let changes_hands = before.topic != wanted.topic && (is_asked(before.topic) || is_asked(wanted.topic));
-    let interrupts = std::mem::take(&mut captions.is_interrupted) || changes_hands;
+    let is_of_script = [before.topic, wanted.topic].contains(&Topic::Script) && before.title != wanted.title;
+    let interrupts = std::mem::take(&mut captions.is_interrupted) || changes_hands || is_of_script;
     let is_new = captions.narrator.update(
         wanted,
         Reader { playing, hovering: captions.is_hovered, interrupts },

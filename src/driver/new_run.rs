@@ -269,7 +269,11 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
     let policy =
         if to_slurm { kubernetes::last_policy(old, "Slurm") } else { Arc::clone(&old.setting().policy) };
     if next.world().setting().policy != policy {
-        next.time.apply(Command::SetPolicy(policy), "")?;
+        // A script that was set during the old run has no name in the new one.
+        let script = old.policy().script().filter(|_| next.world().policies().get(&policy).is_err()).cloned();
+        let command =
+            script.map_or(Command::SetPolicy(policy), |script| Command::SetScript(script.text().into()));
+        next.time.apply(command, "")?;
     }
     if let Some(on) = old.queues().reclaim.filter(|_| next.world().queues().reclaim != old.queues().reclaim)
         && !to_slurm

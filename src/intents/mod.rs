@@ -8,7 +8,7 @@ pub(crate) mod reactions;
 use bevy::prelude::*;
 use switchyard_actions::intent::{
     CheckIntent, CompareIntent, ExportIntent, Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent,
-    TeachIntent,
+    ScriptIntent, TeachIntent,
 };
 
 use crate::app::AppSystems;
@@ -37,7 +37,8 @@ pub(crate) fn plugin(app: &mut App) {
         .add_message::<Routed<ExportIntent>>()
         .add_message::<Routed<NowIntent>>()
         .add_message::<Routed<PlannerIntent>>()
-        .add_message::<Routed<PresentIntent>>();
+        .add_message::<Routed<PresentIntent>>()
+        .add_message::<Routed<ScriptIntent>>();
     app.add_plugins(reactions::plugin);
     // After every set that sends intents, so that a handler later in the frame gets them in the same frame.
     for (senders, next) in [
@@ -79,6 +80,7 @@ fn route(world: &mut World, intent: Intent) {
         Intent::Compare(intent) => send(world, Routed(intent)),
         Intent::Export(intent) => send(world, Routed(intent)),
         Intent::Planner(intent) => send(world, Routed(intent)),
+        Intent::Script(intent) => send(world, Routed(intent)),
         Intent::Now(NowIntent::OpenExample) => send(world, ForecastFile::OpenExample),
         Intent::Now(NowIntent::SaveScript) => send(world, ForecastFile::SaveScript),
         Intent::Now(intent) => send(world, Routed(intent)),

@@ -115,6 +115,7 @@ const fn moves_on(intent: &Intent) -> bool {
         intent,
         Intent::Dismiss
             | Intent::Lab(_)
+            | Intent::Script(_)
             | Intent::ExplainNext
             | Intent::ToggleCaptions
             | Intent::Import(ImportIntent::Run(_) | ImportIntent::ToEnd(_))

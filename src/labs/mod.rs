@@ -29,6 +29,7 @@ use crate::link::Opener;
 use crate::modes::{Lesson, SwitchState};
 use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
+use crate::script::Scripting;
 use crate::web::StateExtras;
 
 const LIST: &str = "labs/index.json";
@@ -37,6 +38,10 @@ const GLOSSARY: &str = "labs/glossary.json";
 /// A dropped file that is meant as a lab or an incident.
 #[derive(Message)]
 pub(crate) struct DroppedLab(pub(crate) InputFile);
+
+/// The systems that move a lab on.
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Directing;
 
 #[derive(Message)]
 pub(crate) enum LabMessage {
@@ -118,6 +123,11 @@ impl Labs {
     /// The session that directs this run.
     pub(crate) fn session(&self, run: u64) -> Option<&Session> {
         self.current.as_ref().filter(|current| current.run == Some(run)).map(|current| &current.session)
+    }
+
+    /// Whether no lab is still bringing the page to its step.
+    pub(crate) fn is_settled(&self, run: u64) -> bool {
+        self.current.is_none() || self.session(run).is_some_and(Session::is_ready)
     }
 
     /// Fetches a lab without showing anything; it comes out of [`Labs::take_for_link`].
@@ -232,7 +242,7 @@ impl Labs {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Labs>().add_message::<DroppedLab>().add_message::<LabMessage>();
-    app.add_systems(Update, (take_input, direct).chain().in_set(AppSystems::Direct));
+    app.add_systems(Update, (take_input, direct).chain().in_set(Directing).in_set(AppSystems::Direct));
     app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::Mirror));
     app.add_systems(EguiPrimaryContextPass, draw_list.after(Drawing));
 }
@@ -390,7 +400,7 @@ fn show(
     mut commands: Commands,
     browser: Res<Browser>,
     mut labs: ResMut<Labs>,
-    simulation: Res<Simulation>,
+    (simulation, scripting): (Res<Simulation>, Res<Scripting>),
     mut extras: ResMut<StateExtras>,
     mut announce: MessageWriter<Announce>,
     mut redraw: ResMut<RedrawState>,
@@ -406,6 +416,9 @@ fn show(
     let view = current.as_ref().map(|current| {
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
         list.place(&current.name, wanted.is_some(), &mut view);
+        if view.task.as_ref().is_some_and(|task| task.is_own) && scripting.state.is_met() {
+            view.meet_challenge();
+        }
         // An assignment's bar leads to its own next lab, which is rarely the next one in the course.
         if view.is_last && browser.is_assigned(&current.session.lab().text) {
             view.buttons.retain(|button| !matches!(button.intent, Intent::Lab(LabIntent::Open(_))));

@@ -35,6 +35,7 @@ use crate::intents::IntentMessage;
 use crate::modes::Lesson;
 use crate::present::Presenter;
 use crate::scene::{CurrentScene, Selected};
+use crate::script::Scripting;
 use crate::theme::Look;
 use crate::web::guest::{CurrentSurroundings, enlarge};
 
@@ -216,7 +217,7 @@ fn draw(
     (mut captions, mut drawn_caption): (ResMut<Captions>, ResMut<Drawn>),
     mut intents: ResMut<PanelIntents>,
     (mut free_rect, mut redraw): (ResMut<FreeRect>, ResMut<crate::redraw::RedrawState>),
-    (presenter, browser): (Res<Presenter>, Res<Browser>),
+    (presenter, browser, mut scripting): (Res<Presenter>, Res<Browser>, ResMut<Scripting>),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     if !set.follow(ctx, look.0, around.0) {
@@ -240,7 +241,7 @@ fn draw(
     }
     let free = drawn.free;
     (captions.is_hovered, drawn_caption.band) = (drawn.is_caption_hovered, drawn.caption);
-    drawn_caption.breadcrumb = drawn.breadcrumb;
+    (drawn_caption.breadcrumb, scripting.room) = (drawn.breadcrumb, drawn.editor);
     if let Some(how) = drawn.enlarge {
         enlarge(&browser, how);
     }

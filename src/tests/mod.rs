@@ -5,6 +5,7 @@ mod fake_browser;
 mod intents;
 mod links_and_files;
 mod modes;
+mod scripts;
 
 use std::sync::Arc;
 use std::time::Duration;

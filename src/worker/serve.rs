@@ -2,6 +2,7 @@
 
 use switchyard_classroom::Gradebook;
 use switchyard_run::baseline::Replayer;
+use switchyard_run::compare::scoreboard::Scorer;
 use switchyard_run::compare::{Checker, Runner};
 use switchyard_run::import::Reader;
 use switchyard_run::run_source::RunSource;
@@ -38,6 +39,7 @@ impl Server {
             Replayer::NAME => start::<Replayer>(source),
             Runner::NAME => start::<Runner>(source),
             Checker::NAME => start::<Checker>(source),
+            Scorer::NAME => start::<Scorer>(source),
             Forecaster::NAME => start::<Forecaster>(source),
             WhatIf::NAME => start::<WhatIf>(source),
             _ => Err(format!("unknown worker service {name}")),

@@ -33,6 +33,7 @@ export function keepBrowserKeys() {
     // The copies that controls.mjs sends to the canvas have passed here as originals.
     if (options.framed && !event.isTrusted) return;
     if (document.querySelector('dialog[open]')) return;
+    if (event.target instanceof Element && event.target.closest('#script')) return;
     const isKept = options.framed ? isHostKey(event, last) : event.key === 'Tab' && last === 'Escape';
     const counts = event.type === 'keydown' && !isModifier(event.key) && (options.framed || event.key !== 'Tab');
     if (counts) last = event.key;

@@ -50,6 +50,11 @@ export function hasManual() {
   return Boolean(manual);
 }
 
+/** The address of a page of the manual, if the site has one. @param {string} name */
+export function manualPage(name) {
+  return manual ? new URL(name, new URL(manual, location.href)).href : undefined;
+}
+
 export function openManual() {
   if (manual) window.open(manual, '_blank', 'noopener');
 }

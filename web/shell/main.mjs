@@ -19,6 +19,7 @@ import { options } from './options.mjs';
 import { ignoreFalsePointerOut } from './pointer.mjs';
 import * as progress from './progress.mjs';
 import * as save from './save.mjs';
+import * as script from './script/main.mjs';
 import * as stored from './stored.mjs';
 import { hasWebGl2 } from './webgl.mjs';
 import * as workers from './workers.mjs';
@@ -29,7 +30,7 @@ function mayStart() {
   return !('failed' in document.documentElement.dataset);
 }
 
-window.switchyardShell = { classroom, fail, guest, link, loading, mayStart, messages, pickFile, pickFolder, progress, save, showControls, stored, workers };
+window.switchyardShell = { classroom, fail, guest, link, loading, mayStart, messages, pickFile, pickFolder, progress, save, script, showControls, stored, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {

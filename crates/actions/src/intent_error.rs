@@ -57,6 +57,10 @@ pub enum IntentError {
         "Kubernetes has no backfill setting: it makes no reservations, so any pod that fits can start. Switch to Slurm first."
     )]
     NoBackfill,
+    #[error(
+        "Your script's schedule function decides which jobs start, so the Backfill switch has no effect."
+    )]
+    ScriptBackfills,
     /// That policy is in force, or will be.
     #[error("The {name} policy is already selected.")]
     PolicyStands { name: Arc<str> },

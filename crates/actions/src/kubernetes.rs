@@ -48,9 +48,10 @@ pub fn scheduler_name(policy: &Policy) -> &'static str {
     policy.discipline.queue_kind().map_or(plain, Kind::project)
 }
 
-/// The same for the policy that has been asked for.
+/// The same for the policy that has been asked for, unless that has a script.
 pub fn scheduler_wanted(world: &World) -> &'static str {
-    scheduler_name(&world.policies().in_force(&world.asked_setting()))
+    let policy = crate::policy::policy_asked(world);
+    if policy.script().is_some() { "your scheduler" } else { scheduler_name(&policy) }
 }
 
 /// The policy that this run last had under one of the [`SCHEDULERS`].
@@ -60,7 +61,10 @@ pub fn last_policy(world: &World, scheduler: &str) -> Arc<str> {
         _ => None,
     });
     let fits = |name: &&Arc<str>| {
-        world.policies().get(name).is_ok_and(|policy| scheduler_name(&policy) == scheduler)
+        world
+            .policies()
+            .get(name)
+            .is_ok_and(|policy| policy.script().is_none() && scheduler_name(&policy) == scheduler)
     };
     let last = chosen.chain([&world.policies().first().policy]).find(fits);
     let first = SCHEDULERS.iter().find(|row| row.0 == scheduler).unwrap_or(&SCHEDULERS[0]).1;

@@ -62,7 +62,7 @@ fn title_row(name: &str) -> Option<&'static (&'static str, &'static str, Option<
 
 /// What the page calls a policy. The terminal and the command line have its exact name.
 pub fn policy_title(name: &str) -> &str {
-    title_row(name).map_or(name, |row| row.1)
+    if name.contains("+script=") { "Your scheduler" } else { title_row(name).map_or(name, |row| row.1) }
 }
 
 /// A way to set the time limits of all waiting and later jobs.
@@ -178,7 +178,12 @@ impl PolicyView {
 
 /// The name of the policy that will be in force once what was asked for is committed.
 pub fn policy_wanted(world: &World) -> Arc<str> {
-    world.policies().in_force(&world.asked_setting()).name
+    policy_asked(world).name
+}
+
+/// That policy itself.
+pub fn policy_asked(world: &World) -> Policy {
+    world.policies().in_force(&world.asked_setting())
 }
 
 fn meaning(policy: &Policy) -> String {
@@ -197,6 +202,9 @@ fn meaning(policy: &Policy) -> String {
 fn own_meaning(policy: &Policy) -> String {
     let order = policy.order.name();
     match policy.has_backfill() {
+        _ if policy.script().is_some() => {
+            "Your script, which is under Details > Jobs > Scheduler.".to_owned()
+        }
         _ if policy.discipline.queue_kind().is_some() => {
             format!("Defined by this scenario: {}.", kubernetes::scheduler_name(policy))
         }

@@ -5,7 +5,7 @@ use switchyard_sim::{Command, World};
 
 use crate::intent::Intent;
 use crate::kubernetes;
-use crate::policy::{EASY, policy_wanted};
+use crate::policy::{EASY, policy_asked, policy_wanted};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct SwitchView {
@@ -58,7 +58,10 @@ impl SwitchView {
             ];
             ("Bin packing", *world.setting().policy == *packing, wanted, other, meanings)
         } else {
-            let meanings = ["Jobs start strictly in order, even if that leaves nodes idle.", EASY];
+            let meanings = match policy_asked(world).hooks().schedule {
+                true => ["Your script's schedule function decides which jobs start."; 2],
+                false => ["Jobs start strictly in order, even if that leaves nodes idle.", EASY],
+            };
             ("Backfill", world.setting().backfill, backfill_wanted(world), Intent::ToggleBackfill, meanings)
         };
         let asked = (wanted != on).then_some(wanted);

@@ -4,10 +4,10 @@ use switchyard_actions::words::counted;
 use switchyard_workload::text_cell;
 
 use crate::hand_in::{HandIn, outcomes};
-use crate::replays::{Replayed, Replays, verdict};
+use crate::replays::{Grades, Replayed, Replays, verdict};
 
 /// The columns of the CSV, in the order of [`Row::cells`].
-pub const COLUMNS: [&str; 13] = [
+pub const COLUMNS: [&str; 16] = [
     "name",
     "assignment",
     "lab",
@@ -21,6 +21,9 @@ pub const COLUMNS: [&str; 13] = [
     "labs_id",
     "file",
     "results",
+    "challenges_met",
+    "challenges",
+    "scripts",
 ];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -60,12 +63,18 @@ pub struct Row {
     pub answers: String,
     /// The goals and measurements of the latest attempt.
     pub results: String,
+    /// In a lab with challenges: how many the student's scripts meet on hidden seeds, and how many there are.
+    pub challenges: Option<[usize; 2]>,
+    /// The result of each script on those seeds.
+    pub scripts: String,
 }
 
 impl Row {
-    pub fn cells(&self) -> [String; 13] {
+    pub fn cells(&self) -> [String; 16] {
         let [attempts, correct, questions] =
             self.counts.map(|counts| counts.map(|count| count.to_string())).unwrap_or_default();
+        let [met, challenges] =
+            self.challenges.map(|counts| counts.map(|count| count.to_string())).unwrap_or_default();
         let Row { name, assignment, lab, answers, problem, labs_id, file, .. } = self;
         [
             name,
@@ -81,11 +90,23 @@ impl Row {
             labs_id,
             file,
             &self.results,
+            &met,
+            &challenges,
+            &self.scripts,
         ]
         .map(|cell| cell.replace(char::is_control, " "))
     }
 
-    fn with_lab(&self, lab: &Replayed) -> Row {
+    fn with_lab(&self, lab: &Replayed, grades: &mut Grades) -> Row {
+        let (mut met, mut scripts) = (0, Vec::new());
+        for (step, task) in lab.scripts() {
+            let grade = task.map(|task| grades.of(&lab.lab, task));
+            met += usize::from(grade.as_ref().is_some_and(|grade| grade.is_met));
+            scripts.push(match grade {
+                Some(grade) => format!("{step}: {}, {}", grade.verdict(), grade.text),
+                None => format!("{step}: no script"),
+            });
+        }
         let (correct, questions) = lab.score();
         let answers = lab.first_answers().into_iter().map(|question| match question.answer() {
             Some(answer) => format!("{} ({})", answer.text, verdict(question)),
@@ -98,6 +119,8 @@ impl Row {
             counts: Some([lab.attempts.len(), correct, questions]),
             answers: answers.collect::<Vec<_>>().join("; "),
             results: lab.attempts.last().map(|attempt| attempt.results.join("; ")).unwrap_or_default(),
+            challenges: (!scripts.is_empty()).then_some([met, scripts.len()]),
+            scripts: scripts.join("; "),
             ..self.clone()
         }
     }
@@ -106,6 +129,7 @@ impl Row {
 #[derive(Debug, Default)]
 pub struct Gradebook {
     replays: Replays,
+    grades: Grades,
     /// The rows of each file; never empty.
     files: Vec<Vec<Row>>,
 }
@@ -129,7 +153,7 @@ impl Gradebook {
                         lab.title
                     ));
                 }
-                rows.push(row.with_lab(&lab));
+                rows.push(row.with_lab(&lab, &mut self.grades));
             }
             Ok(rows)
         });

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_lessons::lab::{Lab, Question, Transcript};
+use switchyard_lessons::lab::{Grade, Lab, Question, Task, Transcript};
 use switchyard_link::read_moves;
 
 use crate::hand_in::Work;
@@ -18,6 +18,7 @@ pub(crate) struct Replayed {
     pub(crate) attempts: Vec<Transcript>,
     /// The graded questions in the whole lab.
     questions: usize,
+    pub(crate) lab: Arc<Lab>,
 }
 
 impl Replays {
@@ -43,11 +44,31 @@ impl Replays {
                 transcript
             });
         }
-        Ok(Replayed { title: lab.title.clone(), attempts, questions: lab.graded_steps().count() })
+        Ok(Replayed {
+            title: lab.title.clone(),
+            attempts,
+            questions: lab.graded_steps().count(),
+            lab: Arc::clone(lab),
+        })
     }
 
     pub(crate) fn count(&self) -> usize {
         self.0.iter().map(|(.., known)| known.len()).sum()
+    }
+}
+
+/// The scripts that have been scored on hidden seeds, each with its lab. Students often hand in the same one.
+#[derive(Debug, Default)]
+pub(crate) struct Grades(Vec<(Arc<Lab>, Task, Grade)>);
+
+impl Grades {
+    pub(crate) fn of(&mut self, lab: &Arc<Lab>, task: &Task) -> Grade {
+        if let Some((.., grade)) = self.0.iter().find(|(own, other, _)| own == lab && other == task) {
+            return grade.clone();
+        }
+        let grade = task.grade_on_hidden_seeds(lab);
+        self.0.push((Arc::clone(lab), task.clone(), grade.clone()));
+        grade
     }
 }
 
@@ -71,6 +92,13 @@ impl Replayed {
         let correct = verdicts.iter().filter(|verdict| **verdict == "correct").count();
         let is_finished = self.attempts.iter().any(|attempt| attempt.is_finished);
         (correct, if is_finished { verdicts.len() } else { self.questions.max(verdicts.len()) })
+    }
+
+    /// Each challenge of the lab, with the student's script from the latest attempt that has one.
+    pub(crate) fn scripts(&self) -> Vec<(&str, Option<&Task>)> {
+        let latest =
+            |step| self.attempts.iter().flat_map(|attempt| &attempt.scripts).rfind(|task| task.step == step);
+        self.lab.challenge_steps().map(|step| (step, latest(step))).collect()
     }
 
     pub(crate) fn progress(&self) -> &'static str {

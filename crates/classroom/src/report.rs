@@ -14,6 +14,7 @@ const HEAD: &str = r#"<meta charset="utf-8">
 body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif; color: #1a2230; overflow-wrap: break-word }
 h2 { margin: 2.5rem 0 0 } h3 { margin-bottom: .3rem } p { margin: .3rem 0 } small { display: block; color: #565f6e }
 table { width: 100%; border-collapse: collapse; table-layout: fixed } th:last-child { width: 5.5rem } tr { break-inside: avoid }
+pre { padding: .6rem; white-space: pre-wrap; background: #f5f4f0 }
 th, td { padding: .4rem .8rem .4rem 0; border-bottom: 1px solid #dad7ce; text-align: left; vertical-align: top }
 </style>
 "#;
@@ -33,6 +34,17 @@ pub(crate) fn page(hand_in: &HandIn, labs: &[Replayed]) -> String {
             page += &format!(". Correct on the first try: <b>{correct} of {questions}</b>");
         }
         page += ".</p>\n";
+        for (step, task) in lab.scripts() {
+            let Some(task) = task else { continue };
+            let (grade, lines) = (task.grade(&lab.lab), task.script.lines().map(escaped).collect::<Vec<_>>());
+            page += &format!(
+                "<h3>Challenge \"{}\": {}</h3>\n<p>On the lab's jobs: {}. The gradebook scores it on other jobs.</p>\n<pre>{}</pre>\n",
+                escaped(step),
+                grade.verdict(),
+                escaped(&grade.text),
+                lines.join("\n")
+            );
+        }
         for (index, attempt) in lab.attempts.iter().enumerate() {
             page += &format!(
                 "<h3>Attempt {}{}</h3>\n",

@@ -242,3 +242,28 @@ fn a_recording_says_what_is_wrong_with_a_step() {
         assert!(error.contains(problem), "{error}");
     }
 }
+
+#[test]
+fn scripts_are_handed_in_and_scored_on_seeds_that_the_student_never_saw() {
+    let file = text_of("traces/labs/own-scheduler.json").replace("\"jobs\": 600", "\"jobs\": 200");
+    let lab = Arc::new(Lab::read(file.as_bytes()).unwrap());
+    let shortest = "fn priority(job) { if job.gpus < 0 { 0 } else { -job.limit_minutes } } // </pre>, {";
+    let mut page = Page::of(Arc::clone(&lab));
+    page.press("Next").send(&LabIntent::Script("fn priority(job) { 0 }".into()));
+    page.send(&LabIntent::Script(shortest.into()));
+    let seen = page.session.task().unwrap().grade(&lab);
+    page.send(&LabIntent::Next).send(&LabIntent::Next);
+    page.send(&LabIntent::Script("fn schedule(cluster) {\n loop {} }".into()));
+    let moves = write_moves(page.session.path());
+    assert_eq!(moves.len(), 5, "only the last script of a step is kept");
+
+    let submission = hand_in_of(&file, "A", vec![moves]);
+    assert!(
+        submission.contains("// &lt;/pre&gt;, {</pre>") && submission.contains(&seen.text),
+        "{submission}"
+    );
+    let row = checked(&[submission.as_bytes()]).rows().remove(0);
+    assert_eq!((row.status, row.challenges), (Status::Verified, Some([1, 3])), "{}", row.scripts);
+    assert!(row.scripts.starts_with("mean-wait: met, mean wait ") && !row.scripts.contains(&seen.text));
+    assert!(row.scripts.contains("; starvation: no script; backfill: not met, the script failed (line 2: "));
+}

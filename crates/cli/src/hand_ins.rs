@@ -14,6 +14,8 @@ use crate::{open, output, show};
 const MOST_DEPTH: usize = 4;
 /// The columns of the CSV that fit in a terminal, in the same order.
 const PRINTED: [&str; 7] = ["name", "lab", "status", "progress", "attempts", "correct", "questions"];
+/// These follow if a lab has challenges.
+const OF_CHALLENGES: [&str; 2] = ["challenges_met", "challenges"];
 /// A lab's title can have any length, and `format!` panics at a width above 65,535.
 const MOST_WIDTH: usize = 100;
 
@@ -77,9 +79,12 @@ fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Fa
 }
 
 fn table(rows: &[Row]) -> String {
+    let has_challenges = rows.iter().any(|row| row.challenges.is_some());
+    let heads: Vec<&str> =
+        PRINTED.into_iter().chain(OF_CHALLENGES.into_iter().filter(|_| has_challenges)).collect();
     let printed = |row: &Row| {
         let cells = row.cells().into_iter().zip(COLUMNS);
-        cells.filter(|(_, column)| PRINTED.contains(column)).map(|(cell, _)| cell).collect()
+        cells.filter(|(_, column)| heads.contains(column)).map(|(cell, _)| cell).collect()
     };
-    show::left_aligned(&PRINTED, rows.iter().map(printed).collect(), MOST_WIDTH)
+    show::left_aligned(&heads, rows.iter().map(printed).collect(), MOST_WIDTH)
 }

@@ -1,5 +1,6 @@
 //! Plays a lab file without the page, and measures its figures over seeds.
 
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::Args;
@@ -21,6 +22,9 @@ pub(crate) struct LessonArgs {
     /// By default, the command advances the simulation if it can, and otherwise presses the last button.
     #[arg(long, value_name = "LABEL", requires = "files")]
     press: Vec<String>,
+    /// Answer the next challenge with this scheduler script, and print its score (can be repeated, in order)
+    #[arg(long, value_name = "FILE", requires = "files", conflicts_with = "measure")]
+    script: Vec<PathBuf>,
     /// Instead of listing the steps, print a metric's distribution at the start of a step (can be repeated)
     #[arg(long, value_name = "STEP:METRIC", value_parser = measure, requires = "files")]
     measure: Vec<Measure>,
@@ -44,7 +48,7 @@ fn measure(words: &str) -> Result<Measure, String> {
 
 impl LessonArgs {
     pub(crate) fn is_asked_for(&self) -> bool {
-        !self.press.is_empty() || !self.measure.is_empty()
+        !self.press.is_empty() || !self.script.is_empty() || !self.measure.is_empty()
     }
 }
 
@@ -64,9 +68,13 @@ pub(crate) fn run(args: &LessonArgs, file: &str, bytes: &[u8]) -> Result<Exit, F
         show::result(&spreads(&lab, args).map_err(refused)?)?;
         return Ok(Exit::Ok);
     }
-    let mut lines = Vec::new();
-    let played = play(&lab, None, &args.press, &mut |_, view| {
-        describe(view, &mut lines);
+    let (mut lines, mut scripts) = (Vec::new(), Vec::new());
+    for path in &args.script {
+        let text = std::fs::read_to_string(path).map_err(|error| Failure::invalid(path, &error))?;
+        scripts.push(Arc::from(text));
+    }
+    let played = play(&lab, None, &args.press, &scripts, &mut |_, view| {
+        describe(&lab, view, &mut lines);
         true
     });
     // The steps before a mistake help to find it.
@@ -79,19 +87,29 @@ fn play(
     lab: &Arc<Lab>,
     seed: Option<u64>,
     presses: &[String],
+    scripts: &[Arc<str>],
     goes_on: &mut dyn FnMut(&Player, &LabView) -> bool,
 ) -> Result<(), String> {
     let mut player = Player::new(Arc::clone(lab), seed)?;
-    let mut presses = presses.iter().peekable();
+    let (mut presses, mut scripts) = (presses.iter().peekable(), scripts.iter());
     let mut runs = SweepRuns::default();
     for _ in 0..MOST_STEPS {
         while !player.prepare()? {}
         let mut view = player.view();
+        if let Some(script) = view.task.as_ref().and_then(|_| scripts.next()) {
+            player.press(&LabIntent::Script(Arc::clone(script)))?;
+            view = player.view();
+        }
         // Only a listing of the steps shows the sweep, and measuring over seeds doesn't need it.
         while seed.is_none() && !player.advance_sweep(&mut runs)? {}
         view.sweep = player.sweep_view(&runs);
         if !goes_on(&player, &view) {
             return Ok(());
+        }
+        if view.is_last && scripts.len() > 0 {
+            return Err(
+                "there are more scripts than challenges; pass one --script for each challenge".to_owned()
+            );
         }
         if view.is_last {
             return presses.next().map_or(Ok(()), |words| {
@@ -121,7 +139,8 @@ fn controls(view: &LabView) -> impl Iterator<Item = (String, &Control)> {
     options.chain(view.answers.iter().chain(&view.buttons).map(|control| (control.text.clone(), control)))
 }
 
-fn describe(view: &LabView, lines: &mut Vec<String>) {
+fn describe(lab: &Lab, view: &LabView, lines: &mut Vec<String>) {
+    let mut view = view.clone();
     lines.push(format!("{}: {}", view.step, view.text));
     let mut add = |line: String| lines.extend((!line.is_empty()).then(|| format!("    {line}")));
     add(view.columns.join(" | "));
@@ -137,8 +156,17 @@ fn describe(view: &LabView, lines: &mut Vec<String>) {
             add(format!("{}{best} | {} | {}", point.label, sweep.summary(result), result.text));
         }
     }
+    if let Some(task) = &view.task {
+        let (grade, whose) =
+            (task.grade(lab), if task.is_own { "your script" } else { "the starting script" });
+        add(format!("{} by {whose}: {}", grade.verdict(), grade.text));
+        task.challenge.hints.iter().filter(|_| !grade.is_met).for_each(|hint| add(format!("hint: {hint}")));
+        if grade.is_met {
+            view.meet_challenge();
+        }
+    }
     view.reply.iter().for_each(|(answer, reply)| add(format!("\"{answer}\" {reply}")));
-    add(controls(view).map(|(words, _)| format!("[{words}]")).collect::<Vec<_>>().join(" "));
+    add(controls(&view).map(|(words, _)| format!("[{words}]")).collect::<Vec<_>>().join(" "));
 }
 
 /// A line for each measure. A step that is entered several times counts the first time.
@@ -153,7 +181,8 @@ fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
             }
             values.iter().any(|values| values.len() == round)
         };
-        play(lab, Some(seed), &args.press, &mut note).map_err(|problem| format!("seed {seed}: {problem}"))?;
+        play(lab, Some(seed), &args.press, &[], &mut note)
+            .map_err(|problem| format!("seed {seed}: {problem}"))?;
         if let Some((measure, _)) = args.measure.iter().zip(&values).find(|(_, values)| values.len() == round)
         {
             let steps = lab.step_ids().join(", ");

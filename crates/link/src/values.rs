@@ -114,6 +114,10 @@ pub(super) fn lab_move(text: &str) -> Option<Move> {
             let (setting, option) = both.split_once('.')?;
             Move::Press(LabIntent::Set(setting.parse().ok()?, option.parse().ok()?))
         }
+        ("x", json) => match serde_json::from_str(json).ok()? {
+            script @ LabIntent::Script(_) => Move::Press(script),
+            _ => return None,
+        },
         ("e", "") => Move::EndStep,
         ("r", "") => Move::Restart,
         ("t", at) => Move::Wait(moment(at)?),
@@ -126,6 +130,9 @@ pub(super) fn move_text(one: &Move) -> String {
         Move::Press(LabIntent::Answer(number)) => format!("a{number}"),
         Move::Press(LabIntent::Press(number)) => format!("b{number}"),
         Move::Press(LabIntent::Set(setting, option)) => format!("s{setting}.{option}"),
+        Move::Press(script @ LabIntent::Script(_)) => {
+            format!("x{}", serde_json::to_string(script).unwrap_or_default())
+        }
         Move::Press(_) => "n".to_owned(),
         Move::EndStep => "e".to_owned(),
         Move::Restart => "r".to_owned(),

@@ -37,15 +37,35 @@ use crate::widgets::{has_keys, medium_font, muted, small, tooltip};
 const ROOMY: f32 = 500.0;
 /// Below this height, a lab's view needs the room of the tabs.
 const LOW_IN_LAB: f32 = 250.0;
+/// The same for the script editor and its scoreboard.
+const LOW_FOR_SCRIPT: f32 = 440.0;
+/// From this height on, they also leave room for the row of numbers.
+const HIGH_FOR_SCRIPT: f32 = 540.0;
 
-/// An embed shows only the view that its host or its lab asked for.
-pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out: &mut Outbox) {
+/// An embed shows only the view that its host or its lab asked for. Returns the room for the script editor, if that is open.
+pub(crate) fn details_ui(
+    ui: &mut Ui,
+    page: &PageView,
+    view: &TabView,
+    controls: Controls,
+    out: &mut Outbox,
+) -> Option<Rect> {
     let panel = ui.max_rect();
     let mut rest = panel.shrink2(vec2(if panel.width() >= ROOMY { 22.0 } else { 12.0 }, 0.0));
     let row_height = if has_keys(ui) { 30.0 } else { 36.0 };
     let is_cramped = |lab: &LabView| panel.height() < LOW_IN_LAB || lab.is_focused && panel.width() < ROOMY;
-    if controls == Controls::Full && !page.lab.as_ref().is_some_and(is_cramped) {
-        if page.lab.is_none() && panel.height() >= 440.0 && panel.width() >= ROOMY {
+    let is_script = matches!(view, TabView::Script);
+    if is_script && panel.height() < LOW_FOR_SCRIPT {
+        // Even the tabs have to give way. A lab opens and closes the view itself.
+        if page.lab.is_none() {
+            title_ui(ui, take_top(&mut rest, 32.0), view.tab(), controls != Controls::None, out);
+            rest.min.y -= 6.0;
+        }
+    } else if controls == Controls::Full && !page.lab.as_ref().is_some_and(is_cramped) {
+        if page.lab.is_none()
+            && panel.height() >= if is_script { HIGH_FOR_SCRIPT } else { 440.0 }
+            && panel.width() >= ROOMY
+        {
             numbers_ui(ui, &page.metrics, take_top(&mut rest, 72.0));
         }
         let tabs = take_top(&mut rest, row_height + 8.0);
@@ -58,7 +78,7 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
                 row = Some(take_top(&mut rest, row_height));
             }
             let mut tools = row_in(ui, "tools", row.unwrap_or(rest), Align::Max);
-            tools.spacing_mut().item_spacing.x = 4.0;
+            tools.spacing_mut().item_spacing.x = if matches!(view, TabView::Queue(_)) { 0.0 } else { 4.0 };
             tools.spacing_mut().button_padding.x = 7.0;
             tools_ui(&mut tools, view, page.bar.pace.playing, out);
             if matches!(view, TabView::Queue(_)) && page.lab.is_none() {
@@ -75,6 +95,7 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
     let ui = &mut ui.new_child(body.layout(Layout::top_down(Align::Min)));
     group(ui, || format!("{} panel", view.tab().name()));
     view_ui(ui, page, view, controls, out);
+    is_script.then(|| crate::script::room_ui(ui, out))
 }
 
 fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out: &mut Outbox) {
@@ -111,6 +132,7 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
         TabView::Automation(view) => crate::automation::automation_ui(ui, view, out),
         TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
         TabView::Now(view) => crate::now::now_ui(ui, view, out),
+        TabView::Script => {}
         TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
         TabView::Selected(None) => {
             ui.label(muted(ui, "Select a rack, node, replica or job in the scene."));
@@ -207,10 +229,12 @@ fn views_ui(ui: &Ui, rest: &mut Rect, open: Tab, height: f32, out: &mut Outbox) 
     let control = |view: &Tab| {
         Control::new(view.name(), if *view == open { Look::Raised } else { Look::Quiet }).size(14.0)
     };
-    let whole = row.with_max_x(row.left() + views.iter().map(|view| control(view).width(ui)).sum::<f32>());
+    // Five views need less padding, so that their tools still fit beside them.
+    let width = |view: &Tab| control(view).width(ui) - if views.len() > 4 { 10.0 } else { 0.0 };
+    let whole = row.with_max_x(row.left() + views.iter().map(width).sum::<f32>());
     ui.painter().rect_filled(whole, 6.0, colors.backdrop);
     for view in views {
-        let (intent, cell) = (Intent::OpenTab(*view), take_left(&mut row, control(view).width(ui)));
+        let (intent, cell) = (Intent::OpenTab(*view), take_left(&mut row, width(view)));
         let response = control(view).show(ui, ui.id().with(("view", view.name())), cell);
         response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, *view == open, view.name()));
         if response
@@ -243,7 +267,7 @@ fn title_ui(ui: &mut Ui, mut row: Rect, tab: Tab, can_close: bool, out: &mut Out
 const fn tools_width(view: &TabView) -> f32 {
     match view {
         TabView::Gantt(_) => 150.0,
-        TabView::Queue(_) => 240.0,
+        TabView::Queue(_) => 228.0,
         TabView::Raft(_) | TabView::Terminal(_) | TabView::Events(_) => 330.0,
         _ => 0.0,
     }

@@ -56,6 +56,7 @@ mod real_size;
 mod replay_check;
 mod rows;
 mod scene_tools;
+mod script;
 mod setup;
 #[cfg(test)]
 mod side_panel_tests;
@@ -81,6 +82,7 @@ pub use panel_layout::MIDDLE;
 pub use pen::{PenView, pen_ui};
 pub use present::paint_roles;
 pub use replay_check::replay_check_ui;
+pub use script::EditorPlace;
 pub use setup::{SetUp, draw_digits};
 pub use tab::TabView;
 pub use ui_colours::UiColours;

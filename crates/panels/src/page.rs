@@ -99,6 +99,8 @@ pub struct Drawn {
     pub free: Rect,
     pub caption: Option<Rect>,
     pub breadcrumb: Option<Rect>,
+    /// The room for the script editor, while that is open.
+    pub editor: Option<Rect>,
     pub is_caption_hovered: bool,
     /// Whether a diagram is moving by itself, and so needs another frame.
     pub is_animated: bool,
@@ -210,9 +212,10 @@ impl PageUi {
                 }
             });
         }
+        let mut editor = None;
         if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
             panel(ctx, "details", place, Margin::ZERO, |ui| {
-                details_ui(ui, view, tab, controls, out);
+                editor = details_ui(ui, view, tab, controls, out);
                 if layout.form == Form::Desktop {
                     self.resize_ui(ui, place);
                 }
@@ -238,7 +241,15 @@ impl PageUi {
         self.dialogs(ctx, view, out);
         let is_caption_hovered =
             ctx.pointer_hover_pos().is_some_and(|at| band.is_some_and(|band| band.contains(at)));
-        Drawn { free, caption: band, breadcrumb, is_caption_hovered, is_animated, enlarge: bar.enlarge }
+        Drawn {
+            free,
+            caption: band,
+            breadcrumb,
+            editor,
+            is_caption_hovered,
+            is_animated,
+            enlarge: bar.enlarge,
+        }
     }
 
     fn worksheet_area(

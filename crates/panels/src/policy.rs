@@ -6,7 +6,7 @@ use egui::text::{LayoutJob, TextWrapping};
 use egui::{
     Align, Button, Key, Layout, Popup, PopupKind, Response, RichText, ScrollArea, TextFormat, Ui, Vec2, vec2,
 };
-use switchyard_actions::intent::Intent;
+use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::policy::{LimitChoice, PolicyChoice, PolicyView, policy_title};
 use switchyard_view::action_bar::ActionBarView;
 
@@ -20,7 +20,7 @@ use crate::widgets::{medium_font, muted, rule, show_scroll_bars, strong_font};
 /// Width of the list, and its greatest height, where the page has room for them.
 const LIST: Vec2 = vec2(344.0, 420.0);
 /// The height of everything in the menu but the list, with a margin.
-const OTHER_ROWS: f32 = 256.0;
+const OTHER_ROWS: f32 = 290.0;
 
 /// The menu, next to the `button` that opens it.
 pub(crate) fn cluster_menu(ui: &Ui, button: &Response, bar: &ActionBarView, open: bool, out: &mut Outbox) {
@@ -30,8 +30,6 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, bar: &ActionBarView, open
     }
     let page = ui.ctx().content_rect();
     let room = (page.bottom() - button.rect.bottom()).max(button.rect.top() - page.top());
-    // The button for the replay check takes another row.
-    let room = room - if bar.can_check { ui.spacing().interact_size.y + 6.0 } else { 0.0 };
     let size = LIST.min(vec2(page.width() - 24.0, (room - OTHER_ROWS).max(60.0)));
     let popup = Popup::from_response(button).kind(PopupKind::Menu).open(open).gap(4.0).width(size.x);
     // Opened a moment ago: the keyboard begins at the one in force.
@@ -62,6 +60,11 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, bar: &ActionBarView, open
                     "Reserve nodes",
                     "Keep nodes free for your jobs or for maintenance",
                     Intent::ShowNewReservation(true),
+                ),
+                (
+                    "Write a scheduler",
+                    "Schedule these jobs with your own script, and compare it with Slurm",
+                    Intent::Script(ScriptIntent::Edit),
                 ),
             ] {
                 if ui.button(label).explained(about).clicked() {

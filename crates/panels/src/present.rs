@@ -76,6 +76,7 @@ impl PageUi {
             free,
             caption: Some(band),
             breadcrumb: None,
+            editor: None,
             is_caption_hovered: false,
             is_animated: false,
             enlarge: None,

@@ -44,6 +44,8 @@ pub enum TabView {
     Compare(Arc<CompareView>),
     /// A snapshot played forward.
     Now(Arc<NowView>),
+    /// The editor for a scheduler script, which the browser draws.
+    Script,
     /// What is selected; on a narrow page.
     Selected(Option<InspectorView>),
 }
@@ -82,6 +84,7 @@ impl TabView {
             Tab::Automation => TabView::Automation(AutomationView::of(world, None)),
             Tab::Compare => TabView::Compare(Arc::default()),
             Tab::Now => TabView::Now(Arc::default()),
+            Tab::Script => TabView::Script,
             Tab::Selected => TabView::Selected(inspector.cloned()),
         }
     }
@@ -99,6 +102,7 @@ impl TabView {
             TabView::Automation(_) => Tab::Automation,
             TabView::Compare(_) => Tab::Compare,
             TabView::Now(_) => Tab::Now,
+            TabView::Script => Tab::Script,
             TabView::Selected(_) => Tab::Selected,
         }
     }

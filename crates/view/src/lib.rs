@@ -38,6 +38,7 @@ pub mod replay_check;
 pub mod scene_builder;
 pub mod scene_hardware;
 pub mod scene_state;
+pub mod script;
 mod services;
 pub mod slow_motion;
 mod status;

@@ -50,6 +50,8 @@ pub struct SceneState {
     pub spines: Vec<f32>,
     /// The first pending jobs in priority order; the first of them stands at the signal.
     pub queue: Vec<Waiting>,
+    /// The priorities that a script gives those jobs.
+    pub scores: Vec<(JobId, f64)>,
     /// Jobs that the login host keeps trying to submit.
     pub unsubmitted: Vec<Waiting>,
     /// For whom nodes are kept free, if for anyone.

@@ -75,6 +75,8 @@ impl Platform for Shell {
                 }
             }
             Command::ShowControls(json) => shell::show_controls(json),
+            Command::ShowScript(json) => shell::show_script(json),
+            Command::PlaceScript(json) => shell::place_script(json),
             Command::PickFile => shell::pick_file(),
             Command::PickFolder => shell::pick_folder(),
             Command::ReleaseFile(id) => shell::release(id),

@@ -75,6 +75,14 @@ extern "C" {
     pub(super) fn played(file: &str, moves: Vec<String>, is_finished: bool);
 }
 
+#[wasm_bindgen(js_namespace = ["switchyardShell", "script"])]
+extern "C" {
+    #[wasm_bindgen(js_name = show)]
+    pub(super) fn show_script(json: &str);
+    #[wasm_bindgen(js_name = place)]
+    pub(super) fn place_script(json: &str);
+}
+
 #[wasm_bindgen(js_namespace = ["switchyardShell", "messages"])]
 extern "C" {
     #[wasm_bindgen(js_name = takeRequest)]

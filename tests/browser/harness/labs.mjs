@@ -33,6 +33,9 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'Two from each team'], ['act', 'Turn on fair share'], ['places', 'Next', /Your answer: Two from each team\sNo/],
     ['see', 'Next', /30 min.+150 min/], ['why', 'Test yourself'],
   ],
+  'own-scheduler': [
+    ['look', 'Next'], ['mean-wait', 'Skip the challenge'], ['starvation', 'Skip the challenge'], ['backfill', 'Skip the challenge'], ['why', 'Test yourself'],
+  ],
   'inside-a-node': [
     ['look', 'Next'], ['guess', 'About 10% slower'], ['compare', 'Next', /1\.20 s.+Over PCIe.+3\.96 s/, 'Diagram'], ['guess-again', 'It slows down'],
     ['act', 'Fail NVSwitch 2'], ['see', 'Next', /Job 1 aborted/, CAPTION], ['why', 'Test yourself'],

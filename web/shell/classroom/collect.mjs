@@ -48,14 +48,17 @@ export async function collect(all) {
 
 /** @param {{ summary: string, columns: string[], rows: string[][], csv: string }} book */
 function showTable({ summary, columns, rows, csv }) {
+  const hasChallenges = rows.some((cells) => cells[columns.indexOf('challenges')]);
   const lines = rows.map((cells) => {
     const row = Object.fromEntries(columns.map((column, index) => [column, cells[index]]));
     const score = Number(row.questions) > 0 ? `${row.correct} of ${row.questions}` : '';
-    const notes = row.problem ? `${row.file}: ${row.problem}` : row.answers;
-    const shown = [row.name, row.lab, row.status, row.progress, row.attempts, score, notes];
+    const notes = row.problem ? `${row.file}: ${row.problem}` : [row.scripts, row.answers].filter(Boolean).join('; ');
+    const challenges = hasChallenges ? [row.challenges && `${row.challenges_met} of ${row.challenges}`] : [];
+    const shown = [row.name, row.lab, row.status, row.progress, row.attempts, score, ...challenges, notes];
     return make('tr', { className: row.problem ? 'problem' : '' }, ...shown.map((text) => make('td', {}, text)));
   });
-  const heads = ['Name', 'Lab', 'Status', 'Progress', 'Attempts', 'Correct', 'First answers'].map((text) => make('th', {}, text));
+  const last = hasChallenges ? ['Challenges met', 'Scripts on hidden seeds, and first answers'] : ['First answers'];
+  const heads = ['Name', 'Lab', 'Status', 'Progress', 'Attempts', 'Correct', ...last].map((text) => make('th', {}, text));
   const table = make('table', {}, make('tr', {}, ...heads), ...lines);
   const save = button('Download CSV', () => download('submissions', 'csv', csv), { ...MAIN, autofocus: true });
   showDialog('Submissions', hint(summary), make('div', { className: 'table', tabIndex: 0 }, table), buttons(save)).className = 'widest';

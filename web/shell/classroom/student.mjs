@@ -78,7 +78,9 @@ export function played(file, moves, isFinished) {
   if (!lab || moves.length === 0) return;
   // The app keeps only the latest choice of each setting, so those moves don't tell attempts apart.
   const way = (/** @type {string[]} */ all) => all.filter((move) => !move.startsWith('s')).map((move) => `${move}\n`).join('');
-  const continued = lab.attempts.findIndex((other) => way(moves).startsWith(way(other)));
+  // Nor does running another script in the same step.
+  const step = (/** @type {string[]} */ all) => (all.at(-1)?.startsWith('x') ? way(all.slice(0, -1)) : undefined);
+  const continued = lab.attempts.findIndex((other) => way(moves).startsWith(way(other)) || (step(moves) ?? null) === step(other));
   if (continued >= 0) lab.attempts[continued] = moves;
   else if (!lab.attempts.some((other) => way(other).startsWith(way(moves)))) lab.attempts[Math.min(lab.attempts.length, MOST_ATTEMPTS - 1)] = moves;
   lab.isFinished ||= isFinished;

@@ -132,6 +132,8 @@ pub enum Tab {
     Now,
     /// The queues and quotas of Kueue, Volcano or KAI.
     Queues,
+    /// The editor for a scheduler script, and its scores.
+    Script,
 }
 
 impl Tab {
@@ -150,12 +152,13 @@ impl Tab {
             Tab::Automation => "Automation",
             Tab::Compare => "Compare",
             Tab::Now => "Forecast",
+            Tab::Script => "Scheduler",
         }
     }
 
     /// The five tabs of Details, each with its views.
     pub const GROUPS: [(&'static str, &'static [Tab]); 5] = [
-        ("Jobs", &[Tab::Queue, Tab::Queues, Tab::Gantt, Tab::Now]),
+        ("Jobs", &[Tab::Queue, Tab::Queues, Tab::Gantt, Tab::Now, Tab::Script]),
         ("Metrics", &[Tab::Charts, Tab::Compare]),
         ("Raft", &[Tab::Raft, Tab::Invariants]),
         ("Operations", &[Tab::Events, Tab::Automation]),

@@ -18,7 +18,7 @@ use crate::timeline::StopCondition;
 pub use display::{Colouring, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
     CheckIntent, CompareIntent, Download, ExportIntent, File, ImportIntent, LabIntent, NowIntent,
-    PlannerIntent, PresentIntent, TeachIntent,
+    PlannerIntent, PresentIntent, ScriptIntent, TeachIntent,
 };
 
 /// An intent, in the visitor's terms. As JSON: `"kill_leader"`, `{"set_speed": 60.0}`, `{"kill": {"node": 5}}`.
@@ -194,6 +194,8 @@ pub enum Intent {
     Lab(LabIntent),
     /// Concerns the Compare tab.
     Compare(CompareIntent),
+    /// Concerns the Scheduler view.
+    Script(ScriptIntent),
     /// Concerns the Now tab.
     Now(NowIntent),
     /// Concerns what is saved to a file.

@@ -1,5 +1,7 @@
 //! The arguments of intents that concern one part of the page: a lab, the Compare view, a dialog.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 use switchyard_forecast::Change;
 use switchyard_model::JobId;
@@ -52,6 +54,22 @@ pub enum LabIntent {
     Read(usize),
     /// Forgets which labs were finished.
     ResetProgress,
+    /// This script is the visitor's answer to the step's challenge.
+    Script(Arc<str>),
+}
+
+/// What a visitor may ask of the Scheduler view.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ScriptIntent {
+    /// Opens the view, and moves the focus to its editor.
+    Edit,
+    /// Scores this script, and then lets it schedule the cluster if it had no error.
+    Run(Arc<str>),
+    /// Stops scoring.
+    Cancel,
+    /// Puts the last script that worked back into the editor.
+    Revert,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -20,6 +20,8 @@ pub(super) struct Listing {
     pub(super) tally: Option<Tally>,
     /// Priorities by place, if the policy has any.
     pub(super) priorities: Option<Arc<[f64]>>,
+    /// Whether they come from a script.
+    pub(super) is_scripted: bool,
     /// What it was made of.
     line: Option<Line>,
     asked: (Sort, QueueFilter),
@@ -46,6 +48,7 @@ impl Listing {
             return listing;
         }
         listing.priorities = priorities(world, waiters);
+        listing.is_scripted = listing.priorities.is_some() && world.policy().script().is_some();
         if filter != QueueFilter::All {
             let (places, tally) = filter::chosen(waiters, accounts, filter);
             listing.tally = Some(tally);
@@ -61,7 +64,11 @@ impl Listing {
 /// What the leader's scheduler gives each, by place; nothing under a policy without priorities.
 fn priorities(world: &World, waiters: &Waiters) -> Option<Arc<[f64]>> {
     let controller = world.leader()?.0.controller()?;
-    let of = |job| controller.priority_of(job, world.now()).map(|parts| parts.priority);
+    let of = |job| {
+        controller
+            .score_of(job, controller.planned_at())
+            .or_else(|| Some(controller.priority_of(job, world.now())?.priority))
+    };
     // The first that the scheduler knows tells whether there are any.
     waiters.jobs().find_map(of)?;
     Some(waiters.jobs().map(|job| of(job).unwrap_or(f64::NAN)).collect())

@@ -131,6 +131,11 @@ impl QueueView {
         self.listing.priorities.is_some()
     }
 
+    /// Whether the priorities come from a script.
+    pub const fn is_scripted(&self) -> bool {
+        self.listing.is_scripted
+    }
+
     /// The heading of the column of [`units`](QueueRow::units).
     pub const fn units_heading(&self) -> &'static str {
         if self.has_gpus { "GPUs" } else { "CPUs" }
@@ -194,6 +199,18 @@ impl QueueView {
             Some(order) => order.iter().position(|other| *other as usize == place),
             None => Some(place),
         }
+    }
+}
+
+/// A script's priority, with about three significant digits.
+pub fn score_text(score: f64) -> String {
+    // Adding zero turns -0 into 0.
+    match (score + 0.0, score.abs()) {
+        (score, size) if size >= 1e6 || size > 0.0 && size < 0.001 => format!("{score:.1e}"),
+        (score, size) if size >= 100.0 || score.fract() == 0.0 => format!("{score:.0}"),
+        (score, 10.0..) => format!("{score:.1}"),
+        (score, 0.1..) => format!("{score:.2}"),
+        (score, _) => format!("{score:.3}"),
     }
 }
 

@@ -16,7 +16,7 @@ use switchyard_sim::{Command, Endpoint, World};
 use crate::intent::Intent;
 use crate::intent_error::IntentError;
 use crate::past::BOUNDS;
-use crate::policy::policy_wanted;
+use crate::policy::{policy_asked, policy_wanted};
 use crate::slots::Slots;
 use crate::switch::backfill_wanted;
 use crate::thing::Thing;
@@ -129,6 +129,9 @@ fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Int
         Intent::Heal => Action::Apply(vec![Command::Heal]),
         Intent::ToggleBackfill if crate::kubernetes::is_wanted(now.world) => {
             return Err(IntentError::NoBackfill);
+        }
+        Intent::ToggleBackfill if policy_asked(now.world).hooks().schedule => {
+            return Err(IntentError::ScriptBackfills);
         }
         Intent::ToggleBackfill => Action::Apply(vec![Command::SetBackfill(!backfill_wanted(now.world))]),
         Intent::SetPolicy(name) if *name == policy_wanted(now.world) => {

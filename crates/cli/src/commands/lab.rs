@@ -29,8 +29,10 @@ pub(crate) struct LabArgs {
 pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
     args.comparison.check_paths(&args.files)?;
     if args.files.iter().any(|path| hand_ins::is_one(path)) {
-        if let Some(option) =
-            args.comparison.report_option().or(args.lesson.is_asked_for().then_some("--press or --measure"))
+        if let Some(option) = args
+            .comparison
+            .report_option()
+            .or(args.lesson.is_asked_for().then_some("--press, --script or --measure"))
         {
             return refuse!("{option} can't be used with submissions; use -o FILE to save a CSV");
         }

@@ -11,6 +11,7 @@ use switchyard_run::scenario_file::decode;
 use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
 use switchyard_workload::{ReadOptions, read};
 
+use super::challenge::Challenge;
 use super::diagram::Diagram;
 use super::expression::{Condition, Text};
 use super::question::Question;
@@ -113,6 +114,7 @@ pub(super) struct Step {
     #[serde(default)]
     pub goals: Vec<(Text, Condition)>,
     pub tuning: Option<Tuning>,
+    pub challenge: Option<Challenge>,
     /// The first that holds names the next step.
     #[serde(default)]
     pub branches: Vec<(Condition, String)>,
@@ -289,7 +291,10 @@ impl Lab {
             "\"pauses\" and \"free\" can't be used together; remove one"
         } else if step.columns.is_some() && step.run.is_some() {
             "\"columns\" and \"run\" can't be used together; move the comparison to its own step"
+        } else if step.challenge.is_some() && (step.run.is_some() || index + 1 == self.steps.len()) {
+            "a step with \"challenge\" can't have \"run\" or be the last step"
         } else {
+            step.challenge.as_ref().map_or(Ok(()), |challenge| challenge.check(self))?;
             return step.tuning.as_ref().map_or(Ok(()), Tuning::check);
         };
         Err(problem.to_owned())

@@ -2,6 +2,7 @@
 //!
 //! A [`Player`] goes through the steps of a [`Lab`] on a world of its own. A [`Session`] has the page's run follow it.
 
+mod challenge;
 mod diagram;
 mod expression;
 mod figure;
@@ -20,6 +21,7 @@ mod transcript;
 mod tuning;
 mod view;
 
+pub use challenge::{Challenge, Grade, Task, challenge_entry};
 pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig};
 pub use expression::{Condition, Text};
 pub use figure::{Figure, Unit, votes};

@@ -37,6 +37,8 @@ pub struct Player {
     pub(super) guess: Option<(usize, usize)>,
     /// The current trial of a tuning, and the first.
     pub(super) trials: Option<(Trial, Trial)>,
+    /// For each step, the script that the visitor wrote for its challenge.
+    pub(super) scripts: Vec<Option<Arc<str>>>,
     /// Intents for the page that are not sent yet.
     pub(super) outbox: Vec<Intent>,
     /// For each step, how often it was entered.
@@ -63,6 +65,7 @@ impl Player {
             path: Vec::new(),
             world: source.world()?,
             visits: vec![0; lab.steps.len()],
+            scripts: vec![None; lab.steps.len()],
             kept: vec![None; lab.steps.len()],
             pauses: Vec::new(),
             slider: lab.sweep.as_ref().map_or(0, Sweep::start),
@@ -150,6 +153,10 @@ impl Player {
             }
             LabIntent::Set(setting, option) => {
                 self.set(setting, option).map_err(|problem| step.error(&problem))
+            }
+            LabIntent::Script(ref script) => {
+                self.hand_in(script);
+                Ok(())
             }
             LabIntent::Next if step.run.is_some() => {
                 self.ahead.get_or_insert_with(|| Lookahead::new(self.world.clone(), self.deadline));
@@ -241,6 +248,7 @@ impl Player {
             // The Charts view compares the run with its baseline. A tab that the step opens itself comes later and wins.
             self.outbox.push(Intent::OpenTab(Tab::Charts));
         }
+        self.outbox.extend(step.challenge.as_ref().map(|_| Intent::OpenTab(Tab::Script)));
         self.carry_out(&step.intents)?;
         if step.assert.as_ref().is_some_and(|claim| !claim.holds(self.facts(&self.world))) {
             if self.source.scenario != self.lab.source().scenario {

@@ -36,6 +36,11 @@ impl Player {
                 self.path
                     .retain(|old| !matches!(old, Move::Press(LabIntent::Set(other, _)) if other == setting));
             }
+            Move::Press(intent @ LabIntent::Script(_)) => {
+                self.press(intent)?;
+                // Only the last script of a step counts.
+                self.path.pop_if(|old| matches!(old, Move::Press(LabIntent::Script(_))));
+            }
             Move::Press(intent) => self.press(intent)?,
             Move::EndStep => self.leave(None)?,
             Move::Wait(at) => {
@@ -120,7 +125,11 @@ impl Retrace {
         }
         match self.moves.pop() {
             Some(wait @ Move::Wait(_)) => player.path.push(wait),
-            Some(within @ (Move::Act(_) | Move::Restart | Move::Press(LabIntent::Set(..)))) => {
+            Some(
+                within @ (Move::Act(_)
+                | Move::Restart
+                | Move::Press(LabIntent::Set(..) | LabIntent::Script(_))),
+            ) => {
                 player.make(within)?;
             }
             Some(onward) => {

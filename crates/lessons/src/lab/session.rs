@@ -7,6 +7,7 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, Intervention, World};
 
+use super::challenge::Task;
 use super::figure::begins_with;
 use super::file::{Button, Lab};
 use super::player::Player;
@@ -99,6 +100,11 @@ impl Session {
         &self.player.step().id
     }
 
+    /// The challenge of the current step.
+    pub fn task(&self) -> Option<Task> {
+        self.player.task()
+    }
+
     /// As the step began.
     pub const fn world(&self) -> &World {
         &self.player.world
@@ -149,7 +155,9 @@ impl Session {
             return Ok(());
         }
         match intent {
-            LabIntent::Set(..) => return self.player.make(Move::Press(intent.clone())),
+            LabIntent::Set(..) | LabIntent::Script(_) => {
+                return self.player.make(Move::Press(intent.clone()));
+            }
             LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
             LabIntent::Return => {}
             LabIntent::Continue => {
@@ -196,7 +204,7 @@ impl Session {
     /// # Errors
     /// When a step can't be carried out.
     pub fn update(&mut self, page: &World) -> Result<Vec<Effect>, String> {
-        if self.is_ready() {
+        if self.is_ready() && self.player.step().challenge.is_none() {
             self.watch(page)?;
         }
         let mut effects = Vec::new();
@@ -258,6 +266,10 @@ impl Session {
     /// Whether the page has acts that are not the lab's, lacks some that are, or shows another moment.
     fn has_left(&self, page: &World) -> bool {
         let (step, world) = (self.player.step(), &self.player.world);
+        // A challenge is scored in a replay of its own, so the scene is the visitor's to play with.
+        if step.challenge.is_some() {
+            return false;
+        }
         !self.stray.is_empty()
             || !step.is_free() && !page.interventions().starts_with(world.interventions())
             || step.run.is_none() && page.now() != world.now()

@@ -1,6 +1,7 @@
 //! Plays the site's labs against a page of plain data: every way through them, and odd visitors.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+mod challenges;
 mod course;
 mod sweep;
 mod wording;

@@ -6,7 +6,7 @@ use switchyard_actions::intent::LabIntent;
 use switchyard_actions::timeline::is_flooded;
 use switchyard_sim::{Intervention, Progress};
 
-use super::{Lab, Move, Player};
+use super::{Lab, Move, Player, Task};
 
 /// The moves come from a file, so the events of one attempt are limited: about a day on 32 nodes.
 const MOST_EVENTS: u64 = 5_000_000;
@@ -18,6 +18,8 @@ pub struct Transcript {
     pub questions: Vec<Question>,
     /// Each goal, and the last table that the student saw, as lines of text.
     pub results: Vec<String>,
+    /// The challenges for which the student ran a script, each with the last one.
+    pub scripts: Vec<Task>,
     pub is_finished: bool,
     /// Of the run at the last step.
     pub digest: String,
@@ -67,6 +69,7 @@ impl Transcript {
         let mut player = Player::new(lab, None)?;
         let (mut questions, mut goals, mut table) = (Vec::new(), Vec::<(String, bool)>::new(), Vec::new());
         let (mut budget, mut events, mut is_finished) = (MOST_EVENTS, 0, false);
+        let mut scripts = Vec::<Task>::new();
         for position in 0..=moves.len() {
             while !player.prepare()? {}
             let steps = player.world.steps();
@@ -75,6 +78,10 @@ impl Transcript {
             budget = budget.checked_sub(spent).filter(|_| !is_flooded(&player.world)).ok_or(TOO_LONG)?;
             let view = player.view();
             is_finished |= view.is_last;
+            if let Some(task) = view.task.filter(|task| task.is_own) {
+                scripts.retain(|earlier| earlier.step != task.step);
+                scripts.push(task);
+            }
             for (goal, is_met) in view.goals {
                 match goals.iter_mut().find(|(known, _)| *known == goal) {
                     Some((_, was_met)) => *was_met |= is_met,
@@ -121,6 +128,7 @@ impl Transcript {
             moves: moves.to_vec(),
             questions,
             results: goals.chain(table).collect(),
+            scripts,
             is_finished,
             digest: player.world.digest().to_string(),
         })

@@ -6,6 +6,7 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::RackId;
 use switchyard_sim::World;
 
+use super::challenge::{SKIP, Task};
 use super::diagram::Diagram;
 use super::file::{Button, Measured};
 use super::player::Player;
@@ -75,6 +76,8 @@ pub struct LabView {
     /// Each with whether it is met.
     pub goals: Vec<(String, bool)>,
     pub settings: Vec<(String, Vec<Control>)>,
+    /// The script to write, which the Scheduler view shows.
+    pub task: Option<Task>,
     pub measured: Option<Measured>,
     /// Further reading, as titles and addresses.
     pub reading: Vec<(String, String)>,
@@ -158,6 +161,7 @@ impl Player {
                 .and_then(|answer| Some((answer.text.fill(facts), answer.reply.as_ref()?.fill(facts)))),
             rows: step.rows.iter().map(|(label, value)| vec![label.clone(), value.fill(facts)]).collect(),
             goals: self.goals(world),
+            task: self.task(),
             measured: self.lab.measured.as_ref().filter(|_| self.index == self.lab.summary_index()).cloned(),
             reading: if self.is_last() { self.lab.reading.clone() } else { Vec::new() },
             diagram: step.diagram.clone(),
@@ -245,9 +249,8 @@ impl Player {
             _ if ways > 0 || view.is_last => return,
             Some(_) => ("Skip ahead", false),
             None if !step.answers.is_empty() => ("Skip the question", false),
-            None if step.tuning.is_some() && view.goals.iter().any(|(_, is_met)| !is_met) => {
-                ("Skip the challenge", false)
-            }
+            None if step.challenge.is_some() => (SKIP, false),
+            None if step.tuning.is_some() && view.goals.iter().any(|(_, is_met)| !is_met) => (SKIP, false),
             None if self.index == self.lab.summary_index() => ("Test yourself", true),
             None => ("Next", true),
         };

@@ -9,7 +9,7 @@ use egui::{
 use egui_extras::{Column, TableBuilder};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::policy::{EXPECTED, Expected};
-use switchyard_actions::queue::{Column as By, QueueRow, QueueView, Sort};
+use switchyard_actions::queue::{Column as By, QueueRow, QueueView, Sort, score_text};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{grouped, shape_short, span};
 
@@ -48,6 +48,7 @@ const LIMIT: Head = ("Time limit", "How long the job may run before it is stoppe
 const PENDING: Head = ("Pending", "Time since the job was submitted or last requeued", Some(By::Wait));
 const PRIORITY: Head =
     ("Priority", "Slurm's multifactor priority. Run sprio in the terminal to see the factors", None);
+const SCORE: Head = ("Priority", "What your script's priority function returns for the job", None);
 const REASON: Head =
     ("Reason", "The main reason why the job is pending, from the last scheduling pass", None);
 const EVIDENCE: Head = ("Evidence", "The numbers behind the reason", None);
@@ -97,8 +98,13 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
         ),
         (LIMIT, exact(62.0), has_requests),
         (PENDING, exact(64.0), true),
-        (PRIORITY, exact(62.0), has_requests && view.has_priorities()),
-        (REASON, Column::remainder().at_least(120.0).clip(true), true),
+        (SCORE, exact(52.0), view.is_scripted()),
+        (PRIORITY, exact(62.0), has_requests && view.has_priorities() && !view.is_scripted()),
+        (
+            REASON,
+            Column::remainder().at_least(if view.is_scripted() { 60.0 } else { 120.0 }).clip(true),
+            true,
+        ),
         (EVIDENCE, exact(244.0), wide),
         (CODE, exact(92.0), width >= WITH_CODES),
         (
@@ -222,7 +228,10 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
     for (column, value) in limit.into_iter().chain([("pending", job.waits(view.now))]) {
         row.col(|ui| drop(ui.add(Label::new(&value).truncate()).named(|| format!("{column} {value}"))));
     }
-    if has_requests && view.has_priorities() {
+    if view.is_scripted() {
+        let score = job.priority.map(score_text).unwrap_or_default();
+        row.col(|ui| drop(ui.add(Label::new(&score).truncate()).named(|| format!("priority {score}"))));
+    } else if has_requests && view.has_priorities() {
         words(row, job.priority.map_or_else(String::new, |priority| grouped(priority.round() as u64)));
     }
     words(row, job.waiter.reason());
@@ -320,7 +329,10 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                         ui.label(muted(ui, if fits { whole } else { pending }));
                     });
                 });
-                ui.add(Label::new(job.waiter.reason()).truncate());
+                let score = job.priority.filter(|_| view.is_scripted());
+                let score =
+                    score.map(|score| format!("Priority {}. ", score_text(score))).unwrap_or_default();
+                ui.add(Label::new(score + &job.waiter.reason()).truncate());
             });
             if response.clicked() {
                 out.push(Intent::Select(Some(thing)));

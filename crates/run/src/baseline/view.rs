@@ -198,6 +198,7 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         [Command::SetReclaim(false)] => ["without reclaim", "with reclaim"].map(str::to_owned),
         [Command::SetQueues(_)] => ["with the new queues", "with the old queues"].map(str::to_owned),
         [Command::SetPolicy(_)] => ["with the new policy", "with the old policy"].map(str::to_owned),
+        [Command::SetScript(_)] => ["with your new script", "with the old scheduler"].map(str::to_owned),
         [Command::CrashReplica(id)] => power(id.letter().into(), ["down", "still up"]),
         [Command::RestartReplica(id)] => power(id.letter().into(), ["restarted", "still down"]),
         [Command::CrashNode(id)] => power(node_name(fleet, *id), ["down", "still up"]),

@@ -7,6 +7,7 @@ pub(crate) mod command;
 mod plan;
 mod results;
 mod runner;
+pub mod scoreboard;
 mod sentences;
 mod setup;
 mod state;

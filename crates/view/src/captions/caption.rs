@@ -37,6 +37,8 @@ pub enum Topic {
     Setting,
     Compared,
     Change,
+    /// What the visitor's scheduler script does, or why it failed.
+    Script,
 }
 
 /// A place in the scene.

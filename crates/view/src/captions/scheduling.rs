@@ -1,5 +1,6 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
+use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::kubernetes;
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::words::{capitalised, counted, grouped, unit};
@@ -7,7 +8,7 @@ use switchyard_model::{JobId, SimTime};
 use switchyard_run::baseline::BaselineView;
 use switchyard_sim::World;
 
-use super::caption::{Caption, Cost, Tone, Topic};
+use super::caption::{Caption, Cost, Offer, Tone, Topic};
 use super::losses::hours;
 use crate::layout::lane::lane_blocks;
 use crate::scene_state::SceneState;
@@ -50,6 +51,12 @@ pub(super) fn policy_set(world: &World, name: &str) -> Caption {
         )
     };
     Caption::new(Topic::Setting, title, body)
+}
+
+pub(super) fn script_set() -> Caption {
+    let offers = vec![Offer::new("Edit the script", Intent::Script(ScriptIntent::Edit))];
+    let body = "Running jobs keep their nodes, and the script decides about the pending ones.";
+    Caption { offers, ..Caption::new(Topic::Setting, "Your script now schedules the cluster.", body) }
 }
 
 /// Hours that jobs have spent pending since the action: here, minus in the other run.

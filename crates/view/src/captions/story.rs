@@ -146,6 +146,7 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
         }
         Command::SetBackfill(on) => Some(scheduling::backfill_set(world, *on)),
         Command::SetPolicy(name) => Some(scheduling::policy_set(world, name)),
+        Command::SetScript(_) => Some(scheduling::script_set()),
         Command::SetReclaim(on) => {
             queues::last_eviction(world, *at).or_else(|| Some(queues::reclaim_set(*on)))
         }

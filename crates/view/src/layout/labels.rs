@@ -1,6 +1,7 @@
 //! Words that belong to places in the picture; the panels paint them flat on the screen.
 
 use glam::Vec3;
+use switchyard_actions::queue::score_text;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, ordinal};
 use switchyard_model::{NodeId, ReplicaId};
@@ -274,8 +275,15 @@ fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
         let kind = if i == 0 { LabelKind::Head } else { LabelKind::Position };
         // A block is cut into so many slices at most.
         let wide = scene.queue.get(i).map(|job| job.nodes).filter(|nodes| *nodes > SLICES_SHOWN);
-        let text = ordinal(i as u64 + 1) + &wide.map(|nodes| format!(": {nodes} nodes")).unwrap_or_default();
+        let score =
+            scene.scores.iter().find(|(job, _)| *job == block.job).map(|(_, score)| score_text(*score));
+        let text = score.unwrap_or_else(|| ordinal(i as u64 + 1))
+            + &wide.map(|nodes| format!(": {nodes} nodes")).unwrap_or_default();
         out.push(Label::new(at, text, kind).of(Thing::Job(block.job)));
+    }
+    if !scene.scores.is_empty() {
+        let beside = lane_pose(-0.75).world(Vec3::Z * (LANE_DEPTH / 2.0 + 0.14));
+        out.push(Label::new(beside, "priority(job)", LabelKind::Aside));
     }
 }
 

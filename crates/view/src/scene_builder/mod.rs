@@ -13,7 +13,7 @@ use switchyard_actions::kubernetes::held_on;
 use switchyard_actions::slots::Slots;
 use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_actions::words::{rack_name, start_time};
-use switchyard_model::{Job, NodeId, Rack as FleetRack};
+use switchyard_model::{Job, JobId, NodeId, Rack as FleetRack};
 use switchyard_raft::Role as RaftRole;
 use switchyard_scheduler::Reservation;
 use switchyard_sim::{
@@ -82,6 +82,7 @@ impl SceneBuilder {
         let glows = self.racks.lights().fold(0.0f32, f32::max);
         let mut animations = self.starts(world);
         animations.extend(self.losses(world, messages));
+        let queue = self.queue(world);
         SceneState {
             names: world.names().clone(),
             palette: self.job_colours.by.palette(),
@@ -98,7 +99,8 @@ impl SceneBuilder {
             passes: reference.and_then(|from| passes(world, from)),
             replica_traffic: if messages { Vec::new() } else { self.replicas.lights().collect() },
             spines: vec![glows, glows * 0.8],
-            queue: self.queue(world),
+            scores: scores(world, &queue),
+            queue,
             unsubmitted: self.unsubmitted(world),
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
@@ -377,6 +379,12 @@ fn replica_of(world: &World, replica: &SimReplica, apart: &impl Fn(Endpoint) -> 
         paused: world.is_paused(Endpoint::Replica(replica.id())),
         apart,
     }
+}
+
+/// As of the last pass, so that they are in the order of the queue.
+fn scores(world: &World, queue: &[Waiting]) -> Vec<(JobId, f64)> {
+    let Some(leader) = world.leader().and_then(|(leader, _)| leader.controller()) else { return Vec::new() };
+    queue.iter().filter_map(|one| Some((one.job, leader.score_of(one.job, leader.planned_at())?))).collect()
 }
 
 fn signal(world: &World) -> Signal {

@@ -1,0 +1,208 @@
+//! A step in which the visitor writes a scheduler script, and how that script is scored.
+//!
+//! A player only stores scripts. Scoring takes a replay, which the page leaves to a worker.
+
+use std::sync::Arc;
+
+use serde::Deserialize;
+use switchyard_run::compare::Subject;
+use switchyard_run::compare::scoreboard::{Entry, METRICS, RIVALS, Score, Scorer, Scores};
+use switchyard_run::run_source::RunSource;
+use switchyard_scheduler::{CustomError, CustomScheduler as _, Script};
+use switchyard_sim::{Policies, WorkloadSource};
+
+use super::file::Lab;
+use super::player::Player;
+use super::view::LabView;
+
+/// The gradebook adds these to the seed of the lab's jobs.
+const HIDDEN_SEEDS: [u64; 5] = [1_001, 1_002, 1_003, 1_004, 1_005];
+
+/// The goals for a script. Each is a multiple of what a built-in policy achieves on the same jobs, so it holds for any seed.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Challenge {
+    /// The lines of the script that the editor starts with.
+    pub script: Vec<String>,
+    /// Whether the visitor's script from an earlier challenge replaces that one.
+    #[serde(default)]
+    pub keeps_script: bool,
+    /// One of the [`RIVALS`].
+    pub against: String,
+    pub mean_wait: Option<f64>,
+    pub max_wait: Option<f64>,
+    /// Whether the script has to start the jobs itself.
+    #[serde(default)]
+    pub needs_schedule: bool,
+    #[serde(default)]
+    pub hints: Vec<String>,
+}
+
+/// A challenge as one visitor meets it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Task {
+    /// The ID of its step.
+    pub step: String,
+    pub challenge: Arc<Challenge>,
+    /// What the editor shows.
+    pub script: Arc<str>,
+    /// Whether the visitor has run that script in this step.
+    pub is_own: bool,
+}
+
+/// The result of a script.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grade {
+    pub is_met: bool,
+    /// Each goal with its result, or the script's error.
+    pub text: String,
+}
+
+impl Challenge {
+    pub(super) fn check(&self, lab: &Lab) -> Result<(), String> {
+        let ratios = || self.mean_wait.iter().chain(&self.max_wait);
+        let problem = if RIVALS.iter().all(|(name, _)| *name != self.against) {
+            format!("\"against\" must be one of {}", RIVALS.map(|(name, _)| name).join(", "))
+        } else if ratios().next().is_none() || ratios().any(|ratio| *ratio <= 0.0) {
+            "it needs \"mean_wait\" or \"max_wait\", as a number above zero".to_owned()
+        } else if !matches!(lab.source().scenario.jobs(), WorkloadSource::Generate { .. }) {
+            "the scenario must generate its jobs, so that scripts can be scored on other seeds".to_owned()
+        } else if let Err(error) = Script::compile(&self.starter()) {
+            format!("the script has an error: {error}")
+        } else {
+            return Ok(());
+        };
+        Err(format!("challenge: {problem}"))
+    }
+
+    fn starter(&self) -> String {
+        self.script.join("\n")
+    }
+
+    /// For each goal, the index of its metric and the most that it may be.
+    fn bounds(&self, rivals: &[Score]) -> Vec<(usize, f64)> {
+        let rival = RIVALS.iter().zip(rivals).find(|((name, _), _)| *name == self.against);
+        let ratios = [self.mean_wait, self.max_wait].into_iter().enumerate();
+        ratios.filter_map(|(index, ratio)| Some((index, ratio? * rival?.1[index]))).collect()
+    }
+
+    /// What to achieve on the jobs that have these scores, such as "a mean wait of at most 20 min".
+    pub fn goal(&self, scores: &Scores) -> String {
+        let bound = |(index, most): (usize, f64)| {
+            format!("a {} of at most {}", METRICS[index].name(), METRICS[index].text(most))
+        };
+        let bounds: Vec<String> = self.bounds(&scores.rivals).into_iter().map(bound).collect();
+        let how = if self.needs_schedule { ", using `schedule`" } else { "" };
+        format!("{}{how}", bounds.join(" and "))
+    }
+
+    /// Judges the script that has these scores.
+    pub fn grade(&self, script: &Script, scores: &Scores) -> Grade {
+        let Some(own) = scores.own else { return Grade { is_met: false, text: "not run".to_owned() } };
+        let bounds = self.bounds(&scores.rivals);
+        let result = |&(index, most): &(usize, f64)| {
+            let metric = METRICS[index];
+            format!("{} {} (goal {})", metric.name(), metric.text(own[index]), metric.text(most))
+        };
+        let lacks_schedule = self.needs_schedule && !script.hooks().schedule;
+        let mut results: Vec<String> = bounds.iter().map(result).collect();
+        results.extend(lacks_schedule.then(|| "no schedule function".to_owned()));
+        Grade {
+            is_met: !lacks_schedule && bounds.iter().all(|&(index, most)| own[index] <= most),
+            text: results.join(", "),
+        }
+    }
+}
+
+impl Grade {
+    pub const fn verdict(&self) -> &'static str {
+        if self.is_met { "met" } else { "not met" }
+    }
+}
+
+/// A script with backfill as it is set at the start of a run, whatever has been done to the run since.
+///
+/// # Errors
+/// When the run's policies are invalid.
+pub fn challenge_entry(source: &RunSource, script: &Script) -> Result<Entry, CustomError> {
+    let scenario = &source.scenario;
+    let policy = Policies::new(&scenario.policies, &scenario.policy)
+        .and_then(|policies| policies.for_script(script.text(), policies.first().backfill))
+        .map_err(|error| CustomError::new(error.to_string()))?;
+    Ok(Entry { policy: Some(policy), limits: "as-given".to_owned() })
+}
+
+impl Task {
+    /// Scores the script on the jobs that the lab shows.
+    pub fn grade(&self, lab: &Lab) -> Grade {
+        self.grade_on(lab, &[0])
+    }
+
+    /// Scores the script on jobs that the lab never shows. The goals apply to the means over those workloads.
+    pub fn grade_on_hidden_seeds(&self, lab: &Lab) -> Grade {
+        self.grade_on(lab, &HIDDEN_SEEDS)
+    }
+
+    fn grade_on(&self, lab: &Lab, offsets: &[u64]) -> Grade {
+        self.try_grade(lab, offsets)
+            .unwrap_or_else(|error| Grade { is_met: false, text: format!("the script failed ({error})") })
+    }
+
+    fn try_grade(&self, lab: &Lab, offsets: &[u64]) -> Result<Grade, CustomError> {
+        let script = Script::compile(&self.script)?;
+        let mut own = Score::default();
+        let mut rivals = vec![Score::default(); RIVALS.len()];
+        for offset in offsets {
+            let mut source = lab.source();
+            if let WorkloadSource::Generate { seed, .. } = source.scenario.jobs_mut() {
+                *seed = seed.wrapping_add(*offset);
+            }
+            let scores = Scorer::new(Subject::of(&source)).score(&challenge_entry(&source, &script)?)?;
+            let means = [&mut own].into_iter().chain(&mut rivals);
+            for (mean, score) in means.zip(scores.own.iter().chain(&scores.rivals)) {
+                for (mean, value) in mean.iter_mut().zip(score) {
+                    *mean += value / offsets.len() as f64;
+                }
+            }
+        }
+        Ok(self.challenge.grade(&script, &Scores { jobs: 0, own: Some(own), rivals, longest: None }))
+    }
+}
+
+impl Lab {
+    /// The IDs of the steps that have a challenge.
+    pub fn challenge_steps(&self) -> impl Iterator<Item = &str> {
+        self.steps.iter().filter(|step| step.challenge.is_some()).map(|step| &*step.id)
+    }
+}
+
+impl Player {
+    pub(super) fn task(&self) -> Option<Task> {
+        let step = self.step();
+        let challenge = Arc::new(step.challenge.clone()?);
+        let own = self.scripts.get(self.index)?.as_ref();
+        let earlier =
+            self.scripts.iter().take(self.index).flatten().last().filter(|_| challenge.keeps_script);
+        let script = own.or(earlier).cloned().unwrap_or_else(|| challenge.starter().into());
+        Some(Task { step: step.id.clone(), challenge, script, is_own: own.is_some() })
+    }
+
+    /// Stores the visitor's answer to the current challenge, if there is one.
+    pub(super) fn hand_in(&mut self, script: &Arc<str>) {
+        if self.step().challenge.is_some() {
+            self.scripts[self.index] = Some(Arc::clone(script));
+        }
+    }
+}
+
+impl LabView {
+    /// Suggests going on, because the script meets the step's challenge.
+    pub fn meet_challenge(&mut self) {
+        if let Some(button) = self.buttons.last_mut().filter(|button| button.text == SKIP) {
+            (button.text, button.is_main) = ("Next".to_owned(), true);
+        }
+    }
+}
+
+/// The button that leaves a challenge whose goals aren't met.
+pub(super) const SKIP: &str = "Skip the challenge";

@@ -1,0 +1,117 @@
+//! The names that the editor offers, and a script's error in the words of the editor.
+
+use switchyard_actions::words::capitalised;
+use switchyard_scheduler::CustomError;
+
+type Names = &'static [(&'static str, &'static str)];
+
+const JOB: Names = &[
+    ("gpus", "The job's GPUs, on all of its nodes together"),
+    ("nodes", "The fewest nodes that the job fits on, or the nodes that it runs on"),
+    ("pending_minutes", "How long the job has been pending"),
+    ("limit_minutes", "The job's time limit. A scheduler never knows the real runtime"),
+    ("team", "The account that submitted the job"),
+    ("user", "The user who submitted the job"),
+    ("cpus", "The job's CPUs, on all of its nodes together"),
+    ("memory_gib", "The job's memory, on all of its nodes together"),
+    ("remaining_minutes", "How much of the job's time limit is left"),
+    ("attempt", "The attempt number, starting at 1"),
+    ("id", "The job's ID"),
+];
+const NODE: Names = &[
+    ("idle_gpus", "The node's GPUs that no job uses"),
+    ("idle_cpus", "The node's CPUs that no job uses"),
+    ("idle_memory_gib", "The node's memory that no job uses"),
+    ("gpus", "All of the node's GPUs"),
+    ("cpus", "All of the node's CPUs"),
+    ("memory_gib", "All of the node's memory"),
+    ("rack", "The number of the node's rack, starting at 0"),
+    ("id", "The number of the node, starting at 0"),
+];
+const CLUSTER: Names = &[
+    ("pending", "The pending jobs, in queue order"),
+    ("running", "The running jobs, in the order in which their time limits end"),
+    ("fits(job)", "Whether a pending job can start now"),
+    ("start(job)", "Starts a pending job that fits"),
+    ("idle_gpus", "The GPUs that no job uses"),
+    ("idle_cpus", "The CPUs that no job uses"),
+    ("idle_memory_gib", "The memory that no job uses"),
+    ("nodes", "The nodes that are in service"),
+];
+
+/// For each function of a script, what the editor lists while the caret is in it.
+pub(super) const BY_FUNCTION: [(&str, &str, Names); 3] = [
+    ("priority", "A job has", JOB),
+    ("node_score", "A node has", NODE),
+    ("schedule", "The cluster has", CLUSTER),
+];
+
+/// An error as the editor shows it. Backticks mark code.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Explained {
+    pub(super) message: String,
+    pub(super) column: Option<u32>,
+    /// The field that was probably meant by the word at that column.
+    pub(super) replacement: Option<&'static str>,
+}
+
+/// The engine words an error for the command line, as "what is wrong; what to do".
+pub(super) fn explain(error: &CustomError, script: &str) -> Explained {
+    if let Some(explained) = misspelling(error, script) {
+        return explained;
+    }
+    let mut sentences: Vec<String> = error.message.split("; ").map(sentence).collect();
+    sentences.extend(error.job.map(|job| format!("This happened for job {job}.")));
+    Explained { message: sentences.join(" "), column: error.column, replacement: None }
+}
+
+fn sentence(clause: &str) -> String {
+    let (first, rest) = clause.split_at(clause.find(' ').unwrap_or(clause.len()));
+    let is_code = BY_FUNCTION.iter().any(|(name, ..)| *name == first)
+        || !first.contains(char::is_alphabetic)
+        || first.contains(['.', '_']);
+    let text = if is_code { format!("`{first}`{rest}") } else { capitalised(clause) };
+    format!("{}.", text.trim_end_matches('.'))
+}
+
+fn misspelling(error: &CustomError, script: &str) -> Option<Explained> {
+    let (owner, rest) = error.message.split_once(" has no field \"")?;
+    let (word, _) = rest.split_once("\"; it has ")?;
+    let (_, names) = [("a job", JOB), ("a node", NODE), ("a cluster", CLUSTER)]
+        .into_iter()
+        .find(|(kind, _)| *kind == owner)?;
+    let fields = names.iter().map(|(name, _)| *name).filter(|name| !name.contains('('));
+    let closest = fields
+        .min_by_key(|name| difference(word, name))
+        .filter(|name| difference(word, name) <= word.len() / 2)?;
+    let line = script.lines().nth(error.line?.checked_sub(1)? as usize)?;
+    let ends_there =
+        |at: &usize| !line[at + word.len()..].starts_with(|c: char| c.is_alphanumeric() || c == '_');
+    let start = line
+        .match_indices(word)
+        .map(|(at, _)| at)
+        .filter(|at| line[..*at].ends_with('.'))
+        .find(ends_there)?;
+    Some(Explained {
+        message: format!("{} has no field named `{word}`. Did you mean `{closest}`?", capitalised(owner)),
+        column: Some(line[..start].chars().count() as u32 + 1),
+        replacement: Some(closest),
+    })
+}
+
+/// The Levenshtein distance, except that an abbreviation such as `limit` is close to `limit_minutes`.
+fn difference(word: &str, name: &str) -> usize {
+    if name.starts_with(word) {
+        return 1;
+    }
+    let mut row: Vec<usize> = (0..=name.len()).collect();
+    for letter in word.bytes() {
+        let mut diagonal = row[0];
+        row[0] += 1;
+        for (index, other) in name.bytes().enumerate() {
+            let least = (diagonal + usize::from(letter != other)).min(row[index].min(row[index + 1]) + 1);
+            diagonal = std::mem::replace(&mut row[index + 1], least);
+        }
+    }
+    row[name.len()]
+}

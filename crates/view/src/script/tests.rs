@@ -1,0 +1,190 @@
+//! Drives the Scheduler view on a real world, with a worker that answers at once.
+#![allow(clippy::unwrap_used)]
+
+use switchyard_actions::testing::pass;
+use switchyard_model::JobId;
+use switchyard_run::compare::Subject;
+use switchyard_run::compare::scoreboard::Scorer;
+use switchyard_run::run_source::JobSource;
+
+use super::*;
+use crate::layout::labels::labels;
+use crate::scene_builder::SceneBuilder;
+
+/// One node. Job 1 holds it for an hour, and jobs 2 and 3 arrive a minute and two minutes later.
+const SCENARIO: &str = r#"{"version": 1, "name": "One node", "policy": "fcfs",
+ "fleet": {"name": "one", "classes": [{"name": "n", "count": 1, "node": {"cpus": 8, "gpus": 8, "memory_mib": 1024}, "nodes_per_rack": 1}]},
+ "timing": {"tick_micros": 2000000, "report_micros": 60000000, "suspect_micros": 130000000, "lease_micros": 300000000},
+ "workload": {"jobs": [{"at": "0 s", "nodes": 1, "runs": "60 min", "limit": "61 min"},
+  {"at": "1 min", "nodes": 1, "runs": "60 min", "limit": "90 min"},
+  {"at": "2 min", "nodes": 1, "runs": "6 min", "limit": "10 min"}]}}"#;
+const SHORTEST: &str = "fn priority(job) {\n    -job.limit_minutes\n}";
+
+struct Page {
+    state: ScriptState,
+    source: RunSource,
+    world: World,
+}
+
+impl Page {
+    fn open() -> Page {
+        let source = RunSource::new(serde_json::from_str(SCENARIO).unwrap(), JobSource::Scenario);
+        let mut page = Page { state: ScriptState::default(), world: source.world().unwrap(), source };
+        page.wait(300);
+        page
+    }
+
+    fn send(&mut self, intent: Option<&ScriptIntent>) {
+        let setting = Setting { run: 0, source: &self.source, world: &self.world, task: None, is_open: true };
+        let mut effects = match intent {
+            Some(intent) => self.state.apply(intent, setting),
+            None => self.state.follow(setting),
+        };
+        while let Some(effect) = effects.pop() {
+            match effect {
+                Effect::Score(entry) => {
+                    effects.extend(self.state.receive(Scorer::new(Subject::of(&self.source)).score(&entry)));
+                }
+                Effect::Send(Intent::Do(command)) => self.world.apply(command).unwrap(),
+                Effect::Send(_) | Effect::Cancel => {}
+            }
+        }
+    }
+
+    fn wait(&mut self, secs: u64) {
+        pass(&mut self.world, secs);
+        self.send(None);
+    }
+
+    fn run(&mut self, script: &str) {
+        self.send(Some(&ScriptIntent::Run(script.into())));
+        self.wait(10);
+    }
+
+    fn row(&self, index: usize) -> String {
+        let row = &self.state.view()["board"]["rows"][index];
+        let cells = row["cells"].as_array().unwrap().iter().flat_map(|cell| [&cell["text"], &cell["tone"]]);
+        let words = [&row["name"], &row["note"]].into_iter().chain(cells).filter_map(|word| word.as_str());
+        words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" | ")
+    }
+
+    fn caption(&self) -> String {
+        self.state.caption(&self.world, true, true).unwrap().text()
+    }
+}
+
+#[test]
+fn a_script_is_scored_and_then_schedules_the_cluster() {
+    let mut page = Page::open();
+    // The waits are 0, 59 and 118 minutes in order of arrival, and 0, 65 and 58 with the short job first.
+    assert_eq!(page.row(1), "FCFS | 59 min | 2 h | 100%");
+    assert_eq!(page.row(0), "Yours | Not run yet | – | – | –");
+    page.run(SHORTEST);
+    assert_eq!(page.row(0), "Yours | 41 min | best | 1.1 h | best | 100%");
+    assert!(page.caption().starts_with("Your scheduler cuts the mean wait by 31%."), "{}", page.caption());
+    assert_eq!(page.state.view()["footer"]["is_met"], true);
+
+    let scene = SceneBuilder::new(page.world.jobs()).scene(&page.world, false);
+    assert_eq!(scene.scores, [(JobId(3), -10.0), (JobId(2), -90.0)]);
+    assert!(labels(&scene).iter().any(|label| label.text == "-90"));
+    assert_eq!(sample(&scene, None).unwrap(), "-10 for job 3");
+    assert_eq!(page.state.view()["given"]["serial"], 0, "the editor already has this script");
+}
+
+#[test]
+fn a_script_with_an_error_changes_neither_the_cluster_nor_the_scores() {
+    let mut page = Page::open();
+    page.run(SHORTEST);
+    for (script, line, words) in [
+        ("fn priority(job) {\n    1 +\n}", 3, ""),
+        ("fn priority(job) {\n    loop {}\n}", 2, "endless loop"),
+        ("fn priority(job) {\n    0.0 / 0.0\n}", 2, "NaN"),
+        (
+            "fn schedule(cluster) {\n    for job in cluster.pending {\n        cluster.start(job);\n    }\n}",
+            3,
+            "fit",
+        ),
+    ] {
+        page.run(script);
+        let error = &page.state.view()["error"];
+        assert!(error["line"] == line && error["message"].as_str().unwrap().contains(words), "{error}");
+        assert!(
+            page.caption()
+                .starts_with(&format!("Your script didn't run because of an error on line {line}."))
+        );
+        assert_eq!(page.row(0), "Yours | Previous run | 41 min | 1.1 h | 100%");
+        assert_eq!(page.world.policy().script().unwrap().text(), SHORTEST);
+    }
+    page.send(Some(&ScriptIntent::Revert));
+    assert!(page.state.view()["error"].is_null());
+}
+
+#[test]
+fn a_script_that_starts_nothing_has_no_score() {
+    let mut page = Page::open();
+    page.run("fn schedule(cluster) {}");
+    assert!(page.state.view()["error"].is_object() && page.world.policy().script().is_none());
+}
+
+#[test]
+fn a_script_from_elsewhere_is_shown_with_its_error_in_the_live_cluster() {
+    let mut page = Page::open();
+    let script = "fn priority(job) {\n    job.limit_mins\n}";
+    page.world.apply(Command::SetScript(script.into())).unwrap();
+    page.wait(10);
+    let view = page.state.view();
+    assert_eq!(view["given"]["text"], script);
+    assert_eq!(
+        view["error"]["message"],
+        "A job has no field named `limit_mins`. Did you mean `limit_minutes`?"
+    );
+    assert_eq!(
+        (&view["error"]["column"], &view["error"]["replacement"]),
+        (&9.into(), &"limit_minutes".into())
+    );
+    assert!(page.caption().starts_with("Your script stopped because of an error on line 2."));
+    page.run(SHORTEST);
+    assert!(page.state.view()["error"].is_null() && page.world.script_error().is_none());
+}
+
+#[test]
+fn the_backfill_switch_scores_the_script_again() {
+    let mut page = Page::open();
+    page.run(SHORTEST);
+    page.world.apply(Command::SetBackfill(true)).unwrap();
+    let setting = Setting { run: 0, source: &page.source, world: &page.world, task: None, is_open: true };
+    let effects = page.state.follow(setting);
+    let has_both = |policy: &switchyard_scheduler::Policy| policy.has_backfill() && policy.script().is_some();
+    assert!(matches!(&effects[..], [Effect::Score(entry)] if entry.policy.as_ref().is_some_and(has_both)));
+}
+
+#[test]
+fn the_headline_follows_the_results() {
+    let world = Page::open().world;
+    let title = |mean: f64, longest: f64| {
+        let (own, rivals) = (Some([mean, longest, 0.9]), vec![[1_000.0, 7_200.0, 0.9]; 3]);
+        let scores = Scores { jobs: 600, own, rivals, longest: Some((JobId(121), 60.0)) };
+        caption::verdict(&scores, &world).unwrap().title
+    };
+    assert_eq!(title(500.0, 20_000.0), "Your scheduler halves the mean wait but starves job 121.");
+    assert_eq!(title(1_005.0, 10_000.0), "Your scheduler matches Slurm's mean wait.");
+    assert_eq!(title(1_400.0, 20_000.0), "Your scheduler raises the mean wait by 40% and starves job 121.");
+    assert_eq!(title(3_400.0, 100.0), "Your scheduler multiplies the mean wait by 3.4.");
+}
+
+#[test]
+fn the_engine_has_every_name_that_the_editor_offers() {
+    let all = |index: usize, owner: &str| -> String {
+        let names = fields::BY_FUNCTION[index].2.iter().filter(|(name, _)| !name.contains('('));
+        names.map(|(name, _)| format!("let value = {owner}.{name}; ")).collect::<Vec<_>>().concat()
+    };
+    let mut page = Page::open();
+    page.run(&format!(
+        "fn priority(job) {{ {} 0 }} fn node_score(job, node) {{ {} 0 }} fn schedule(cluster) {{ {}
+         for job in cluster.pending {{ if cluster.fits(job) {{ cluster.start(job); }} }} }}",
+        all(0, "job"),
+        all(1, "node"),
+        all(2, "cluster")
+    ));
+    assert_eq!(page.state.view()["error"], serde_json::Value::Null);
+}

@@ -1,0 +1,3 @@
+fn priority(job) {
+    -job.limit_minutes
+}

@@ -1,0 +1,126 @@
+//! Connects the Scheduler view with its editor, which is HTML, with its web worker, and with the run.
+
+use bevy::prelude::*;
+use bevy_window::Window;
+use serde_json::{Value, json};
+use switchyard_actions::intent::{ScriptIntent, Tab};
+use switchyard_panels::EditorPlace;
+use switchyard_run::compare::Subject;
+use switchyard_run::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
+use switchyard_run::run_source::RunSource;
+use switchyard_view::script::{Effect, ScriptState, Setting, sample};
+
+use crate::app::AppSystems;
+use crate::browser::{Browser, Command};
+use crate::driver::Simulation;
+use crate::gui::{EguiContext, EguiPostUpdateSet};
+use crate::intents::{IntentMessage, Routed};
+use crate::labs::Labs;
+use crate::modes::LinkState;
+use crate::panels::Page;
+use crate::redraw::RedrawState;
+use crate::scene::{CurrentScene, Selected};
+use crate::web::StateExtras;
+use crate::worker::{Post, Service, Worker};
+
+impl Service for Scorer {
+    const NAME: &str = "scoreboard";
+    type Request = Entry;
+    type Reply = Result<Scores, CustomError>;
+
+    fn for_run(source: RunSource) -> Result<Self, String> {
+        Ok(Scorer::new(Subject::of(&source)))
+    }
+
+    fn reply(&mut self, entry: Entry, _: Post<'_>) -> Result<Self::Reply, String> {
+        Ok(self.score(&entry))
+    }
+}
+
+#[derive(Resource, Default)]
+pub(crate) struct Scripting {
+    pub(crate) state: ScriptState,
+    /// Where the last drawing left room for the editor.
+    pub(crate) room: Option<egui::Rect>,
+    /// With whether it owes a reply. An idle one is kept, because it knows the jobs and the rivals' scores.
+    worker: Option<(Worker<Scorer>, bool)>,
+    /// The revision that the browser shows.
+    shown: Option<u32>,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<Scripting>();
+    // Before the driver's turn, so that the cluster has a script in the same frame as the scoreboard.
+    let update = update.after(crate::labs::Directing).run_if(in_state(LinkState::Idle));
+    app.add_systems(Update, update.in_set(AppSystems::Direct));
+    app.add_systems(PostUpdate, place_editor.in_set(EguiPostUpdateSet::PostProcessOutput));
+}
+
+fn update(
+    mut scripting: ResMut<Scripting>,
+    (simulation, labs, page, browser): (Res<Simulation>, Res<Labs>, Res<Page>, Res<Browser>),
+    mut requests: MessageReader<Routed<ScriptIntent>>,
+    mut intents: MessageWriter<IntentMessage>,
+    (mut redraw, mut extras): (ResMut<RedrawState>, ResMut<StateExtras>),
+) {
+    let Scripting { state, worker, shown, .. } = &mut *scripting;
+    extras.set("script", || if shown.is_some() { state.view() } else { Value::Null });
+    if simulation.is_placeholder || !labs.is_settled(simulation.run) {
+        return;
+    }
+    let task = labs.session(simulation.run).and_then(|session| session.task());
+    let is_open = page.0.open_tab() == Some(Tab::Script);
+    let (run, source, world) = (simulation.run, &simulation.source, simulation.world());
+    let setting = Setting { run, source, world, task: task.as_ref(), is_open };
+    let mut effects = state.follow(setting);
+    for Routed(intent) in requests.read() {
+        effects.extend(state.apply(intent, setting));
+    }
+    // A reply is out of date if the state has asked for something else in this frame.
+    if effects.is_empty()
+        && let Some((port, is_busy)) = worker
+        && let Some(reply) = port.receive()
+    {
+        *is_busy = false;
+        worker.take_if(|_| reply.is_err());
+        effects = state.receive(reply.unwrap_or_else(|problem| Err(CustomError::new(problem))));
+    }
+    for effect in effects {
+        match effect {
+            Effect::Score(entry) => {
+                let idle = worker.take().filter(|(_, is_busy)| !is_busy);
+                let port = idle.map_or_else(|| Worker::start(&browser, source), |(port, _)| port);
+                port.send(&entry);
+                *worker = Some((port, true));
+            }
+            Effect::Cancel => *worker = None,
+            Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),
+        }
+    }
+    if (is_open || shown.is_some()) && shown.replace(state.revision()) != Some(state.revision()) {
+        browser.run(Command::ShowScript(&state.view().to_string()));
+        redraw.wake();
+    }
+}
+
+/// After the panels and dialogs have been drawn, because they may cover the editor.
+fn place_editor(
+    mut context: Single<&mut EguiContext>,
+    window: Single<&Window>,
+    (scripting, scene, selected, browser): (Res<Scripting>, Res<CurrentScene>, Res<Selected>, Res<Browser>),
+    mut told: Local<Value>,
+) {
+    let scale = window.scale_factor() / window.resolution.base_scale_factor();
+    let in_pixels = |rect: egui::Rect| {
+        [rect.left(), rect.top(), rect.width(), rect.height()].map(|length| (length * scale).round() as i32)
+    };
+    let place = scripting.room.map_or(Value::Null, |room| {
+        let EditorPlace { hole, is_blocked } = EditorPlace::of(context.get_mut(), room);
+        let sample = sample(&scene.0, selected.thing()).unwrap_or_default();
+        json!({ "box": in_pixels(room), "hole": hole.map(in_pixels), "is_blocked": is_blocked, "sample": sample })
+    });
+    if *told != place {
+        browser.run(Command::PlaceScript(&place.to_string()));
+        *told = place;
+    }
+}

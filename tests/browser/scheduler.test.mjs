@@ -1,0 +1,149 @@
+// The Scheduler view: editing, running, errors, links, and the lab with its gradebook.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { PHONE, useBrowser } from './harness/browser.mjs';
+import { BUILT_IN, onTheCommandLine } from './harness/first-yard.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+/** @import { Visit } from './harness/visit.mjs' */
+
+useBrowser();
+
+const OPEN = 'v=1&t=60&paused=1&tab=script';
+const SHORTEST = 'fn priority(job) {\n    -job.limit_minutes\n}';
+
+/** @param {Visit} visited */
+const editorOf = ({ page }) => page.getByRole('textbox', { name: 'Scheduler script' });
+
+/**
+ * @param {Visit} visited
+ * @param {string} script
+ */
+async function run(visited, script) {
+  await editorOf(visited).fill(script);
+  await visited.page.keyboard.press('Control+Enter');
+}
+
+test('the editor behaves like a text field, and keeps its text', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1', settings: {} });
+  const { page } = visited;
+  const [editor, keys] = [editorOf(visited), page.keyboard];
+  await visited.press(/^Cluster: /);
+  await visited.press('Write a scheduler');
+  await page.locator('#script textarea:focus').waitFor();
+  await keys.press('Control+a');
+  // K, B and Space are shortcuts outside the editor.
+  await keys.type('fn priority(job) {\n// kb\n}');
+  assert.equal(await editor.inputValue(), 'fn priority(job) {\n    // kb\n}');
+  await keys.press('Control+a');
+  await keys.press('Tab');
+  assert.equal(await editor.inputValue(), '    fn priority(job) {\n        // kb\n    }');
+  await keys.press('Control+z');
+  await keys.press('Control+End');
+  const devtools = await visited.devtools();
+  await devtools.send('Input.imeSetComposition', { text: 'に', selectionStart: 1, selectionEnd: 1 });
+  await devtools.send('Input.insertText', { text: '日本' });
+  const typed = 'fn priority(job) {\n    // kb\n}日本';
+  assert.equal(await editor.inputValue(), typed);
+  await keys.press('Escape');
+  await keys.press('Tab');
+  assert.equal(await page.locator('#script a:focus').count(), 1);
+  const state = await visited.state();
+  assert.deepEqual([state.playing, state.backfill, state.replicas.every(({ up }) => up)], [false, true, true]);
+
+  await page.getByRole('combobox', { name: 'Examples' }).selectOption('Big jobs first');
+  assert.match(await editor.inputValue(), /job\.gpus/);
+  await editor.press('Control+z');
+  await visited.press('Gantt');
+  await editor.waitFor({ state: 'hidden' });
+  await page.reload();
+  await visited.ready();
+  await visited.act({ script: 'edit' });
+  assert.equal(await editor.inputValue(), typed);
+  assertNoErrors(visited);
+});
+
+test('a script drives the scene, travels in a link, and gives the digest of the command', async (t) => {
+  const visited = await visitReady(t, { hash: OPEN, settings: {} });
+  await run(visited, SHORTEST);
+  await visited.untilCaption(/^Your scheduler .* the mean wait/);
+  assert.match(await visited.page.getByRole('table', { name: 'Scoreboard' }).innerText(), /Same 2,000 jobs.*Yours.*\d+ min.*FCFS.*EASY.*Slurm/s);
+  await visited.locate('Cluster: 32 nodes, your scheduler');
+  await visited.runTo(300);
+  await visited.act('toggle_backfill');
+  const { digest } = await visited.runTo(900);
+  const commands = [{ at: 60e6, do: { set_script: SHORTEST } }, { at: 300e6, do: { set_backfill: false } }];
+  assert.equal(digest, (await onTheCommandLine(BUILT_IN, commands, 900)).digest);
+
+  const link = await visited.page.evaluate(() => window.wasmBindings.switchyard_link());
+  await visited.press('Pending');
+  await visited.untilText(/priority -\d+/i);
+  const other = await visitReady(t, { hash: link, settings: {} });
+  assert.equal(await editorOf(other).inputValue(), SHORTEST);
+  await other.until('the same run', (state) => state.digest === digest);
+  assertNoErrors(visited);
+});
+
+test('errors appear under their line, and the last script that worked keeps running', async (t) => {
+  const visited = await visitReady(t, { hash: OPEN, settings: {} });
+  const { page } = visited;
+  await run(visited, SHORTEST);
+  const { policy_asked: working } = await visited.untilCaption(/^Your scheduler/);
+  for (const [body, words] of /** @type {const} */ ([['loop {}', /endless loop/], ['0.0 / 0.0', /NaN/], ['let = 1', /Expecting/], ['job.limit_mins', /Did you mean/]])) {
+    await run(visited, `fn priority(job) {\n    ${body}\n}`);
+    await page.locator('.sheet [role=alert]').filter({ hasText: words }).waitFor();
+    const state = await visited.untilCaption(/error on line 2/);
+    assert.equal(state.policy_asked, working);
+  }
+  await page.getByText('Previous run').waitFor();
+  await page.getByRole('button', { name: 'Replace' }).click();
+  assert.equal(await editorOf(visited).inputValue(), 'fn priority(job) {\n    job.limit_minutes\n}');
+  await visited.press('Undo my edits');
+  await page.locator('#script-error:empty').waitFor({ state: 'attached' });
+  assert.equal(await editorOf(visited).inputValue(), SHORTEST);
+  assertNoErrors(visited);
+});
+
+test('on a phone, the editor fills the screen while it is being typed in', async (t) => {
+  const visited = await visitReady(t, { hash: OPEN, settings: PHONE });
+  const view = visited.page.locator('#script');
+  await editorOf(visited).tap();
+  assert.equal((await view.boundingBox())?.y, 0);
+  await visited.page.getByRole('button', { name: 'Run', exact: true }).tap();
+  await visited.untilCaption(/^Your scheduler/);
+  assert.ok(((await view.boundingBox())?.y ?? 0) > 100);
+  assertNoErrors(visited);
+});
+
+test('a student hands in a script, and the gradebook scores it', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&t=60&paused=1', settings: {} });
+  const { page } = visited;
+  const click = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true }).click();
+  await visited.act({ teach: 'assign' });
+  await page.locator('#classroom').getByLabel('Write a scheduler', { exact: true }).check();
+  await page.locator('#classroom').getByLabel('Title', { exact: true }).fill('Week 4');
+  await click('Create link');
+  await page.goto(await page.locator('#classroom textarea').inputValue());
+  await click('Start: Write a scheduler');
+  await visited.until('the lab has begun', ({ lab }) => lab?.step === 'look' && lab.ready);
+  await visited.press('Next');
+  await click('Show a hint');
+  await page.getByText('A long job delays everything').waitFor();
+  await run(visited, 'fn priority(job) { job.gpus }');
+  await page.locator('.yours .worst').first().waitFor();
+  await run(visited, SHORTEST);
+  await page.getByText('Challenge met').waitFor();
+  await visited.locate('Next');
+
+  await click('Show assignment');
+  await page.getByLabel('Your name').fill('Ada');
+  const [file] = await Promise.all([page.waitForEvent('download'), click('Download submission')]);
+  const buffer = await readFile(await file.path());
+  assert.ok(buffer.includes(SHORTEST));
+  await page.setInputFiles('#file-picker', { name: 'ada.html', mimeType: 'text/html', buffer });
+  const row = page.locator('#classroom tr:has(td)');
+  assert.match(await row.innerText(), /Ada\s+Write a scheduler\s+verified\s+started\s+1\s.*1 of 3\s+mean-wait: met/s);
+  assertNoErrors(visited);
+});
