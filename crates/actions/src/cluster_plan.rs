@@ -121,6 +121,7 @@ impl ClusterPlan {
             &table::BACKFILL,
             &table::PREEMPT,
             &table::PARAM,
+            &table::SCRIPT,
         ] {
             self.spec.clear(setting);
         }
