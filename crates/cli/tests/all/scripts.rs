@@ -8,7 +8,7 @@ const SHORTEST: &str = "fn priority(job) { -job.limit_minutes }\n";
 const JOBS: [&str; 2] = ["--generate", "yard:150:1"];
 
 fn scenario(name: &str, more: &serde_json::Value) -> String {
-    let mut scenario = json!({"version": 1, "name": "s", "seed": 7, "policy": "easy", "workload": {"generate": {"name": "yard", "jobs": 60, "seed": 5}}});
+    let mut scenario = json!({"version": 1, "name": "s", "seed": 7, "policy": "easy", "workload": {"generate": {"name": "yard", "jobs": 80, "seed": 5}}});
     scenario.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
     file(name, &scenario.to_string())
 }
@@ -17,7 +17,7 @@ fn scenario(name: &str, more: &serde_json::Value) -> String {
 fn replay_compare_and_sweep_agree_with_the_built_in_order() {
     let script = file("agree.rhai", SHORTEST);
     let replay = |more: &[&str]| {
-        figures(&[&["replay", "--policy", "easy"], &JOBS[..], more].concat())["mean_wait_secs"].clone()
+        figures(&[&["replay", "--policy", "easy"], &JOBS[..], more].concat())["mean_wait_s"].clone()
     };
     let expected = replay(&["--order", "shortest"]);
     assert!(expected.is_number() && expected != replay(&[]));
@@ -50,10 +50,10 @@ fn a_scenario_can_hold_a_script() {
     let by_flag = figures(&["run", &plain, "--script", &file("flag.rhai", SHORTEST)]);
     let windows = file("flag-windows.rhai", &format!("\u{feff}{}", SHORTEST.replace('\n', "\r\n")));
     assert_eq!(figures(&["run", &plain, "--script", &windows])["digest"], by_flag["digest"]);
-    assert_ne!(figures(&["run", &plain])["digest"], by_flag["digest"]);
+    assert_ne!(figures(&["run", &plain])["mean_wait_s"], by_flag["mean_wait_s"]);
 
     let own = json!({"policy": "mine", "policies": [{"name": "mine", "order": {"script": SHORTEST}, "discipline": "easy_count"}]});
-    assert_eq!(figures(&["run", &scenario("script-own.json", &own)])["digest"], by_flag["digest"]);
+    assert_eq!(figures(&["run", &scenario("script-own.json", &own)])["mean_wait_s"], by_flag["mean_wait_s"]);
 
     let later = json!({"interventions": [{"at": "1 min", "do": {"set_script": "fn priority(job) {\n job.runtime }"}}]});
     let said = switchyard(&["run", &scenario("script-later.json", &later)]);

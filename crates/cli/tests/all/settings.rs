@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use serde_json::Value;
-use switchyard_experiment::settings::{FrontEnd, Group, Setting};
+use switchyard_experiment::settings::{FrontEnd, Group, Setting, table};
 use switchyard_link::{Files, Link, Origin, Writer};
 use switchyard_run::import::Import;
 use switchyard_run::planner::Planner;
@@ -14,7 +14,8 @@ use switchyard_run::run_source::RunSource;
 use crate::common::{Said, scratch};
 
 /// The files that the table's examples and these tests name.
-const FILES: [(&str, &str); 5] = [
+const FILES: [(&str, &str); 6] = [
+    ("short.rhai", table::SCRIPT.example),
     ("site.json", r#"{"partitions": [{"name": "short", "default": true, "max_time": 600000000}]}"#),
     ("faults.csv", "node,start_day,end_day\n0,0.01,0.02\n"),
     ("queues.json", r#"{"teams": [{"name": "a", "quota": 8, "borrow": 0}]}"#),
@@ -89,9 +90,13 @@ fn baseline(setting: &Setting) -> Assignments {
     words.map(|word| word.split_once('=').unwrap()).collect()
 }
 
-/// The jobs of a mix have no QOS, so the scene refuses to preempt them.
 fn example(setting: &Setting) -> &'static str {
-    if setting.key == "preempt" { "none" } else { setting.example }
+    match setting.key {
+        // The jobs of a mix have no QOS, so the scene refuses to preempt them.
+        "preempt" => "none",
+        "script" => "short.rhai",
+        _ => setting.example,
+    }
 }
 
 fn without(setting: &Setting) -> Assignments {
@@ -180,7 +185,11 @@ fn mean_wait_on_page(source: &RunSource) -> f64 {
 
 fn check_page(setting: &Setting, replay: &Value) {
     let mut planner = Planner::new(&RunSource::first(), 32, &Import::default());
-    let given = with_example(setting);
+    // The page takes a script's text, where the command takes its file.
+    let given: Assignments = with_example(setting)
+        .into_iter()
+        .map(|(key, value)| (key, if key == "script" { setting.example } else { value }))
+        .collect();
     let encoded = |value: &str| value.replace('%', "%25").replace('+', "%2B");
     let fragment: String = given.iter().map(|(key, value)| format!("&{key}={}", encoded(value))).collect();
     // A link without this key has failover on, as the stored ones did.

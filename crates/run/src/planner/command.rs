@@ -10,8 +10,9 @@ use super::planned::chosen_policy;
 use crate::compare::command::{FLEET_FILE, path};
 
 const HARDWARE_FILE: &str = "switchyard-hardware.json";
+const SCRIPT_FILE: &str = "switchyard-scheduler.rhai";
 /// The settings whose flags depend on the visitor's files. Every other setting becomes the flag of the same name.
-static SPECIAL_CASES: [&Setting; 14] = [
+static SPECIAL_CASES: [&Setting; 15] = [
     &table::MIX,
     &table::LOAD,
     &table::RUN_NODES,
@@ -23,6 +24,7 @@ static SPECIAL_CASES: [&Setting; 14] = [
     &table::CPUS,
     &table::GPUS,
     &table::POLICY,
+    &table::SCRIPT,
     &table::TEAM,
     &table::RECLAIM,
     &table::SEED,
@@ -33,7 +35,8 @@ pub(super) fn files(plan: &ClusterPlan, given: &Given) -> Vec<(&'static str, Str
     let hardware = plan.hardware().into_iter().filter(|hardware| !hardware.is_preset());
     let fleet = given.fleet().filter(|_| given.site.as_ref().is_none_or(|site| site.fleet.is_none()));
     let fleet = fleet.map(|fleet| (FLEET_FILE, serde_json::to_string(fleet).unwrap_or_default()));
-    hardware.map(|_| (HARDWARE_FILE, plan.get(&table::HARDWARE))).chain(fleet).collect()
+    let script = plan.spec.script.as_ref().map(|script| (SCRIPT_FILE, script.text().to_owned()));
+    hardware.map(|_| (HARDWARE_FILE, plan.get(&table::HARDWARE))).chain(fleet).chain(script).collect()
 }
 
 pub(super) fn line(plan: &ClusterPlan, given: &Given, cluster: &Cluster, question: &Question) -> String {
@@ -74,6 +77,7 @@ pub(super) fn line(plan: &ClusterPlan, given: &Given, cluster: &Cluster, questio
         _ => plan.spec.nodes.iter().for_each(|_| add("--resize", &nodes)),
     }
     add("--policies", &chosen_policy(plan, given).to_string());
+    plan.spec.script.iter().for_each(|_| add("--script", SCRIPT_FILE));
     for file in given.queues.iter().flat_map(|queues| &queues.files) {
         add("--queues", &path(file));
     }

@@ -40,17 +40,28 @@ pub(super) fn has_own_row(setting: &Setting) -> bool {
 /// The text of the row.
 pub(super) fn print(plan: &ClusterPlan) -> String {
     let others = plan.spec.given().filter(|setting| !has_own_row(setting));
-    others.map(|setting| format!("{setting}={}", plan.get(setting))).collect::<Vec<_>>().join(" ")
+    let value = |setting: &Setting| match &plan.spec.script {
+        // A script has several lines, so its fingerprint stands for it.
+        Some(script) if *setting == table::SCRIPT => script.fingerprint(),
+        _ => plan.get(setting),
+    };
+    others.map(|setting| format!("{setting}={}", value(setting))).collect::<Vec<_>>().join(" ")
 }
 
 /// The plan with the settings in `text` instead of those that the row had before.
 pub(super) fn parse(plan: &ClusterPlan, text: &str) -> Result<ClusterPlan, String> {
-    let mut plan = plan.clone();
+    let (mut plan, script) = (plan.clone(), plan.spec.script.as_ref());
     Setting::all().filter(|setting| !has_own_row(setting)).for_each(|setting| plan.spec.clear(setting));
     // A value can contain spaces, as in `stop-after=2 d`.
     let items = values::split_items(text.trim(), ' ', |word| word.contains('='));
     for item in items.iter().filter(|item| !item.is_empty()) {
         let (key, value) = item.split_once('=').ok_or("enter KEY=VALUE, such as order=shortest")?;
+        if Setting::named(key) == Some(&table::SCRIPT)
+            && script.is_some_and(|script| script.fingerprint() == value)
+        {
+            plan.spec.script = script.cloned();
+            continue;
+        }
         // Scripts have set the speedup here since before it had a row.
         if Setting::named(key).is_some_and(|setting| has_own_row(setting) && *setting != table::SPEEDUP) {
             return Err(format!("{key} has its own field in this form"));
