@@ -15,11 +15,14 @@ use crate::app::InputSource;
 use crate::browser::{Browser, Command};
 use crate::camera::InputCapture;
 use crate::camera::pointer::Clicked;
+use crate::camera::{Orbit, Sight};
 use crate::gui::EguiContext;
 use crate::intents::IntentMessage;
 use crate::panels::Page;
+use crate::scene::CurrentScene;
 use crate::scene::Selected;
 use crate::web::guest::CurrentSurroundings;
+use switchyard_view::layout::racks::distant_pod;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);
@@ -136,6 +139,7 @@ pub(crate) fn has_dialog(ctx: &egui::Context, page: &PageState) -> bool {
 fn read_clicks(
     mut clicks: MessageReader<Clicked>,
     around: Res<CurrentSurroundings>,
+    (scene, sight, orbit): (Res<CurrentScene>, Res<Sight>, Res<Orbit>),
     mut intents: MessageWriter<IntentMessage>,
 ) {
     for click in clicks.read().filter(|_| around.0.controls != Controls::None) {
@@ -144,6 +148,12 @@ fn read_clicks(
                 Intent::ShowMenu(Some(MenuPlace { on, at: (click.at.x, click.at.y) }))
             }
             (_, Some(thing)) if click.adds => Intent::SelectAlso(thing),
+            (_, Some(thing))
+                if !orbit.is_zoomed()
+                    && let Some(pod) = distant_pod(&scene.0, &sight, thing) =>
+            {
+                Intent::ShowPod(pod)
+            }
             // A miss must not lose what was collected.
             (_, None) if click.adds => continue,
             (_, thing) => Intent::Select(thing),

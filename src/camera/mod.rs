@@ -44,6 +44,8 @@ pub(crate) enum LookAt {
     /// The whole yard.
     Home,
     Thing(switchyard_actions::thing::Thing),
+    /// A pod of the data hall, counted from 0.
+    Pod(u32),
     /// Where a link has it, at once.
     Linked(switchyard_link::Camera),
 }

@@ -9,9 +9,8 @@ use switchyard_link::Camera;
 use switchyard_model::NodeId;
 use switchyard_view::captions::Shot;
 use switchyard_view::layout::drawer::Drawer;
-use switchyard_view::layout::measures::RACK_RADIUS;
+use switchyard_view::layout::hall::{Hall, rack_scale};
 use switchyard_view::layout::pick::view_of;
-use switchyard_view::layout::racks::{rack_places, row_radius};
 use switchyard_view::layout::{home, sight};
 use switchyard_view::scene_state::SceneState;
 
@@ -61,8 +60,8 @@ pub(crate) struct Orbit {
     framed: Option<Thing>,
     /// How much farther than a link says the camera stands, so that a narrow canvas cuts nothing off.
     link_scale: f32,
-    /// How far the last row of racks is behind the first. The camera may go there.
-    depth: f32,
+    /// How close the camera may come. The smaller a hall's racks are drawn, the closer that is.
+    nearest: f32,
 }
 
 #[derive(Debug)]
@@ -99,7 +98,7 @@ impl Default for Orbit {
             fitted: None,
             framed: None,
             link_scale: 1.0,
-            depth: 0.0,
+            nearest: DISTANCE.0,
         }
     }
 }
@@ -128,7 +127,7 @@ impl Orbit {
             Camera::Home => {}
             Camera::On(thing) => self.framed = Some(thing),
             Camera::At(view) => {
-                let distance = (view.distance * self.link_scale).clamp(DISTANCE.0, DISTANCE.1);
+                let distance = (view.distance * self.link_scale).clamp(self.nearest, DISTANCE.1);
                 (self.goal, self.at_home) = (View { distance, ..view }, false);
                 self.keep_within();
                 self.now = self.goal;
@@ -156,7 +155,7 @@ impl Orbit {
     pub(super) fn zoom(&mut self, factor: f32, anchor: Vec2) {
         self.take();
         let before = self.goal.distance;
-        self.goal.distance = (before * factor).clamp(DISTANCE.0, DISTANCE.1);
+        self.goal.distance = (before * factor).clamp(self.nearest, DISTANCE.1);
         let across = self.goal.rotation() * anchor.extend(0.0);
         self.goal.target += across * (before - self.goal.distance);
         self.keep_within();
@@ -182,7 +181,7 @@ impl Orbit {
         let goal = &mut self.goal;
         goal.yaw_deg = goal.yaw_deg.clamp(YAW.0, YAW.1);
         goal.pitch_deg = goal.pitch_deg.clamp(PITCH.0, PITCH.1);
-        let reach = (WANDER + self.depth).max(goal.distance * 0.5);
+        let reach = WANDER.max(goal.distance * 0.5);
         goal.target = goal.target.clamp(Vec3::new(-reach, 0.0, -reach * 2.0), Vec3::new(reach, 4.0, reach));
     }
 }
@@ -213,7 +212,7 @@ fn steer(
     // A first link may be open before the canvas has its size.
     let change = link_scale / std::mem::replace(&mut orbit.bypass_change_detection().link_scale, link_scale);
     if !orbit.at_home && (change - 1.0).abs() > f32::EPSILON {
-        orbit.goal.distance = (orbit.goal.distance * change).clamp(DISTANCE.0, DISTANCE.1);
+        orbit.goal.distance = (orbit.goal.distance * change).clamp(orbit.nearest, DISTANCE.1);
     }
     // A camera that the visitor has not moved frames what the caption is about.
     let hardware = &scene.0.hardware;
@@ -232,7 +231,7 @@ fn steer(
             .fitted
             .map(|old| Fitted { shot: if shot == Shot::Cluster { old.shot } else { Shot::Cluster }, ..old });
     }
-    orbit.bypass_change_detection().depth = depth(&scene.0);
+    orbit.bypass_change_detection().nearest = DISTANCE.0 * rack_scale(scene.0.racks.len());
     let fitted = Fitted {
         free: free_rect(&free, canvas),
         canvas,
@@ -281,6 +280,12 @@ fn steer(
                 });
                 (orbit.at_home, orbit.framed) = (true, None);
                 orbit.fitted = Some(fitted);
+            }
+            LookAt::Pod(pod) => {
+                if let Some(view) = home::pod(&scene.0, *pod as usize, size, canvas.y) {
+                    orbit.send(view);
+                    (orbit.at_home, orbit.framed) = (false, None);
+                }
             }
             LookAt::Thing(thing) => {
                 if let Some(bounds) = view_of(&scene.0, *thing) {
@@ -346,7 +351,7 @@ fn is_close(a: &View, b: &View) -> bool {
 
 /// How far the farthest row stands behind the first.
 fn depth(scene: &SceneState) -> f32 {
-    rack_places(scene.racks.len()).last().map_or(0.0, |place| row_radius(place.row) - RACK_RADIUS)
+    Hall::of(scene.racks.len()).map_or(0.0, |hall| hall.floor().size.z * hall.scale)
 }
 
 /// Points the eye, and tells the picture what is in view.

@@ -15,6 +15,7 @@ use switchyard_view::scene_state::Role;
 
 use super::Captions;
 use super::explain::Explanation;
+use super::hall::HallOverlay;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, Sight};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
@@ -50,7 +51,7 @@ fn draw(
     (scene, flights, spotlight): (Res<CurrentScene>, Res<Flights>, Res<Spotlight>),
     (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
     (captions, explanation, sliding): (Res<Captions>, Res<Explanation>, Res<Sliding>),
-    mut drawn: ResMut<Drawn>,
+    (mut drawn, mut hall): (ResMut<Drawn>, HallOverlay),
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     let Some(free) = free.0 else { return Ok(()) };
@@ -69,8 +70,9 @@ fn draw(
     } else {
         Vec::new()
     };
+    let pins = hall.draw(&painter, free, &scene.0, &sight);
     let annotations = Annotations {
-        labels: role_labels.iter().map(|(_, rect)| *rect).collect(),
+        labels: role_labels.iter().chain(&pins).map(|(_, rect)| *rect).collect(),
         notes: focus.notes.iter().filter_map(|note| Some((note, seen(note.anchor)?))).collect(),
         arrows: focus.arrows.iter().filter_map(arrow).collect(),
         subjects: spotlight.boxes.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
@@ -118,7 +120,8 @@ fn draw(
         labels.iter().filter(is_relevant).cloned().chain(names).collect()
     });
     let labels: Vec<ScreenLabel> = labels.iter().filter_map(|label| screen_label(label, &sight)).collect();
-    let notes: Vec<egui::Rect> = drawn.notes.iter().map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect();
+    let notes: Vec<egui::Rect> =
+        drawn.notes.iter().chain(&pins).map(|(_, rect)| *rect).chain(drawn.breadcrumb).collect();
     let replicas: Vec<egui::Rect> = scene
         .0
         .replicas
@@ -131,6 +134,7 @@ fn draw(
     } else {
         paint_labels(&painter, space, &labels, UiColours::of_context(ctx))
     };
+    drawn.labels.extend(pins);
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag);
     }

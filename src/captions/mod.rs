@@ -2,6 +2,7 @@
 
 mod draw;
 mod explain;
+mod hall;
 
 use bevy::prelude::*;
 use bevy_window::Window;

@@ -56,6 +56,11 @@ fn carry_out(
 ) -> Result<(), IntentError> {
     if let Some(next) = new_run::requested(intent, simulation)? {
         new_run::replace(simulation, next, selected);
+        if *intent == Intent::Llama3Cluster {
+            // At this speed, a node fails about every 20 seconds.
+            simulation.playback.set_speed(600.0);
+            look.write(LookAt::Home);
+        }
         return Ok(());
     }
     // A visitor's seek or pause cancels the host's seek.
@@ -68,6 +73,13 @@ fn carry_out(
         Intent::SelectAlso(thing) => selected.0 = selection::toggled(world, &selected.0, *thing)?,
         Intent::Frame => {
             look.write(LookAt::Thing(selection::visible(world, selection::last(&selected.0)?)?));
+        }
+        Intent::ShowPod(pod) => drop(look.write(LookAt::Pod(*pod))),
+        Intent::ShowNextDown => {
+            if let Some(node) = selection::next_down(world, selected.thing()) {
+                selected.0 = vec![node];
+                look.write(LookAt::Thing(node));
+            }
         }
         Intent::Show(thing) => drop(look.write(LookAt::Thing(selection::visible(world, *thing)?))),
         Intent::OpenNode(Some(node)) => {

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_actions::cluster_plan::ClusterPlan;
 use switchyard_actions::intent::{FleetChoice, Intent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::kept_run::KeptRun;
@@ -153,6 +154,11 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
         Intent::NewRun { seed, nodes } => Simulation::new(RunSource::yard(*nodes, *seed))?,
         Intent::SameJobsOn { seed, nodes } => {
             Simulation::new(RunSource::new(same_jobs_on(*nodes, *seed), JobSource::Scenario))?
+        }
+        Intent::Llama3Cluster => {
+            let source = RunSource::planned(&ClusterPlan::llama3(), &default());
+            Simulation::new(source.map_err(|(_, why)| IntentError::CannotRun(why))?)?
+                .opening_at(FIRST_MOMENT, false)
         }
         Intent::TakeUp(run) => kept(run)?,
         Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?,

@@ -156,6 +156,9 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::OpenNode(_)
         | Intent::Home
         | Intent::Frame
+        | Intent::ShowPod(_)
+        | Intent::ShowNextDown
+        | Intent::Llama3Cluster
         | Intent::Show(_)
         | Intent::ColourBy(_)
         | Intent::NewRun { .. }

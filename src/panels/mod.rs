@@ -21,6 +21,7 @@ use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, Theme, draw_digit
 use switchyard_run::run_source::JobSource;
 use switchyard_sim::Endpoint;
 use switchyard_terminal::Session;
+use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
 use switchyard_view::page::PageState;
@@ -110,7 +111,7 @@ fn carry_out(
     mut messages: MessageReader<PageMessage>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
-    (scene, sight): (Res<CurrentScene>, Res<Sight>),
+    (scene, sight, orbit): (Res<CurrentScene>, Res<Sight>, Res<Orbit>),
     lesson: Res<State<Lesson>>,
     mut look: ResMut<Look>,
     mut page: ResMut<Page>,
@@ -162,6 +163,12 @@ fn carry_out(
                 let next = match page.0.open_node {
                     _ if reported => Intent::CloseImport,
                     Some(_) if selected.0.is_empty() => Intent::OpenNode(None),
+                    None if selected.0.is_empty()
+                        && orbit.is_zoomed()
+                        && Hall::of(scene.0.racks.len()).is_some() =>
+                    {
+                        Intent::Home
+                    }
                     _ => Intent::Select(None),
                 };
                 intents.write(IntentMessage(next));

@@ -57,7 +57,7 @@ impl Dimming {
     pub(crate) fn around(boxes: &[Bounds], margin: Vec3) -> Self {
         let mut dimming = Self::zeroed();
         for (spot, Bounds { pose, size }) in dimming.spots.iter_mut().zip(boxes) {
-            let (middle, half) = (pose.at + Vec3::Y * size.y / 2.0, *size / 2.0 + margin);
+            let (middle, half) = (pose.world(Vec3::Y * size.y / 2.0), (*size / 2.0 + margin) * pose.scale);
             *spot = [middle.x, middle.y, middle.z, pose.yaw.cos(), half.x, half.y, half.z, pose.yaw.sin()];
         }
         dimming.settings[1] = boxes.len().min(MOST_SPOTS) as f32;

@@ -2,6 +2,7 @@
 
 use bevy::prelude::*;
 use switchyard_view::layout::cut::{cut_arrows, cut_lines, cut_stripes};
+use switchyard_view::layout::hall::rack_scale;
 use switchyard_view::layout::measures::WALL_HEIGHT;
 
 use super::draw_list::{DrawList, Pen};
@@ -12,6 +13,8 @@ use crate::theme::palette::MaterialId;
 
 /// Seconds in which the curtain rises.
 const RISE: f32 = 0.3;
+/// The curtain shrinks with a hall's racks, but not below this share, so that it stays visible around the replicas.
+const LOWEST: f32 = 0.4;
 /// Half the length of an arrow on the floor, where one way is open.
 const ARROW: f32 = 0.2;
 
@@ -53,8 +56,9 @@ fn draw(
     }
     let share = if reduced.0 { 1.0 } else { ((now - view.begin) / RISE).min(1.0) };
     view.risen = share >= 1.0;
+    let height = WALL_HEIGHT * rack_scale(scene.0.racks.len()).max(LOWEST);
     let draw_list =
-        DrawList { curtains: curtain(&view.lines, WALL_HEIGHT * ease_out(share)), ..DrawList::default() };
+        DrawList { curtains: curtain(&view.lines, height * ease_out(share)), ..DrawList::default() };
     picture.print(&mut view.curtain, &draw_list);
 }
 

@@ -123,7 +123,7 @@ impl Shown {
             let parts = [Part::Nic(flow.node, flow.nic.into()), Part::Leaf(flow.leaf)];
             let is_bottleneck = parts.into_iter().any(|part| network.waits_for(part));
             // A node with more GPUs than slots is drawn without NICs.
-            if showing == Showing::Full && flow.nic < scene.hardware.build.nics {
+            if showing != Showing::Hidden && flow.nic < scene.hardware.build.nics {
                 let points = rack_cable(&rack_place.pose, &shape, place, *flow, scene.hardware.build.nics);
                 draw_list.path(&points, pen(u8::from(is_bottleneck), is_bottleneck).alpha(0.95));
             }

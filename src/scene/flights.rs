@@ -146,12 +146,12 @@ pub(super) fn fly(
         let t = t * t * (3.0 - 2.0 * t);
         let at = block.way.at(t);
         let yaw = block.from_yaw + (block.to.yaw - block.from_yaw) * t;
-        let frame = Frame::from(Pose { at, yaw });
+        let frame = Frame::from(Pose { at, yaw, scale: 1.0 + (block.to.scale - 1.0) * t });
         draw_list.block(&frame, GPU, 0.01, MaterialId::Run(block.colour));
         let tail: Vec<Vec3> = (0..8).map(|k| block.way.at((t - 0.025 * k as f32).max(0.0))).collect();
         draw_list.fading(&tail, Pen::new(MaterialId::Run(block.colour), 2.4).alpha(0.5), (1.0, 0.04));
         if i % 8 == 0 {
-            draw_list.halo(at, 0.7, MaterialId::Run(block.colour), 0.3);
+            draw_list.halo(at, frame.length(0.7), MaterialId::Run(block.colour), 0.3);
         }
     }
     picture.print(&mut zone, &draw_list);

@@ -6,6 +6,7 @@ use bevy::prelude::*;
 use switchyard_sim::Endpoint;
 use switchyard_view::layout::control::LogLevels;
 use switchyard_view::layout::cut::{crossing, cut_lines};
+use switchyard_view::layout::hall::rack_scale;
 use switchyard_view::layout::paths::Way;
 use switchyard_view::scene_state::{Animation, Kind, Message, SceneState, Tint};
 
@@ -25,6 +26,8 @@ const BURSTS_APART: f32 = 0.8;
 const MOST_BURSTS: usize = 4;
 /// So many messages have their shapes and ways; the rest would only be a cloud, and is drawn as specks.
 const SHAPED: usize = 240;
+/// Beside racks at a smaller scale than this, a message's shape would hide a whole node, so it is a speck.
+const SMALLEST_SHAPED: f32 = 0.5;
 
 pub(super) fn plugin(app: &mut App) {
     let is_needed = is_awake.or_eager(resource_changed::<CurrentScene>);
@@ -36,6 +39,7 @@ struct Burst {
     way: Way,
     progress: f32,
     begin: f32,
+    scale: f32,
 }
 
 #[derive(Default)]
@@ -70,7 +74,9 @@ fn draw(
     let mut draw_list = DrawList::default();
     for (place, message) in scene.0.messages.iter().enumerate() {
         match Way::of_message(&scene.0, &levels, message.from, message.to) {
-            Some(way) if place < SHAPED => draw_message(&mut draw_list, message, &way),
+            Some(way) if place < SHAPED && scale_of(&scene.0, message) >= SMALLEST_SHAPED => {
+                draw_message(&mut draw_list, message, &way)
+            }
             Some(way) => draw_speck(&mut draw_list, message, &way),
             None => {}
         }
@@ -94,9 +100,15 @@ fn lost(scene: &SceneState, levels: &LogLevels, begin: f32) -> Vec<Burst> {
         let Animation::Lost(message) = animation else { return None };
         let way = Way::of_message(scene, levels, message.from, message.to)?;
         let progress = crossing(&curtain, way.at(0.0), way.at(1.0)).unwrap_or(message.progress);
-        Some(Burst { way, progress: progress.clamp(0.05, 0.95), begin })
+        Some(Burst { way, progress: progress.clamp(0.05, 0.95), begin, scale: scale_of(scene, message) })
     };
     scene.animations.iter().filter_map(burst).collect()
+}
+
+/// A message to or from a node has the scale of the racks.
+fn scale_of(scene: &SceneState, message: &Message) -> f32 {
+    let has_node = [message.from, message.to].iter().any(|end| matches!(end, Endpoint::Node(_)));
+    if has_node { rack_scale(scene.racks.len()) } else { 1.0 }
 }
 
 fn material(message: &Message) -> MaterialId {
@@ -155,13 +167,13 @@ impl Burst {
         for i in 0..8 {
             let angle = i as f32 / 8.0 * TAU;
             let tilt = if i % 2 == 0 { 0.35 } else { -0.2 };
-            let ray = Vec3::new(angle.cos(), angle.sin(), tilt).normalize();
+            let ray = Vec3::new(angle.cos(), angle.sin(), tilt).normalize() * self.scale;
             let (from, to) = (BURST_RADIUS * (0.2 + 0.55 * out), BURST_RADIUS * (0.4 + 0.8 * out));
             draw_list.segment(at + ray * from, at + ray * to, pen);
         }
         let left = 1.0 - self.progress;
         let rest: Vec<Vec3> = (0..=16).map(|k| self.way.at(self.progress + left * k as f32 / 16.0)).collect();
         draw_list.path(&rest, Pen::new(MaterialId::Bad, 1.2).dashed(0.14).alpha(0.8 * (1.0 - t)));
-        draw_list.halo(at, 0.4, MaterialId::Bad, 0.4 * (1.0 - t));
+        draw_list.halo(at, 0.4 * self.scale, MaterialId::Bad, 0.4 * (1.0 - t));
     }
 }

@@ -3,7 +3,6 @@
 //! Each file draws one kind of thing. Nothing here changes the world; what is pointed at is found by the camera's
 //! room, with the same layout that is drawn.
 
-mod blocks;
 mod changes;
 mod control;
 mod cuts;
@@ -22,6 +21,7 @@ mod reservation_path;
 mod selection;
 mod services;
 mod spotlight;
+mod tiles;
 mod yard;
 
 use bevy::prelude::*;
@@ -73,7 +73,7 @@ pub(crate) fn plugin(app: &mut App) {
         network::plugin,
         flights::plugin,
         (racks::plugin, drawer::plugin, fabric::plugin),
-        blocks::plugin,
+        tiles::plugin,
         control::plugin,
         queue::plugin,
         messages::plugin,

@@ -84,7 +84,7 @@ fn switches(draw_list: &mut DrawList, now: &Shown) {
         }
         let socket = rack.point(Vec3::Y * shape.size.y);
         for (pose, &carried) in spines.iter().zip(&now.spines) {
-            let plug = spine_plug(pose, place.angle);
+            let plug = spine_plug(pose, place.angle.unwrap_or(0.0));
             strand(draw_list, plug, socket, traffic.min(carried), cut || dead);
         }
     }

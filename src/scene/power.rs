@@ -2,8 +2,8 @@
 
 use bevy::prelude::*;
 use switchyard_view::layout::measures::{RACK, RACK_SPACING};
-use switchyard_view::layout::paths::arc;
-use switchyard_view::layout::racks::{has_far_racks, rack_places, row_radius};
+use switchyard_view::layout::pose::Pose;
+use switchyard_view::layout::racks::{RackPlace, has_far_racks, rack_places};
 use switchyard_view::scene_state::{Feed, SceneState};
 
 use super::CurrentScene;
@@ -28,30 +28,34 @@ fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<Feed>>) {
 /// The rail of a feed; one for each row, where its racks stand in two.
 fn rails(draw_list: &mut DrawList, scene: &SceneState, feed: &Feed) {
     let places = rack_places(scene.racks.len());
-    let near = places
-        .get(feed.racks.clone())
-        .into_iter()
-        .flatten()
-        .filter(|place| place.row == 0 || !has_far_racks(places.len()));
-    let near: Vec<_> = near.collect();
-    for racks in near.chunk_by(|one, next| one.row == next.row) {
-        if let (Some(first), Some(last)) = (racks.first(), racks.last()) {
-            rail(draw_list, first.row, (first.angle, last.angle), feed.is_live);
-        }
+    // In a large hall, only a feed that has failed is worth the clutter.
+    let Some(own) = places.get(feed.racks.clone()).filter(|_| !feed.is_live || !has_far_racks(places.len()))
+    else {
+        return;
+    };
+    for racks in own.chunk_by(|one, next| (one.pod, one.row) == (next.pod, next.row)) {
+        rail(draw_list, racks, feed.is_live);
     }
 }
 
-fn rail(draw_list: &mut DrawList, row: usize, (from, to): (f32, f32), is_live: bool) {
-    let radius = row_radius(row) - RACK.z / 2.0 - 0.07;
-    let beyond = 0.42 * RACK_SPACING / radius;
-    let points = arc(radius, from - beyond, to + beyond, HEIGHT);
+fn rail(draw_list: &mut DrawList, racks: &[RackPlace], is_live: bool) {
+    let ends = |place: &RackPlace| {
+        [-0.42, 0.42].map(|x| place.pose.world(Vec3::new(x * RACK_SPACING, HEIGHT, RACK.z / 2.0 + 0.07)))
+    };
+    let points: Vec<Vec3> = racks.iter().flat_map(ends).collect();
+    let pose = racks[0].pose;
     let material = if is_live { MaterialId::RackPost } else { MaterialId::TrayDown };
-    points.windows(2).for_each(|piece| draw_list.bar(piece[0], piece[1], THICK, material));
-    let Some(middle) = points.get(points.len() / 2) else { return };
-    let lamp = Frame::at(*middle - Vec3::Y * THICK);
+    points.windows(2).for_each(|piece| draw_list.bar(piece[0], piece[1], THICK * pose.scale, material));
+    let middle = points[racks.len() - 1].midpoint(points[racks.len()]);
+    let middle = Frame::from(Pose { at: middle, yaw: 0.0, ..pose });
     if is_live {
-        draw_list.block(&lamp, Vec3::new(0.07, 0.07, 0.07), 0.01, MaterialId::StatusLight);
+        draw_list.block(
+            &middle.moved(Vec3::Y * -THICK),
+            Vec3::new(0.07, 0.07, 0.07),
+            0.01,
+            MaterialId::StatusLight,
+        );
     } else {
-        draw_list.cross(&Frame::at(*middle + Vec3::Y * 0.16), (0.16, 0.16), 0.045);
+        draw_list.cross(&middle.moved(Vec3::Y * 0.16), (0.16, 0.16), 0.045);
     }
 }

@@ -26,12 +26,10 @@ fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<(f32, u8)>>) {
     });
 }
 
-/// The angles of the racks in the first row of which something is kept, with the colour of the job for which it is. Rails lead
-/// to that row alone.
+/// The angles of the racks of which something is kept, with the colour of the job for which it is. A hall has no rails.
 fn ways(scene: &SceneState) -> Vec<(f32, u8)> {
-    let racks =
-        rack_places(scene.racks.len()).into_iter().zip(&scene.racks).filter(|(place, _)| place.row == 0);
+    let racks = rack_places(scene.racks.len()).into_iter().zip(&scene.racks);
     racks
-        .filter_map(|(place, rack)| Some((place.angle, rack.nodes.iter().find_map(Node::kept_for)?)))
+        .filter_map(|(place, rack)| Some((place.angle?, rack.nodes.iter().find_map(Node::kept_for)?)))
         .collect()
 }

@@ -2,14 +2,16 @@
 
 use bevy::prelude::*;
 use switchyard_view::layout::control::replica_angle;
+use switchyard_view::layout::hall::Hall;
 use switchyard_view::layout::lane::lane_pose;
 use switchyard_view::layout::measures::{
-    CONTROL_RADIUS, LANE_DEPTH, LANE_LENGTH, PLATFORM_DEPTH, PLATFORM_HEIGHT, RACK, RACK_SPACING, SIGNAL,
-    SIGNAL_HEIGHT, SPINE, SPINE_BEHIND, SPINE_HEIGHT, TRACK_GAUGE,
+    CONTROL_RADIUS, LANE_DEPTH, LANE_LENGTH, PLATFORM_DEPTH, PLATFORM_HEIGHT, RACK, RACK_RADIUS,
+    RACK_SPACING, SIGNAL, SIGNAL_HEIGHT, SPINE, SPINE_BEHIND, SPINE_HEIGHT, TRACK_GAUGE,
 };
 use switchyard_view::layout::paths::{arc, opening, track};
+use switchyard_view::layout::pick::Bounds;
 use switchyard_view::layout::pose::Pose;
-use switchyard_view::layout::racks::{rack_places, row_radius, spine_poses};
+use switchyard_view::layout::racks::{rack_places, spine_poses};
 use switchyard_view::scene_state::{SceneState, Signal};
 
 use super::CurrentScene;
@@ -42,8 +44,10 @@ fn build(scene: Res<CurrentScene>, mut zone: CachedZone<Counts>) {
         has_gantry: scene.0.shows_gantry(),
     };
     zone.show(counts, |draw_list, &counts| {
-        if counts.racks > 0 {
-            aprons(draw_list, counts.racks);
+        if let Some(hall) = Hall::of(counts.racks) {
+            hall_floor(draw_list, &hall);
+        } else if counts.racks > 0 {
+            apron(draw_list, counts.racks);
             if counts.has_gantry {
                 gantry(draw_list, counts);
             }
@@ -57,17 +61,22 @@ fn build(scene: Res<CurrentScene>, mut zone: CachedZone<Counts>) {
     });
 }
 
-/// The strip of platform on which each row of racks stands.
-fn aprons(draw_list: &mut DrawList, racks: usize) {
-    let places = rack_places(racks);
-    let rows = places.last().map_or(0, |place| place.row + 1);
-    for row in 0..rows {
-        let widest = (places.iter().filter(|place| place.row == row))
-            .map(|place| place.angle.abs())
-            .fold(0.0, f32::max)
-            + 0.6 * RACK_SPACING / row_radius(row);
-        let (inner, outer) = (row_radius(row) - RACK.z / 2.0 - 0.16, row_radius(row) + RACK.z / 2.0 + 0.12);
-        platform(draw_list, (inner, outer), (-widest, widest), 0.02);
+/// The strip of platform on which the arc of racks stands.
+fn apron(draw_list: &mut DrawList, racks: usize) {
+    let widest = opening(racks) + 0.6 * RACK_SPACING / RACK_RADIUS;
+    let (inner, outer) = (RACK_RADIUS - RACK.z / 2.0 - 0.16, RACK_RADIUS + RACK.z / 2.0 + 0.12);
+    platform(draw_list, (inner, outer), (-widest, widest), 0.02);
+}
+
+/// The floor of a hall, with a line around it and around each of its pods.
+fn hall_floor(draw_list: &mut DrawList, hall: &Hall) {
+    let floor = hall.floor();
+    draw_list.block(&Frame::from(floor.pose), floor.size.with_y(0.02), 0.0, MaterialId::Platform);
+    let pods = hall.pods().map(|pod| pod.bounds).filter(|_| hall.pod_count() > 1);
+    for Bounds { pose, size } in pods.chain([floor]) {
+        let corners = [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5), (-0.5, -0.5)];
+        let edge = corners.map(|(x, z)| pose.world(Vec3::new(x * size.x, 0.03, z * size.z)));
+        draw_list.path(&edge, Pen::new(MaterialId::PlatformEdge, 1.3));
     }
 }
 
@@ -93,7 +102,7 @@ fn control_platform(draw_list: &mut DrawList, replicas: usize) {
 
 /// Two posts outside the first row, a beam between them, and the spine switches that hang from it.
 fn gantry(draw_list: &mut DrawList, counts: Counts) {
-    let radius = row_radius(0) + SPINE_BEHIND;
+    let radius = RACK_RADIUS + SPINE_BEHIND;
     let widest = opening(counts.racks).min(0.62) + 0.115;
     let top = SPINE_HEIGHT + SPINE.y + 0.08;
     let thick = 0.06;
@@ -120,11 +129,11 @@ fn gantry(draw_list: &mut DrawList, counts: Counts) {
     }
 }
 
-/// Rails from the signal to each rack of the first row.
+/// Rails from the signal to each rack.
 fn tracks(draw_list: &mut DrawList, racks: usize) {
-    for place in rack_places(racks).iter().filter(|place| place.row == 0) {
-        let (a, b) = track(place.angle);
-        let across = Pose::on_arc(1.0, place.angle).world(Vec3::X) - Pose::on_arc(1.0, place.angle).at;
+    for angle in rack_places(racks).iter().filter_map(|place| place.angle) {
+        let (a, b) = track(angle);
+        let across = Pose::on_arc(1.0, angle).world(Vec3::X) - Pose::on_arc(1.0, angle).at;
         for side in [-0.5, 0.5] {
             let by = across * side * TRACK_GAUGE + Vec3::Y * 0.004;
             draw_list.segment(a + by, b + by, Pen::new(MaterialId::Track, 1.2).alpha(0.8));

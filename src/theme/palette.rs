@@ -51,6 +51,8 @@ materials! {
     RackPost: (0x56_657F, 1.0, 0.0, 1.0), (0xFF_FFFF, 1.0, 0.0, 1.0);
     /// Back panels of racks.
     RackBack: (0x22_2D3F, 1.0, 0.0, 1.0), (0xF7_F6F2, 1.0, 0.0, 1.0);
+    /// The body of a rack that is drawn with tiles. It outlines them.
+    Cabinet: (0x33_4059, 1.0, 0.0, 1.0), (0x8E_96A4, 1.0, 0.0, 1.0);
     RackPlinth: (0x2A_3548, 1.0, 0.0, 1.0), (0xDA_D8D1, 1.0, 0.0, 1.0);
     /// Leaf and spine switches.
     SwitchBox: (0x43_526D, 1.0, 0.0, 1.0), (0xC9_CBD0, 1.0, 0.0, 1.0);
@@ -136,7 +138,7 @@ materials! {
 }
 
 /// Materials that are neither of a job nor of a term.
-const PLAIN: usize = 49;
+const PLAIN: usize = 50;
 /// Length of the table.
 pub(crate) const MATERIAL_COUNT: usize = PLAIN + 3 * ACCOUNTS + TERMS;
 

@@ -16,6 +16,8 @@ use switchyard_workload::LoadScale;
 
 /// The largest cluster that the form generates.
 pub const MOST_NODES: u32 = 2_048;
+/// The nodes that trained Llama 3, with eight GPUs each.
+pub const LLAMA3_NODES: u32 = 2_048;
 pub const MOST_TEAMS: usize = 50;
 /// The size and the policy of a cluster that no file describes.
 pub const DEFAULT_NODES: u32 = 32;
@@ -65,6 +67,16 @@ impl ClusterPlan {
         plan.spec.hardware = Some(Hardware::preset("dgx-h100"));
         plan.spec.nic_failover = Some(false);
         plan.spec.seed = Some(crate::sizes::FIRST_SEED);
+        plan
+    }
+
+    /// The GPU count and the failure rate of Llama 3's training (arXiv 2407.21783). The rest is assumed.
+    pub fn llama3() -> Self {
+        let mut plan = Self::first();
+        let spec = &mut plan.spec;
+        (spec.nodes, spec.failure_rate) = (Some(LLAMA3_NODES), Some(Reliability::LLAMA3_RATE));
+        (spec.mix, spec.run_nodes, spec.run_days) = (Some(MixKind::Training), Some(1_792), Some(54));
+        (spec.checkpoint, spec.spares) = (Some(Some(SimDuration::from_secs(1_800))), Some(16));
         plan
     }
 
@@ -141,7 +153,8 @@ impl ClusterPlan {
     /// Says what to enter instead. The plan is unchanged.
     pub fn set(&mut self, setting: &Setting, text: &str) -> Result<(), String> {
         setting.check_support(FrontEnd::Page)?;
-        let text = text.trim();
+        // Errors in a script give line numbers, so its first lines must stay.
+        let text = if *setting == table::SCRIPT { text.trim_end() } else { text.trim() };
         let mut changed = self.clone();
         if *setting == table::LOAD {
             // The stored format only has GPU loads, and writes them without a unit.

@@ -3,7 +3,7 @@
 use switchyard_sim::{JobState, World};
 
 use crate::intent_error::IntentError;
-use crate::resolve::known;
+use crate::resolve::{has_power, known};
 use crate::thing::Thing;
 use crate::words::thing_name;
 
@@ -24,6 +24,17 @@ pub fn toggled(world: &World, selection: &[Thing], thing: Thing) -> Result<Vec<T
         others.push(known(world, thing)?);
     }
     Ok(others)
+}
+
+/// The nodes that have no power.
+pub fn nodes_down(world: &World) -> impl Iterator<Item = Thing> {
+    world.fleet().nodes().iter().map(|node| Thing::Node(node.id)).filter(|node| !has_power(world, *node))
+}
+
+/// The first node after the `selected` one that is down, starting over at the end.
+pub fn next_down(world: &World, selected: Option<Thing>) -> Option<Thing> {
+    let after = selected.and_then(Thing::node);
+    nodes_down(world).find(|node| node.node() > after).or_else(|| nodes_down(world).next())
 }
 
 /// `thing`, if it is in the scene: a job that has ended isn't.

@@ -67,3 +67,5 @@ impl Thing {
 }
 
 pub const RACKS_IN_FIRST_ROW: usize = 8;
+/// In a data hall, this many racks form a group that the camera can zoom in on.
+pub const RACKS_PER_POD: usize = 64;

@@ -1,12 +1,15 @@
 //! The metrics beside or below the scene: large numbers with sparklines, and the baseline next to each.
 
 use egui::{Align, Align2, Color32, FontId, Mesh, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::words::grouped;
 use switchyard_view::captions::Cost;
 use switchyard_view::metrics::{Metric, MetricsView, Sparkline};
 
 use crate::access::Accessible;
 use crate::action_bar::grid;
-use crate::control::wrapped;
+use crate::control::{Control, Look, wrapped};
+use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
@@ -14,7 +17,7 @@ use crate::widgets::medium_font;
 const AXIS: f32 = 38.0;
 
 /// In a column if the room is upright, else in a row.
-pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView) {
+pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView, out: &mut Outbox) {
     let room = ui.max_rect();
     let metrics = [&view.pending, &view.utilization];
     if room.width() > 1.5 * room.height() {
@@ -31,6 +34,8 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView) {
         }
         if let Some((cost, cell)) = cost.zip(cells.get(2)) {
             cost_ui(ui, cost, *cell, size);
+        } else if let Some((down, cell)) = view.down.zip(cells.get(2)) {
+            down_ui(ui, down, *cell, size, out);
         }
         return;
     }
@@ -47,6 +52,8 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView) {
     }
     if let Some(cost) = view.cost.as_ref().filter(|_| cost_height > 0.0) {
         cost_ui(ui, cost, rest.with_max_y(rest.top() + 92.0_f32.min(rest.height())), size);
+    } else if let Some(down) = view.down.filter(|_| cost_height > 0.0) {
+        down_ui(ui, down, rest.with_max_y(rest.top() + 92.0_f32.min(rest.height())), size, out);
     }
     if let Some(legend) = view.legend.as_ref().filter(|_| is_large) {
         let colors = UiColours::of(ui);
@@ -144,6 +151,37 @@ fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
     }
     let spoken = || format!("{}: {} {}. {}", cost.label, cost.value, cost.unit, cost.detail);
     ui.interact(rect, ui.id().with("cost"), Sense::hover()).reads(spoken).explained(cost.about);
+}
+
+/// How many of a hall's nodes are down, with a link to them.
+fn down_ui(ui: &Ui, (down, all): (u64, u64), rect: Rect, size: f32, out: &mut Outbox) {
+    let colors = UiColours::of(ui);
+    let value = paint_number(
+        ui,
+        rect,
+        "Nodes down",
+        &grouped(down),
+        size,
+        if down > 0 { colors.bad } else { colors.text },
+    );
+    let (at, of_all) = (value.right_bottom() + vec2(10.0, -0.17 * size), format!("of {}", grouped(all)));
+    let total = ui.painter().text(at, Align2::LEFT_BOTTOM, &of_all, medium_font(14.0), colors.muted);
+    let spoken = || format!("Nodes down: {} {of_all}", grouped(down));
+    ui.interact(rect.with_max_y(value.bottom()), ui.id().with("down"), Sense::hover()).reads(spoken);
+    if down > 0 {
+        let link = Control::new("Show the next one", Look::Link).size(14.0);
+        let is_below = value.bottom() + 20.0 <= rect.bottom();
+        let corner =
+            if is_below { value.left_bottom() - vec2(12.0, 4.0) } else { total.right_top() - vec2(0.0, 4.0) };
+        let place = Rect::from_min_size(corner, vec2(link.width(ui), 24.0));
+        link.sends(
+            ui,
+            place,
+            Intent::ShowNextDown,
+            "Select the next node that is down, and zoom in on it",
+            out,
+        );
+    }
 }
 
 fn paint_sparkline(painter: &Painter, plot: Rect, line: &Sparkline, has_time_axis: bool, colors: &UiColours) {

@@ -208,7 +208,7 @@ impl PageUi {
                 colors.backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
             area(ctx, "metrics", place, Frame::new().fill(fill), |ui| {
                 if !contents.focused {
-                    metrics_ui(ui, &view.metrics);
+                    metrics_ui(ui, &view.metrics, out);
                 }
             });
         }

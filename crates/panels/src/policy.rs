@@ -55,6 +55,11 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, bar: &ActionBarView, open
                     "Describe your own cluster, and see what a change would do",
                     Intent::ShowNewCluster(true),
                 ),
+                (
+                    "Llama 3's 16,384 GPUs",
+                    "Start a cluster of that size, whose nodes fail as often as they did in Llama 3's training",
+                    Intent::Llama3Cluster,
+                ),
                 ("Submit a job", "Add your own job to the queue", Intent::ShowSubmitJob(true)),
                 (
                     "Reserve nodes",
@@ -68,7 +73,7 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, bar: &ActionBarView, open
                 ),
             ] {
                 if ui.button(label).explained(about).clicked() {
-                    out.push(intent);
+                    out.extend([Intent::ShowPolicies(false), intent]);
                 }
             }
             let about = "Compare the replay's waits with those that your trace recorded";

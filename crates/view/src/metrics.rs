@@ -7,6 +7,8 @@ use switchyard_run::run_source::axis_begin;
 use switchyard_sim::World;
 
 use crate::captions::Cost;
+use crate::layout::hall::Hall;
+use switchyard_actions::selection::nodes_down;
 
 /// After an action, sparklines show this much of the past.
 const WINDOW: SimDuration = SimDuration::from_secs(300);
@@ -43,6 +45,8 @@ pub struct MetricsView {
     pub utilization: Metric,
     /// What the last action cost. The page fills it in from the caption.
     pub cost: Option<Cost>,
+    /// In a data hall, how many nodes are down, and how many there are.
+    pub down: Option<(u64, u64)>,
     /// What the dashed line is.
     pub legend: Option<String>,
     /// The word for the other run: "baseline", or "your run" while the scene shows the baseline.
@@ -125,6 +129,8 @@ impl MetricsView {
                 ),
             ),
             cost: None,
+            down: Hall::of(world.fleet().racks().len())
+                .map(|_| (nodes_down(world).count() as u64, world.fleet().nodes().len() as u64)),
             legend: baseline.map(|view| {
                 format!("{}: same jobs, {}", if swapped { "Your run" } else { "Baseline" }, view.label)
             }),

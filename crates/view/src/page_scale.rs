@@ -3,7 +3,7 @@
 /// Projector mode enlarges until the page is this wide or this high, in logical pixels: Details still fits beside the scene.
 const PROJECTED: (f32, f32) = (1_152.0, 640.0);
 /// A larger window shows the same page enlarged, or its text would be lost beside the scene.
-const LARGE: (f32, f32) = (1_920.0, 1_080.0);
+const LARGE: (f32, f32) = (1_600.0, 800.0);
 /// The panels need this width and this height.
 const SMALLEST: (f32, f32) = (320.0, 340.0);
 
@@ -22,7 +22,9 @@ mod tests {
     #[test]
     fn the_page_grows_as_far_as_its_panels_fit() {
         for (size, text_size, projector, logical_width) in [
-            ((1_920.0, 1_080.0), 1.0, false, 1_920.0),
+            ((1_600.0, 900.0), 1.0, false, 1_600.0),
+            ((1_920.0, 960.0), 1.0, false, 1_600.0),
+            ((3_440.0, 1_200.0), 1.0, false, 2_293.3),
             ((1_920.0, 1_080.0), 1.0, true, 1_152.0),
             ((3_840.0, 2_160.0), 1.0, true, 1_152.0),
             ((1_920.0, 960.0), 1.0, true, 1_280.0),

@@ -105,8 +105,6 @@ pub struct Network {
     pub spines: Vec<u32>,
     pub all_leaves: u32,
     pub all_spines: u32,
-    /// The row of racks that they hang above.
-    pub row: usize,
     /// The pairs of a rack's index and a drawn leaf that have a cable between them.
     pub cables: Vec<(usize, u32)>,
     pub flows: Vec<Flow>,

@@ -7,7 +7,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use switchyard_actions::intent::Palette;
-use switchyard_actions::thing::Thing;
+use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, Thing};
 use switchyard_model::{GpuFault, JobId, Names, NodeId, RackId, ReplicaId};
 use switchyard_sim::Endpoint;
 
@@ -72,9 +72,12 @@ impl SceneState {
         self.node_names.get(id.index()).map_or_else(|| format!("node {id}"), ToString::to_string)
     }
 
-    /// Whether the switches that carry heartbeats between the racks are drawn. They make way for close-ups of the hardware.
+    /// Whether the switches that carry heartbeats between the racks are drawn. They make way for close-ups of the hardware,
+    /// and a data hall has none.
     pub const fn shows_gantry(&self) -> bool {
-        self.hardware.network.is_none() && self.hardware.open.is_none()
+        self.racks.len() <= RACKS_IN_FIRST_ROW
+            && self.hardware.network.is_none()
+            && self.hardware.open.is_none()
     }
 
     /// Whether a cut separates two groups of hosts.
@@ -295,6 +298,8 @@ pub struct Waiting {
     pub colour: u8,
     /// Nodes it asks for: slices of the block.
     pub nodes: u32,
+    /// How many nodes one slice stands for: 1, or 8 in a hall of several pods.
+    pub nodes_per_slice: u32,
     /// Slots it asks for on each node, 1 to 8: depth of the block.
     pub slots_per_node: u8,
     /// Time limit in minutes: height of the block.

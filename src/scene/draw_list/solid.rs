@@ -13,24 +13,25 @@ use crate::theme::palette::MaterialId;
 pub(crate) struct Frame {
     at: Vec3,
     turn: Quat,
+    scale: f32,
 }
 
 impl From<Pose> for Frame {
     fn from(pose: Pose) -> Self {
-        Self { at: pose.at, turn: Quat::from_rotation_y(pose.yaw) }
+        Self { at: pose.at, turn: Quat::from_rotation_y(pose.yaw), scale: pose.scale }
     }
 }
 
 impl Frame {
     /// A frame at a point, without turn.
     pub(crate) fn at(at: Vec3) -> Self {
-        Self { at, turn: Quat::IDENTITY }
+        Self { at, turn: Quat::IDENTITY, scale: 1.0 }
     }
 
     /// A frame at a point that looks along a direction with its -z.
     pub(crate) fn towards(at: Vec3, direction: Vec3) -> Self {
         let up = if direction.y.abs() > 0.99 { Vec3::X } else { Vec3::Y };
-        Self { at, turn: Transform::default().looking_to(direction, up).rotation }
+        Self { at, turn: Transform::default().looking_to(direction, up).rotation, scale: 1.0 }
     }
 
     /// The frame moved within itself.
@@ -45,7 +46,16 @@ impl Frame {
 
     /// A point of the frame in the world.
     pub(crate) fn point(&self, local: Vec3) -> Vec3 {
-        self.at + self.turn * local
+        self.at + self.turn * local * self.scale
+    }
+
+    /// A length of the frame in the world.
+    pub(crate) fn length(&self, local: f32) -> f32 {
+        local * self.scale
+    }
+
+    fn block(&self, size: Vec3, chamfer: f32, material: MaterialId, alpha: f32) -> Block {
+        Block::new(self.at, self.turn, size * self.scale, chamfer * self.scale, material, alpha)
     }
 
     /// Corner `i` of a regular polygon around the frame's y axis, at height `y`.
@@ -58,17 +68,17 @@ impl Frame {
 impl DrawList {
     /// A box on the middle of its underside, with a chamfer about its upper face and its upright edges.
     pub(crate) fn block(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
-        self.blocks.push(Block::new(frame.at, frame.turn, size, chamfer, material, 1.0));
+        self.blocks.push(frame.block(size, chamfer, material, 1.0));
     }
 
     /// A box that darkens toward its foot, as a fin does between its neighbors.
     pub(crate) fn fin(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
-        self.blocks.push(Block::new(frame.at, frame.turn, size, chamfer, material, 1.0).with_dark_foot(0.84));
+        self.blocks.push(frame.block(size, chamfer, material, 1.0).with_dark_foot(0.84));
     }
 
     /// A see-through box with this opacity.
     pub(crate) fn ghost(&mut self, frame: &Frame, size: Vec3, material: MaterialId, alpha: f32) {
-        self.ghosts.push(Block::new(frame.at, frame.turn, size, 0.0, material, alpha));
+        self.ghosts.push(frame.block(size, 0.0, material, alpha));
     }
 
     /// A flat convex face; its winding is turned so that it looks away from `inside`.
@@ -159,7 +169,7 @@ impl DrawList {
     pub(crate) fn cross(&mut self, frame: &Frame, (x, y): (f32, f32), thick: f32) {
         for side in [-1.0, 1.0] {
             let half = Vec3::new(x, side * y, 0.0);
-            self.bar(frame.point(-half), frame.point(half), thick, MaterialId::Bad);
+            self.bar(frame.point(-half), frame.point(half), frame.length(thick), MaterialId::Bad);
         }
     }
 

@@ -137,7 +137,12 @@ fn nic(draw_list: &mut DrawList, inside: &Inside, index: usize, silver: Material
 fn mark(draw_list: &mut DrawList, inside: &Inside, component: &Component, condition: Option<Condition>) {
     let Some(known) = condition else { return };
     let top = inside.frame().moved(component.top());
-    draw_list.halo(top.point(Vec3::Y * 0.05), 0.26, part_material(condition, MaterialId::Bad), 0.4);
+    draw_list.halo(
+        top.point(Vec3::Y * 0.05),
+        top.length(0.26),
+        part_material(condition, MaterialId::Bad),
+        0.4,
+    );
     if known == Condition::Dead {
         let length = 0.9 * component.size.x.min(component.size.z);
         for turn in [0.5 * FRAC_PI_2, -0.5 * FRAC_PI_2] {

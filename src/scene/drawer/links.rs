@@ -72,7 +72,7 @@ fn cable(draw_list: &mut DrawList, inside: &Inside, index: usize) {
         points.push(to.with_z(-0.3));
     }
     for piece in points.windows(2) {
-        draw_list.bar(frame.point(piece[0]), frame.point(piece[1]), 0.011, material);
+        draw_list.bar(frame.point(piece[0]), frame.point(piece[1]), frame.length(0.011), material);
     }
 }
 

@@ -133,9 +133,10 @@ fn draw_beads(
         *phase = (*phase + time.delta_secs() / BEAD_SECS).fract();
     }
     let inside = sliding.0.as_ref().filter(|_| sliding.is_out() && !reduced.0);
+    let size = inside.map_or(0.0, |inside| inside.frame().length(0.012));
     zone.show(inside.map(|inside| links::beads(inside, *phase)).unwrap_or_default(), |draw_list, beads| {
         for bead in beads {
-            draw_list.block(&Frame::at(*bead), Vec3::splat(0.012), 0.004, MaterialId::Selected);
+            draw_list.block(&Frame::at(*bead), Vec3::splat(size), size / 3.0, MaterialId::Selected);
         }
     });
 }
@@ -156,7 +157,8 @@ fn chassis(draw_list: &mut DrawList, inside: &Inside) {
         draw_list.block(&rail, Vec3::new(0.014, 0.026, depth), 0.004, MaterialId::RackPost);
         let handle = |y: f32, z: f32| frame.point(Vec3::new(side * (WIDTH / 2.0 - 0.02), y, length + z));
         let bend = [handle(0.0, 0.0), handle(0.0, 0.06), handle(0.11, 0.06), handle(0.11, 0.0)];
-        bend.windows(2).for_each(|piece| draw_list.bar(piece[0], piece[1], 0.013, MaterialId::RackPost));
+        bend.windows(2)
+            .for_each(|piece| draw_list.bar(piece[0], piece[1], frame.length(0.013), MaterialId::RackPost));
     }
     let wall = frame.moved(Vec3::new(0.0, -BOARD, length - 0.03));
     draw_list.block(&wall, Vec3::new(WIDTH, FAN_WALL + BOARD, 0.06), 0.008, MaterialId::Chassis);

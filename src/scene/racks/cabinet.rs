@@ -54,7 +54,7 @@ fn switch_trays(draw_list: &mut DrawList, frame: &Frame, rack: &Drawn) {
             (rack.shape.rack_switch(index), rack.condition(Part::NvSwitch(first.id, index.into())));
         draw_list.plate(frame, &chip, RELIEF, 0.006, part_material(condition, MaterialId::NvSwitch));
         if condition == Some(Condition::Dead) {
-            draw_list.halo(frame.point(chip.point(0.08)), 0.3, MaterialId::Bad, 0.55);
+            draw_list.halo(frame.point(chip.point(0.08)), frame.length(0.3), MaterialId::Bad, 0.55);
         }
     }
 }
@@ -70,7 +70,7 @@ fn copper_spine(draw_list: &mut DrawList, frame: &Frame, shape: &RackShape) {
             draw_list.block(&frame.moved(Vec3::new(x, low, z)), size, 0.0, MaterialId::Copper);
             let tray = shape.switch_tray(usize::from(rod) % shape.switch_trays).middle.y;
             let ends = [z, 0.36].map(|z| frame.point(Vec3::new(x + side * 0.008, tray, z)));
-            draw_list.bar(ends[0], ends[1], 0.01, MaterialId::Copper);
+            draw_list.bar(ends[0], ends[1], frame.length(0.01), MaterialId::Copper);
         }
     }
 }

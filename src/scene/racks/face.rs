@@ -169,7 +169,12 @@ impl NodeFace<'_> {
             if self.rack.condition(part) == Some(Condition::Slow) {
                 let band = tile.part(Vec2::Y * y, Vec2::new(1.1, 0.3));
                 draw_list.plate(&self.frame, &band, RELIEF + 0.016, 0.0, MaterialId::Warn);
-                draw_list.halo(self.frame.point(band.point(0.08)), 0.26, MaterialId::Warn, 0.4);
+                draw_list.halo(
+                    self.frame.point(band.point(0.08)),
+                    self.frame.length(0.26),
+                    MaterialId::Warn,
+                    0.4,
+                );
             }
         }
     }
@@ -212,7 +217,7 @@ impl NodeFace<'_> {
                 color,
             );
             if condition.is_some() {
-                draw_list.halo(self.frame.point(patch.point(0.08)), 0.28, color, 0.55);
+                draw_list.halo(self.frame.point(patch.point(0.08)), self.frame.length(0.28), color, 0.55);
             }
         }
     }

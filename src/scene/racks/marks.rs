@@ -100,10 +100,10 @@ fn cone(draw_list: &mut DrawList, at: &Frame, scale: f32, is_hollow: bool) {
 fn fence(draw_list: &mut DrawList, frame: &Frame, face: &Patch) {
     let point = |x: f32, y: f32| frame.point(face.part(Vec2::new(x, y), Vec2::ZERO).point(DEPTH));
     for y in [-0.2, 0.12] {
-        draw_list.bar(point(-0.48, y), point(0.48, y), 0.016, MaterialId::Fence);
+        draw_list.bar(point(-0.48, y), point(0.48, y), frame.length(0.016), MaterialId::Fence);
     }
     for x in (-4..=4_i8).map(|post| 0.11 * f32::from(post)) {
-        draw_list.bar(point(x, -0.48), point(x, 0.26), 0.016, MaterialId::Fence);
+        draw_list.bar(point(x, -0.48), point(x, 0.26), frame.length(0.016), MaterialId::Fence);
     }
 }
 
@@ -112,6 +112,6 @@ fn broken_link(draw_list: &mut DrawList, at: &Frame, scale: f32) {
     let point = |(x, y): (f32, f32)| at.point(Vec3::new(x * scale, y * scale, 0.0));
     for (from, to) in [((-0.17, 0.0), (-0.05, 0.0)), ((0.05, 0.0), (0.17, 0.0)), ((0.0, -0.09), (0.0, 0.09))]
     {
-        draw_list.bar(point(from), point(to), 0.026, MaterialId::Bad);
+        draw_list.bar(point(from), point(to), at.length(0.026), MaterialId::Bad);
     }
 }

@@ -1,4 +1,4 @@
-//! The racks that are near enough to show their nodes.
+//! The racks that are near enough to show their hardware.
 
 mod cabinet;
 mod face;
@@ -12,7 +12,7 @@ use switchyard_fabric::Part;
 use switchyard_model::{JobId, NodeId, RackId};
 use switchyard_view::layout::face::RackShape;
 use switchyard_view::layout::pose::Pose;
-use switchyard_view::layout::racks::{PlacedRack, full_racks};
+use switchyard_view::layout::racks::{PlacedRack, RackDetail, placed_racks};
 use switchyard_view::scene_hardware::{Build, Condition, Instance};
 use switchyard_view::scene_state::{Health, Node, Rack, Run, SceneState, Slot};
 
@@ -151,12 +151,14 @@ fn draw(
     };
     let may_differ = before.replace(around) != Some(around) || scene.is_changed();
     let mut gone = std::mem::take(&mut *views);
-    for placed in full_racks(&scene.0) {
+    for placed in
+        placed_racks(&scene.0).into_iter().filter(|placed| placed.detail(&sight) == RackDetail::Hardware)
+    {
         let mut view = gone.remove(&placed.rack.id).unwrap_or_default();
         let was_close = view.drawn.as_ref().map(|drawn| drawn.is_close);
         let moves =
             view.step(placed.rack, &flights, if was_close.is_none() { f32::INFINITY } else { seconds });
-        let is_close = sight.pixels_per_meter(placed.place.pose.at)
+        let is_close = sight.pixels_per_meter(placed.place.pose.at) * placed.place.pose.scale
             > if was_close == Some(true) { CLOSE.1 } else { CLOSE.0 };
         if moves || may_differ || was_close != Some(is_close) {
             let drawn = Drawn::of(&scene.0, &placed, around, is_close);

@@ -77,6 +77,12 @@ pub enum Intent {
         seed: u64,
         nodes: u32,
     },
+    /// A new run on the 16,384 GPUs that trained Llama 3.
+    Llama3Cluster,
+    /// The camera zooms in on this pod of a data hall, counted from 0.
+    ShowPod(u32),
+    /// Selects the next node that is down, and zooms in on it.
+    ShowNextDown,
     /// The replica that leads dies.
     KillLeader,
     /// A replica, a node or all nodes of a rack lose power.

@@ -10,6 +10,7 @@ use super::caption::Anchor;
 use crate::layout::control::{CROWN, LogLevels};
 use crate::layout::drawer::Drawer;
 use crate::layout::fabric::SwitchRows;
+use crate::layout::face::RELIEF;
 use crate::layout::labels::rest_of_queue;
 use crate::layout::lane::lane_blocks;
 use crate::layout::measures::HEAD_HEIGHT;
@@ -82,7 +83,7 @@ fn jobs_on(node: &Node) -> impl Iterator<Item = JobId> {
     node.slots.iter().filter_map(|slot| Some(slot.run.or(slot.held)?.job))
 }
 
-/// A running job is on its nodes, and a node in a far rack is drawn as part of that rack.
+/// A running job is on its nodes.
 fn boxes(scene: &SceneState, thing: Thing) -> Vec<Bounds> {
     let nodes: Vec<NodeId> = match thing {
         Thing::Node(node) => vec![node],
@@ -94,16 +95,15 @@ fn boxes(scene: &SceneState, thing: Thing) -> Vec<Bounds> {
     };
     let racks = placed_racks(scene);
     let around = |node: NodeId| {
-        let placed = racks.get(scene.find_node(node)?.0)?;
-        if placed.showing == Showing::Block {
-            Some(rack_bounds(placed))
-        } else {
-            bounds_of(scene, Thing::Node(node))
+        let (rack, place) = scene.find_node(node)?;
+        let placed = racks.get(rack)?;
+        match placed.showing {
+            // A large job has thousands of nodes, and this is much faster than looking for their parts.
+            Showing::ByDistance => Some(placed.shape.face(place).0.bounds(&placed.place.pose, RELIEF)),
+            _ => bounds_of(scene, Thing::Node(node)),
         }
     };
-    let mut found: Vec<Bounds> = nodes.into_iter().filter_map(around).collect();
-    found.dedup();
-    found
+    nodes.into_iter().filter_map(around).collect()
 }
 
 /// A replica includes its crown or flag.

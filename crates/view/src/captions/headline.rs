@@ -1,8 +1,10 @@
 //! The caption before anything has been done: it says what the page is.
 
+use switchyard_actions::cluster_plan::LLAMA3_NODES;
 use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::RACKS_PER_POD;
 use switchyard_actions::words::{counted, counted_are, node_name, unit};
-use switchyard_model::NodeId;
+use switchyard_model::{NodeId, Reliability};
 use switchyard_sim::World;
 
 use super::caption::{Caption, Offer, Topic};
@@ -38,12 +40,29 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
             format!("{running} running, with {} in the queue.", counted(counts.pending.into(), "job"));
         return Caption::new(Topic::Headline, title, key);
     }
+    let click = if has_touch { "Tap" } else { "Click" };
+    if let Some(caption) = llama3(world) {
+        return caption;
+    }
     let title = format!("Break this simulated {unit} cluster and watch it recover.");
-    Caption::new(
-        Topic::Headline,
-        title,
-        format!("{key} {} a node to look inside.", if has_touch { "Tap" } else { "Click" }),
-    )
+    let body = if world.fleet().racks().len() > RACKS_PER_POD {
+        format!("Each colored tile is a node running a job. {click} a group of racks to zoom in.")
+    } else {
+        format!("{key} {click} a node to look inside.")
+    };
+    Caption::new(Topic::Headline, title, body)
+}
+
+/// For a cluster of the size and failure rate of Llama 3's, says which of its numbers are published and which are assumed.
+fn llama3(world: &World) -> Option<Caption> {
+    let reliability = world.reliability().filter(|_| world.fleet().nodes().len() == LLAMA3_NODES as usize)?;
+    if reliability.failure_rate.total_cmp(&Reliability::LLAMA3_RATE).is_ne() {
+        return None;
+    }
+    let hours = 24_000.0 / (reliability.failure_rate * f64::from(LLAMA3_NODES));
+    let title = format!("Among Llama 3's 16,384 GPUs, a node fails every {hours:.0} hours.");
+    let body = "That is Meta's published rate. The jobs, racks, checkpoints, spares and repair times here are our assumptions.";
+    (world.units() == 8 * LLAMA3_NODES).then(|| Caption::new(Topic::Headline, title, body))
 }
 
 /// The caption of an open node in which nothing is selected.

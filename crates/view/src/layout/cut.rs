@@ -1,21 +1,25 @@
 //! Where a partition's curtain stands: closed lines on the floor about the hosts that are cut off.
 //!
-//! The plan is cut into rings, the replicas' and one per row of racks, and each ring into sectors by the side of
+//! The plan is cut into rings, the replicas' and the racks', and each ring into sectors by the side of
 //! what stands there. A line runs between neighbouring sectors of one ring, and between two rings wherever their
-//! sides differ; so whatever the groups are, the lines part exactly them.
+//! sides differ; so whatever the groups are, the lines part exactly them. In a hall, each run of racks that is cut off
+//! gets a rectangle instead.
 
 use glam::Vec3;
 
 use super::control::replica_angle;
-use super::measures::{CENTRE, CONTROL_RADIUS, PLATFORM_DEPTH, PLATFORM_HEIGHT, RACK_ROW, RACK_SPACING};
+use super::measures::{CENTRE, CONTROL_RADIUS, PLATFORM_DEPTH, PLATFORM_HEIGHT, RACK_RADIUS, RACK_SPACING};
 use super::paths::arc;
+use super::pick::Bounds;
 use super::pose::Pose;
-use super::racks::{rack_places, row_radius};
-use crate::scene_state::{Passes, SceneState};
+use super::racks::rack_places;
+use crate::scene_state::{Passes, Rack, SceneState};
 
 /// Metres between the points of a line, which decides how round its corners are, and between the stripes on the floor.
 const STEP: f32 = 0.5;
 const STRIPES_APART: f32 = 0.22;
+/// The depth of the racks' ring, and of a rectangle in a hall.
+const RACK_FLOOR: f32 = 2.3;
 /// Metres from arrow to arrow.
 const ARROWS_APART: f32 = 0.8;
 
@@ -63,7 +67,29 @@ pub fn cut_lines(scene: &SceneState) -> Vec<Vec<Vec3>> {
     for pair in rings.windows(2) {
         pieces.extend(between(&pair[0], &pair[1]));
     }
-    join(pieces).into_iter().map(|line| smooth(&line)).collect()
+    let rectangle = |floor: Bounds| {
+        let corners = [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5), (-0.5, -0.5)];
+        corners.map(|(x, z)| floor.pose.world(floor.size * Vec3::new(x, 0.0, z))).to_vec()
+    };
+    join(pieces)
+        .into_iter()
+        .map(|line| smooth(&line))
+        .chain(hall_floors(scene).into_iter().map(rectangle))
+        .collect()
+}
+
+/// The floor under each run of neighboring racks that is cut off in a hall.
+fn hall_floors(scene: &SceneState) -> Vec<Bounds> {
+    let places = rack_places(scene.racks.len()).into_iter().filter(|place| place.angle.is_none());
+    let racks: Vec<_> = places.zip(scene.racks.iter().map(Rack::is_apart)).collect();
+    let runs = racks.chunk_by(|(a, is_apart), (b, next)| (a.pod, a.row, is_apart) == (b.pod, b.row, next));
+    runs.filter(|run| run[0].1)
+        .map(|run| {
+            let width = run.len() as f32 * RACK_SPACING;
+            let pose = run[0].0.pose.child(Vec3::X * (width - RACK_SPACING) / 2.0);
+            Bounds { pose, size: Vec3::new(width, 0.0, RACK_FLOOR) }
+        })
+        .collect()
 }
 
 /// Stripes over the floor that is cut off.
@@ -84,12 +110,13 @@ pub fn cut_stripes(scene: &SceneState) -> Vec<Vec<Vec3>> {
 /// Arrows across the lines of a one-way cut, the way that messages still take: each one's middle and direction.
 pub fn cut_arrows(scene: &SceneState, lines: &[Vec<Vec3>]) -> Vec<(Vec3, Vec3)> {
     let Some(passes) = scene.passes else { return Vec::new() };
-    let rings = rings(scene);
+    let (rings, floors) = (rings(scene), hall_floors(scene));
     let is_apart = |point: Vec3| {
+        let is_on = |floor: &Bounds| floor.pose.local(point).abs().cmple(floor.size / 2.0 + 1e-3).all();
         let from = point - CENTRE;
         let (radius, angle) = (from.length(), from.x.atan2(-from.z));
         let ring = rings.iter().find(|ring| radius < ring.outer).or(rings.last());
-        ring.is_some_and(|ring| ring.side(angle))
+        ring.is_some_and(|ring| ring.side(angle)) || floors.iter().any(is_on)
     };
     let mut arrows = Vec::new();
     for line in lines {
@@ -100,9 +127,10 @@ pub fn cut_arrows(scene: &SceneState, lines: &[Vec<Vec3>]) -> Vec<(Vec3, Vec3)> 
                 continue;
             }
             along = 0.0;
+            let middle = pair[0].midpoint(pair[1]);
             let across = (pair[1] - pair[0]).cross(Vec3::Y).normalize_or_zero();
-            let inwards = if is_apart(pair[1] + across * 0.2) { across } else { -across };
-            arrows.push((pair[1], if passes == Passes::In { inwards } else { -inwards }));
+            let inwards = if is_apart(middle + across * 0.05) { across } else { -across };
+            arrows.push((middle, if passes == Passes::In { inwards } else { -inwards }));
         }
     }
     arrows
@@ -122,22 +150,19 @@ pub fn crossing(lines: &[Vec<Vec3>], a: Vec3, b: Vec3) -> Option<f32> {
 
 fn rings(scene: &SceneState) -> Vec<Ring> {
     let places = rack_places(scene.racks.len());
-    let rows = places.last().map_or(0, |place| place.row + 1);
-    let first_border = (CONTROL_RADIUS + row_radius(0)) / 2.0 - 0.35;
-    let (inmost, outmost) = (CONTROL_RADIUS - PLATFORM_DEPTH * 0.75, row_radius(rows) - RACK_ROW / 2.0);
+    let first_border = (CONTROL_RADIUS + RACK_RADIUS) / 2.0 - 0.35;
+    let (inmost, outmost) = (CONTROL_RADIUS - PLATFORM_DEPTH * 0.75, RACK_RADIUS + RACK_FLOOR / 2.0);
     let replicas = scene.replicas.iter().enumerate();
     let replicas = replicas.map(|(i, replica)| (replica_angle(i, scene.replicas.len()), replica.apart));
     // Empty rings within and without close the lines in front and behind.
-    let mut rings =
-        vec![Ring::new(0.0, inmost, Vec::new()), Ring::new(inmost, first_border, replicas.collect())];
-    for row in 0..rows {
-        let racks = places.iter().zip(&scene.racks).filter(|(place, _)| place.row == row);
-        let inner = if row == 0 { first_border } else { row_radius(row) - RACK_ROW / 2.0 };
-        let hosts = racks.map(|(place, rack)| (place.angle, rack.is_apart())).collect();
-        rings.push(Ring::new(inner, row_radius(row) + RACK_ROW / 2.0, hosts));
-    }
-    rings.push(Ring::new(outmost, outmost, Vec::new()));
-    rings
+    let racks =
+        places.iter().zip(&scene.racks).filter_map(|(place, rack)| Some((place.angle?, rack.is_apart())));
+    vec![
+        Ring::new(0.0, inmost, Vec::new()),
+        Ring::new(inmost, first_border, replicas.collect()),
+        Ring::new(first_border, outmost, racks.collect()),
+        Ring::new(outmost, outmost, Vec::new()),
+    ]
 }
 
 /// Arcs along the border of two rings where their sides differ.
@@ -200,7 +225,7 @@ fn smooth(line: &[(f32, f32)]) -> Vec<Vec3> {
 mod tests {
     use super::*;
     use crate::layout::control::replica_pose;
-    use crate::scene_state::{Health, Node, Rack, Replica, Role};
+    use crate::scene_state::{Health, Node, Replica, Role};
     use proptest::prelude::*;
     use switchyard_model::{NodeId, RackId, ReplicaId};
 

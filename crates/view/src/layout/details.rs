@@ -137,15 +137,15 @@ fn of_racks(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f32)) {
         }
         let socket = place.pose.world(Vec3::Y * shape.size.y);
         for spine in spines.iter().filter(|_| scene.shows_gantry()) {
-            add(Detail::Cable, cable(spine_plug(spine, place.angle), socket, 6), THIN);
+            add(Detail::Cable, cable(spine_plug(spine, place.angle.unwrap_or(0.0)), socket, 6), THIN);
         }
         add(
             Detail::Feed,
             [-0.6, 0.6].map(|x| place.pose.world(Vec3::new(x, 0.05, RACK.z / 2.0 + 0.07))).into(),
             THIN,
         );
-        if place.row == 0 {
-            let (from, to) = track(place.angle);
+        if let Some(angle) = place.angle {
+            let (from, to) = track(angle);
             let is_kept = rack.nodes.iter().any(|node| node.kept_for().is_some());
             add(
                 if is_kept { Detail::Reservation } else { Detail::Track },

@@ -3,10 +3,11 @@
 use glam::{Vec3, vec3};
 
 use super::face::RackShape;
+use super::hall::Hall;
 use super::measures::{RACK, RACK_RADIUS, RACK_SPACING};
 use super::pick::Bounds;
 use super::pose::Pose;
-use super::racks::{rack_places, row_radius};
+use super::racks::rack_places;
 use crate::scene_hardware::{Flow, Network};
 use crate::scene_state::SceneState;
 
@@ -19,10 +20,10 @@ const CURVE_STEPS: u8 = 12;
 /// The rows of switches of one scene.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct SwitchRows {
-    radius: f32,
-    /// The angle that each row covers.
-    opening: f32,
-    /// Above a far row everything is larger, since the camera is farther away.
+    /// In a hall, the rows are straight, and this is their middle on the floor. Otherwise they follow the arc of racks.
+    middle: Option<Vec3>,
+    width: f32,
+    /// The size of the switches. Above a wide part of a hall, they are larger than its racks, so that they stay legible.
     scale: f32,
     rack_top: f32,
     /// How far they have risen from the racks, from 0 to 1.
@@ -31,21 +32,36 @@ pub struct SwitchRows {
 
 impl SwitchRows {
     pub fn of(scene: &SceneState, network: &Network) -> Self {
-        let radius = row_radius(network.row);
-        let racks = rack_places(scene.racks.len()).iter().filter(|place| place.row == network.row).count();
+        let (racks, height) = (scene.racks.len(), RackShape::new(&scene.hardware.build, 0).size.y);
+        let Some(hall) = Hall::of(racks) else {
+            let width = (racks as f32).max(NARROWEST) * RACK_SPACING;
+            return SwitchRows { middle: None, width, scale: 1.0, rack_top: height, risen: 1.0 };
+        };
+        // They hang over the back of the racks that are cabled to them.
+        let places = rack_places(racks);
+        let cabled =
+            network.cables.iter().filter_map(|(rack, _)| places.get(*rack)).map(|place| place.pose.at);
+        let (low, high) = cabled.fold((Vec3::MAX, Vec3::MIN), |(low, high), at| (low.min(at), high.max(at)));
+        let (low, high) =
+            if low.x <= high.x { (low, high) } else { (hall.floor().pose.at, hall.floor().pose.at) };
+        let width = (high.x - low.x + RACK_SPACING * hall.scale).max(NARROWEST * RACK_SPACING * hall.scale);
         SwitchRows {
-            radius,
-            opening: (racks as f32).max(NARROWEST) * RACK_SPACING / radius,
-            scale: radius / RACK_RADIUS,
-            rack_top: RackShape::new(&scene.hardware.build, 0).size.y,
+            middle: Some(low.with_x(f32::midpoint(low.x, high.x))),
+            width,
+            scale: (width / (8.0 * RACK_SPACING)).max(hall.scale),
+            rack_top: height * hall.scale,
             risen: 1.0,
         }
     }
 
     fn switch(&self, place: usize, count: usize, rise: f32, widest: f32) -> Bounds {
-        let step = self.opening / count.max(1) as f32;
-        let pose = Pose::on_arc(self.radius, (place as f32 - (count - 1) as f32 / 2.0) * step);
-        let width = (0.86 * step * self.radius).min(widest * self.scale);
+        let step = self.width / count.max(1) as f32;
+        let offset = (place as f32 - (count - 1) as f32 / 2.0) * step;
+        let pose = match self.middle {
+            Some(middle) => Pose::upright(middle + Vec3::X * offset),
+            None => Pose::on_arc(RACK_RADIUS, offset / RACK_RADIUS),
+        };
+        let width = (0.86 * step).min(widest * self.scale);
         Bounds {
             pose: pose.with_y(self.rack_top + rise * self.scale * self.risen),
             size: vec3(width, (0.21 * self.scale).min(0.42 * width), 0.3 * self.scale),
@@ -65,12 +81,17 @@ impl SwitchRows {
 
     /// The space from the tops of the racks to above the spines.
     pub fn bounds(&self) -> Bounds {
-        let (half, outer) = (self.opening / 2.0, self.radius + RACK.z);
-        let depth = outer - (self.radius - RACK.z) * half.cos();
+        let height = (RISE.0 + RISE.1 + 0.3) * self.scale;
+        if let Some(middle) = self.middle {
+            let pose = Pose::upright(middle.with_y(self.rack_top + 0.05 * self.scale));
+            return Bounds { pose, size: vec3(self.width, height, RACK.z * self.scale) };
+        }
+        let (half, outer) = (self.width / RACK_RADIUS / 2.0, RACK_RADIUS + RACK.z);
+        let depth = outer - (RACK_RADIUS - RACK.z) * half.cos();
         let back = Pose::on_arc(outer, 0.0).at;
         Bounds {
             pose: Pose::upright(vec3(0.0, self.rack_top + 0.05, back.z + depth / 2.0)),
-            size: vec3(2.0 * outer * half.sin(), (RISE.0 + RISE.1 + 0.3) * self.scale, depth),
+            size: vec3(2.0 * outer * half.sin(), height, depth),
         }
     }
 }

@@ -7,6 +7,7 @@ use switchyard_model::RackId;
 use super::control::replica_pose;
 use super::drawer::{Drawer, WIDTH};
 use super::fabric::SwitchRows;
+use super::hall::{Hall, rack_scale};
 use super::lane::{lane_blocks, lane_pose};
 use super::measures::{RACK, SIGNAL, SPINE, SPINE_HEIGHT};
 use super::pick::Bounds;
@@ -46,8 +47,27 @@ pub fn fit(points: &[Vec3], yaw_deg: f32, pitch_deg: f32, free: Vec2, canvas_hei
         let size = (high - low) / (2.0 * half);
         view.distance = (view.distance * size.max_element()).clamp(DISTANCE.0, DISTANCE.1);
     }
-    view
+    // The camera can't aim below the floor, so a target there slides toward the eye, which leaves the picture the same.
+    let toward_eye = rotation * Vec3::Z;
+    let slide = (-view.target.y / toward_eye.y).max(0.0);
+    View { target: view.target + slide * toward_eye, distance: view.distance - slide, ..view }
 }
+
+/// The same for racks that are drawn at `scale`, which lets the camera come that much closer.
+fn fit_racks(
+    points: &[Vec3],
+    scale: f32,
+    (yaw_deg, pitch_deg): (f32, f32),
+    free: Vec2,
+    canvas_height: f32,
+) -> View {
+    let points: Vec<Vec3> = points.iter().map(|point| *point / scale).collect();
+    let view = fit(&points, yaw_deg, pitch_deg, free, canvas_height);
+    View { target: view.target * scale, distance: view.distance * scale, ..view }
+}
+
+/// A hall is seen from high enough that its rows don't hide each other.
+const HALL_PITCH_DEG: f32 = 36.0;
 
 /// Metres from the middle of the lane to where the numbers of the queue end.
 const LANE_NUMBERS: f32 = 0.95;
@@ -55,11 +75,25 @@ const LANE_NUMBERS: f32 = 0.95;
 /// The home view: the whole yard, with a little floor about it. Narrow rectangles look from higher up, so that
 /// the depth of the yard fills their height.
 pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
-    let rows = rack_places(scene.racks.len()).last().map_or(1, |place| place.row + 1);
     let narrow = ((1.5 - free.x / free.y.max(1.0)) / 1.1).clamp(0.0, 1.0);
-    let pitch = HOME_PITCH_DEG + 9.0 * narrow + (rows - 1).min(3) as f32 * 4.4;
+    let pitch =
+        if Hall::of(scene.racks.len()).is_some() { HALL_PITCH_DEG } else { HOME_PITCH_DEG } + 9.0 * narrow;
     let inner = free * Vec2::new(0.955 + 0.02 * narrow, 0.96);
     fit(&yard_points(scene), HOME_YAW_DEG, pitch, inner, canvas_height)
+}
+
+/// The view of one pod of a hall.
+pub fn pod(scene: &SceneState, pod: usize, free: Vec2, canvas_height: f32) -> Option<View> {
+    let bounds = Hall::of(scene.racks.len())?.pod(pod)?.bounds;
+    let corners = [(-0.5, 0.0, 0.5), (0.5, 0.0, 0.5), (-0.5, 1.0, -0.45), (0.5, 1.0, -0.45)];
+    let points = corners.map(|corner| bounds.pose.world(bounds.size * Vec3::from(corner)));
+    Some(fit_racks(
+        &points,
+        bounds.pose.scale,
+        (HOME_YAW_DEG / 2.0, HALL_PITCH_DEG),
+        free * 0.97,
+        canvas_height,
+    ))
 }
 
 /// The view of an election: the replicas, with room for votes above them and names below.
@@ -71,11 +105,10 @@ pub fn control_plane(scene: &SceneState, free: Vec2, canvas_height: f32) -> View
     fit(&points, HOME_YAW_DEG, HOME_PITCH_DEG, free, canvas_height)
 }
 
-/// The view of one rack and the front of the queue. A cluster with a single row of racks is shown whole.
+/// The view of one rack and the front of the queue. A cluster that isn't in a hall is shown whole.
 pub fn rack_and_queue(scene: &SceneState, rack: RackId, free: Vec2, canvas_height: f32) -> View {
     let (whole, places) = (home(scene, free, canvas_height), rack_places(scene.racks.len()));
-    let has_rows = places.last().is_some_and(|place| place.row > 0);
-    let Some(place) = places.get(rack.0 as usize).filter(|_| has_rows) else { return whole };
+    let Some(place) = places.get(rack.0 as usize).filter(|place| place.angle.is_none()) else { return whole };
     let mut points = vec![SIGNAL + Vec3::new(0.6, 0.0, 0.6), lane_pose(3.0).world(Vec3::Z * LANE_NUMBERS)];
     points.extend([-1.5, 1.5].map(|x| place.pose.world(Vec3::new(x, RACK.y + 0.6, 0.0))));
     fit(&points, HOME_YAW_DEG, whole.pitch_deg, free * 0.92, canvas_height)
@@ -94,7 +127,7 @@ pub fn racks(scene: &SceneState, first: RackId, last: RackId, free: Vec2, canvas
         return home(scene, free, canvas_height);
     }
     let yaw = yaws.iter().sum::<f32>() / yaws.len() as f32 + HOME_YAW_DEG;
-    fit(&points, yaw, HOME_PITCH_DEG + 3.0, free * 0.96, canvas_height)
+    fit_racks(&points, rack_scale(scene.racks.len()), (yaw, HOME_PITCH_DEG + 3.0), free * 0.96, canvas_height)
 }
 
 /// The view into an open node: from the side on a wide canvas, and along the drawer on an upright one.
@@ -107,19 +140,18 @@ pub fn open_node(drawer: &Drawer, free: Vec2, canvas_height: f32) -> View {
         [(-0.5, 0.0), (0.5, 0.0), (-0.5, 0.14), (0.5, 0.14)].map(|(x, y)| Vec3::new(x * WIDTH, y, z))
     });
     let points: Vec<Vec3> = corners.map(|corner| drawer.pose.world(corner)).collect();
-    fit(&points, yaw, pitch, free * 0.97, canvas_height)
+    fit_racks(&points, drawer.pose.scale, (yaw, pitch), free * 0.97, canvas_height)
 }
 
 /// The view of the racks from the front, with the leaves and spines above them.
 pub fn network(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let Some(network) = &scene.hardware.network else { return home(scene, free, canvas_height) };
     let mut points = Vec::new();
-    let has_traffic = |placed: &PlacedRack<'_>| {
-        placed.rack.nodes.iter().any(|node| network.flows.iter().any(|flow| flow.node == node.id))
+    let is_shown = |placed: &&PlacedRack<'_>| {
+        let is_cabled = |(rack, _): &(usize, u32)| *rack == placed.rack.id.0 as usize;
+        placed.place.angle.is_some() || network.cables.iter().any(is_cabled)
     };
-    for placed in
-        placed_racks(scene).iter().filter(|placed| placed.place.row == network.row || has_traffic(placed))
-    {
+    for placed in placed_racks(scene).iter().filter(is_shown) {
         points.extend([-0.6, 0.6].map(|x| placed.place.pose.world(Vec3::new(x, -0.3, RACK.z / 2.0))));
     }
     let rows = SwitchRows::of(scene, network);
@@ -129,8 +161,8 @@ pub fn network(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     {
         points.extend([-0.6, 0.6].map(|x| pose.world(size * Vec3::new(x, 3.0, 0.0))));
     }
-    let pitch = if network.row == 0 { 19.0 } else { 32.0 };
-    fit(&points, 0.0, pitch, free * 0.96, canvas_height)
+    let pitch = if Hall::of(scene.racks.len()).is_some() { 32.0 } else { 19.0 };
+    fit_racks(&points, rack_scale(scene.racks.len()), (0.0, pitch), free * 0.96, canvas_height)
 }
 
 /// Points that must be seen at home. The far end of a long queue may leave the picture.
@@ -144,7 +176,11 @@ fn yard_points(scene: &SceneState) -> Vec<Vec3> {
             points.extend([corner(0.5), corner(-0.5)]);
         }
     }
-    for pose in spine_poses(scene.spines.len()) {
+    let hall = Hall::of(scene.racks.len());
+    if let Some(Bounds { pose, size }) = hall.map(|hall| hall.floor()) {
+        points.extend([-0.5, 0.5].map(|x| pose.world(size * Vec3::new(x, 0.0, 0.5))));
+    }
+    for pose in spine_poses(scene.spines.len()).into_iter().filter(|_| hall.is_none()) {
         points.push(pose.at.with_y(SPINE_HEIGHT + SPINE.y));
     }
     for block in lane_blocks(&scene.queue).iter().filter(|block| block.along < 4.3) {
@@ -156,15 +192,15 @@ fn yard_points(scene: &SceneState) -> Vec<Vec3> {
 /// The view that frames one thing, from where the camera looks now.
 pub fn frame(bounds: &Bounds, now: &View, free: Vec2, canvas_height: f32) -> View {
     // A small thing is shown with its surroundings: at least 1.6 m.
-    let half = (bounds.size * 0.5).max(Vec3::splat(0.8));
-    let middle = bounds.pose.at + Vec3::Y * bounds.size.y / 2.0;
+    let half = (bounds.size * 0.5).max(Vec3::splat(0.8)) * bounds.pose.scale;
+    let middle = bounds.pose.world(Vec3::Y * bounds.size.y / 2.0);
     let corners: Vec<Vec3> = (0..8)
         .map(|i| {
             let sign = |bit: i32| if i & bit == 0 { -1.0 } else { 1.0 };
             middle + half * Vec3::new(sign(1), sign(2), sign(4))
         })
         .collect();
-    fit(&corners, now.yaw_deg, now.pitch_deg, free * 0.8, canvas_height)
+    fit_racks(&corners, bounds.pose.scale, (now.yaw_deg, now.pitch_deg), free * 0.8, canvas_height)
 }
 
 #[cfg(test)]
@@ -189,7 +225,7 @@ mod tests {
     proptest! {
         #[test]
         fn every_point_is_inside_the_rectangle(
-            racks in 1_u32..80,
+            racks in prop_oneof![1_u32..80, Just(512)],
             width in 250.0_f32..1600.0,
             height in 250.0_f32..900.0,
         ) {

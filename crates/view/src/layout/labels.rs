@@ -7,15 +7,17 @@ use switchyard_actions::words::{capitalised, counted, ordinal};
 use switchyard_model::{NodeId, ReplicaId};
 
 use super::control::{LogLevels, replica_pose};
+use super::hall::Hall;
 use super::lane::{lane_blocks, lane_pose};
 use super::measures::{
     COLUMN, CONTROL_RADIUS, LANE_DEPTH, PLATFORM_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SLICES_SHOWN, STORAGE,
     TIMER_RADIUS,
 };
+use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::{PlacedRack, Showing, full_racks, placed_racks, rack_places};
 use super::services::services_platform;
-use crate::scene_state::{Health, Rack, Role, SceneState, Service, ServiceKind, ServiceState};
+use crate::scene_state::{Health, Node, Rack, Role, SceneState, Service, ServiceKind, ServiceState};
 
 /// Words at a place.
 #[derive(Clone, Debug, PartialEq)]
@@ -132,7 +134,9 @@ pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
     if !names_replicas && !has_fault {
         out.iter_mut().for_each(|leader| "Leader".clone_into(&mut leader.text));
     }
-    if let Some(first) = rack_places(scene.racks.len()).first() {
+    if Hall::of(scene.racks.len()).is_some_and(|hall| hall.pod_count() > 1) {
+        out.extend(main_job(scene));
+    } else if let Some(first) = rack_places(scene.racks.len()).first() {
         // An NVL72 has its switch trays at half height.
         let height = if scene.hardware.build.rack_switches > 0 { 0.9 } else { 0.45 };
         let beside = first.pose.world(Vec3::new(-RACK.x * 1.25, RACK.y * height, RACK.z / 2.0));
@@ -188,8 +192,11 @@ pub(super) fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
         let text =
             if is_cut && rack.is_apart() { format!("{} cut off", rack.name) } else { rack.name.to_string() };
         out.push(Label::new(at, text, LabelKind::Rack).of(Thing::Rack(rack.id)));
-        for (i, node) in
-            rack.nodes.iter().enumerate().filter(|(_, node)| is_front && node.health != Health::Up)
+        for (i, node) in rack
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(_, node)| place.angle.is_some() && node.health != Health::Up)
         {
             let lip = shape.face(i).0.part(glam::vec2(0.0, -0.3), glam::Vec2::ZERO).point(0.0);
             let edge = place.pose.world(lip - Vec3::X * shape.size.x / 2.0);
@@ -206,16 +213,48 @@ pub(super) fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
     }
 }
 
-/// Far racks have no room for names: each row says left of it which ones stand there.
+/// Far racks have no room for names: each row says left of it which ones stand there. Several pods have [names](pod_names) instead.
 fn far_rows(scene: &SceneState, out: &mut Vec<Label>) {
     let racks = placed_racks(scene);
-    for row in
-        racks.chunk_by(|a, b| a.place.row == b.place.row).filter(|row| row[0].showing == Showing::Block)
-    {
+    let is_one_pod = racks.last().is_some_and(|last| last.place.pod == 0);
+    let rows = racks.chunk_by(|a, b| a.place.row == b.place.row);
+    for row in rows.filter(|row| is_one_pod && row[0].showing == Showing::ByDistance) {
         let at = row[0].place.pose.world(Vec3::new(-RACK.x * 0.8, 0.0, RACK.z / 2.0));
         let text = format!("{} to {}", row[0].rack.name, row[row.len() - 1].rack.name);
         out.push(Label::new(at, text, LabelKind::Row));
     }
+}
+
+/// The name of each pod of a hall that has several, and its front left corner. Kubernetes has pods of its own, so there they are blocks.
+pub fn pod_names(scene: &SceneState) -> Vec<(String, Vec3)> {
+    let Some(hall) = Hall::of(scene.racks.len()).filter(|hall| hall.pod_count() > 1) else {
+        return Vec::new();
+    };
+    let word = if scene.is_kubernetes { "Block" } else { "Pod" };
+    let corner = |bounds: Bounds| bounds.pose.world(bounds.size * Vec3::new(-0.5, 0.0, 0.5));
+    hall.pods().zip(1..).map(|(pod, number)| (format!("{word} {number}"), corner(pod.bounds))).collect()
+}
+
+/// Names the job that runs on most of a hall's nodes, if there is one, above its last row.
+fn main_job(scene: &SceneState) -> Option<Label> {
+    let job_on = |node: &Node| Some(node.slots.first()?.run?.job);
+    let nodes = || scene.racks.iter().flat_map(|rack| &rack.nodes);
+    // A job that has more than half of the nodes wins this vote (Boyer and Moore).
+    let (job, _) = nodes().map(job_on).fold((None, 0), |(leader, lead), job| match lead {
+        0 => (job, 1),
+        _ => (leader, if job == leader { lead + 1 } else { lead - 1 }),
+    });
+    let count = nodes().filter(|node| job_on(node) == job).count();
+    let job = job.filter(|_| 2 * count > scene.node_names.len())?;
+    let has_job = |placed: &&PlacedRack<'_>| placed.rack.nodes.iter().any(|node| job_on(node) == Some(job));
+    let racks = placed_racks(scene);
+    let placed = racks.iter().filter(has_job).rev().max_by_key(|placed| placed.place.row)?;
+    let text = format!("Job {} runs on {}", scene.names.job(job), counted(count as u64, "node"));
+    Some(Label::new(
+        placed.place.pose.world(Vec3::new(7.0, placed.shape.size.y + 2.2, 0.0)),
+        text,
+        LabelKind::Tag,
+    ))
 }
 
 fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
@@ -274,7 +313,11 @@ fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
         let at = block.pose().world(Vec3::new(0.0, 0.0, LANE_DEPTH / 2.0 + 0.14));
         let kind = if i == 0 { LabelKind::Head } else { LabelKind::Position };
         // A block is cut into so many slices at most.
-        let wide = scene.queue.get(i).map(|job| job.nodes).filter(|nodes| *nodes > SLICES_SHOWN);
+        let wide = scene
+            .queue
+            .get(i)
+            .filter(|job| job.nodes > SLICES_SHOWN * job.nodes_per_slice)
+            .map(|job| job.nodes);
         let score =
             scene.scores.iter().find(|(job, _)| *job == block.job).map(|(_, score)| score_text(*score));
         let text = score.unwrap_or_else(|| ordinal(i as u64 + 1))
@@ -300,13 +343,20 @@ pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene_state::{Node, Waiting};
+    use crate::scene_state::Waiting;
     use switchyard_actions::words::rack_name;
     use switchyard_model::{JobId, RackId};
 
     #[test]
     fn what_is_not_drawn_is_counted() {
-        let job = |id| Waiting { job: JobId(id), colour: 0, nodes: 4, slots_per_node: 8, limit_min: 60 };
+        let job = |id| Waiting {
+            job: JobId(id),
+            colour: 0,
+            nodes: 4,
+            nodes_per_slice: 1,
+            slots_per_node: 8,
+            limit_min: 60,
+        };
         let scene = SceneState { queue: (0..40).map(job).collect(), pending: 369, ..SceneState::default() };
         let labels = labels(&scene);
         let drawn = labels.iter().filter(|l| matches!(l.kind, LabelKind::Position | LabelKind::Head)).count();
@@ -316,7 +366,14 @@ mod tests {
 
     #[test]
     fn a_job_that_is_wider_than_its_block_says_so() {
-        let job = |id, nodes| Waiting { job: JobId(id), colour: 0, nodes, slots_per_node: 8, limit_min: 60 };
+        let job = |id, nodes| Waiting {
+            job: JobId(id),
+            colour: 0,
+            nodes,
+            nodes_per_slice: 1,
+            slots_per_node: 8,
+            limit_min: 60,
+        };
         let scene = SceneState { queue: vec![job(1, 12), job(2, 100)], pending: 2, ..SceneState::default() };
         let texts: Vec<_> = labels(&scene).into_iter().map(|label| label.text).collect();
         assert_eq!(texts, ["1st", "2nd: 100 nodes"]);
@@ -331,8 +388,7 @@ mod tests {
             labels(&scene).into_iter().map(|label| label.text).collect::<Vec<_>>()
         };
         assert_eq!(names(40).len(), 40);
-        // 33 racks over rows that hold 10, 12 and 15.
-        assert_eq!(names(41)[7..], ["R8", "R9 to R17", "R18 to R28", "R29 to R41"]);
+        assert_eq!(names(41), ["R1 to R14", "R15 to R28", "R29 to R41"]);
     }
 
     #[test]
@@ -409,10 +465,10 @@ mod tests {
             |id| Rack { id: RackId(id), name: rack_name(RackId(id)).into(), nodes: vec![], traffic: 0.0 };
         let labels = labels(&SceneState { racks: (0..30).map(rack).collect(), ..SceneState::default() });
         let places = rack_places(30);
-        assert_eq!((labels.len(), places[29].row), (30, 2));
+        assert_eq!((labels.len(), places[29].row), (30, 1));
         for ((label, place), id) in labels.iter().zip(&places).zip(0..) {
             assert_eq!(label.thing, Some(Thing::Rack(RackId(id))));
-            let offset = label.at - place.pose.at;
+            let offset = place.pose.local(label.at);
             if place.row == 0 {
                 assert!(offset.y.abs() < 1e-4 && offset.length() > RACK.z / 2.0, "{label:?}");
             } else {

@@ -47,12 +47,16 @@ impl Block {
 pub fn lane_pose(along: f32) -> Pose {
     let angle = along / LANE_RADIUS;
     let at = GATE + LANE_RADIUS * Vec3::new(-angle.sin(), 0.0, angle.cos() - 1.0);
-    Pose { at: at.with_y(PLATFORM_HEIGHT), yaw: -angle }
+    Pose { at: at.with_y(PLATFORM_HEIGHT), yaw: -angle, scale: 1.0 }
+}
+
+fn slices(job: &Waiting) -> u32 {
+    job.nodes.div_ceil(job.nodes_per_slice).clamp(1, SLICES_SHOWN)
 }
 
 /// Size of a job's block: width by nodes, height by the logarithm of its limit, depth by slots per node.
 pub fn block_size(job: &Waiting) -> Vec3 {
-    let slices = job.nodes.clamp(1, SLICES_SHOWN) as f32;
+    let slices = slices(job) as f32;
     let height = 0.14 + 0.19 * (1.0 + job.limit_min as f32 / 30.0).log2();
     let depth = (f32::from(job.slots_per_node) * SLOT_DEPTH).max(SMALLEST_DEPTH);
     Vec3::new(slices * SLICE, height.min(1.9), depth)
@@ -72,7 +76,7 @@ pub fn lane_blocks(queue: &[Waiting]) -> Vec<Block> {
             colour: job.colour,
             along: from + size.x / 2.0,
             size,
-            slices: job.nodes.clamp(1, SLICES_SHOWN),
+            slices: slices(job),
             slots: job.slots_per_node,
         });
         from += size.x + LANE_GAP;
@@ -96,7 +100,7 @@ mod tests {
     use super::*;
 
     fn job(id: u64, nodes: u32) -> Waiting {
-        Waiting { job: JobId(id), colour: 0, nodes, slots_per_node: 8, limit_min: 480 }
+        Waiting { job: JobId(id), colour: 0, nodes, nodes_per_slice: 1, slots_per_node: 8, limit_min: 480 }
     }
 
     #[test]

@@ -5,10 +5,8 @@ use glam::Vec3;
 /// The point that everything faces: the signal's place on the floor.
 pub const CENTRE: Vec3 = Vec3::new(0.0, 0.0, 2.7);
 
-/// Radius of the first row of racks about the centre.
+/// Radius of the arc of racks about the centre.
 pub const RACK_RADIUS: f32 = 6.6;
-/// How much farther out each further row stands.
-pub const RACK_ROW: f32 = 2.3;
 /// Distance of neighbouring racks along the arc.
 pub const RACK_SPACING: f32 = 1.14;
 /// Width, height and depth of a rack.

@@ -67,7 +67,7 @@ pub(super) fn pick_hardware(scene: &SceneState, ray: &Ray, offer: &mut impl FnMu
     for placed in placed_racks(scene).iter().filter(|placed| placed.showing != Showing::Hidden) {
         let (whole, pose) = (rack_bounds(placed), &placed.place.pose);
         let with_parts = Bounds { size: whole.size + Vec3::Z * 2.0 * RELIEF, ..whole };
-        if placed.showing == Showing::Full && with_parts.hit(ray).is_some() {
+        if with_parts.hit(ray).is_some() {
             for (place, node) in placed.rack.nodes.iter().enumerate() {
                 if scene.hardware.open_node() != Some(node.id) {
                     for (thing, patch) in parts_on_face(scene, placed, place) {

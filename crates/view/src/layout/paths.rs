@@ -4,9 +4,9 @@ use glam::Vec3;
 use switchyard_sim::Endpoint;
 
 use super::control::{LogLevels, replica_pose};
-use super::measures::{CABLE_SAG, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRACK_FROM};
+use super::measures::{CABLE_SAG, HEAD_HEIGHT, RACK, RACK_RADIUS, SIGNAL, SIGNAL_HEIGHT, SPINE, TRACK_FROM};
 use super::pose::Pose;
-use super::racks::{node_face, rack_places, row_radius};
+use super::racks::{node_face, rack_places};
 use crate::scene_state::{Role, SceneState};
 
 /// A hanging cable from `a` to `b` as `steps` pieces.
@@ -35,7 +35,7 @@ pub fn arc(radius: f32, from: f32, to: f32, y: f32) -> Vec<Vec3> {
 
 /// The track from the signal to the foot of a rack in the first row: begin and end of its middle line.
 pub fn track(angle: f32) -> (Vec3, Vec3) {
-    let foot = row_radius(0) - RACK.z / 2.0 - 0.04;
+    let foot = RACK_RADIUS - RACK.z / 2.0 - 0.04;
     (Pose::on_arc(TRACK_FROM, angle).at, Pose::on_arc(foot, angle).at)
 }
 
@@ -110,7 +110,7 @@ pub fn slot_pose(scene: &SceneState, node: switchyard_model::NodeId, slot: u8) -
 
 /// The outermost angle of the first row, in radians; the gantry stands outside it.
 pub fn opening(racks: usize) -> f32 {
-    rack_places(racks).iter().map(|place| place.angle.abs()).fold(0.0, f32::max)
+    rack_places(racks).iter().filter_map(|place| place.angle).map(f32::abs).fold(0.0, f32::max)
 }
 
 #[cfg(test)]

@@ -139,7 +139,7 @@ pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
     }
     let Thing::Job(job) = thing else { return bounds_of(scene, thing) };
     let around = |slots: Vec<Bounds>| {
-        let reach = slots.iter().map(|slot| (slot.pose.at, slot.pose.at + slot.size));
+        let reach = slots.iter().map(|slot| (slot.pose.at, slot.pose.at + slot.size * slot.pose.scale));
         let (low, high) = reach.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)))?;
         let middle = ((low + high) / 2.0).with_y(low.y);
         Some(Bounds { pose: Pose::upright(middle), size: high - low })
@@ -175,7 +175,14 @@ mod tests {
                 }],
                 traffic: 0.0,
             }],
-            queue: vec![Waiting { job: JobId(9), colour: 1, nodes: 2, slots_per_node: 4, limit_min: 60 }],
+            queue: vec![Waiting {
+                job: JobId(9),
+                colour: 1,
+                nodes: 2,
+                nodes_per_slice: 1,
+                slots_per_node: 4,
+                limit_min: 60,
+            }],
             spines: vec![0.0],
             services: [ServiceKind::Storage, ServiceKind::Accounting]
                 .map(|kind| Service { kind, state: ServiceState::Up, queue: 0.0 })

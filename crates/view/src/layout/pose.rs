@@ -11,6 +11,8 @@ pub struct Pose {
     pub at: Vec3,
     /// Turn about y in radians; 0 faces the viewer (+z).
     pub yaw: f32,
+    /// The length in the world of one meter of its own frame. It is below 1 in a large [hall](super::hall).
+    pub scale: f32,
 }
 
 impl Pose {
@@ -18,12 +20,12 @@ impl Pose {
     /// behind the centre, positive to the right.
     pub fn on_arc(radius: f32, angle: f32) -> Self {
         let at = CENTRE + radius * Vec3::new(angle.sin(), 0.0, -angle.cos());
-        Self { at, yaw: -angle }
+        Self { at, yaw: -angle, scale: 1.0 }
     }
 
     /// A pose without turn.
     pub const fn upright(at: Vec3) -> Self {
-        Self { at, yaw: 0.0 }
+        Self { at, yaw: 0.0, scale: 1.0 }
     }
 
     /// The same pose at height `y`.
@@ -33,22 +35,22 @@ impl Pose {
 
     /// Where a point of this pose's own frame lies in the world.
     pub fn world(&self, local: Vec3) -> Vec3 {
-        self.at + Quat::from_rotation_y(self.yaw) * local
+        self.at + Quat::from_rotation_y(self.yaw) * local * self.scale
     }
 
     /// Where a point of the world lies in this pose's own frame.
     pub fn local(&self, world: Vec3) -> Vec3 {
-        Quat::from_rotation_y(-self.yaw) * (world - self.at)
+        Quat::from_rotation_y(-self.yaw) * (world - self.at) / self.scale
     }
 
     /// A direction of the world, seen in this pose's own frame.
     pub fn local_direction(&self, world: Vec3) -> Vec3 {
-        Quat::from_rotation_y(-self.yaw) * world
+        Quat::from_rotation_y(-self.yaw) * world / self.scale
     }
 
     /// The pose of something that stands at `local` in this pose's own frame and faces the same way.
     pub fn child(&self, local: Vec3) -> Self {
-        Self { at: self.world(local), yaw: self.yaw }
+        Self { at: self.world(local), ..*self }
     }
 }
 

@@ -1,23 +1,26 @@
-//! Where the racks stand: in rows on arcs around the center. The first row has eight, and the outer rows are longer.
+//! Where the racks stand: up to eight in an arc around the center, and more than that in a [`Hall`].
 
 use std::cell::RefCell;
 
-use glam::Vec3;
-use switchyard_actions::thing::RACKS_IN_FIRST_ROW;
+use glam::{Vec2, Vec3};
+use switchyard_actions::thing::{RACKS_PER_POD, Thing};
 use switchyard_model::NodeId;
 
 use super::face::{Face, RackShape};
-use super::measures::{RACK_RADIUS, RACK_ROW, RACK_SPACING, SPINE_BEHIND, SPINE_HEIGHT};
+use super::hall::Hall;
+use super::measures::{RACK_RADIUS, RACK_SPACING, SPINE_BEHIND, SPINE_HEIGHT};
 use super::pose::Pose;
+use super::sight::Sight;
 use crate::scene_state::{Node, Rack, SceneState};
 
-/// A rack's place: its row from the front, its angle on the row's arc, and its pose.
+/// A rack's place: its row from the front, its pod, and its pose.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RackPlace {
     /// Row, 0 is the first.
     pub row: usize,
-    /// Angle on the arc in radians, 0 straight behind the centre.
-    pub angle: f32,
+    pub pod: usize,
+    /// Its angle on the arc in radians, where 0 is straight behind the center. `None` in a hall.
+    pub angle: Option<f32>,
     /// Where it stands, on the floor.
     pub pose: Pose,
 }
@@ -37,11 +40,27 @@ const NEIGHBORS: usize = 3;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Showing {
     Full,
-    /// It is too far away to see its nodes, so it is one block.
-    Block,
+    /// It is one of many, so its [detail](PlacedRack::detail) depends on the camera.
+    ByDistance,
     /// It would be in the way of an open node.
     Hidden,
 }
+
+/// What is drawn of a rack from the current camera.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RackDetail {
+    Hidden,
+    /// A tile for each node.
+    Nodes,
+    /// A tile for each GPU.
+    Gpus,
+    /// Every part.
+    Hardware,
+}
+
+/// The widths on screen, in logical pixels, from which a rack shows its GPUs, and all of its hardware.
+const GPUS_FROM: f32 = 26.0;
+const HARDWARE_FROM: f32 = 110.0;
 
 /// A rack with all that is needed to draw it.
 #[derive(Clone, Copy, Debug)]
@@ -61,7 +80,7 @@ pub fn placed_racks(scene: &SceneState) -> Vec<PlacedRack<'_>> {
         let showing = match open {
             Some((_, row)) if place.row < row => Showing::Hidden,
             Some((open, _)) if open.abs_diff(index) <= NEIGHBORS => Showing::Full,
-            _ if has_far_racks(places.len()) && place.row > 0 => Showing::Block,
+            _ if has_far_racks(places.len()) => Showing::ByDistance,
             _ => Showing::Full,
         };
         let shape = RackShape::new(&scene.hardware.build, rack.nodes.len());
@@ -70,7 +89,7 @@ pub fn placed_racks(scene: &SceneState) -> Vec<PlacedRack<'_>> {
     placed
 }
 
-/// The racks whose nodes are drawn.
+/// The racks whose hardware is drawn wherever the camera is.
 pub fn full_racks(scene: &SceneState) -> impl Iterator<Item = PlacedRack<'_>> {
     placed_racks(scene).into_iter().filter(|placed| placed.showing == Showing::Full)
 }
@@ -83,42 +102,42 @@ pub fn node_face(scene: &SceneState, id: NodeId) -> Option<(&Node, Face, Pose)> 
     Some((&nodes[place], face, rack_places(scene.racks.len()).get(rack)?.pose))
 }
 
+/// The pod that a click on `thing` zooms in on, because its rack is too small on screen for the click to mean one node.
+pub fn distant_pod(scene: &SceneState, sight: &Sight, thing: Thing) -> Option<u32> {
+    let rack = match thing {
+        Thing::Rack(rack) | Thing::Leaf(rack) => rack.0 as usize,
+        _ => scene.find_node(thing.node()?)?.0,
+    };
+    let placed = *placed_racks(scene).get(rack)?;
+    (scene.racks.len() > RACKS_PER_POD && placed.detail(sight) == RackDetail::Nodes)
+        .then_some(placed.place.pod as u32)
+}
+
 impl PlacedRack<'_> {
     /// The middle of the face of the node at `place`, in the world.
     pub fn node_front(&self, place: usize) -> Vec3 {
         self.place.pose.world(self.shape.face(place).0.point(0.0))
     }
-}
 
-pub fn row_radius(row: usize) -> f32 {
-    RACK_RADIUS + RACK_ROW * row as f32
-}
-
-/// How many racks fit into a row: as many as the arc over the first row's opening angle holds.
-fn row_capacity(row: usize) -> usize {
-    let opening = (RACKS_IN_FIRST_ROW - 1) as f32 * RACK_SPACING / RACK_RADIUS;
-    1 + (opening * row_radius(row) / RACK_SPACING + 1e-3) as usize
-}
-
-/// How many racks stand in each row: the first is full, the others share what is left by their lengths, so that no
-/// row has a lonely rack.
-fn row_counts(count: usize) -> Vec<usize> {
-    let mut rows = vec![count.min(RACKS_IN_FIRST_ROW)];
-    let mut left = count - rows[0];
-    let mut capacities = Vec::new();
-    while capacities.iter().sum::<usize>() < left {
-        capacities.push(row_capacity(capacities.len() + 1));
+    pub fn detail(&self, sight: &Sight) -> RackDetail {
+        let pose = &self.place.pose;
+        let width = sight.pixels_per_meter(pose.at) * pose.scale * self.shape.size.x;
+        let is_in_view = || {
+            let middle = sight.point(pose.world(Vec3::Y * self.shape.size.y / 2.0));
+            let reach = sight.canvas / 2.0 + width * Vec2::new(1.0, 2.0);
+            middle.is_some_and(|middle| (middle - sight.canvas / 2.0).abs().cmplt(reach).all())
+        };
+        match self.showing {
+            Showing::Hidden => RackDetail::Hidden,
+            Showing::Full => RackDetail::Hardware,
+            Showing::ByDistance if width < GPUS_FROM || !is_in_view() => RackDetail::Nodes,
+            Showing::ByDistance if width < HARDWARE_FROM => RackDetail::Gpus,
+            Showing::ByDistance => RackDetail::Hardware,
+        }
     }
-    for (i, &capacity) in capacities.iter().enumerate() {
-        let total: usize = capacities[i..].iter().sum();
-        let here = (left * capacity).div_ceil(total).min(capacity);
-        rows.push(here);
-        left -= here;
-    }
-    rows
 }
 
-/// Places of `count` racks, from left to right and from the front row to the back.
+/// Places of `count` racks, pod by pod, from left to right and from the front row to the back.
 pub fn rack_places(count: usize) -> Vec<RackPlace> {
     // Every frame asks several times for the same places, and a large cluster has hundreds.
     thread_local!(static LAST: RefCell<Vec<RackPlace>> = const { RefCell::new(Vec::new()) });
@@ -131,15 +150,14 @@ pub fn rack_places(count: usize) -> Vec<RackPlace> {
 }
 
 fn compute_places(count: usize) -> Vec<RackPlace> {
-    let mut places = Vec::with_capacity(count);
-    for (row, here) in row_counts(count).into_iter().enumerate() {
-        let step = RACK_SPACING / row_radius(row);
-        for i in 0..here {
-            let angle = (i as f32 - (here - 1) as f32 / 2.0) * step;
-            places.push(RackPlace { row, angle, pose: Pose::on_arc(row_radius(row), angle) });
-        }
+    if let Some(hall) = Hall::of(count) {
+        return (0..count).map(|rack| hall.place(rack)).collect();
     }
-    places
+    let on_arc = |rack: usize| {
+        let angle = (rack as f32 - (count - 1) as f32 / 2.0) * (RACK_SPACING / RACK_RADIUS);
+        RackPlace { row: 0, pod: 0, angle: Some(angle), pose: Pose::on_arc(RACK_RADIUS, angle) }
+    };
+    (0..count).map(on_arc).collect()
 }
 
 /// Poses of `count` spine switches, on their underside.
@@ -166,22 +184,6 @@ mod tests {
             let gap = pair[0].pose.at.distance(pair[1].pose.at);
             assert!(gap > RACK.x, "racks overlap: {gap}");
         }
-        assert!((places[0].angle + places[7].angle).abs() < 1e-5, "the row is centred");
-    }
-
-    #[test]
-    fn rows_grow_outwards_and_hold_every_rack() {
-        assert_eq!(row_capacity(0), 8);
-        assert_eq!(row_capacity(1), 10);
-        assert_eq!(row_counts(3), [3]);
-        // 24 racks over rows that hold 10, 12 and 15
-        assert_eq!(row_counts(32), [8, 7, 8, 9]);
-        let places = rack_places(200);
-        assert_eq!(places.len(), 200);
-        for (i, a) in places.iter().enumerate() {
-            for b in &places[..i] {
-                assert!(a.pose.at.distance(b.pose.at) > RACK.x);
-            }
-        }
+        assert!((places[0].pose.at.x + places[7].pose.at.x).abs() < 1e-5, "the row is centred");
     }
 }

@@ -12,7 +12,6 @@ use super::traffic::TrafficCache;
 use crate::hardware_words::{link_rate, nic_rate};
 use crate::inspector::job_of;
 use crate::job_colors::JobColours;
-use crate::layout::racks::rack_places;
 use crate::scene_hardware::{
     Bottleneck, Build, Condition, Flow, HardwareState, Instance, MIG_SLOTS, Network, OpenNode,
 };
@@ -176,10 +175,6 @@ fn network(world: &World, fabric: &Fabric, thing: Thing, cache: &mut TrafficCach
         let leaves = (0..fabric.hardware().network.nics).filter_map(|nic| fabric.leaf_of(*first, nic));
         network.cables.extend(leaves.filter(|leaf| network.leaves.contains(leaf)).map(|leaf| (index, leaf)));
     }
-    let busy_racks =
-        network.flows.iter().filter_map(|flow| Some(world.fleet().node(flow.node)?.rack.0 as usize));
-    let farthest = busy_racks.max().or(network.cables.last().map(|cable| cable.0)).unwrap_or(0);
-    network.row = rack_places(world.fleet().racks().len()).get(farthest).map_or(0, |place| place.row);
     Some(network)
 }
 

@@ -1,0 +1,73 @@
+//! What is drawn flat over a data hall: the pins on failed nodes, and a button with the name of each pod.
+
+use egui::{Align2, Area, Color32, Context, Id, Painter, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2};
+use switchyard_actions::intent::Intent;
+use switchyard_view::layout::pins::Pin;
+
+use crate::control::{Control, Look};
+use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
+use crate::widgets::strong_font;
+
+const RADIUS: f32 = 11.0;
+const STEM: f32 = 34.0;
+/// How long a new pin pulses.
+pub const PULSE_SECS: f32 = 0.9;
+const BUTTON_HEIGHT: f32 = 24.0;
+
+/// Paints a pin that appeared `age` seconds ago, and returns the space that it takes.
+pub fn paint_pin(painter: &Painter, free: Rect, pin: &Pin, age: f32) -> Option<Rect> {
+    let foot = Some(pos2(pin.at.x, pin.at.y)).filter(|foot| free.contains(*foot))?;
+    let colors = UiColours::of_context(painter.ctx());
+    // Near an edge, the head hangs below the node and the name goes to its left.
+    let head = foot + vec2(0.0, if foot.y - STEM - RADIUS < free.top() { STEM } else { -STEM });
+    let text = painter.layout_no_wrap(pin.text.clone(), strong_font(13.0), colors.text);
+    let size = vec2(text.size().x + 2.0 * RADIUS + 13.0, 2.0 * RADIUS);
+    let (pill, text_left) = if head.x - RADIUS + size.x <= free.right() {
+        (Align2::LEFT_CENTER.anchor_size(head - vec2(RADIUS, 0.0), size), head.x + RADIUS + 4.0)
+    } else {
+        (Align2::RIGHT_CENTER.anchor_size(head + vec2(RADIUS, 0.0), size), head.x + RADIUS + 9.0 - size.x)
+    };
+    if age < PULSE_SECS {
+        let progress = age / PULSE_SECS;
+        painter.circle_stroke(
+            foot,
+            6.0 + 34.0 * progress,
+            Stroke::new(2.5, colors.bad.gamma_multiply(1.0 - progress)),
+        );
+    }
+    for radius in [9.0, 13.0, 17.0] {
+        painter.circle_filled(foot, radius, colors.bad.gamma_multiply(0.1));
+    }
+    painter.line_segment([foot, head], Stroke::new(2.0, colors.bad));
+    painter.circle(foot, 3.5, colors.bad, Stroke::new(1.0, Color32::WHITE));
+    painter.rect(pill, RADIUS, colors.panel, Stroke::new(1.0, colors.bad), StrokeKind::Inside);
+    painter.circle_filled(head, RADIUS, colors.bad);
+    for arm in [vec2(4.0, 4.0), vec2(4.0, -4.0)] {
+        painter.line_segment([head - arm, head + arm], Stroke::new(2.0, Color32::WHITE));
+    }
+    painter.galley(pos2(text_left, head.y - text.size().y / 2.0), text, colors.text);
+    Some(pill.union(Rect::from_center_size(foot, Vec2::splat(RADIUS))))
+}
+
+/// A button that zooms in on a pod, which starts at the pod's front left corner. It is left out if it would cover a pin.
+pub fn pod_button(
+    ctx: &Context,
+    free: Rect,
+    (pod, name, corner): (u32, &str, Pos2),
+    pins: &[Rect],
+    out: &mut Outbox,
+) {
+    let rect = Rect::from_min_size(corner - vec2(4.0, 0.9 * BUTTON_HEIGHT), vec2(60.0, BUTTON_HEIGHT));
+    if !free.contains_rect(rect) || pins.iter().any(|pin| pin.intersects(rect)) {
+        return;
+    }
+    Area::new(Id::new(("pod", pod))).fixed_pos(rect.min).movable(false).constrain(false).fade_in(false).show(
+        ctx,
+        |ui| {
+            ui.set_min_size(rect.size());
+            let button = Control::new(name, Look::Quiet).size(13.0);
+            button.sends(ui, rect, Intent::ShowPod(pod), "Zoom in on these racks. Esc zooms out.", out);
+        },
+    );
+}

@@ -1,0 +1,68 @@
+//! Draws the pins and pod buttons of a data hall over the scene.
+
+use std::collections::BTreeMap;
+
+use bevy::ecs::system::SystemParam;
+use bevy::prelude::*;
+use switchyard_model::NodeId;
+use switchyard_panels::{PULSE_SECS, paint_pin, pod_button};
+use switchyard_view::embed::Controls;
+use switchyard_view::layout::labels::pod_names;
+use switchyard_view::layout::pins::pins;
+use switchyard_view::scene_state::SceneState;
+
+use crate::camera::Sight;
+use crate::panels::PanelIntents;
+use crate::redraw::RedrawState;
+use crate::scene::ReducedMotion;
+use crate::web::guest::CurrentSurroundings;
+
+/// A narrower scene has no room for the names of the pods.
+const NARROWEST: f32 = 560.0;
+
+#[derive(SystemParam)]
+pub(super) struct HallOverlay<'w, 's> {
+    time: Res<'w, Time<Real>>,
+    reduced: Res<'w, ReducedMotion>,
+    around: Res<'w, CurrentSurroundings>,
+    intents: ResMut<'w, PanelIntents>,
+    redraw: ResMut<'w, RedrawState>,
+    /// When each failed node got its pin.
+    pinned_at: Local<'s, BTreeMap<NodeId, f32>>,
+}
+
+impl HallOverlay<'_, '_> {
+    /// Returns the text and place of each pin.
+    pub(super) fn draw(
+        &mut self,
+        painter: &egui::Painter,
+        free: egui::Rect,
+        scene: &SceneState,
+        sight: &Sight,
+    ) -> Vec<(String, egui::Rect)> {
+        let (now, before) = (self.time.elapsed_secs(), std::mem::take(&mut *self.pinned_at));
+        let mut painted = Vec::new();
+        for pin in pins(scene, sight) {
+            let times = pin.nodes.iter().map(|node| (*node, before.get(node).copied().unwrap_or(now)));
+            let age = if self.reduced.0 {
+                PULSE_SECS
+            } else {
+                times.clone().map(|(_, at)| now - at).fold(f32::MAX, f32::min)
+            };
+            self.pinned_at.extend(times);
+            if age < PULSE_SECS {
+                self.redraw.wake();
+            }
+            painted.extend(paint_pin(painter, free, &pin, age).map(|rect| (pin.text, rect)));
+        }
+        let is_close_up = scene.hardware.open.is_some() || scene.hardware.network.is_some();
+        if free.width() >= NARROWEST && !is_close_up && self.around.0.controls != Controls::None {
+            let taken: Vec<egui::Rect> = painted.iter().map(|(_, rect)| *rect).collect();
+            for (pod, (name, corner)) in (0..).zip(pod_names(scene)) {
+                let Some(corner) = sight.on_page(corner) else { continue };
+                pod_button(painter.ctx(), free, (pod, &name, corner), &taken, &mut self.intents.0);
+            }
+        }
+        painted
+    }
+}

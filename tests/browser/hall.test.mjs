@@ -1,0 +1,72 @@
+// Large clusters in the data hall: pods, failure pins and zooming.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { PHONE, useBrowser } from './harness/browser.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+useBrowser();
+
+/** @typedef {import('./harness/visit.mjs').Visit} Visit */
+
+/**
+ * Waits for the pin with this text, and returns its rectangle.
+ * @param {Visit} visited
+ * @param {string} text
+ */
+async function pin(visited, text) {
+  await visited.settle();
+  const state = await visited.until(`the pin ${text}`, (now) => now.captions.labels.includes(text));
+  return state.captions.placed_labels.find((label) => label.text === text)?.rect ?? assert.fail();
+}
+
+/** @param {Visit} visited */
+const camera = async (visited) =>
+  new URLSearchParams(await visited.page.evaluate(() => window.wasmBindings.switchyard_link())).get('cam');
+
+test("a visitor opens Llama 3's cluster, finds a failed node, and zooms in and out", async (t) => {
+  const visited = await visitReady(t);
+  await visited.act({ show_policies: true });
+  await visited.press("Llama 3's 16,384 GPUs");
+  await visited.untilCaption(/every 3 hours\. That is Meta's published rate.*assumptions/);
+  await visited.runTo(1200);
+  await visited.settle();
+  await visited.shot('hall');
+
+  for (const node of [345, 1126, 1127]) await visited.act({ kill: { node } });
+  const far = await pin(visited, 'n0346');
+  await pin(visited, '2 nodes');
+  await visited.shot('hall-failures');
+
+  await visited.press('Pod 2');
+  await visited.page.mouse.move(0, 0);
+  await visited.settle();
+  assert.notEqual(await camera(visited), null);
+  const near = await pin(visited, 'n0346');
+  assert.ok(Math.abs(near[2] - near[0] - (far[2] - far[0])) < 1, 'a pin keeps its size');
+  await visited.shot('hall-pod');
+
+  await visited.key('Escape');
+  await visited.settle();
+  assert.equal(await camera(visited), null);
+
+  await visited.act('show_next_down');
+  await visited.settle();
+  await visited.shot('hall-node');
+  await visited.act({ open_node: 100 });
+  await visited.settle();
+  await visited.until('the parts are named', (now) => now.captions.labels.includes('GPU 0'));
+  await visited.shot('hall-open-node');
+  assertNoErrors(visited);
+});
+
+test('on a phone, a tap on distant racks zooms in on their pod', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&nodes=2048&i=20:crash_node:n1400&t=30&paused=1', settings: PHONE });
+  const [left, , , bottom] = await pin(visited, 'n1401');
+  await visited.shot('hall-phone');
+  await visited.tap(left + 11, bottom - 5);
+  await visited.settle();
+  assert.match((await camera(visited)) ?? '', /^-?\d/);
+  await visited.shot('hall-phone-pod');
+  assertNoErrors(visited);
+});
