@@ -247,7 +247,8 @@ fn a_recording_says_what_is_wrong_with_a_step() {
 fn scripts_are_handed_in_and_scored_on_seeds_that_the_student_never_saw() {
     let file = text_of("traces/labs/own-scheduler.json").replace("\"jobs\": 600", "\"jobs\": 200");
     let lab = Arc::new(Lab::read(file.as_bytes()).unwrap());
-    let shortest = "fn priority(job) { if job.gpus < 0 { 0 } else { -job.limit_minutes } } // </pre>, {";
+    let shortest =
+        "fn priority(job) { if job.gpus < 0 { 0 } else { -job.limit_minutes * job.gpus } } // </pre>, {";
     let mut page = Page::of(Arc::clone(&lab));
     page.press("Next").send(&LabIntent::Script("fn priority(job) { 0 }".into()));
     page.send(&LabIntent::Script(shortest.into()));

@@ -1,3 +1,0 @@
-fn priority(job) {
-    -job.limit_minutes
-}
