@@ -141,8 +141,13 @@ impl PageUi {
             caption: controls != Controls::None || view.state.captions(),
             lab: view.lab.is_some(),
             many_buttons: view.lab.as_ref().is_some_and(has_many_buttons),
-            worksheet: worksheet
-                .map(|_| self.worksheet.1.min(if has_slider { BELOW_SLIDER } else { f32::MAX })),
+            worksheet: worksheet.map(|_| {
+                self.worksheet.1.min(if has_slider && controls == Controls::Full {
+                    BELOW_SLIDER
+                } else {
+                    f32::MAX
+                })
+            }),
             diagram: view.diagram.is_some(),
             wide_diagram: view.diagram.as_ref().is_some_and(DiagramView::is_wide),
             // A diagram always leaves room for a verdict, so that it doesn't move when one appears.

@@ -91,7 +91,7 @@ pub(super) fn quiz_ui(ui: &mut Ui, view: &LabView, quiz: &Quiz, out: &mut Outbox
         ui.interact(rect, id, Sense::hover())
             .reads(|| if note.is_empty() { String::new() } else { format!("{note}: {}", choice.text) });
     }
-    if let Some(question) = &quiz.question {
+    if let Some(question) = quiz.question.as_ref().filter(|_| ui.clip_rect().height() >= 400.0) {
         ui.label(muted(ui, question));
     }
 }

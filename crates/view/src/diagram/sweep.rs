@@ -53,6 +53,12 @@ impl SweepChart {
             Unit::Step => {
                 Axis::from_zero(self.highest(), 0.001, &|secs| sweep.words(Some((secs * 1e6) as u64)))
             }
+            // Round ticks would otherwise take a percentage up to 120.
+            Unit::Count if (80.0..=100.0).contains(&self.highest()) => Axis::linear(
+                0.0,
+                100.0,
+                [0u32, 25, 50, 75, 100].map(|at| (at.into(), sweep.words(Some(at.into())))).into(),
+            ),
             Unit::Count | Unit::Replica => {
                 Axis::from_zero(self.highest(), 1.0, &|value| sweep.words(Some(value as u64)))
             }
