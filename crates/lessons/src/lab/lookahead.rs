@@ -13,21 +13,23 @@ const TOO_LONG: &str = "this step needs too many simulation events; shorten it, 
 pub(super) struct Lookahead {
     pub world: World,
     pub is_done: bool,
+    /// The events of one slice.
+    pub slice: u64,
     limit: SimTime,
     first_event: u64,
 }
 
 impl Lookahead {
     pub(super) fn new(world: World, limit: SimTime) -> Self {
-        Lookahead { first_event: world.steps(), world, is_done: false, limit }
+        Lookahead { first_event: world.steps(), world, is_done: false, slice: SLICE, limit }
     }
 
     /// Goes on for a slice. `ends` is asked between moments only, where the page's clock can stop too.
     pub(super) fn advance(&mut self, ends: &mut dyn FnMut(&World) -> bool) -> Result<(), String> {
-        let pause = self.world.steps() + SLICE;
+        let pause = self.world.steps() + self.slice;
         while !self.is_done && self.world.steps() < pause {
             let next = self.world.next_at().map_or(self.limit, |next| next.min(self.limit));
-            let reached = self.world.run_until(next, SLICE) == Progress::Reached;
+            let reached = self.world.run_until(next, self.slice) == Progress::Reached;
             self.is_done = reached && (next == self.limit || ends(&self.world));
         }
         if self.world.steps() - self.first_event > MOST_EVENTS { Err(TOO_LONG.to_owned()) } else { Ok(()) }

@@ -18,6 +18,8 @@ use super::lookahead::Lookahead;
 /// The setting number with which `LabIntent::Set` moves the slider. A tuning numbers its settings from 0.
 pub const SLIDER: usize = 100;
 const MOST_VALUES: usize = 24;
+/// The events of one frame. The visitor is already using the page, so this is less than a step's own slice.
+const SLICE: u64 = 1_000;
 const PLACEHOLDER: &str = "\"$value\"";
 
 #[derive(Debug, Deserialize)]
@@ -249,7 +251,9 @@ impl SweepRuns {
             };
             let world = sweep.sources[index].world()?;
             sweep.diagram.as_ref().map_or(Ok(()), |diagram| diagram.check(&world))?;
-            self.current = Some((index, Lookahead::new(world, SimTime::ZERO + sweep.lasts)));
+            let mut run = Lookahead::new(world, SimTime::ZERO + sweep.lasts);
+            run.slice = SLICE;
+            self.current = Some((index, run));
             self.slices += 1;
             return Ok(false);
         };
