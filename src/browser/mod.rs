@@ -120,6 +120,7 @@ pub(crate) enum Command<'a> {
         report: &'a str,
     },
     OpenManual,
+    OpenEssay,
     OpenInNewTab(&'a str),
 
     FinishLab(&'a str),

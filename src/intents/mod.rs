@@ -89,6 +89,7 @@ fn route(world: &mut World, intent: Intent) {
         Intent::Share => send(world, Share),
 
         Intent::OpenFilePicker => send(world, OpenDialog::FilePicker),
+        Intent::OpenEssay => send(world, OpenDialog::Essay),
         Intent::OpenManual => send(world, OpenDialog::Manual),
         Intent::Teach(TeachIntent::Assign) => send(world, OpenDialog::Assign),
         Intent::Teach(TeachIntent::Record) => send(world, OpenDialog::Recorder),

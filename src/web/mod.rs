@@ -18,6 +18,7 @@ use crate::browser::{Browser, Command};
 pub(crate) enum OpenDialog {
     FilePicker,
     Manual,
+    Essay,
     Assign,
     Recorder,
 }
@@ -37,6 +38,7 @@ fn open_dialogs(mut dialogs: MessageReader<OpenDialog>, browser: Res<Browser>) {
     for dialog in dialogs.read() {
         browser.run(match dialog {
             OpenDialog::FilePicker => Command::PickFile,
+            OpenDialog::Essay => Command::OpenEssay,
             OpenDialog::Manual => Command::OpenManual,
             OpenDialog::Assign => Command::OpenAssignDialog,
             OpenDialog::Recorder => Command::OpenRecorder,

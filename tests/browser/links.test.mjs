@@ -209,10 +209,12 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   assertNoErrors(visited);
 });
 
-test('the menu leads to the manual', PUBLISHED, async (t) => {
+test('the menu leads to the manual and the essay', PUBLISHED, async (t) => {
   const visited = await visitReady(t);
-  await visited.press('Menu');
-  const [tab] = await Promise.all([visited.page.waitForEvent('popup'), visited.press('Manual')]);
-  t.after(() => tab.close());
-  await tab.waitForURL(/manual\/index\.html$/);
+  for (const [item, folder] of [['Manual', 'manual'], ['Essay: Why is my job pending?', 'essay']]) {
+    await visited.press('Menu');
+    const [tab] = await Promise.all([visited.page.waitForEvent('popup'), visited.press(item)]);
+    await tab.waitForURL(`**/${folder}/index.html`);
+    await tab.close();
+  }
 });

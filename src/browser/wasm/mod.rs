@@ -88,6 +88,7 @@ impl Platform for Shell {
             Command::HideOpening => shell::hide_opening(),
             Command::ShowLinkError(message) => shell::notify(message),
             Command::Share { fragment, about, report } => shell::share(fragment, about, report),
+            Command::OpenEssay => shell::open_essay(),
             Command::OpenManual => shell::open_manual(),
             Command::OpenInNewTab(url) => shell::open(url, "_blank", "noopener,noreferrer"),
             Command::FinishLab(name) => shell::finish_lab(name),

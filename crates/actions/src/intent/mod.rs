@@ -210,6 +210,8 @@ pub enum Intent {
     Share,
     /// The site's manual opens in a new tab.
     OpenManual,
+    /// The essay that is published with the manual opens in a new tab.
+    OpenEssay,
     /// Whatever is on top goes away: help, import report, selection.
     Dismiss,
 }
