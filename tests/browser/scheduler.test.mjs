@@ -49,7 +49,7 @@ test('the editor behaves like a text field, and keeps its text', async (t) => {
   assert.equal(await editor.inputValue(), typed);
   await keys.press('Escape');
   await keys.press('Tab');
-  assert.equal(await page.locator('#script a:focus').count(), 1);
+  assert.equal(await page.locator('#script .fields :focus').count(), 1);
   const state = await visited.state();
   assert.deepEqual([state.playing, state.backfill, state.replicas.every(({ up }) => up)], [false, true, true]);
 

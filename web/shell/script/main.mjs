@@ -167,6 +167,10 @@ field.addEventListener('input', () => {
   followText();
 });
 // On a click, and not on focus: the layout must not change under the finger.
-field.addEventListener('click', () => setTyping(isTouch.matches && !options.framed));
+editor.addEventListener('click', ({ target }) => {
+  if (!isTouch.matches || options.framed || !(target instanceof Element) || target.closest('.fields, button')) return;
+  field.focus({ preventScroll: true });
+  setTyping(true);
+});
 document.addEventListener('selectionchange', () => document.activeElement === field && followText());
 for (const kind of ['resize', 'scroll']) visualViewport?.addEventListener(kind, () => section.classList.contains('typing') && setTyping(true));
