@@ -70,7 +70,7 @@ test('the old article leads to the essay, whose figures share one download and l
   await page.goto(`${address}examples/why-waiting.html`);
   await page.waitForURL(/essay/);
   await page.evaluate(() => Promise.all([...document.querySelectorAll('switch-yard')].filter(({ figure }) => figure).map((figure) => figure.load())));
-  assert.deepEqual(requests.map(({ name }) => name).filter((name) => /\.wasm|^index|stills/.test(name)), ['engine/core_bg.wasm']);
+  assert.deepEqual(requests.map(({ name }) => name).filter((name) => /\.wasm|^index|stills/.test(name)), ['engine/figures_bg.wasm']);
 });
 
 test('without JavaScript, each figure is a still picture', async (t) => {

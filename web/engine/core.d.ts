@@ -49,7 +49,7 @@ export class ClusterView {
 
 export function version(): string;
 
-/** A figure of `web/figure/`. Structured values are JSON, whose types are in `web/figure/types.d.ts`. */
+/** A figure of `web/figure/`, in figures.js and full.js. Structured values are JSON, whose types are in `web/figure/types.d.ts`. */
 export class LiveFigure {
   static described(attributes: string): LiveFigure;
   /** Only in the full module. */

@@ -2,12 +2,17 @@
 
 /** @typedef {typeof import('./core.js')} Bindings */
 
+const GZIP_MARK = 0x1f;
+
 export const IS_NODE = Boolean(globalThis.process?.versions?.node);
 
-/** The exports of `crates/js`. */
+/** The library's exports of `crates/js`. */
 export const loadCore = loader(() => import('./core.js'), new URL('./core_bg.wasm', import.meta.url));
 
-/** The same exports with the file readers. It doesn't need the core. */
+/** Only the exports for light figures, so that an article downloads less. */
+export const loadFigures = loader(() => import('./figures.js'), new URL('./figures_bg.wasm', import.meta.url));
+
+/** All exports, with the file readers. It doesn't need the other modules. */
 export const loadFull = loader(() => import('./full.js'), new URL('./full_bg.wasm', import.meta.url));
 
 /**
@@ -37,7 +42,10 @@ async function open(url) {
   if (url.protocol === 'file:') return (await importFromNode('node:fs/promises')).readFile(url);
   const response = await fetch(url);
   if (!response.ok) throw new Error(`Failed to load ${url}: HTTP ${response.status}.`);
-  return response;
+  if (!url.pathname.endsWith('.gz')) return response;
+  // The minimal folder has only the gzipped module. Some servers send it as an encoding, which the browser has already undone.
+  const bytes = new Uint8Array(await response.arrayBuffer());
+  return bytes[0] === GZIP_MARK ? new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).arrayBuffer() : bytes;
 }
 
 /**

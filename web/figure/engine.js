@@ -1,6 +1,6 @@
 // Opens a figure in the engine. All figures on a page share one download.
 
-import { loadCore, loadFull } from '../engine/load.js';
+import { loadFigures, loadFull } from '../engine/load.js';
 
 const ATTRIBUTES = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'controls', 'from', 'until', 't', 'seed', 'policy', 'state', 'lab'];
 
@@ -19,7 +19,7 @@ let turn = Promise.resolve();
 export async function openFigure(description) {
   const { state, lab } = JSON.parse(description);
   if (!state?.trim() && !lab?.trim()) {
-    const { LiveFigure } = await loadCore();
+    const { LiveFigure } = await loadFigures();
     return inTurn(() => LiveFigure.described(description));
   }
   // Only the larger module can open links.

@@ -14,6 +14,8 @@ import { colorWords, watchWords } from './words.js';
 
 /** How long the last frame stays before the figure repeats. */
 const HOLD_SECONDS = 4;
+/** When more figures than this are running, they take turns, so that the page stays responsive. */
+const DRAWN_PER_FRAME = 3;
 /** An arrow key moves the clock by this part of the whole. */
 const KEY_STEP = 1 / 30;
 
@@ -30,7 +32,12 @@ let request = 0;
 /** One loop drives all figures, and stops when none is running. @param {number} now */
 function tick(now) {
   const seconds = lastFrame ? Math.min((now - lastFrame) / 1000, 0.1) : 0;
-  for (const figure of running) figure.advance(seconds);
+  for (const [index, figure] of [...running].entries()) {
+    const isDrawn = index < DRAWN_PER_FRAME;
+    // A set keeps its order, so this sends the figure to the back of the line.
+    if (isDrawn && running.delete(figure)) running.add(figure);
+    figure.advance(seconds, isDrawn);
+  }
   lastFrame = running.size > 0 ? now : 0;
   request = running.size > 0 ? requestAnimationFrame(tick) : 0;
 }
@@ -140,12 +147,12 @@ export class Figure {
     return this.#state();
   }
 
-  /** @param {number} seconds of real time */
-  advance(seconds) {
+  /** @param {number} seconds of real time @param {boolean} isDrawn */
+  advance(seconds, isDrawn) {
     const { from, until, speed } = this.#outline;
     if (this.#time < until) {
       this.#time = Math.min(this.#time + seconds * speed, until);
-      this.#draw({ isMoving: true });
+      if (isDrawn || this.#time === until) this.#draw({ isMoving: true });
     } else if (this.#isTouched) {
       this.setPlaying(false);
     } else {

@@ -28,7 +28,7 @@ export const STYLE = `
   --muted: var(--switchyard-muted, color-mix(in srgb, var(--ink) 76%, var(--surface)));
   --line: color-mix(in srgb, var(--ink) 15%, var(--surface));
   --padding: 24px;
-  display: flex; flex-direction: column; height: 100%; border: 1px solid var(--line); border-radius: 12px;
+  contain: strict; display: flex; flex-direction: column; height: 100%; border: 1px solid var(--line); border-radius: 12px;
   color: var(--ink); background: var(--surface); direction: ltr; text-align: left; white-space: normal;
   font-size: 14px; font-weight: 400; font-style: normal; line-height: 1.25; letter-spacing: normal; text-indent: 0; text-transform: none;
 }

@@ -1,25 +1,34 @@
 // The minimal folder: what a site needs to show the app and the element, with one copy of each file.
 
+import { gzipSync } from 'node:zlib';
+
 /** @import { Files } from './files.mjs' */
 
 export const MINIMAL_ZIP = 'switchyard-minimal.zip';
 const LIMIT_BYTES = 12_000_000;
 const LEFT_OUT = /^(manual\/|essay\/|examples\/|manifest\.json$)|\.(br|zip|wasm|data\.js)$|(?<!\.wasm)\.gz$/;
-/** Figures need only the library's core. */
-const ENGINE_CORE = /^engine\/(load\.js|core\.js|core_bg\.wasm)$/;
+const FIGURES = 'engine/figures_bg.wasm';
+/** What light figures need of the engine. */
+const FOR_FIGURES = /^engine\/(load\.js|figures\.js|figures_bg\.wasm)$/;
 
 /**
- * Keeps only the gzipped module, which the page decompresses itself, so the download is the same on every host.
+ * Keeps only the gzipped modules, which the page decompresses itself, so the download is the same on every host.
  * @param {Files} published the folder of `cargo xtask dist`
  * @returns {Files}
  */
 export function minimalFolder(published) {
-  const files = new Map([...published].filter(([name]) => (name.startsWith('engine/') ? ENGINE_CORE.test(name) : !LEFT_OUT.test(name))));
+  const files = new Map([...published].filter(([name]) => (name.startsWith('engine/') ? FOR_FIGURES.test(name) : !LEFT_OUT.test(name))));
   const page = String(files.get('index.html'))
     .replace(/data-module="(.*?)"/, 'data-module="$1.gz"')
     // These would point to files that were left out.
     .replace(/ data-(gzip|version)=".*?"|\s*<link rel="help".*?>/g, '');
   files.set('index.html', Buffer.from(page));
+  const [figures, loader] = [files.get(FIGURES), files.get('engine/load.js')];
+  if (figures && loader) {
+    files.delete(FIGURES);
+    files.set(`${FIGURES}.gz`, gzipSync(figures, { level: 9 }));
+    files.set('engine/load.js', Buffer.from(String(loader).replace('figures_bg.wasm', '$&.gz')));
+  }
   const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
   if (bytes >= LIMIT_BYTES) throw new Error(`The minimal folder is ${bytes} bytes, but must be smaller than ${LIMIT_BYTES}.`);
   return files;

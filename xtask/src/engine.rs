@@ -9,7 +9,7 @@ use crate::run::{Background, cargo, command, run, step};
 use crate::{build, page, paths, tools};
 
 /// Each module's name, and its features.
-const MODULES: [(&str, &str); 2] = [("core", ""), ("full", "readers")];
+const MODULES: [(&str, &str); 3] = [("figures", "figures"), ("core", "library"), ("full", "readers")];
 
 /// Builds the engine into `dist/engine/`.
 pub(crate) fn build(release: bool) -> Outcome {

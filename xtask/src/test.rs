@@ -74,6 +74,7 @@ fn lint_page() -> Outcome {
         "switchyard-app",
         "-p",
         "switchyard-js",
+        "--features=switchyard-js/readers",
         "--target",
         tools::WASM,
         "--profile",

@@ -1,9 +1,11 @@
 //! The WebAssembly module behind `web/engine/`. It is empty on other targets, and `cargo xtask engine` builds it.
 #![cfg(target_arch = "wasm32")]
 
-// Both modules have figures, because only the full one can open a link.
+#[cfg(feature = "figures")]
 mod figure;
+#[cfg(feature = "library")]
 mod scheduler;
+#[cfg(feature = "library")]
 mod simulation;
 
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -39,11 +39,11 @@ async function threadTime(session) {
   return 1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? NaN);
 }
 
-/** The proportional set size of all renderers in MB, on Linux. @param {Browser} browser */
+/** The private memory of the page's renderer, which is the largest one, in MB. Shared files would depend on other browsers. Linux only. @param {Browser} browser */
 async function rendererMemory(browser) {
   const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
-  const size = (/** @type {{ id: number }} */ { id }) => Number(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8').match(/^Pss: +(\d+)/m)?.[1]) / 1024;
-  return processInfo.filter(({ type }) => type === 'renderer').reduce((sum, process) => sum + size(process), 0);
+  const size = (/** @type {{ id: number }} */ { id }) => Number(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8').match(/^Anonymous: +(\d+)/m)?.[1]) / 1024;
+  return Math.max(...processInfo.filter(({ type }) => type === 'renderer').map(size));
 }
 
 /** @param {string} name @param {{ width: number, height: number }} viewport @param {number} columns */
@@ -60,7 +60,10 @@ async function twentyFigures(name, viewport, columns) {
   const start = await threadTime(session);
   await page.evaluate(async (frames) => { for (let frame = 0; frame < frames; frame++) await new Promise(requestAnimationFrame); }, FRAMES);
   const perFrame = ((await threadTime(session)) - start) / FRAMES;
-  console.log(`Twenty figures, ${name}: ${perFrame.toFixed(2)} ms per frame, ${((await rendererMemory(browser)) - before).toFixed(0)} MB more than a plain page`);
+  const used = await rendererMemory(browser);
+  await session.send('HeapProfiler.collectGarbage');
+  const memory = `${(used - before).toFixed(0)} MB more than a plain page, or ${((await rendererMemory(browser)) - before).toFixed(0)} MB after garbage collection`;
+  console.log(`Twenty figures, ${name}: ${perFrame.toFixed(2)} ms per frame, ${memory}`);
   await browser.close();
 }
 
