@@ -148,6 +148,8 @@
     /** Reads and checks the attributes. */
     #read() {
       const settings = Object.fromEntries(ATTRIBUTES.map((name) => [name, this.getAttribute(name) ?? '']));
+      // Minifiers drop the value of `controls`, which is a boolean attribute on other elements.
+      settings.controls ||= this.dataset.controls ?? '';
       /** @type {(name: string, valid: boolean, expected: string) => void} */
       const check = (name, valid, expected) => {
         if (!valid) settings.invalid = `${name}="${settings[name].slice(0, 80)}" must be ${expected}.`;

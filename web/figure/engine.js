@@ -2,14 +2,15 @@
 
 import { loadFigures, loadFull } from '../engine/load.js';
 
-const ATTRIBUTES = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'controls', 'from', 'until', 't', 'seed', 'policy', 'state', 'lab'];
+const ATTRIBUTES = ['figure', 'plot', 'nodes', 'gpus', 'replicas', 'jobs', 'events', 'settings', 'from', 'until', 't', 'seed', 'policy', 'state', 'lab'];
 
 /** An invalid attribute, as opposed to a failed download. */
 export class DescriptionError extends Error {}
 
-/** The attributes that describe the figure, as JSON. @param {Element} element */
-export function describe(element) {
-  return JSON.stringify(Object.fromEntries(ATTRIBUTES.filter((name) => element.hasAttribute(name)).map((name) => [name, element.getAttribute(name)])));
+/** The attributes that describe the figure, as JSON. @param {Element} element @param {string} controls as embed.js has read them */
+export function describe(element, controls) {
+  const given = ATTRIBUTES.filter((name) => element.hasAttribute(name)).map((name) => [name, element.getAttribute(name)]);
+  return JSON.stringify({ ...Object.fromEntries(given), controls: controls || undefined });
 }
 
 /** @type {Promise<unknown>} */

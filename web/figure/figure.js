@@ -101,7 +101,7 @@ export class Figure {
   }
 
   /** Follows the element's attributes and the page's theme. @param {Record<string, string>} settings */
-  update({ site, theme }) {
+  update({ site, theme, controls }) {
     if (!this.#host.isConnected) return;
     if (!figures.has(this)) {
       figures.add(this);
@@ -113,7 +113,7 @@ export class Figure {
     for (const [name, color] of Object.entries(pageColors(this.#host, theme === 'dark'))) this.#card.style.setProperty(`--${name}`, color);
     this.#card.setAttribute('aria-label', this.#host.getAttribute('label') || 'A simulated GPU cluster');
     if (!/^(dark|light)$/.test(this.#host.getAttribute('theme') ?? '')) colorWords(theme === 'dark');
-    const description = describe(this.#host);
+    const description = describe(this.#host, controls);
     if (description === this.#description) return;
     this.#close();
     this.#description = description;
