@@ -6,6 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{JobId, JobSpec, SimTime};
 use switchyard_queues::{Admission, Decision, QueueScheduler};
 
+use crate::custom;
 use crate::order::Ranker;
 use crate::pass::Pass;
 use crate::pass::booked_backfill::BookedBackfill;
@@ -203,6 +204,7 @@ impl Scheduler {
     /// The priority that a [custom scheduler](crate::custom) gives a pending job at `now`. `None` if the job isn't pending, or
     /// the scheduler has no working `priority`.
     pub fn score_of(&self, cluster: &Cluster, job: JobId, now: SimTime) -> Option<f64> {
+        custom::begin_pass();
         self.ranker.custom_priority(cluster.pending_job(job)?, now)
     }
 
@@ -221,6 +223,7 @@ impl Scheduler {
     /// Call it after all the events of an instant, and at the time that [`wake_at`](Self::wake_at) returns. Then apply
     /// as much of the plan to the cluster as you can.
     pub fn plan(&mut self, cluster: &Cluster, now: SimTime) -> Plan {
+        custom::begin_pass();
         self.throttle = self.throttle.with_running_jobs(cluster.running().len());
         let changes = self.queue_tracker.sync(
             cluster,

@@ -39,6 +39,7 @@ pub use cluster_view::ClusterView;
 pub use order::CustomOrder;
 pub(crate) use pass::CustomPass;
 pub(crate) use runner::Runner;
+pub(crate) use script::begin_pass;
 pub use script::{Example, Script};
 pub use views::{JobView, NodeView};
 

@@ -257,6 +257,31 @@ fn long_and_deep_scripts_are_refused() {
 }
 
 #[test]
+fn closures_share_the_limit_of_their_caller() {
+    let big = "fn big() { let a = [0]; for i in 0..8 { a = a + a; } a }";
+    for body in
+        ["big().map(|x| big().map(|y| big().map(|z| 1).len()).len()).len()", "big().map(|x| big()).len()"]
+    {
+        let error = error_of(&format!("{big}\nfn priority(job) {{ {body} }}"));
+        assert!(error.message.contains("didn't finish within"), "{error}");
+    }
+}
+
+#[test]
+fn a_slow_score_only_fails_on_a_large_cluster() {
+    let error_on = |nodes| {
+        let mut cluster = gpu_cluster(nodes);
+        cluster.submit(spec(1, 0, 60, gpu_nodes(1, 2)), at(0)).unwrap();
+        let mut scheduler =
+            Scheduler::new(scripted("fcfs", "fn node_score(job, node) { for i in 0..2000 {} 1 }"));
+        assert_eq!(started(&scheduler.plan(&cluster, at(0))), [1]);
+        scheduler.custom_error().cloned()
+    };
+    assert!(error_on(2_048).unwrap().message.contains("too slow"));
+    assert_eq!(error_on(8), None);
+}
+
+#[test]
 fn an_inconsistent_comparison_does_not_panic() {
     assert!(
         value_of("let a = []; for i in 0..60 { a.push(i); } a.sort(|x, y| (x * 7 + y) % 3 - 1); a.len()")

@@ -1,11 +1,10 @@
 //! Jobs, nodes and the cluster as Rhai values.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use rhai::{Array, Dynamic, Module};
 
-use super::Fallible;
-use super::limits::{BOXED_ITEM, Budget, too_much_data};
+use super::limits::{BOXED_ITEM, spend};
 use crate::custom::{ClusterView, JobView, NodeView};
 
 type Field<T> = (&'static str, fn(&T) -> Dynamic);
@@ -60,29 +59,19 @@ pub(super) fn fields_of(type_name: &str) -> Option<Vec<&'static str>> {
 
 /// Rhai passes values by copy, and all copies of the cluster have to see the same starts.
 #[derive(Clone)]
-pub(super) struct SharedCluster(Arc<Mutex<Metered>>);
-
-struct Metered {
-    cluster: ClusterView,
-    /// The part of [`Budget::items`] that the script has spent on the cluster.
-    spent: i64,
-}
+pub(super) struct SharedCluster(Arc<Mutex<ClusterView>>);
 
 impl SharedCluster {
     pub(super) fn new(cluster: ClusterView) -> SharedCluster {
-        SharedCluster(Arc::new(Mutex::new(Metered { cluster, spent: 0 })))
+        SharedCluster(Arc::new(Mutex::new(cluster)))
     }
 
     pub(super) fn take(&self) -> ClusterView {
-        std::mem::take(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner).cluster)
+        std::mem::take(&mut self.lock())
     }
 
-    /// Runs `work`, which returns its result and its cost.
-    fn metered<T>(&self, work: impl FnOnce(&mut ClusterView) -> (T, i64)) -> Fallible<T> {
-        let mut metered = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let (result, cost) = work(&mut metered.cluster);
-        metered.spent += cost;
-        if metered.spent > Budget::SCHEDULE.items { Err(too_much_data()) } else { Ok(result) }
+    fn lock(&self) -> MutexGuard<'_, ClusterView> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -98,19 +87,19 @@ pub(super) fn register(library: &mut Module) {
     }
     for (name, get) in CLUSTER_FIELDS {
         library.set_getter_fn(name, move |cluster: &mut SharedCluster| {
-            cluster.metered(|cluster| {
-                let value = get(cluster);
-                let cost = value.as_array_ref().map_or(0, |items| items.len() as i64 * BOXED_ITEM);
-                (value, cost)
-            })
+            let value = get(&cluster.lock());
+            spend(value.as_array_ref().map_or(0, |items| items.len() as i64 * BOXED_ITEM))?;
+            Ok(value)
         });
     }
     library.set_native_fn("fits", |cluster: &mut SharedCluster, job: JobView| {
-        cluster.metered(|cluster| (cluster.fits(job.id), cluster.size() as i64 / 16))
+        let cluster = cluster.lock();
+        spend(cluster.size() as i64 / 16).map(|()| cluster.fits(job.id))
     });
     library.set_native_fn("start", |cluster: &mut SharedCluster, job: JobView| {
-        let started = cluster.metered(|cluster| (cluster.start(job.id), cluster.size() as i64 / 16))?;
-        started.map_err(|error| error.message.into())
+        let mut cluster = cluster.lock();
+        spend(cluster.size() as i64 / 16)?;
+        cluster.start(job.id).map_err(|error| error.message.into())
     });
     library.set_native_fn("==", |a: JobView, b: JobView| Ok(a.id == b.id));
     library.set_native_fn("!=", |a: JobView, b: JobView| Ok(a.id != b.id));

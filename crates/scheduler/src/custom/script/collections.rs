@@ -5,6 +5,7 @@
 use rhai::{Array, Dynamic, FnPtr, ImmutableString, Map, Module, NativeCallContext};
 
 use super::Fallible;
+use super::limits::spend_on;
 use super::math::number;
 
 pub(super) fn register(library: &mut Module) {
@@ -73,10 +74,11 @@ fn register_callbacks(library: &mut Module) {
         )
     });
     library.set_native_fn("map", |context: Context<'_>, array: &mut Array, map: FnPtr| {
-        array
-            .iter()
-            .map(|item| map.call_within_context(&context, (item.clone(),)))
-            .collect::<Fallible<Array>>()
+        let mapped = |item: &Dynamic| {
+            let result = map.call_within_context(&context, (item.clone(),))?;
+            spend_on(&result).map(|()| result)
+        };
+        array.iter().map(mapped).collect::<Fallible<Array>>()
     });
     library.set_native_fn("filter", |context: Context<'_>, array: &mut Array, test: FnPtr| {
         let kept =

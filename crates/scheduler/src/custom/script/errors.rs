@@ -3,7 +3,7 @@
 use rhai::{Dynamic, EvalAltResult, ParseError, ParseErrorType, Position};
 
 use super::api::fields_of;
-use super::limits::{Budget, CALL_DEPTH};
+use super::limits::CALL_DEPTH;
 use crate::CustomError;
 
 /// A script chooses what it throws, so messages are cut off after this many characters.
@@ -32,18 +32,14 @@ pub(super) fn of_syntax(error: &ParseError, text: &str) -> CustomError {
 }
 
 /// Describes an error in a call of the function `name`. It is reported at `fallback` if Rhai gives no position.
-pub(super) fn of_call(error: &EvalAltResult, name: &str, budget: Budget, fallback: Position) -> CustomError {
+pub(super) fn of_call(error: &EvalAltResult, name: &str, operations: i64, fallback: Position) -> CustomError {
     let position = Some(error.position()).filter(|position| !position.is_none()).unwrap_or(fallback);
     let message = match error {
-        EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => return of_call(inner, name, budget, position),
-        EvalAltResult::ErrorTooManyOperations(_) => {
-            format!("{name} didn't finish within {} operations; look for an endless loop", budget.operations)
+        EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => {
+            return of_call(inner, name, operations, position);
         }
         EvalAltResult::ErrorTerminated(..) => {
-            format!(
-                "{name} went through more than {} items of arrays and maps; look for an endless loop",
-                budget.items
-            )
+            format!("{name} didn't finish within {operations} operations; look for an endless loop")
         }
         EvalAltResult::ErrorStackOverflow(_) => {
             format!("functions can call each other at most {CALL_DEPTH} deep; look for endless recursion")

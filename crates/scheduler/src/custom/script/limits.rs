@@ -1,24 +1,24 @@
 //! The limits on a script's time, depth and memory.
+//!
+//! Rhai's own count of operations starts over inside each closure, and counts copying a whole array as one operation. So
+//! scripts run on a meter of our own, which also counts the items of arrays and maps. That bounds their memory too.
 
-use rhai::{Dynamic, Engine, EvalAltResult, EvalContext, Position};
+use std::cell::Cell;
+
+use rhai::{Dynamic, Engine, EvalAltResult, Position};
 
 use super::Fallible;
 
-/// The most work that one call of a script's function may do.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Budget {
-    /// Rhai's operations: roughly one for each value, operator and call.
-    pub(super) operations: u64,
-    /// The items of arrays and maps. Rhai copies or checks a whole collection in one operation, so they are counted each time
-    /// that its variable is used.
-    pub(super) items: i64,
-}
-
-impl Budget {
-    /// For `priority` and `node_score`, which are called for every job and node.
-    pub(super) const SCORE: Budget = Budget { operations: 10_000, items: 50_000 };
-    pub(super) const SCHEDULE: Budget = Budget { operations: 1_000_000, items: 5_000_000 };
-}
+/// The operations that one call of `priority` or `node_score` may take, and one call of `schedule`.
+pub(super) const SCORE_OPERATIONS: i64 = 10_000;
+pub(super) const SCHEDULE_OPERATIONS: i64 = 1_000_000;
+/// A pass can score thousands of jobs and nodes. Together, they may take this many operations each, plus a reserve.
+pub(super) const MEAN_SCORE_OPERATIONS: i64 = 300;
+const PASS_RESERVE: i64 = 200_000;
+/// The meter counts items, and an operation takes about as long as copying this many.
+const OPERATION: i64 = 5;
+/// A job, a string or an entry of a map takes this many times as long to copy as a number.
+pub(super) const BOXED_ITEM: i64 = 4;
 
 /// How deeply functions can call each other. Together with [`EXPRESSION_DEPTH`], it keeps a script within the browser's stack.
 pub(super) const CALL_DEPTH: usize = 12;
@@ -27,12 +27,49 @@ const COLLECTION_DEPTH: u32 = 8;
 const COLLECTION_ITEMS: usize = 100_000;
 const STRING_BYTES: usize = 10_000;
 const VARIABLES: usize = 200;
-/// A job, a string or an entry of a map takes this many times as long to copy as a number.
-pub(super) const BOXED_ITEM: i64 = 4;
 
-pub(super) fn apply(engine: &mut Engine, budget: Budget) {
+thread_local! {
+    /// What the running call may still spend. Rhai's callbacks have no state of their own that all closures share.
+    static LEFT: Cell<i64> = const { Cell::new(0) };
+    /// What the scores of this pass may still spend beyond their mean.
+    static RESERVE: Cell<i64> = const { Cell::new(PASS_RESERVE * OPERATION) };
+}
+
+/// Refills the reserve, so that the outcome of a pass doesn't depend on what ran before it.
+pub(crate) fn begin_pass() {
+    RESERVE.set(PASS_RESERVE * OPERATION);
+}
+
+/// Makes one call within a limit. `schedule` can cause calls of `node_score`, which have their own.
+pub(super) fn metered<T>(operations: i64, call: impl FnOnce() -> T) -> (T, i64) {
+    let outer = LEFT.replace(operations * OPERATION);
+    let result = call();
+    (result, operations * OPERATION - LEFT.replace(outer))
+}
+
+/// Charges what one score has spent to the pass, and returns whether the pass can afford it.
+pub(super) fn pass_affords(spent: i64) -> bool {
+    RESERVE.set(RESERVE.get() + MEAN_SCORE_OPERATIONS * OPERATION - spent);
+    RESERVE.get() >= 0
+}
+
+/// Charges for copying this many items. `try` can't catch the error.
+pub(super) fn spend(items: i64) -> Fallible<()> {
+    LEFT.set(LEFT.get() - items);
+    if LEFT.get() < 0 {
+        Err(EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into())
+    } else {
+        Ok(())
+    }
+}
+
+/// Charges for a value, which Rhai may copy or check as a whole.
+pub(super) fn spend_on(value: &Dynamic) -> Fallible<()> {
+    spend(size(value, COLLECTION_DEPTH)?)
+}
+
+pub(super) fn apply(engine: &mut Engine) {
     engine
-        .set_max_operations(budget.operations)
         .set_max_call_levels(CALL_DEPTH)
         .set_max_expr_depths(EXPRESSION_DEPTH, EXPRESSION_DEPTH)
         .set_max_variables(VARIABLES)
@@ -43,16 +80,11 @@ pub(super) fn apply(engine: &mut Engine, budget: Budget) {
     for keyword in ["eval", "this", "curry"] {
         engine.disable_symbol(keyword);
     }
-    engine.on_var(move |name, _, context| count_items(name, context, budget).map(|()| None));
-}
-
-/// Adds the size of a variable to the call's total, which is kept in the context's tag.
-fn count_items(name: &str, mut context: EvalContext<'_, '_, '_, '_, '_, '_>, budget: Budget) -> Fallible<()> {
-    let is_large = |value: &&Dynamic| value.is_array() || value.is_map() || value.is_string();
-    let Some(value) = context.scope().get(name).filter(is_large) else { return Ok(()) };
-    let total = context.tag().as_int().unwrap_or(0) + size(value, COLLECTION_DEPTH)?;
-    *context.tag_mut() = total.into();
-    if total > budget.items { Err(too_much_data()) } else { Ok(()) }
+    engine.on_progress(|_| spend(OPERATION).err().map(|_| Dynamic::UNIT));
+    engine.on_var(|name, _, context| {
+        let is_large = |value: &&Dynamic| value.is_array() || value.is_map() || value.is_string();
+        context.scope().get(name).filter(is_large).map_or(Ok(()), spend_on).map(|()| None)
+    });
 }
 
 fn size(value: &Dynamic, depth_left: u32) -> Fallible<i64> {
@@ -60,19 +92,15 @@ fn size(value: &Dynamic, depth_left: u32) -> Fallible<i64> {
         0 => Err(format!("arrays and maps can be nested at most {COLLECTION_DEPTH} deep").into()),
         _ => size(item, depth_left - 1),
     };
+    let of_text = |text: &str| BOXED_ITEM + text.len() as i64 / 8;
     if let Ok(array) = value.as_array_ref() {
         return array.iter().try_fold(BOXED_ITEM, |sum, item| Ok(sum + inner(item)?));
     }
     if let Ok(map) = value.as_map_ref() {
-        return map.values().try_fold(BOXED_ITEM, |sum, item| Ok(sum + BOXED_ITEM + inner(item)?));
+        return map.iter().try_fold(BOXED_ITEM, |sum, (key, item)| Ok(sum + of_text(key) + inner(item)?));
     }
     if let Ok(text) = value.as_immutable_string_ref() {
-        return Ok(BOXED_ITEM + text.len() as i64 / 8);
+        return Ok(of_text(&text));
     }
     Ok(if value.is_variant() { BOXED_ITEM } else { 1 })
-}
-
-/// An error that `try` can't catch.
-pub(super) fn too_much_data() -> Box<EvalAltResult> {
-    EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into()
 }

@@ -20,7 +20,8 @@ use switchyard_model::RunDigest;
 
 use self::api::SharedCluster;
 use self::errors::at;
-use self::limits::Budget;
+pub(crate) use self::limits::begin_pass;
+use self::limits::{MEAN_SCORE_OPERATIONS, SCHEDULE_OPERATIONS, SCORE_OPERATIONS};
 use super::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
 
 /// The result of a function that a script calls.
@@ -48,8 +49,7 @@ pub struct Script(Arc<Compiled>);
 struct Compiled {
     text: String,
     ast: AST,
-    scoring: Engine,
-    scheduling: Engine,
+    engine: Engine,
     /// Where the result of each function comes from, for errors about that result.
     priority: Option<Position>,
     node_score: Option<Position>,
@@ -90,8 +90,8 @@ impl Script {
             let (length, limit) = (text.len(), Script::MAX_BYTES);
             return Err(CustomError::new(format!("the script has {length} bytes, but the limit is {limit}")));
         }
-        let [scoring, scheduling] = [Budget::SCORE, Budget::SCHEDULE].map(|budget| engine(budget, &text));
-        let ast = scoring.compile(&text).map_err(|error| errors::of_syntax(&error, &text))?;
+        let engine = engine(&text);
+        let ast = engine.compile(&text).map_err(|error| errors::of_syntax(&error, &text))?;
         let priority = find(&ast, &text, "priority", &["job"])?;
         let node_score = find(&ast, &text, "node_score", &["job", "node"])?;
         let schedule = find(&ast, &text, "schedule", &["cluster"])?;
@@ -103,7 +103,7 @@ impl Script {
                 message,
             ));
         }
-        Ok(Script(Arc::new(Compiled { text, ast, scoring, scheduling, priority, node_score, schedule })))
+        Ok(Script(Arc::new(Compiled { text, ast, engine, priority, node_score, schedule })))
     }
 
     /// The script's text, with Unix line endings.
@@ -118,10 +118,19 @@ impl Script {
         digest.to_string().chars().take(8).collect()
     }
 
-    fn call(&self, engine: &Engine, name: &str, args: impl FuncArgs) -> Fallible<Dynamic> {
+    /// Calls a function, and returns its result and what it has spent. An error without a position is reported at `fallback`.
+    fn call(
+        &self,
+        name: &str,
+        args: impl FuncArgs,
+        operations: i64,
+        fallback: Position,
+    ) -> Result<(Dynamic, i64), CustomError> {
         // The statements outside functions run before each call, and their constants stay in scope.
         let options = CallFnOptions::new().rewind_scope(false);
-        engine.call_fn_with_options(options, &mut Scope::new(), &self.0.ast, name, args)
+        let call = || self.0.engine.call_fn_with_options(options, &mut Scope::new(), &self.0.ast, name, args);
+        let (result, spent) = limits::metered(operations, call);
+        Ok((result.map_err(|error| errors::of_call(&error, name, operations, fallback))?, spent))
     }
 
     fn score(
@@ -131,8 +140,13 @@ impl Script {
         args: impl FuncArgs,
     ) -> Result<f64, CustomError> {
         let result_at = result_at.unwrap_or(Position::START);
-        let result = self.call(&self.0.scoring, name, args);
-        let result = result.map_err(|error| errors::of_call(&error, name, Budget::SCORE, result_at))?;
+        let (result, spent) = self.call(name, args, SCORE_OPERATIONS, result_at)?;
+        if !limits::pass_affords(spent) {
+            let message = format!(
+                "{name} is too slow for this many jobs and nodes; keep it under {MEAN_SCORE_OPERATIONS} operations"
+            );
+            return Err(at(result_at, message));
+        }
         match math::number(&result) {
             Ok(score) if score.is_nan() => Err(at(
                 result_at,
@@ -170,19 +184,19 @@ impl CustomScheduler for Script {
 
     fn schedule(&self, cluster: &mut ClusterView) -> Result<(), CustomError> {
         let shared = SharedCluster::new(std::mem::take(cluster));
-        let result = self.call(&self.0.scheduling, "schedule", (shared.clone(),));
-        *cluster = shared.take();
         let fallback = self.0.schedule.unwrap_or(Position::START);
-        result.map(drop).map_err(|error| errors::of_call(&error, "schedule", Budget::SCHEDULE, fallback))
+        let result = self.call("schedule", (shared.clone(),), SCHEDULE_OPERATIONS, fallback);
+        *cluster = shared.take();
+        result.map(drop)
     }
 }
 
-fn engine(budget: Budget, text: &str) -> Engine {
+fn engine(text: &str) -> Engine {
     let mut engine = Engine::new_raw();
     engine.register_global_module(Arc::clone(&LIBRARY)).set_fail_on_invalid_map_property(true);
     // Rhai's fast `**` calls the platform's `pow`, whose last bit differs between computers.
     engine.set_fast_operators(!text.contains("**"));
-    limits::apply(&mut engine, budget);
+    limits::apply(&mut engine);
     engine
 }
 
