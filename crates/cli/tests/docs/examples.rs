@@ -7,8 +7,10 @@ use std::{env, fs};
 
 use crate::{root, text_of};
 
-/// The first is read by the tests of `switchyard_link`, the next three by browser tests. The last has commands that measure time.
-const OTHER_PAGES: [&str; 5] = ["links.md", "embedding.md", "messages.md", "publishing.md", "performance.md"];
+/// The first is read by the tests of `switchyard_link`, the next by those of `switchyard_figure`, and three more by browser tests.
+/// The last has commands that measure time.
+const OTHER_PAGES: [&str; 6] =
+    ["links.md", "figures.md", "embedding.md", "messages.md", "publishing.md", "performance.md"];
 
 struct Block<'a> {
     line: usize,
