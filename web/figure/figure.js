@@ -36,7 +36,13 @@ function tick(now) {
     const isDrawn = index < DRAWN_PER_FRAME;
     // A set keeps its order, so this sends the figure to the back of the line.
     if (isDrawn && running.delete(figure)) running.add(figure);
-    figure.advance(seconds, isDrawn);
+    try {
+      figure.advance(seconds, isDrawn);
+    } catch (error) {
+      // The other figures keep running.
+      running.delete(figure);
+      reportError(error);
+    }
   }
   lastFrame = running.size > 0 ? now : 0;
   request = running.size > 0 ? requestAnimationFrame(tick) : 0;
