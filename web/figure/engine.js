@@ -42,7 +42,8 @@ export async function openFigure(description) {
  */
 function inTurn(open) {
   const opened = turn.then(open).catch((error) => {
-    throw error instanceof WebAssembly.RuntimeError ? error : new DescriptionError(error.message);
+    // The engine reports a mistake as a plain error. Any other kind is not the author's fault.
+    throw error.constructor === Error ? new DescriptionError(error.message) : error;
   });
   turn = opened.catch(() => {}).then(() => new Promise((resolve) => setTimeout(resolve)));
   return opened;

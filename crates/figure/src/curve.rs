@@ -64,6 +64,7 @@ pub(crate) fn crossing(line: &[Point], x: f64) -> Option<Point> {
 
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::unwrap_used)]
     use super::*;
 
     #[test]

@@ -42,7 +42,7 @@ pub(crate) fn run(args: &FigureArgs) -> Result<Exit, Failure> {
     if figures.len() > 1 && folder.is_none() {
         let ids: Vec<_> = figures.iter().map(|(id, _)| id.as_str()).collect();
         return refuse!(
-            "there are several figures ({}); choose one with --id, or give --output a folder",
+            "there are several figures ({}); choose one with --id, or give --output a folder that exists",
             ids.join(", ")
         );
     }

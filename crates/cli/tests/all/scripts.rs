@@ -37,7 +37,7 @@ fn replay_compare_and_sweep_agree_with_the_built_in_order() {
     drop(std::fs::remove_file(&table));
     let vary = format!("script={script},{other}");
     let said = switchyard(
-        &[&["sweep", "--policies", "easy", "--vary", &vary, "--output", table.to_str().unwrap()], &JOBS[..]]
+        &[&["sweep", "--policy", "easy", "--vary", &vary, "--output", table.to_str().unwrap()], &JOBS[..]]
             .concat(),
     );
     assert_eq!(said.code, 0, "{}", said.err);

@@ -69,8 +69,9 @@ pub(super) fn sentence(scene: &Scene<'_>, loss: Option<&Loss>, pending: &[JobId]
         return Sentence::new(format!("{node} is down, but it had no jobs."), usual.to_string());
     };
     let name = scene.names.inline(job.spec.id);
-    let is_idle =
-        |node: &&NodeId| scene.world.cluster_state().node(**node).is_some_and(|node| node.is_idle());
+    let is_idle = |node: &&NodeId| {
+        scene.world.cluster_state().node(**node).is_some_and(switchyard_sim::NodeRecord::is_idle)
+    };
     match (job.state, loss.healthy.iter().filter(is_idle).count()) {
         _ if loss.requeued_at.is_none() => Sentence::new(
             format!("{node} has stopped responding."),

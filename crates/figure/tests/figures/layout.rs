@@ -35,7 +35,7 @@ fn keys_are_unique_and_labels_have_room() {
                     "{case}"
                 );
                 let labels: Vec<(String, Rect)> =
-                    frame.shapes.iter().filter_map(|shape| shape.label()).collect();
+                    frame.shapes.iter().filter_map(switchyard_figure::Shape::label).collect();
                 for (index, (text, bounds)) in labels.iter().enumerate() {
                     assert!(
                         labels[..index].iter().all(|(_, other)| !other.overlaps(bounds)),

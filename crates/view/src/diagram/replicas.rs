@@ -56,7 +56,7 @@ impl ReplicasView {
         let (all, voters) = (world.replicas(), world.voters().count());
         let needed = voters / 2 + 1;
         let replica = |replica: &Replica| {
-            let status = replica.raft().map(|raft| raft.status());
+            let status = replica.raft().map(switchyard_raft::RawNode::status);
             let (role_name, asks_for) = match status.as_ref().map(|status| status.role) {
                 None if replica.is_spare() => ("Spare", None),
                 None => ("Down", None),

@@ -1,6 +1,7 @@
 //! Where the racks stand: up to eight in an arc around the center, and more than that in a [`Hall`].
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 
 use glam::{Vec2, Vec3};
 use switchyard_actions::thing::{RACKS_PER_POD, Thing};
@@ -42,7 +43,7 @@ pub enum Showing {
     Full,
     /// It is one of many, so its [detail](PlacedRack::detail) depends on the camera.
     ByDistance,
-    /// It would be in the way of an open node.
+    /// It would be in the way of an open node, or of the switches that carry a job's traffic.
     Hidden,
 }
 
@@ -75,11 +76,15 @@ pub fn placed_racks(scene: &SceneState) -> Vec<PlacedRack<'_>> {
     let places = rack_places(scene.racks.len());
     let open = scene.hardware.open_node().and_then(|node| scene.find_node(node));
     let open = open.map(|(rack, _)| (rack, places[rack].row));
+    let row_of = |place: &RackPlace| (place.pod, place.row);
+    let cables = scene.hardware.network.iter().filter(|_| open.is_none()).flat_map(|network| &network.cables);
+    let cabled_rows: BTreeSet<_> = cables.filter_map(|(rack, _)| places.get(*rack)).map(row_of).collect();
     let mut placed = Vec::with_capacity(places.len());
     for (index, (rack, &place)) in scene.racks.iter().zip(&places).enumerate() {
         let showing = match open {
             Some((_, row)) if place.row < row => Showing::Hidden,
             Some((open, _)) if open.abs_diff(index) <= NEIGHBORS => Showing::Full,
+            _ if !cabled_rows.is_empty() && !cabled_rows.contains(&row_of(&place)) => Showing::Hidden,
             _ if has_far_racks(places.len()) => Showing::ByDistance,
             _ => Showing::Full,
         };

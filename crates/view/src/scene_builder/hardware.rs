@@ -12,6 +12,7 @@ use super::traffic::TrafficCache;
 use crate::hardware_words::{link_rate, nic_rate};
 use crate::inspector::job_of;
 use crate::job_colors::JobColours;
+use crate::layout::racks::rack_places;
 use crate::scene_hardware::{
     Bottleneck, Build, Condition, Flow, HardwareState, Instance, MIG_SLOTS, Network, OpenNode,
 };
@@ -175,6 +176,17 @@ fn network(world: &World, fabric: &Fabric, thing: Thing, cache: &mut TrafficCach
         let leaves = (0..fabric.hardware().network.nics).filter_map(|nic| fabric.leaf_of(*first, nic));
         network.cables.extend(leaves.filter(|leaf| network.leaves.contains(leaf)).map(|leaf| (index, leaf)));
     }
+    // In a hall, only the rows that carry the traffic are shown.
+    let places = rack_places(world.fleet().racks().len());
+    let row_of = |rack: usize| places.get(rack).map(|place| (place.pod, place.row));
+    let busy_rows: BTreeSet<_> = network
+        .flows
+        .iter()
+        .filter_map(|flow| row_of(world.fleet().node(flow.node)?.rack.0 as usize))
+        .collect();
+    network.cables.retain(|(rack, _)| {
+        busy_rows.is_empty() || row_of(*rack).is_some_and(|row| busy_rows.contains(&row))
+    });
     Some(network)
 }
 

@@ -11,8 +11,11 @@ fn with_sweep() -> String {
     lab.replace("\"id\": \"guess\",", "\"id\": \"guess\", \"diagram\": \"slider\",")
 }
 
+/// A value of the slider, and its results.
+type Point = (String, Vec<Option<u64>>);
+
 /// The results of a built-in lab's sweep: each value's label and its series.
-fn results(name: &str) -> (Vec<(String, Vec<Option<u64>>)>, Option<String>) {
+fn results(name: &str) -> (Vec<Point>, Option<String>) {
     let mut player = Player::new(lab(name), None).unwrap();
     player.index = player.lab.summary_index();
     let mut runs = SweepRuns::default();

@@ -54,7 +54,11 @@ pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &
     rect.min.y += if pen.is_wide && !is_low { 6.0 } else { 0.0 };
     let layout = view.curve().layout(bounds(rect));
     let (plot, heading) = (&layout.plot, take_top(&mut rect, 18.0));
-    let taken = pen.note(heading, Align2::LEFT_CENTER, &sweep.axis);
+    let (done, all) =
+        (sweep.points.iter().filter(|point| point.result.is_some()).count(), sweep.points.len());
+    let axis =
+        if done < all { format!("Simulating: {done} of {all} runs done") } else { sweep.axis.to_string() };
+    let taken = pen.note(heading, Align2::LEFT_CENTER, &axis);
     pen.axes(plot);
     let (area, cursor) = (area_of(plot), layout.cursor as f32);
     pen.painter.vline(cursor, area.y_range(), Stroke::new(1.5, pen.colors.accent));
