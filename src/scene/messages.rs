@@ -75,7 +75,7 @@ fn draw(
     for (place, message) in scene.0.messages.iter().enumerate() {
         match Way::of_message(&scene.0, &levels, message.from, message.to) {
             Some(way) if place < SHAPED && scale_of(&scene.0, message) >= SMALLEST_SHAPED => {
-                draw_message(&mut draw_list, message, &way)
+                draw_message(&mut draw_list, message, &way);
             }
             Some(way) => draw_speck(&mut draw_list, message, &way),
             None => {}

@@ -125,7 +125,7 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
         }
         TabView::Raft(view) => raft_ui(ui, view, out),
         TabView::Terminal(view) => {
-            terminal_ui(ui, view, page.lab.as_ref().map_or(&[], |lab| &lab.highlight), out)
+            terminal_ui(ui, view, page.lab.as_ref().map_or(&[], |lab| &lab.highlight), out);
         }
         TabView::Events(view) => events_ui(ui, view, out),
         TabView::Invariants(view) => invariants_ui(ui, view, out),

@@ -186,7 +186,7 @@ impl PageUi {
                 vec2((place.width() - 48.0).min(1_120.0), place.height() - 12.0),
             );
             area(ctx, "verdict", place, Frame::new().fill(colors.backdrop), |ui| {
-                verdict_ui(ui, lab, Some(card))
+                verdict_ui(ui, lab, Some(card));
             });
         }
         if let Some((lab, place)) = worksheet.zip(layout.worksheet) {

@@ -40,6 +40,10 @@ impl Caller {
             }
             *due = now + SIGNAL_INTERVAL;
             drop(due);
+            #[allow(
+                clippy::redundant_closure_for_method_calls,
+                reason = "the method is not generic over the lifetime"
+            )]
             let handled = Python::attach(|py| py.check_signals());
             handled.map_err(|exception| caller.raise_later(exception)).is_err()
         }

@@ -42,7 +42,7 @@ pub(super) fn mig_ui(pen: &Pen<'_>, rect: Rect, view: &MigView) {
             }
         }
         instances.iter().for_each(|instance| {
-            instance_ui(pen, span(row, instance.slots.start, instance.slots.end), instance)
+            instance_ui(pen, span(row, instance.slots.start, instance.slots.end), instance);
         });
     }
     let Some(profile) = view.drag else {

@@ -125,7 +125,7 @@ impl<'a> Pen<'a> {
                 paint_hatch(self.painter, rect, Stroke::new(1.5, color));
             }
             Style::Dashed(color) => {
-                paint_dashed_rect(self.painter, rect.shrink(0.5), Stroke::new(1.2, color), 4.0, 3.0)
+                paint_dashed_rect(self.painter, rect.shrink(0.5), Stroke::new(1.2, color), 4.0, 3.0);
             }
             Style::Line(color, index) => self.curve(&[rect.left_center(), rect.right_center()], color, index),
             Style::Mark(mark) => {

@@ -35,9 +35,9 @@ pub(super) fn shares_ui(pen: &Pen<'_>, rect: Rect, view: &SharesView) {
         let place = take_left(row, unit * job.gpus as f32).shrink2(vec2(1.5, (0.08 * height).min(3.0)));
         let color = pen.colors.account(job.color);
         if is_running {
-            pen.fill(place, Style::Solid(color))
+            pen.fill(place, Style::Solid(color));
         } else {
-            pen.frame(place, color, 0.25)
+            pen.frame(place, color, 0.25);
         }
         let team = teams.iter().find(|team| team.color == job.color).map_or("Job", |team| &team.name);
         let texts =

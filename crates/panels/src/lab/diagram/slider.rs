@@ -106,7 +106,7 @@ fn curves(pen: &Pen<'_>, plot: &Plot, view: &SweepChart) {
         for (index, (at, point)) in points.iter().zip(&sweep.points).enumerate() {
             match at {
                 Some(at) if index == sweep.chosen => {
-                    _ = pen.painter.circle(*at, 6.0, color, Stroke::new(2.0, pen.colors.backdrop))
+                    _ = pen.painter.circle(*at, 6.0, color, Stroke::new(2.0, pen.colors.backdrop));
                 }
                 Some(at) => _ = pen.painter.circle_filled(*at, 2.8, color),
                 None if point.result.is_some() => {
