@@ -24,7 +24,7 @@ impl EditorPlace {
                 .filter_map(|layer| memory.area_rect(layer.id));
             EditorPlace {
                 // The timeline's layer touches the bottom edge.
-                hole: rects.filter(|rect| rect.intersects(room.shrink(4.0))).reduce(egui::Rect::union),
+                hole: rects.filter(|rect| rect.intersects(room.shrink(4.0))).reduce(Rect::union),
                 is_blocked: memory.top_modal_layer().is_some(),
             }
         })
