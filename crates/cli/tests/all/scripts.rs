@@ -41,7 +41,7 @@ fn replay_compare_and_sweep_agree_with_the_built_in_order() {
             .concat(),
     );
     assert_eq!(said.code, 0, "{}", said.err);
-    assert_eq!(std::fs::read_to_string(&table).unwrap().matches("easy+script=").count(), 2);
+    assert_eq!(std::fs::read_to_string(&table).unwrap().matches(",easy+script=").count(), 2);
 }
 
 #[test]
