@@ -7,7 +7,7 @@ use crate::render::Painting;
 
 /// What a frame may cost: enough is left of a sixtieth of a second for the browser, the graphics driver and slower machines.
 const FRAME_SECS: f64 = 0.0035;
-/// The same on a yard whose far racks are blocks.
+/// The same on a cluster so large that distant racks are drawn as tiles.
 const LARGE_FRAME_SECS: f64 = 0.0075;
 /// The simulation gets this much in any case.
 const LEAST_SECS: f64 = 0.000_6;

@@ -66,6 +66,7 @@ impl Thing {
     }
 }
 
+/// The most racks that stand in an arc around the control plane. A larger cluster is drawn as a data hall.
 pub const RACKS_IN_FIRST_ROW: usize = 8;
 /// In a data hall, this many racks form a group that the camera can zoom in on.
 pub const RACKS_PER_POD: usize = 64;
