@@ -39,16 +39,24 @@ test('a search leads to a formula, in the fonts and colours of the page', PUBLIS
   await page.getByRole('row', { name: /size_wait_rho Spearman/ }).waitFor();
   assert.equal(await page.evaluate(async () => (await document.fonts.load('1em "Switchyard Sans Condensed"')).length), 1);
   assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor), 'rgb(10, 15, 24)');
-  assert.equal(await page.getByRole('link', { name: 'Open the simulator' }).getAttribute('href'), '../index.html');
+  assert.equal(await page.getByRole('link', { name: 'Open the simulator' }).getAttribute('href'), '../../index.html');
   assert.deepEqual(problems, []);
 });
 
 test('the chapter on embedding runs its example', PUBLISHED, async (t) => {
   const page = await newTab(t);
-  await page.goto(`${await siteAddress()}manual/embedding.html`);
+  await page.goto(`${await siteAddress()}manual/reference/embedding.html`);
   await page.locator('switch-yard').scrollIntoViewIfNeeded();
   await untilStatus(page, 'ready');
   assert.equal(await (await yardAt(page)).evaluate((yard) => yard.current?.t), 1800);
+});
+
+test('an old address leads to its section, without inline scripts', PUBLISHED, async (t) => {
+  const page = await newTab(t);
+  const problems = await open(page);
+  await page.goto(`${await siteAddress()}manual/hardware.html#presets`, { waitUntil: 'commit' });
+  await page.waitForURL(/manual\/models\/hardware\.html#presets$/);
+  assert.deepEqual(problems, []);
 });
 
 test('every chapter loads without errors and fits a phone', PUBLISHED, async (t) => {

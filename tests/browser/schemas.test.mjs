@@ -24,7 +24,7 @@ test('all scenarios and labs of the repository and the manual are valid', () => 
     assert.ok(names.length > 1, folder);
     for (const name of names) assert.equal(errors(read(folder + name)), '', folder + name);
   }
-  for (const page of ['scenario.md', 'labs.md', 'checking.md']) assert.equal(errors(example(page)), '', page);
+  for (const page of ['reference/scenario.md', 'reference/labs.md', 'evidence/checking.md']) assert.equal(errors(example(page)), '', page);
 });
 
 test('the hardware presets are valid, and a mistake in one is found', () => {
@@ -38,21 +38,21 @@ test('the hardware presets are valid, and a mistake in one is found', () => {
 
 test('a mistake is found at its place', () => {
   for (const [page, right, wrong, place] of [
-    ['scenario.md', '"version": 1', '"version": 2', 'data/version'],
-    ['scenario.md', '"version": 1', '"version": 1, "replicas": 4', 'data/replicas'],
-    ['scenario.md', '"name": "A node dies",', '', "property 'name'"],
-    ['scenario.md', '"gpus"', '"gpu"', 'classes/0/node'],
-    ['scenario.md', '"nodes": 2', '"nodes": 0', 'jobs/0/nodes'],
-    ['scenario.md', '"30 s"', '"30 seconds"', 'interventions/0/at'],
-    ['scenario.md', '"n0"', '"A"', 'do/crash_node'],
-    ['scenario.md', '"n0"', '"n0", "restart_node": "n0"', 'interventions/0/do'],
-    ['scenario.md', '"crash_node": "n0"', '"cut_link": "A to B"', 'do/cut_link'],
-    ['scenario.md', '"finished": 1', '"breaks": "everything"', 'that/breaks'],
-    ['labs.md', '"count": 4', '"count": "4"', 'scenario/fleet/classes/0/count'],
-    ['labs.md', '"speed": 5', '"speed": 0', 'run/speed'],
-    ['labs.md', ', "Job 1"]', ']', 'point/0'],
-    ['labs.md', '{"do": {"crash_node": "n0"}}', '"open_file_picker"', 'buttons/0/do/0'],
-    ['labs.md', 'violations == 0', 'violations = 0', 'steps/3/assert'],
+    ['reference/scenario.md', '"version": 1', '"version": 2', 'data/version'],
+    ['reference/scenario.md', '"version": 1', '"version": 1, "replicas": 4', 'data/replicas'],
+    ['reference/scenario.md', '"name": "A node dies",', '', "property 'name'"],
+    ['reference/scenario.md', '"gpus"', '"gpu"', 'classes/0/node'],
+    ['reference/scenario.md', '"nodes": 2', '"nodes": 0', 'jobs/0/nodes'],
+    ['reference/scenario.md', '"30 s"', '"30 seconds"', 'interventions/0/at'],
+    ['reference/scenario.md', '"n0"', '"A"', 'do/crash_node'],
+    ['reference/scenario.md', '"n0"', '"n0", "restart_node": "n0"', 'interventions/0/do'],
+    ['reference/scenario.md', '"crash_node": "n0"', '"cut_link": "A to B"', 'do/cut_link'],
+    ['reference/scenario.md', '"finished": 1', '"breaks": "everything"', 'that/breaks'],
+    ['reference/labs.md', '"count": 4', '"count": "4"', 'scenario/fleet/classes/0/count'],
+    ['reference/labs.md', '"speed": 5', '"speed": 0', 'run/speed'],
+    ['reference/labs.md', ', "Job 1"]', ']', 'point/0'],
+    ['reference/labs.md', '{"do": {"crash_node": "n0"}}', '"open_file_picker"', 'buttons/0/do/0'],
+    ['reference/labs.md', 'violations == 0', 'violations = 0', 'steps/3/assert'],
   ]) {
     assert.match(errors(example(page).replace(right, wrong)), new RegExp(place), wrong);
   }

@@ -51,7 +51,11 @@ pub fn traces_folder() -> PathBuf {
 /// If the trace is missing.
 pub fn trace_path(name: &str) -> String {
     let path = traces_folder().join(name);
-    assert!(path.exists(), "{} is missing. See docs/validation.md#third-party-traces.", path.display());
+    assert!(
+        path.exists(),
+        "{} is missing. See docs/evidence/validation.md#third-party-traces.",
+        path.display()
+    );
     path.into_os_string().into_string().unwrap()
 }
 

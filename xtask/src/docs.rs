@@ -3,6 +3,7 @@
 mod html;
 mod links;
 mod mdbook;
+mod released;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -30,7 +31,9 @@ pub(crate) fn build(folder: &Path) -> Outcome {
         gather(&paths::root(), &source).map_err(failed)?;
         run(command(mdbook).arg("build").arg(&source).arg("--dest-dir").arg(folder))?;
         let pages = finish(folder).map_err(failed)?;
-        let dead = links::dead(&pages, |path| folder.join(path).exists());
+        let mut dead = links::dead(&pages, |path| folder.join(path).exists());
+        let read = |path| fs::read_to_string(paths::root().join(path)).map_err(failed);
+        dead.extend(released::dead(&read("tests/compatibility/manual.txt")?, &read("book.toml")?, &pages));
         if dead.is_empty() {
             return Ok(());
         }
@@ -67,16 +70,28 @@ fn finish(folder: &Path) -> io::Result<BTreeMap<String, String>> {
     let in_repository = |path: &str| paths::root().join(path).exists();
     let mut pages = BTreeMap::new();
     let mut scripts = BTreeMap::new();
-    for entry in fs::read_dir(folder)? {
-        let name = entry?.file_name().to_string_lossy().into_owned();
-        if name.ends_with(".html") {
-            let page = html::with_captions(&fs::read_to_string(folder.join(&name))?);
-            let page = html::without_inline_scripts(&html::without_inline_styles(&page), &mut scripts);
-            let page = html::without_repository_links(&page, in_site, in_repository);
-            let page = if in_site("embed.js") { html::with_live_examples(&page) } else { page };
-            pages.insert(name, if in_site("index.html") { html::with_link_to_app(&page) } else { page });
-        }
+    for name in page_names(folder)? {
+        let site = "../".repeat(name.split('/').count());
+        let page = html::with_captions(&fs::read_to_string(folder.join(&name))?);
+        let page = html::without_inline_scripts(&html::without_inline_styles(&page), &site, &mut scripts);
+        let page = html::without_repository_links(&page, &site, in_site, in_repository);
+        let page = if in_site("embed.js") { html::with_live_examples(&page, &site) } else { page };
+        pages.insert(name, if in_site("index.html") { html::with_link_to_app(&page, &site) } else { page });
     }
     pages.iter().chain(&scripts).try_for_each(|(name, text)| fs::write(folder.join(name), text))?;
     Ok(pages)
+}
+
+/// The paths of the HTML files below `folder`, except for the samples, which are input files.
+fn page_names(folder: &Path) -> io::Result<Vec<String>> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        if name.ends_with(".html") {
+            names.push(name);
+        } else if name != "samples" && folder.join(&name).is_dir() {
+            names.extend(page_names(&folder.join(&name))?.iter().map(|page| format!("{name}/{page}")));
+        }
+    }
+    Ok(names)
 }

@@ -6,7 +6,7 @@ use crate::{node, paths, tools};
 
 const PACKAGE: &str = "switchyard-sim";
 
-/// Builds both sides of `crates/sim/examples/measure*` and prints the table of docs/performance.md.
+/// Builds both sides of `crates/sim/examples/measure*` and prints the table of docs/evidence/performance.md.
 pub(crate) fn measure() -> Outcome {
     tools::ensure_wasm_target()?;
     node::ensure_node()?;

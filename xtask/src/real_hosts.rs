@@ -1,4 +1,4 @@
-//! One run of the control plane on five real hosts under faults. See `docs/real-hosts.md`.
+//! One run of the control plane on five real hosts under faults. See `docs/evidence/real-hosts.md`.
 
 use crate::problem::Outcome;
 use crate::run::{answer, command, run_reading, step};

@@ -65,8 +65,10 @@ pub(crate) fn summary(skipped: &[Skipped], folder: &Path) -> String {
         text += &format!("\n  {name}: {reason}");
     }
     if !skipped.is_empty() {
-        text +=
-            &format!("\nTraces belong in {}. See docs/validation.md#third-party-traces.", folder.display());
+        text += &format!(
+            "\nTraces belong in {}. See docs/evidence/validation.md#third-party-traces.",
+            folder.display()
+        );
     }
     text
 }
@@ -98,7 +100,7 @@ mod tests {
         assert_eq!(
             summary(&ignored, Path::new("here")),
             "Skipped tests: 2\n  partly: needs a.swf, src/z*, golden/*\n  other: ignored\n\
-             Traces belong in here. See docs/validation.md#third-party-traces."
+             Traces belong in here. See docs/evidence/validation.md#third-party-traces."
         );
     }
 }

@@ -1,6 +1,6 @@
 //! Runs the control plane's own Raft core and cluster state as five processes, each with its own network stack and disk.
 //!
-//! This checks the simulation against reality, and is not part of the product. `docs/real-hosts.md` describes the method.
+//! This checks the simulation against reality, and is not part of the product. `docs/evidence/real-hosts.md` describes the method.
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "its results go to the terminal")]
 
 mod client;

@@ -1,4 +1,4 @@
-//! What a teacher needs besides the labs, without a server: assignments, submissions and recorded labs. See `docs/teaching.md`.
+//! What a teacher needs besides the labs, without a server: assignments, submissions and recorded labs. See `docs/tasks/teaching.md`.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 mod assignment;

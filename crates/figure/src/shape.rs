@@ -6,7 +6,7 @@ use crate::geometry::{Point, Rect};
 
 /// A color by its role. The host page or the theme chooses the value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "docs/figures.md lists the roles")]
+#[allow(missing_docs, reason = "docs/reference/figures.md lists the roles")]
 #[non_exhaustive]
 pub enum Color {
     Ink,

@@ -4,7 +4,7 @@
 //! attempt takes simulated time. Like the real scheduler, it knows nothing about runtimes or gangs. [`Gangs`] wraps it for
 //! jobs that can't start until all of their pods are bound.
 //!
-//! The manual's `docs/kubernetes.md` describes what is modeled, and how the model compares with the real scheduler.
+//! The manual's `docs/models/kubernetes.md` describes what is modeled, and how the model compares with the real scheduler.
 //!
 //! # Example
 //!

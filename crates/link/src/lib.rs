@@ -1,4 +1,4 @@
-//! Links: a run, a moment of it and how it is shown, as the fragment of an address. `docs/links.md` describes the format.
+//! Links: a run, a moment of it and how it is shown, as the fragment of an address. `docs/reference/links.md` describes the format.
 //!
 //! A [`Link`] is read from text and written to it. An [`Opening`] computes its run a slice at a time, beside the one that is shown.
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]

@@ -39,7 +39,7 @@
 //! | jobs out of order, numbers that repeat | sorted; a new number | sorted; a new number |
 //! | anything else that isn't what the format says | error | error |
 //!
-//! With [`ReadOptions::skip_damaged`], a row that has an error is skipped instead. `docs/formats.md` describes each
+//! With [`ReadOptions::skip_damaged`], a row that has an error is skipped instead. `docs/reference/formats.md` describes each
 //! format in full.
 //!
 //! A Batsim job is skipped if it has no processors (`res` is 0), or if its profile is neither a delay nor a sequence of

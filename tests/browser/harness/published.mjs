@@ -18,12 +18,12 @@ export function manifest() {
 }
 
 /**
- * The code blocks of a section of docs/publishing.md.
+ * The code blocks of a section of docs/reference/publishing.md.
  * @param {string} heading
  */
 export function documented(heading) {
-  const section = readFileSync(new URL('../../../docs/publishing.md', import.meta.url), 'utf8').split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
-  assert.ok(section, `docs/publishing.md has no section ${heading}`);
+  const section = readFileSync(new URL('../../../docs/reference/publishing.md', import.meta.url), 'utf8').split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
+  assert.ok(section, `docs/reference/publishing.md has no section ${heading}`);
   return [...section.matchAll(/^```\w+\n(.*?)^```/gms)].map(([, code]) => code);
 }
 

@@ -16,7 +16,7 @@ import { Visit } from '../harness/visit.mjs';
 
 const SIZE = { width: 800, height: 450 };
 const PER_SECOND = 15;
-const DOCS = new URL('../../../docs/', import.meta.url);
+const IMAGES = new URL('../../../docs/images/', import.meta.url);
 
 /** @type {Record<string, Film>} What is done, and after how many seconds of the film. Before it begins, the run goes on to `from`, in simulated seconds. */
 const FILMS = {
@@ -61,7 +61,7 @@ async function film(browser, address, name, { from, seconds, acts }) {
 
   const encoder = spawn('ffmpeg', [
     '-y', '-loglevel', 'error', '-f', 'image2pipe', '-framerate', `${PER_SECOND}`, '-i', '-',
-    '-loop', '0', '-quality', '72', '-compression_level', '6', fileURLToPath(new URL(name, DOCS)),
+    '-loop', '0', '-quality', '72', '-compression_level', '6', fileURLToPath(new URL(name, IMAGES)),
   ], { stdio: ['pipe', 'inherit', 'inherit'] });
   const due = [...acts];
   for (let frame = 0; frame < seconds * PER_SECOND; frame += 1) {
@@ -113,14 +113,14 @@ async function picture(browser, address, name) {
   await visited.runTo(720);
   await PICTURES[name](visited);
   await visited.settle();
-  await writeFile(new URL(name, DOCS), await visited.shot(name.replace('.png', '')));
+  await writeFile(new URL(name, IMAGES), await visited.shot(name.replace('.png', '')));
   await page.close();
 }
 
-/** The example of docs/experiments.md. */
+/** The example of docs/tasks/compare.md. */
 function gantt() {
-  const replay = ['replay', 'jobs.txt', '--slurm-conf', 'slurm.conf', '--gantt', '../schedule.svg'];
-  execFileSync(CLI[0], [...CLI.slice(1), ...replay], { cwd: new URL('samples', DOCS) });
+  const replay = ['replay', 'jobs.txt', '--slurm-conf', 'slurm.conf', '--gantt', '../images/schedule.svg'];
+  execFileSync(CLI[0], [...CLI.slice(1), ...replay], { cwd: new URL('../samples', IMAGES) });
 }
 
 const all = ['schedule.svg', ...Object.keys(PICTURES), ...Object.keys(FILMS)];

@@ -1,4 +1,4 @@
-// How soon the page is there, and what a frame costs the processor without the graphics card: for docs/performance.md.
+// How soon the page is there, and what a frame costs the processor without the graphics card: for docs/evidence/performance.md.
 // cargo xtask dist && node tests/browser/tools/frames.mjs [TEXT]     TEXT selects the runs whose names contain it
 
 import { launch } from '../harness/browser.mjs';

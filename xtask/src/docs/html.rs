@@ -1,4 +1,6 @@
 //! Changes to the pages that mdBook writes. It escapes `<` in text, so searching for a tag finds only markup.
+//!
+//! `site` is the way from a page up to the folder that holds the manual, such as `../../`.
 
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -29,24 +31,25 @@ pub(super) fn with_captions(page: &str) -> String {
 }
 
 /// Runs each HTML example that follows the comment `<!-- live -->`, right below its code.
-pub(super) fn with_live_examples(page: &str) -> String {
+pub(super) fn with_live_examples(page: &str, site: &str) -> String {
     replace(page, "<!-- live -->", "</code></pre>", |block| {
         let (_, code) = block.rsplit_once('>')?;
         let entities = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&amp;", "&")];
         let markup =
             entities.iter().fold(code.to_owned(), |text, (entity, plain)| text.replace(entity, plain));
-        Some(format!("{block}</code></pre><script src=\"../embed.js\"></script>{markup}"))
+        Some(format!("{block}</code></pre><script src=\"{site}embed.js\"></script>{markup}"))
     })
 }
 
 /// Moves inline scripts into `files`, since a host may send the page's content security policy for the whole folder.
-pub(super) fn without_inline_scripts(page: &str, files: &mut BTreeMap<String, String>) -> String {
+pub(super) fn without_inline_scripts(page: &str, site: &str, files: &mut BTreeMap<String, String>) -> String {
     replace(page, "<script>", "</script>", |script| {
         let mut hasher = DefaultHasher::new();
         script.hash(&mut hasher);
         let name = format!("setup-{:08x}.js", hasher.finish() >> 32);
         files.insert(name.clone(), script.to_owned());
-        Some(format!("<script src=\"{name}\"></script>"))
+        let manual = site.strip_prefix("../")?;
+        Some(format!("<script src=\"{manual}{name}\"></script>"))
     })
 }
 
@@ -61,19 +64,20 @@ pub(super) fn without_inline_styles(page: &str) -> String {
 /// One whose file does not exist stays, for the link check to report.
 pub(super) fn without_repository_links(
     page: &str,
+    site: &str,
     in_site: impl Fn(&str) -> bool,
     in_repository: impl Fn(&str) -> bool,
 ) -> String {
-    replace(page, "<a href=\"../", "</a>", |link| {
+    replace(page, &format!("<a href=\"{site}"), "</a>", |link| {
         let (address, rest) = link.split_once('"')?;
         let (_, text) = rest.split_once('>')?;
         let path = address.split(['#', '?']).next()?;
         if path.strip_prefix("web/").is_some_and(&in_site) {
-            return Some(format!("<a href=\"../{}</a>", link.strip_prefix("web/")?));
+            return Some(format!("<a href=\"{site}{}</a>", link.strip_prefix("web/")?));
         }
         // The glossary links to labs, which only a manual next to the page can open.
         if path == "index.html" {
-            return Some(if in_site(path) { format!("<a href=\"../{link}</a>") } else { text.to_owned() });
+            return Some(if in_site(path) { format!("<a href=\"{site}{link}</a>") } else { text.to_owned() });
         }
         // mdBook has turned `.md` into `.html`.
         let path =
@@ -87,11 +91,11 @@ pub(super) fn without_repository_links(
 }
 
 /// Adds a link to the menu bar.
-pub(super) fn with_link_to_app(page: &str) -> String {
+pub(super) fn with_link_to_app(page: &str, site: &str) -> String {
     let place = "<div class=\"right-buttons\">";
     page.replace(
         place,
-        &format!("{place}<a class=\"open-app\" href=\"../index.html\">Open the simulator</a>"),
+        &format!("{place}<a class=\"open-app\" href=\"{site}index.html\">Open the simulator</a>"),
     )
 }
 
@@ -108,7 +112,7 @@ mod tests {
             (r#"See <a href="../NOTES.html#x">NOTES.md</a>"#, "See NOTES.md"),
             (r#"<a href="../gone.rs">C</a>"#, r#"<a href="../gone.rs">C</a>"#),
         ] {
-            assert_eq!(without_repository_links(link, |path| path == "a.html", in_repository), wanted);
+            assert_eq!(without_repository_links(link, "../", |path| path == "a.html", in_repository), wanted);
         }
     }
 
@@ -117,7 +121,7 @@ mod tests {
         let block = "<pre><code>&lt;switch-yard t=&quot;1&quot;&gt;</code></pre>";
         let live = r#"<script src="../embed.js"></script><switch-yard t="1">"#;
         assert_eq!(
-            with_live_examples(&format!("{block}<!-- live -->{block}")),
+            with_live_examples(&format!("{block}<!-- live -->{block}"), "../"),
             format!("{block}{block}{live}")
         );
     }

@@ -4,31 +4,53 @@ use std::collections::BTreeMap;
 
 /// A line for each address that leads nowhere, is absolute, or loads something from another site.
 pub(super) fn dead(pages: &BTreeMap<String, String>, exists: impl Fn(&str) -> bool) -> Vec<String> {
-    let problem = |page: &str, tag: &str, address: &str| {
-        let (path, anchor) = address.split_once('#').unwrap_or((address, ""));
-        let path = path.split('?').next().filter(|path| !path.is_empty()).unwrap_or(page);
-        if path.contains(':') {
-            (!tag.starts_with("a ")).then_some("is loaded from another site")
-        } else if path.starts_with('/') {
-            Some("is not relative")
-        } else if let Some(target) = pages.get(path.trim_start_matches("./")) {
-            let found = anchor.is_empty() || tags(target).any(|tag| attribute(tag, " id=\"") == Some(anchor));
-            (!found).then_some("doesn't match any heading")
-        } else {
-            (!exists(path)).then_some("does not exist")
-        }
-    };
     let mut lines = Vec::new();
     for (name, page) in pages {
         for tag in tags(page) {
-            if let Some(address) = attribute(tag, " href=\"").or_else(|| attribute(tag, " src=\""))
-                && let Some(problem) = problem(name, tag, address)
-            {
-                lines.push(format!("{name}: {address} {problem}"));
-            }
+            let Some(address) = attribute(tag, " href=\"").or_else(|| attribute(tag, " src=\"")) else {
+                continue;
+            };
+            let problem = if address.split(['#', '?']).next().is_some_and(|path| path.contains(':')) {
+                (!tag.starts_with("a ")).then_some("is loaded from another site")
+            } else {
+                problem(pages, name, address, &exists)
+            };
+            lines.extend(problem.map(|problem| format!("{name}: {address} {problem}")));
         }
     }
     lines
+}
+
+/// What is wrong with an address on `page` that stays within the site.
+pub(super) fn problem(
+    pages: &BTreeMap<String, String>,
+    page: &str,
+    address: &str,
+    exists: impl Fn(&str) -> bool,
+) -> Option<&'static str> {
+    let (path, anchor) = address.split_once('#').unwrap_or((address, ""));
+    let path = match path.split('?').next().unwrap_or_default() {
+        "" => page.to_owned(),
+        path if path.starts_with('/') => return Some("is not relative"),
+        path => resolve(page, path),
+    };
+    let Some(target) = pages.get(&path) else { return (!exists(&path)).then_some("does not exist") };
+    let found = anchor.is_empty() || tags(target).any(|tag| attribute(tag, " id=\"") == Some(anchor));
+    (!found).then_some("doesn't match any heading")
+}
+
+/// Turns a path that is relative to `page` into one that is relative to the manual's folder.
+fn resolve(page: &str, path: &str) -> String {
+    let mut parts: Vec<&str> = page.split('/').collect();
+    parts.pop();
+    for part in path.split('/') {
+        match part {
+            "." => {}
+            ".." if parts.last().is_some_and(|last| *last != "..") => drop(parts.pop()),
+            part => parts.push(part),
+        }
+    }
+    parts.join("/")
 }
 
 fn tags(page: &str) -> impl Iterator<Item = &str> {
@@ -53,6 +75,13 @@ mod tests {
         let page = r##"<a id="here" href="#here"><a href="b.html#there"><img src="c.png">
             <a href="https://example.org/"><code>&lt;script src="embed.js"&gt;</code>"##;
         assert_eq!(found(page), [""; 0]);
+    }
+
+    #[test]
+    fn paths_are_relative_to_their_page() {
+        assert_eq!(resolve("tasks/a.html", "b.html"), "tasks/b.html");
+        assert_eq!(resolve("tasks/a.html", "../models/b.html"), "models/b.html");
+        assert_eq!(resolve("tasks/a.html", "../../embed.js"), "../embed.js");
     }
 
     #[test]

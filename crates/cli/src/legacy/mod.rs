@@ -26,7 +26,7 @@ use crate::sweep::shard::Shard;
 use crate::sweep::table::Key;
 use crate::{output, paths, show};
 
-/// docs/kubernetes.md describes them.
+/// docs/models/kubernetes.md describes them.
 #[derive(Debug, clap::Args)]
 pub(crate) struct ComparisonArgs {
     #[arg(long, value_delimiter = ',')]

@@ -1,4 +1,4 @@
-//! `docs/cli.md`, from clap's description of the command. Options that several commands share are described once.
+//! `docs/reference/cli.md`, from clap's description of the command. Options that several commands share are described once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -83,5 +83,5 @@ fn commands_options_and_exit_codes() {
         ("shared", shared.collect()),
         ("exit codes", table(["code", "meaning"], codes.map(|(code, text)| [code.into(), text.into()]))),
     ];
-    assert_current("cli.md", &parts);
+    assert_current("reference/cli.md", &parts);
 }

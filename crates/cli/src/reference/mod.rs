@@ -57,7 +57,7 @@ fn known_settings() {
         let rows = KNOWN_SETTINGS.iter().filter(|known| known.scheduler == kind).map(row);
         (kind.project(), table(["Prefix or object", "Names", "Use"], rows))
     });
-    assert_current("manifests.md", &parts);
+    assert_current("reference/manifests.md", &parts);
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn metrics() {
         ]
     };
     let registry = table(["name", "ID", "unit", "definition", "older keys"], Metric::ALL.iter().map(entry));
-    assert_current("metrics.md", &parts.chain([("registry", registry)]).collect::<Vec<_>>());
+    assert_current("reference/metrics.md", &parts.chain([("registry", registry)]).collect::<Vec<_>>());
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn settings() {
         [format!("`{setting}`"), summary.into(), format!("`{}`", setting.example), unsupported.join(", ")]
     };
     let all = table(["setting", "meaning", "example", "not supported in"], Setting::all().map(row));
-    assert_current("settings.md", &[("settings", all)]);
+    assert_current("reference/settings.md", &[("settings", all)]);
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn invariants_and_rules() {
         ("invariants", table(["invariant", "statement"], invariants)),
         ("rules", table(["rule", "statement"], rules)),
     ];
-    assert_current("invariants.md", &parts);
+    assert_current("reference/invariants.md", &parts);
 }
 
 #[test]
@@ -136,14 +136,14 @@ fn keys_and_terminal_commands() {
     let camera = keymap::CAMERA.map(|(input, effect)| [input.into(), effect.into()]);
     let tools = switchyard_terminal::TOOLS.map(|tool| [format!("`{}`", tool.usage), tool.about.into()]);
     let parts = [("keys", table(["key", "effect"], keys)), ("camera", table(["input", "effect"], camera))];
-    assert_current("page.md", &parts);
+    assert_current("reference/page.md", &parts);
     let options = switchyard_terminal::options_of_commands()
         .map(|(name, all)| [format!("`{name}`"), format!("`{}`", all.join("`, `"))]);
     let parts = [
         ("commands", table(["command", "description"], tools)),
         ("options", table(["command", "options"], options)),
     ];
-    assert_current("terminal.md", &parts);
+    assert_current("reference/terminal.md", &parts);
 }
 
 #[test]
@@ -151,11 +151,11 @@ fn silent_faults_and_the_guard_s_shapes() {
     let row =
         |kind: &FaultKind| [format!("`{}`", kind.word()), kind.scope().needs().into(), kind.about().into()];
     assert_current(
-        "automation.md",
+        "models/automation.md",
         &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))],
     );
     let shapes = crate::incident::guard::shapes().into_iter().map(|shape| [format!("`{shape}`")]);
-    assert_current("benchmark.md", &[("shapes", table(["allowed"], shapes))]);
+    assert_current("reference/agents.md", &[("shapes", table(["allowed"], shapes))]);
 }
 
 #[test]
@@ -166,5 +166,5 @@ fn parts_of_policies() {
         table(["`--discipline`", "backfill rule"], discipline_rows().map(row)),
         table(["`--placement`", "which nodes a job gets"], placement_rows().map(row)),
     ];
-    assert_current("policies.md", &[("parts", tables.join("\n"))]);
+    assert_current("reference/policies.md", &[("parts", tables.join("\n"))]);
 }

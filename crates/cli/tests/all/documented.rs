@@ -1,4 +1,4 @@
-//! docs/experiments.md lists the fields of each JSON object: one may be added there and here, none may go.
+//! docs/tasks/compare.md lists the fields of each JSON object: one may be added there and here, none may go.
 
 use crate::common::figures;
 use serde_json::Value;
@@ -11,7 +11,7 @@ fn keys(value: &Value, all: &mut Vec<String>) {
         Value::Object(fields) => {
             for (key, value) in fields {
                 all.push(key.clone());
-                // The keys in these two are the names of metrics, which docs/metrics.md lists.
+                // The keys in these two are the names of metrics, which docs/reference/metrics.md lists.
                 if key != "metrics" && key != "definitions" {
                     keys(value, all);
                 }
@@ -24,7 +24,7 @@ fn keys(value: &Value, all: &mut Vec<String>) {
 
 fn documented(title: &str, page: &Value, least: usize) {
     let docs =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/experiments.md")).unwrap();
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/tasks/compare.md")).unwrap();
     let (_, part) = docs.split_once(title).unwrap();
     let part = part.split("\n## ").next().unwrap();
     let mut all = Vec::new();

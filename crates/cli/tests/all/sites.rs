@@ -9,7 +9,7 @@ use switchyard_model::{
 };
 
 fn docs() -> String {
-    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/sites.md")).unwrap()
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/sites.md")).unwrap()
 }
 
 /// The examples of the page, in order.
@@ -57,7 +57,7 @@ fn the_examples_are_what_they_say_and_every_key_is_told() {
     ];
     let docs = docs();
     for key in all.iter().flat_map(keys) {
-        assert!(docs.contains(&format!("`{key}`")), "docs/sites.md says nothing about {key}");
+        assert!(docs.contains(&format!("`{key}`")), "docs/reference/sites.md says nothing about {key}");
     }
 }
 

@@ -9,8 +9,14 @@ use crate::{root, text_of};
 
 /// The first is read by the tests of `switchyard_link`, the next by those of `switchyard_figure`, and three more by browser tests.
 /// The last has commands that measure time.
-const OTHER_PAGES: [&str; 6] =
-    ["links.md", "figures.md", "embedding.md", "messages.md", "publishing.md", "performance.md"];
+const OTHER_PAGES: [&str; 6] = [
+    "reference/links.md",
+    "reference/figures.md",
+    "reference/embedding.md",
+    "reference/messages.md",
+    "reference/publishing.md",
+    "evidence/performance.md",
+];
 
 struct Block<'a> {
     line: usize,

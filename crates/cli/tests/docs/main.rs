@@ -15,9 +15,14 @@ fn text_of(path: &str) -> String {
     fs::read_to_string(root().join(path)).expect(path)
 }
 
+/// The paths of the Markdown files in `docs/` and its folders, relative to `docs/`.
 fn pages() -> impl Iterator<Item = String> {
-    let names = fs::read_dir(root().join("docs")).unwrap().map(|entry| entry.unwrap().file_name());
-    names.map(|name| name.into_string().unwrap()).filter(|name| name.ends_with(".md") && name != "SUMMARY.md")
+    let paths =
+        ["", "start/", "tasks/", "models/", "reference/", "evidence/"].into_iter().flat_map(|folder| {
+            let entries = fs::read_dir(root().join("docs").join(folder)).unwrap();
+            entries.map(move |entry| format!("{folder}{}", entry.unwrap().file_name().display()))
+        });
+    paths.filter(|path| path.ends_with(".md") && path != "SUMMARY.md")
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The model against published measurements, whose sources are listed in docs/sources.md.
+//! The model against published measurements, whose sources are listed in docs/evidence/sources.md.
 
 use std::collections::BTreeMap;
 

@@ -211,7 +211,7 @@ fn node_failures() {
     let healthy: usize = idle_gpus(&mut figure, minute(12)).iter().sum();
     let (interruptions, days) = (419, 54);
     assert!(
-        include_str!("../../../../docs/failures.md")
+        include_str!("../../../../docs/models/failures.md")
             .contains(&format!("{interruptions} interruptions in {days} days"))
     );
     assert_numbers(

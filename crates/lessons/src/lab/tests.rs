@@ -192,12 +192,12 @@ fn the_challenges_are_judged() {
 }
 
 fn documented_lab() -> String {
-    text_of("docs/labs.md").split("```").nth(1).unwrap().trim_start_matches("json\n").to_owned()
+    text_of("docs/reference/labs.md").split("```").nth(1).unwrap().trim_start_matches("json\n").to_owned()
 }
 
 #[test]
 fn the_documentation_has_every_figure() {
-    let docs = text_of("docs/labs.md");
+    let docs = text_of("docs/reference/labs.md");
     for name in Figure::names() {
         assert!(docs.contains(&format!("`{name}`")) || docs.contains(&format!("`{name} ")), "{name}");
     }

@@ -1,4 +1,4 @@
-//! KAI Scheduler 0.17.0. `docs/kai.md` has its rules.
+//! KAI Scheduler 0.17.0. `docs/models/kai.md` has its rules.
 //!
 //! A cycle computes fair shares and then runs its actions in a `Session`. `allocate` starts pods. The three actions in
 //! `evict` share one `search` for victims, which grows a `pile` of candidates and runs a `trial` on parts of it.

@@ -2,7 +2,7 @@
 //!
 //! One [`cycle`](QueueScheduler::cycle) runs both until neither can do more. Jobs that didn't fit are parked, and are only
 //! tried again a second after quota is freed, so call it again at [`wake_at`](QueueScheduler::wake_at). An evicted job holds
-//! its quota until every pod of the [`Evict`](crate::Action::Evict) has been replaced or has ended. `docs/kueue.md` has the rules.
+//! its quota until every pod of the [`Evict`](crate::Action::Evict) has been replaced or has ended. `docs/models/kueue.md` has the rules.
 
 mod admission;
 mod admitted;

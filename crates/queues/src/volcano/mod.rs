@@ -1,4 +1,4 @@
-//! A model of the [Volcano](https://volcano.sh) 1.15 scheduler. `docs/volcano.md` has its rules.
+//! A model of the [Volcano](https://volcano.sh) 1.15 scheduler. `docs/models/volcano.md` has its rules.
 //!
 //! Each cycle opens a `Session`, runs the configured actions on it (`enqueue`, `allocate` and `evict`), and closes it.
 

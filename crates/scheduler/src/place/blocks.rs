@@ -1,6 +1,6 @@
 //! Slurm's `topology/block`: a job, or each of its segments, goes into the smallest block that holds it, or waits.
 //!
-//! `docs/topology.md` states the rules, which reproduce recordings of Slurm 26.05.
+//! `docs/models/topology.md` states the rules, which reproduce recordings of Slurm 26.05.
 
 use std::cmp::Reverse;
 

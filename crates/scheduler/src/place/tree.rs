@@ -1,6 +1,6 @@
 //! Slurm's `topology/tree`: one leaf switch after the other, each as near as possible to those that the job already has.
 //!
-//! `docs/topology.md` states the rules, which reproduce recordings of Slurm 26.05.
+//! `docs/models/topology.md` states the rules, which reproduce recordings of Slurm 26.05.
 
 use std::cmp::Reverse;
 

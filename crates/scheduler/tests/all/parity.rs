@@ -163,7 +163,7 @@ fn out_of_sample() {
     }
 }
 
-/// Ends that are less than a second apart in reality, with or without a pass in between: docs/validation.md says how often that happens.
+/// Ends that are less than a second apart in reality, with or without a pass in between: docs/evidence/validation.md says how often that happens.
 #[test]
 fn what_a_log_of_whole_seconds_cannot_tell() {
     for name in ["shared-11", "shared-12"] {

@@ -1,4 +1,4 @@
-//! A cluster's state at one time, read from the output of Slurm's commands or `kubectl`. `docs/snapshots.md` has the
+//! A cluster's state at one time, read from the output of Slurm's commands or `kubectl`. `docs/reference/snapshots.md` has the
 //! rules.
 //!
 //! `input` converts every form to records with the keys of `scontrol show`, and the other modules only read those.

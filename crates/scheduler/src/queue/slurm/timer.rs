@@ -30,7 +30,7 @@ impl Loops {
 }
 
 /// A loop that sleeps for its period and then works: where it stands when the first job is submitted, and how much longer than its period
-/// a round takes. No trace tells either; docs/validation.md says what the values rest on.
+/// a round takes. No trace tells either; docs/evidence/validation.md says what the values rest on.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Loop {
     pub(super) first: SimDuration,
