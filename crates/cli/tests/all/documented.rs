@@ -1,4 +1,4 @@
-//! docs/tasks/compare.md lists the fields of each JSON object: one may be added there and here, none may go.
+//! docs/reference/json.md lists the fields of each JSON object: one may be added there and here, none may go.
 
 use crate::common::figures;
 use serde_json::Value;
@@ -23,8 +23,8 @@ fn keys(value: &Value, all: &mut Vec<String>) {
 }
 
 fn documented(title: &str, page: &Value, least: usize) {
-    let docs =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/tasks/compare.md")).unwrap();
+    let docs = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/json.md"))
+        .unwrap();
     let (_, part) = docs.split_once(title).unwrap();
     let part = part.split("\n## ").next().unwrap();
     let mut all = Vec::new();
@@ -42,7 +42,7 @@ fn the_object_of_a_replay() {
     let args = [&["replay"], &LAB[..], &["--nodes", "12", "--cpus", "8", "--metrics"]].concat();
     let page = figures(&args);
     assert!(page["never_started"].as_u64() > Some(0), "or their fields are not looked at");
-    documented("## JSON of `replay`", &page, 32);
+    documented("## `replay`", &page, 32);
     let Some(figure) = page["metrics"]["wait_mean"].as_object() else { panic!("{page}") };
     assert_eq!(figure.keys().collect::<Vec<_>>(), ["formula", "source", "unit", "value"]);
 }
@@ -51,5 +51,5 @@ fn the_object_of_a_replay() {
 fn the_object_of_an_explanation() {
     let waiting = figures(&[&["explain", "100"], &LAB[..], &["--at", "9000"]].concat());
     assert_eq!(waiting["state"], "waiting");
-    documented("## JSON of `explain`", &waiting, 28);
+    documented("## `explain`", &waiting, 28);
 }
