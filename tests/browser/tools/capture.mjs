@@ -1,18 +1,20 @@
 // Makes the pictures of docs/. Films are smooth on any machine: time passes only from picture to picture.
-// node tests/browser/tools/capture.mjs [FILE ...]     films need ffmpeg
+// node tests/browser/tools/capture.mjs [FILE ...]     WebP files need ffmpeg
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { launch } from '../harness/browser.mjs';
 import { allowSkippingTime, holdClock, tick } from '../harness/clock.mjs';
 import { deferDrawing } from '../harness/drawing.mjs';
-import { CLI } from '../harness/first-yard.mjs';
+import { CHECKOUT, CLI } from '../harness/first-yard.mjs';
+import { openLink } from '../harness/links.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
-/** @typedef {{ from: number, seconds: number, acts: [number, import('../harness/types.js').Intent][] }} Film */
+/** @typedef {{ from: number, seconds: number, perSecond?: number, size?: typeof SIZE, acts: [number, import('../harness/types.js').Intent][] }} Film */
 
 const SIZE = { width: 800, height: 450 };
 const PER_SECOND = 15;
@@ -20,6 +22,15 @@ const IMAGES = new URL('../../../docs/images/', import.meta.url);
 
 /** @type {Record<string, Film>} What is done, and after how many seconds of the film. Before it begins, the run goes on to `from`, in simulated seconds. */
 const FILMS = {
+  'node-killed.webp': {
+    from: 690,
+    // The wait for the node's lease plays in eight seconds.
+    seconds: 13,
+    // The README opens with it, so it has to be small.
+    perSecond: 6,
+    size: { width: 1100, height: 620 },
+    acts: [[0, { set_speed: 30 }], [1, 'kill_node']],
+  },
   'leader-lost.webp': {
     from: 600,
     seconds: 12,
@@ -40,8 +51,8 @@ const FILMS = {
  * @param {string} name
  * @param {Film} film
  */
-async function film(browser, address, name, { from, seconds, acts }) {
-  const context = await browser.newContext({ viewport: SIZE, colorScheme: 'dark' });
+async function film(browser, address, name, { from, seconds, perSecond = PER_SECOND, size = SIZE, acts }) {
+  const context = await browser.newContext({ viewport: size, colorScheme: 'dark' });
   const page = await context.newPage();
   await holdClock(page);
   await page.addInitScript(deferDrawing);
@@ -60,14 +71,14 @@ async function film(browser, address, name, { from, seconds, acts }) {
   await visited.act('play');
 
   const encoder = spawn('ffmpeg', [
-    '-y', '-loglevel', 'error', '-f', 'image2pipe', '-framerate', `${PER_SECOND}`, '-i', '-',
+    '-y', '-loglevel', 'error', '-f', 'image2pipe', '-framerate', `${perSecond}`, '-i', '-',
     '-loop', '0', '-quality', '72', '-compression_level', '6', fileURLToPath(new URL(name, IMAGES)),
   ], { stdio: ['pipe', 'inherit', 'inherit'] });
   const due = [...acts];
-  for (let frame = 0; frame < seconds * PER_SECOND; frame += 1) {
-    while (due.length > 0 && due[0][0] <= frame / PER_SECOND) await visited.act(due.splice(0, 1)[0][1]);
-    // Two steps a picture: what glides, glides smoothly.
-    await tick(page, 2, 500 / PER_SECOND);
+  for (let frame = 0; frame < seconds * perSecond; frame += 1) {
+    while (due.length > 0 && due[0][0] <= frame / perSecond) await visited.act(due.splice(0, 1)[0][1]);
+    // Thirty steps a second keep the animations smooth.
+    await tick(page, 30 / perSecond, 1000 / 30);
     await page.evaluate(() => window.deferredDrawing?.draw());
     const { data } = await browserSide.send('Page.captureScreenshot', { format: 'png', optimizeForSpeed: true });
     encoder.stdin.write(Buffer.from(data, 'base64'));
@@ -95,6 +106,43 @@ const PICTURES = {
     await visited.press('Show traffic');
     await visited.untilNote(/Bottleneck/);
   },
+  'compare.webp': async (visited) => {
+    await openLink(visited, 'v=1&paused=1&compare=fcfs,easy&compare_seeds=10&tab=compare');
+    await visited.untilText(/Mean wait/);
+  },
+  'forecast.webp': async (visited) => {
+    await visited.key('9');
+    await visited.press('Open the example');
+    await visited.fill('Find a job or user', '4661');
+    await visited.untilText(/should start around/, 'Forecast panel');
+  },
+  'reclaim.webp': async (visited) => {
+    await visited.drop(join(CHECKOUT, 'traces/snapshots/kueue.yaml'));
+    await visited.press('Open the snapshot');
+    await visited.fill('Find a job or queue', 'ocean');
+    await visited.untilText(/How Kueue decided/, 'Forecast panel');
+  },
+  'what-if.webp': async (visited) => {
+    await openLink(visited, 'v=1&hardware=dgx-h100&nodes=64&load=90&workload=training&failure_rate=6.5&checkpoint=4h&what_if=checkpoint:best');
+    await visited.until('the answer', ({ planner }) => planner?.stage === 'done', 600_000);
+  },
+  'incident.webp': async (visited) => {
+    await openLink(visited, 'v=1&incident=4711&paused=1');
+    await visited.until('the report', ({ incident }) => incident?.ready === true);
+    await visited.act({ enter: 'sinfo' });
+  },
+  'present.webp': async (visited) => {
+    await visited.key('z');
+    await visited.press('Leader election');
+    await visited.untilCaption(/is down/);
+    await visited.key('PageDown');
+    await visited.untilCaption(/timer runs out/);
+  },
+  'scheduler.webp': async (visited) => {
+    await visited.act({ open_tab: 'script' });
+    await visited.page.getByRole('button', { name: 'Run', exact: true }).click();
+    await visited.untilCaption(/^Your scheduler/);
+  },
 };
 
 /**
@@ -113,23 +161,26 @@ async function picture(browser, address, name) {
   await visited.runTo(720);
   await PICTURES[name](visited);
   await visited.settle();
-  await writeFile(new URL(name, IMAGES), await visited.shot(name.replace('.png', '')));
+  const png = await visited.shot(name.split('.')[0]);
+  const path = fileURLToPath(new URL(name, IMAGES));
+  if (name.endsWith('.png')) await writeFile(path, png);
+  else execFileSync('ffmpeg', ['-y', '-loglevel', 'error', '-f', 'image2pipe', '-i', '-', '-quality', '88', path], { input: png });
   await page.close();
 }
 
-/** The example of docs/tasks/compare.md. */
-function gantt() {
-  const replay = ['replay', 'jobs.txt', '--slurm-conf', 'slurm.conf', '--gantt', '../images/schedule.svg'];
-  execFileSync(CLI[0], [...CLI.slice(1), ...replay], { cwd: new URL('../samples', IMAGES) });
-}
+/** @type {Record<string, string>} The commands that draw the examples of docs/tasks/, run in docs/samples/. */
+const DRAWINGS = {
+  'schedule.svg': 'replay jobs.txt --slurm-conf slurm.conf --gantt ../images/schedule.svg',
+  'figure.svg': 'figure ../tasks/share.md --theme dark -o ../images/figure.svg',
+};
 
-const all = ['schedule.svg', ...Object.keys(PICTURES), ...Object.keys(FILMS)];
+const all = [DRAWINGS, PICTURES, FILMS].flatMap(Object.keys);
 const wanted = process.argv.length > 2 ? process.argv.slice(2) : all;
 if (!wanted.every((name) => all.includes(name))) throw new Error(`Choose among ${all.join(', ')}.`);
 const site = await serveSite();
 const browser = await launch();
 for (const name of wanted) {
-  if (name === 'schedule.svg') gantt();
+  if (name in DRAWINGS) execFileSync(CLI[0], [...CLI.slice(1), ...DRAWINGS[name].split(' ')], { cwd: new URL('../samples', IMAGES) });
   else if (name in PICTURES) await picture(browser, site.address, name);
   else await film(browser, site.address, name, FILMS[name]);
 }
