@@ -202,7 +202,7 @@ pub enum Intent {
     Compare(CompareIntent),
     /// Concerns the Scheduler view.
     Script(ScriptIntent),
-    /// Concerns the Now tab.
+    /// Concerns the Forecast view.
     Now(NowIntent),
     /// Concerns what is saved to a file.
     Export(ExportIntent),

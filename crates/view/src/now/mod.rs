@@ -1,4 +1,4 @@
-//! The Now tab: a snapshot of a real cluster played forward, as `switchyard now` does it.
+//! The Forecast view: a snapshot of a real cluster played forward, as `switchyard now` does it.
 //!
 //! [`NowState`] lives in the page and a [`Forecaster`] in a web worker; [`Question`] and [`Step`] go between them.
 

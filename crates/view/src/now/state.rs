@@ -1,4 +1,4 @@
-//! What the visitor asks in the Now tab, and what the worker has answered.
+//! What the visitor asks in the Forecast view, and what the worker has answered.
 
 use std::sync::Arc;
 
