@@ -101,6 +101,10 @@ fn carry_out(
         Intent::OpenNode(None) => {}
         Intent::Home => drop(look.write(LookAt::Home)),
         Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),
+        Intent::SetPrice(price) => {
+            simulation.time.set_price(*price);
+            simulation.source.scenario = simulation.source.scenario.clone().with_price(*price);
+        }
         Intent::SwapBaseline => simulation.swap_baseline()?,
         Intent::Undo => {
             if !simulation.undo() {

@@ -253,6 +253,7 @@ fn source_again(current: &Simulation, seed: u64) -> RunSource {
         let mut source = RunSource::yard(nodes, seed);
         source.scenario.policy = Arc::clone(&current.source.scenario.policy);
         source.scenario.timing.lease_micros = current.source.scenario.timing.lease_micros;
+        source.scenario = source.scenario.with_price(current.source.scenario.price());
         return source;
     }
     let mut source = current.source.clone();

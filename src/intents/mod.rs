@@ -162,6 +162,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::Llama3Cluster
         | Intent::Show(_)
         | Intent::ColourBy(_)
+        | Intent::SetPrice(_)
         | Intent::NewRun { .. }
         | Intent::SameJobsOn { .. }
         | Intent::RunAgain { .. }

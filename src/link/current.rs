@@ -6,6 +6,7 @@ use std::sync::Arc;
 use bevy::prelude::*;
 use switchyard_actions::intent::Tab;
 use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
+use switchyard_model::Price;
 use switchyard_run::planner::Question;
 use switchyard_run::run_source::RunSource;
 
@@ -83,7 +84,7 @@ pub(super) fn set(link: Option<Link>) {
 /// The parts of the link that cost, with what they were made of.
 #[derive(Default)]
 pub(super) struct Cache {
-    run: Option<u64>,
+    run: Option<(u64, Option<Price>)>,
     course: Option<(usize, usize, bool)>,
     link: Option<Link>,
     camera: Option<Camera>,
@@ -109,7 +110,8 @@ pub(super) fn follow(
         return;
     }
     let (time, source, playback) = (simulation.time(), &simulation.source, &simulation.playback);
-    if cache.run.replace(simulation.run) != Some(simulation.run) {
+    let run = (simulation.run, source.scenario.price());
+    if cache.run.replace(run) != Some(run) {
         let origin = Origin::of(source, Files::of(&simulation.intake.import, labs.last()));
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             Some(Base::Yard(_) | Base::Lab(_) | Base::Incident(_)) => false,

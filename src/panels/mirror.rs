@@ -4,7 +4,7 @@ use bevy::prelude::*;
 use switchyard_actions::intent::{Colouring, Tab};
 use switchyard_actions::pace::Pace;
 use switchyard_actions::thing::Thing;
-use switchyard_model::SimTime;
+use switchyard_model::{Price, SimTime};
 use switchyard_panels::{PageView, TabView};
 use switchyard_run::scenario_file;
 use switchyard_view::action_bar::ActionBarView;
@@ -60,6 +60,7 @@ struct Made {
     typed: u32,
     /// What the past may take.
     bound: u32,
+    price: Option<Price>,
     at: f64,
 }
 
@@ -87,6 +88,7 @@ pub(super) fn refresh(
         colours: simulation.scene_builder.job_colours().by,
         typed: terminal.0.changes(),
         bound: simulation.time().bound(),
+        price: world.price(),
         at: time.elapsed_secs_f64(),
     };
     let due = shown.made.as_ref().is_none_or(|made| {

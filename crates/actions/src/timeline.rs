@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{Price, SimDuration, SimTime};
 use switchyard_sim::{Command, CommandError, Event, History, Progress, Record, World};
 
 use crate::message::last_word;
@@ -110,6 +110,12 @@ impl Timeline {
     pub fn set_bound(&mut self, mb: u32) {
         self.bound = mb;
         self.history.keep(copies_in(mb, self.history.world()));
+    }
+
+    /// Changes the price of a GPU-hour for the whole run, including its past.
+    pub fn set_price(&mut self, price: Option<Price>) {
+        self.history.set_price(price);
+        self.past.iter_mut().for_each(|past| past.set_price(price));
     }
 
     /// About how many bytes the past takes.

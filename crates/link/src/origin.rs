@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_actions::intent::FleetChoice;
 use switchyard_lessons::incident::Ticket;
 use switchyard_lessons::lab::Lab;
-use switchyard_model::SimTime;
+use switchyard_model::{Price, SimTime};
 use switchyard_run::compare::Subject;
 use switchyard_run::import::{Import, QueueFiles};
 use switchyard_run::input_file::{InputFile, joint_checksum};
@@ -66,10 +66,10 @@ impl Base {
         }
     }
 
-    /// Whether it is `other` but for what `seed`, `policy` and `lease` change.
+    /// Whether it is `other` but for what `seed`, `policy`, `lease` and `price` change.
     pub fn is_variant_of(&self, other: &Base) -> bool {
         let (Base::Scenario(own), Base::Scenario(other)) = (self, other) else { return self == other };
-        let mut plain = Scenario::clone(own);
+        let mut plain = Scenario::clone(own).with_price(other.price());
         (plain.seed, plain.policy) = (other.seed, Arc::clone(&other.policy));
         plain.timing.lease_micros = other.timing.lease_micros;
         plain == **other
@@ -113,6 +113,8 @@ pub struct Origin {
     pub seed: Option<u64>,
     pub policy: Option<Arc<str>>,
     pub lease_secs: Option<u64>,
+    /// `Some(None)` removes the price that the base has.
+    pub price: Option<Option<Price>>,
     /// The run begins late, as the Compare tab opens it, with this limit model.
     pub from: Option<SimTime>,
     pub limits: Option<LimitModel>,
@@ -272,6 +274,9 @@ impl Origin {
         if source.clock != self.clock {
             (source.clock, source.prepared) = (self.clock, None);
         }
+        if let Some(price) = self.price {
+            source.scenario = source.scenario.with_price(price);
+        }
         let Scenario { seed, policy, timing, .. } = &mut source.scenario;
         *seed = self.seed.unwrap_or(*seed);
         *policy = Arc::clone(self.policy.as_ref().unwrap_or(policy));
@@ -348,6 +353,7 @@ impl Origin {
         let plain = origin.source(files).ok()?.scenario;
         origin.seed = (own.seed != plain.seed).then_some(own.seed);
         origin.policy = (own.policy != plain.policy).then(|| Arc::clone(&own.policy));
+        origin.price = (own.price() != plain.price()).then(|| own.price());
         origin.lease_secs = (own.timing != plain.timing).then_some(own.timing.lease_micros / 1_000_000);
         if let (Some(_), Some(Command::SetLimits(model))) =
             (source.from, own.interventions.first().map(|act| &act.command))

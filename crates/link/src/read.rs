@@ -73,9 +73,11 @@ impl Keys {
         Some(with_plus_signs(setting, text))
     }
 
-    /// The built-in cluster has `nodes`, `seed` and a named `policy` too, so only the form's other settings make a link a plan.
+    /// The built-in cluster has `nodes`, `seed`, `price` and a named `policy` too, so only the form's other settings make a link a plan.
     fn planned(&self) -> Result<Option<Planned>, LinkError> {
-        let is_shared = |setting: &Setting| [&table::NODES, &table::POLICY, &table::SEED].contains(&setting);
+        let is_shared = |setting: &Setting| {
+            [&table::NODES, &table::POLICY, &table::SEED, &table::PRICE].contains(&setting)
+        };
         let mut own =
             Setting::all().filter(|setting| setting.supports(FrontEnd::Page) && !is_shared(setting));
         // With a trace, the policy can be one that its files define under such a name.
@@ -135,12 +137,13 @@ impl Keys {
 
     fn origin(&self) -> Result<Origin, LinkError> {
         let base = self.base()?;
-        // A plan has its own seed and policy.
+        // A plan has its own seed, price and policy.
         let is_plan = matches!(base, Base::Plan(_));
         let policy = self.text("policy").filter(|_| !is_plan);
         if let (Base::Yard(_), Some(name)) = (&base, policy) {
             Policy::named(name).map_err(|error| error.to_string())?;
         }
+        let price = |text: &str| if text == "none" { Some(None) } else { text.parse().ok().map(Some) };
         Ok(Origin {
             clock: self.get("trace_clock", "a Unix time and a UTC offset in seconds", |text| {
                 let (time, offset) = text.split_once(',')?;
@@ -153,6 +156,7 @@ impl Keys {
             seed: self.get("seed", WHOLE, whole)?.filter(|_| !is_plan),
             policy: policy.map(Arc::from),
             lease_secs: self.get("lease", SECONDS, seconds)?.map(|secs| secs.clamp(11, 86_400)),
+            price: self.get("price", "dollars per GPU-hour, such as 2.50", price)?.filter(|_| !is_plan),
             from: self.get("from", SECONDS, moment)?,
             limits: self.get("from_limits", "a time limit model, such as exact", |text| text.parse().ok())?,
         })

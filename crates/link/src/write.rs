@@ -89,6 +89,7 @@ impl Parts {
         parts.number("seed", origin.seed);
         parts.put("policy", origin.policy.as_deref().map(str::to_owned));
         parts.number("lease", origin.lease_secs);
+        parts.list("price", origin.price.map(|price| price.iter().map(ToString::to_string).collect()));
         parts.put("from", origin.from.map(moment_text));
         parts.put("from_limits", origin.limits.map(|limits| limits.to_string()));
         parts.put("step", link.step.clone());

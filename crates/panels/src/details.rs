@@ -108,7 +108,7 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
                     table_ui(ui, baseline);
                 }
                 if let Some(ledger) = &page.ledger {
-                    ledger_ui(ui, ledger);
+                    ledger_ui(ui, ledger, out);
                 }
             });
         }

@@ -5,6 +5,8 @@ use switchyard_view::ledger::{Fate, LedgerView};
 
 use crate::access::Accessible;
 use crate::control::take_left;
+use crate::outbox::Outbox;
+use crate::price::price_ui;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong};
 
@@ -18,7 +20,7 @@ const fn color(fate: Fate, colors: &UiColours) -> Color32 {
     }
 }
 
-pub(crate) fn ledger_ui(ui: &mut Ui, view: &LedgerView) {
+pub(crate) fn ledger_ui(ui: &mut Ui, view: &LedgerView, out: &mut Outbox) {
     let colors = UiColours::of(ui);
     ui.add_space(8.0);
     ui.label(strong(&view.title, 14.0)).heading();
@@ -46,7 +48,7 @@ pub(crate) fn ledger_ui(ui: &mut Ui, view: &LedgerView) {
         painter.text(
             row.right_center() - vec2(60.0, 0.0),
             Align2::RIGHT_CENTER,
-            &part.hours,
+            format!("{}{}", part.hours, part.cost),
             medium_font(13.0),
             colors.text,
         );
@@ -57,6 +59,10 @@ pub(crate) fn ledger_ui(ui: &mut Ui, view: &LedgerView) {
             FontId::proportional(13.0),
             colors.muted,
         );
-        response.reads(|| format!("{}: {} hours, {}", part.name, part.hours, part.percent));
+        response.reads(|| format!("{}: {} hours{}, {}", part.name, part.hours, part.cost, part.percent));
+    }
+    if view.has_gpus {
+        ui.add_space(6.0);
+        price_ui(ui, view.price, out);
     }
 }

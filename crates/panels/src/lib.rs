@@ -50,6 +50,7 @@ mod past;
 mod pen;
 mod policy;
 mod present;
+mod price;
 mod queue;
 mod queues;
 mod raft;

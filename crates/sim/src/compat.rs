@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::Reliability;
+use switchyard_model::{Price, Reliability};
 use switchyard_queues::Queues;
 
 use crate::{Environment, Scenario, WorkloadSource};
@@ -18,6 +18,7 @@ pub struct HardwareSettings {
     pub(crate) hardware: Option<Hardware>,
     pub(crate) profiles: Option<Profiles>,
     pub(crate) aborts_on_nic_failure: bool,
+    pub(crate) price: Option<Price>,
     pub(crate) reliability: Option<Reliability>,
     pub(crate) queues: Option<Arc<Queues>>,
 }

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{Price, SimDuration, SimTime};
 
 use crate::command::{Command, CommandError};
 use crate::world::{Progress, World};
@@ -120,6 +120,13 @@ impl History {
     pub fn keep(&mut self, most: usize) {
         self.most = most;
         self.thin_out();
+    }
+
+    /// Changes the price of a GPU-hour at every time and in every branch.
+    pub fn set_price(&mut self, price: Option<Price>) {
+        for Branch { copies, world, .. } in &mut self.branches {
+            copies.iter_mut().chain([world]).for_each(|world| world.set_price(price));
+        }
     }
 
     /// The number of stored copies across all branches.

@@ -1,6 +1,7 @@
 //! The run's ledger of GPU-hours, for the Metrics tab.
 
 use switchyard_actions::words::{counted, grouped, unit};
+use switchyard_model::{Price, with_cost};
 use switchyard_sim::World;
 
 /// The kinds of entries, which decide their colors.
@@ -18,6 +19,8 @@ pub struct Part {
     pub name: &'static str,
     pub fate: Fate,
     pub hours: String,
+    /// What follows the hours if there is a price, such as ` ($96.00)`.
+    pub cost: String,
     pub percent: String,
     /// Of the cluster's capacity, from 0 to 1.
     pub share: f32,
@@ -28,6 +31,9 @@ pub struct LedgerView {
     pub title: String,
     /// Those that are not zero.
     pub parts: Vec<Part>,
+    pub price: Option<Price>,
+    /// Whether a price can be set.
+    pub has_gpus: bool,
 }
 
 impl LedgerView {
@@ -47,7 +53,7 @@ impl LedgerView {
             ("Idle", Fate::Unused, ledger.idle),
             ("Down", Fate::Unused, ledger.down),
         ];
-        let capacity = ledger.capacity.as_hours_f64();
+        let (capacity, price) = (ledger.capacity.as_hours_f64(), world.price());
         let parts =
             entries.into_iter().filter(|(_, _, time)| time.as_micros() > 0).map(|(name, fate, time)| {
                 let (hours, share) = (time.as_hours_f64(), time.as_hours_f64() / capacity);
@@ -55,6 +61,7 @@ impl LedgerView {
                     name,
                     fate,
                     hours: format!("{hours:.1}"),
+                    cost: with_cost("", hours, price),
                     percent: format!("{:.1}%", 100.0 * share),
                     share: share as f32,
                 }
@@ -62,13 +69,15 @@ impl LedgerView {
         let ended = ledger.jobs;
         LedgerView {
             title: format!(
-                "Where {capacity:.1} {}-hours went ({} completed{}{})",
-                unit(world.fleet()),
+                "Where {} went ({} completed{}{})",
+                with_cost(&format!("{capacity:.1} {}-hours", unit(world.fleet())), capacity, price),
                 counted(ended.completed, "job"),
                 jobs("failed", ended.failed),
                 jobs("timed out", ended.timed_out),
             ),
             parts: parts.collect(),
+            price,
+            has_gpus: world.fleet().has_gpus(),
         }
     }
 }
@@ -110,6 +119,19 @@ mod tests {
         assert_eq!(hours("Lost to node failures or preemption"), Some((Fate::Lost, "4.0")));
         assert_eq!(hours("Down"), Some((Fate::Unused, "4.0")));
         assert!((parts.iter().map(|part| part.share).sum::<f32>() - 1.0).abs() < 1e-5, "{parts:?}");
+    }
+
+    #[test]
+    fn a_price_adds_dollars_and_leaves_the_digest_alone() {
+        let mut plain = world(4, vec![job(1, "a", 1, 1_800, 1)], 1_000);
+        let mut priced = plain.clone();
+        priced.set_price("2.50".parse().ok());
+        pass(&mut plain, 2_600);
+        pass(&mut priced, 2_600);
+        assert_eq!(priced.digest(), plain.digest());
+        let view = LedgerView::of(&priced);
+        assert!(view.title.starts_with("Where 32.0 GPU-hours ($80.00) went"), "{}", view.title);
+        assert_eq!(view.parts.iter().map(|part| &*part.cost).collect::<Vec<_>>(), [" ($10.00)", " ($70.00)"]);
     }
 
     #[test]

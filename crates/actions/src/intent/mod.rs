@@ -6,7 +6,7 @@ mod parts;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::NodeId;
+use switchyard_model::{NodeId, Price};
 use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 
 use crate::events::EventFilter;
@@ -50,6 +50,8 @@ pub enum Intent {
     },
     /// Simulated seconds per second.
     SetSpeed(f64),
+    /// Sets the price of a GPU-hour, or removes it. The run continues unchanged.
+    SetPrice(Option<Price>),
     /// One step up the speeds.
     Faster,
     /// One step down the speeds.

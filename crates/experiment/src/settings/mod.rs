@@ -25,7 +25,7 @@ mod unused;
 pub mod values;
 
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{Repair, SimDuration};
+use switchyard_model::{Price, Repair, SimDuration};
 use switchyard_queues::Team;
 use switchyard_scheduler::Script;
 use switchyard_workload::{LimitModel, LoadScale, Shake};
@@ -54,6 +54,7 @@ pub struct RunSpec {
     pub procs: Option<u32>,
     pub fleet: Option<String>,
     pub site: Option<String>,
+    pub price: Option<Price>,
 
     pub policy: Option<PolicySpec>,
     pub order: Option<String>,

@@ -10,9 +10,10 @@ use super::{Input, Row};
 /// The key of the row, and of the question that can change any setting.
 pub(super) const OTHER_KEY: &str = "other";
 
-static WITH_OWN_ROW: [&Setting; 20] = [
+static WITH_OWN_ROW: &[&Setting] = &[
     &table::HARDWARE,
     &table::SPEEDUP,
+    &table::PRICE,
     &table::NODES,
     &table::POLICY,
     &table::WEIGHT_AGE,

@@ -235,6 +235,7 @@ impl RunSource {
             scenario = scenario.with_reliability(reliability.clone());
         }
         scenario = scenario.with_queues(Queues::clone(&cluster.conditions.queues));
+        scenario = scenario.with_price(plan.spec.price);
         scenario.fleet = Some(cluster.fleet);
         let mut source = RunSource::new(scenario, jobs);
         if let Some(site) = given.site.as_ref().filter(|_| given.trace.is_some()) {
@@ -250,10 +251,11 @@ impl RunSource {
         Ok(source)
     }
 
-    /// The plan that gives this run, with the seed and the policy that it has been given since.
+    /// The plan that gives this run, with the seed, the price and the policy that it has been given since.
     pub fn plan(&self) -> Option<Planned> {
         let mut planned = Planned::clone(self.planned.as_ref()?);
         planned.plan.spec.seed = Some(self.scenario.seed);
+        planned.plan.spec.price = self.scenario.price();
         let has_changes = planned.plan.spec.policy.iter().any(|policy| !policy.modifiers.is_empty())
             || planned
                 .plan

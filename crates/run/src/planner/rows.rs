@@ -52,7 +52,7 @@ pub(super) fn all(
         form.training_rows(),
         form.reliability_rows(),
         form.weight_rows(),
-        vec![form.speedup_row(), form.other_row()],
+        vec![form.price_row(), form.speedup_row(), form.other_row()],
     ]
     .concat();
     (vec![form.hardware_rows(), form.scheduler_rows(), form.workload_rows(), form.failure_rows()], more)
@@ -166,6 +166,11 @@ impl Form<'_> {
             rows.push(self.choice_row(&table::NIC_FAILOVER, "NIC failover", about, Input::Segments(choices)));
         }
         rows
+    }
+
+    fn price_row(&self) -> Row {
+        let about = "Optional. If you enter a price, results show dollars next to GPU-hours.";
+        self.choice_row(&table::PRICE, "Price", about, Input::Text("dollars per GPU-hour"))
     }
 
     fn speedup_row(&self) -> Row {

@@ -32,6 +32,9 @@ pub(super) fn apply(
     if let Some(is_on) = spec.nic_failover.or(adds_hardware.then_some(false)) {
         scenario = scenario.with_nic_failover(is_on);
     }
+    if spec.price.is_some() {
+        scenario = scenario.with_price(spec.price);
+    }
     if spec.hardware == Some(None) {
         scenario = scenario.on_hardware(None);
     }

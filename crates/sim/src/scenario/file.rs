@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{FleetSpec, InitialState, Reliability, SimTime, Site};
+use switchyard_model::{FleetSpec, InitialState, Price, Reliability, SimTime, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::Policy;
 
@@ -39,6 +39,8 @@ struct ScenarioFile {
     profiles: Profiles,
     #[serde(default, skip_serializing_if = "is_default")]
     nic_failover: Option<bool>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    price: Option<Price>,
     #[serde(default, skip_serializing_if = "is_default")]
     reliability: Reliability,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -94,6 +96,7 @@ impl From<&Scenario> for ScenarioFile {
             fleet: scenario.fleet.clone().filter(|_| nodes.is_none()),
             profiles: scenario.profiles().cloned().unwrap_or_default(),
             nic_failover: (!scenario.has_nic_failover()).then_some(false),
+            price: scenario.price(),
             reliability: scenario.reliability().cloned().unwrap_or_default(),
             site,
             unix_start,
@@ -153,6 +156,7 @@ impl TryFrom<ScenarioFile> for Scenario {
             .on_hardware(file.hardware)
             .with_profiles(file.profiles)
             .with_nic_failover(file.nic_failover.unwrap_or(true))
+            .with_price(file.price)
             .with_reliability(file.reliability)
             .with_queues(file.queues);
         Ok(scenario.with_environment(Environment { site, unix_start, initial, instant }))

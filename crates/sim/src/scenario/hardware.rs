@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::Reliability;
+use switchyard_model::{Price, Reliability};
 use switchyard_queues::Queues;
 
 use super::{Scenario, ScenarioError};
@@ -28,6 +28,17 @@ impl Scenario {
     #[must_use]
     pub fn with_nic_failover(self, is_on: bool) -> Scenario {
         self.with_hardware_settings(|settings| settings.aborts_on_nic_failure = !is_on)
+    }
+
+    /// What a GPU-hour costs. It only affects how results are reported.
+    pub fn price(&self) -> Option<Price> {
+        self.hardware_settings()?.price
+    }
+
+    /// The same scenario with this price, or without one.
+    #[must_use]
+    pub fn with_price(self, price: Option<Price>) -> Scenario {
+        self.with_hardware_settings(|settings| settings.price = price)
     }
 
     /// How nodes fail, and how jobs write checkpoints.

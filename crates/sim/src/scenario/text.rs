@@ -7,7 +7,7 @@ use crate::scenario::Scenario;
 use crate::timing::Timing;
 
 /// In the order in which they are read.
-const KEYS: [&str; 26] = [
+const KEYS: &[&str] = &[
     "version",
     "name",
     "about",
@@ -19,6 +19,7 @@ const KEYS: [&str; 26] = [
     "fleet",
     "profiles",
     "nic_failover",
+    "price",
     "reliability",
     "site",
     "unix_start",

@@ -27,7 +27,7 @@ mod workload;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, GpuFault, Job, NodeId, ReplicaId, RunDigest, SimTime};
+use switchyard_model::{Fleet, GpuFault, Job, NodeId, Price, ReplicaId, RunDigest, SimTime};
 use switchyard_workload::LimitModel;
 
 use self::failures::Failures;
@@ -68,6 +68,7 @@ pub struct World {
     /// The same with the time limits that they came with.
     given: Arc<Vec<Job>>,
     limits: LimitModel,
+    price: Option<Price>,
     submitted: u32,
     /// Commands of the scenario that are still to come, earliest first.
     planned: VecDeque<Intervention>,

@@ -4,7 +4,7 @@ use std::sync::{Arc, LazyLock};
 
 use switchyard_fabric::Fabric;
 use switchyard_model::{
-    Fleet, FleetSpec, Job, JobId, Names, Reliability, ReplicaId, RunDigest, SimTime, Site,
+    Fleet, FleetSpec, Job, JobId, Names, Price, Reliability, ReplicaId, RunDigest, SimTime, Site,
 };
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fleet_for};
@@ -42,6 +42,16 @@ impl World {
     /// The scenario's site, date and initial state.
     pub const fn environment(&self) -> &Environment {
         &self.context.environment
+    }
+
+    /// What a GPU-hour costs, if there is a price and the cluster has GPUs.
+    pub fn price(&self) -> Option<Price> {
+        self.price.filter(|_| self.fleet().has_gpus())
+    }
+
+    /// Changes the price. This isn't a command: it doesn't affect the run or its digest.
+    pub const fn set_price(&mut self, price: Option<Price>) {
+        self.price = price;
     }
 
     /// What the cluster's users call its jobs and times. Only a run that starts from a snapshot has names other than numbers.
@@ -129,6 +139,7 @@ impl World {
             given: Arc::clone(&jobs),
             jobs,
             limits: LimitModel::AsGiven,
+            price: scenario.price(),
             submitted: 0,
             planned: planned.into(),
             hidden: Arc::default(),

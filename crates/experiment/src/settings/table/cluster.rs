@@ -118,3 +118,12 @@ pub static SITE: Setting = Setting {
     exceptions: &[SCENARIO_HAS_CLUSTER, WHAT_IF_READS_NO_FILES, FILES_ARE_DROPPED],
     ..setting(Cluster, "site", "FILE.json", field!(site, values::path))
 };
+
+pub static PRICE: Setting = Setting {
+    help: "Price of a GPU-hour in dollars, to show costs next to GPU-hours\n\n\
+           The price only affects how results are reported. It never changes a schedule or a digest.",
+    example: "2.50",
+    exceptions: &[(FrontEnd::WhatIf, "it doesn't change the runs; set it for both sides with --price")],
+    ignored: |run| (!run.has_gpus).then_some("the cluster has no GPUs"),
+    ..setting(Cluster, "price", "DOLLARS", field!(price, values::from_str))
+};

@@ -81,6 +81,7 @@ pub(super) static ALL: &[&Setting] = &[
     &RECLAIM,
     &NIC_FAILOVER,
     &SCRIPT,
+    &PRICE,
 ];
 
 /// An entry that every front end supports and that always has an effect. Entries override what differs.
