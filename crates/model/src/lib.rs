@@ -31,6 +31,7 @@ mod checkpoints;
 mod compat;
 mod constraints;
 mod deprecated;
+pub mod duration;
 mod failures;
 mod fleet;
 mod fleets;
