@@ -52,6 +52,7 @@ mod racks;
 mod reliability;
 mod resources;
 mod run_digest;
+mod service;
 mod site;
 mod slurm_time;
 mod slurm_topology;
@@ -84,6 +85,10 @@ pub use racks::RackSpec;
 pub use reliability::{RecordedFault, Reliability, ReliabilityError, Repair};
 pub use resources::Resources;
 pub use run_digest::RunDigest;
+pub use service::{
+    Autoscaler, DemandCurve, ModelReplica, PlannedService, Scaling, Service, ServiceError, ServicePlan,
+    WHOLE_REPLICA,
+};
 pub use site::{
     AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, QosTable, Quota,
     QuotaHolder, QuotaScope, Quotas, ResourceCap, Site,

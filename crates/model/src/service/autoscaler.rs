@@ -1,0 +1,62 @@
+//! Follows a [`ServicePlan`] through a run. A replay and the simulated cluster both use it.
+
+use std::sync::Arc;
+
+use super::ServicePlan;
+use crate::{JobId, JobSpec, SimTime};
+
+/// What the autoscaler asks for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Scaling {
+    /// Submit this model replica.
+    Up(Arc<JobSpec>),
+    /// Cancel this one, whether it is pending or running.
+    Down(JobId),
+}
+
+/// Submits and cancels the model replicas of a plan.
+#[derive(Clone, Debug)]
+pub struct Autoscaler {
+    plan: Arc<ServicePlan>,
+    submitted: usize,
+    canceled: usize,
+    /// For each service, the replicas that were submitted and not canceled.
+    live: Vec<Vec<JobId>>,
+}
+
+impl Autoscaler {
+    /// An autoscaler that hasn't submitted anything yet.
+    pub fn new(plan: Arc<ServicePlan>) -> Autoscaler {
+        Autoscaler { live: vec![Vec::new(); plan.services().len()], plan, submitted: 0, canceled: 0 }
+    }
+
+    /// The plan that it follows.
+    pub const fn plan(&self) -> &Arc<ServicePlan> {
+        &self.plan
+    }
+
+    /// When it next acts. `None` once all services have ended.
+    pub fn next_at(&self) -> Option<SimTime> {
+        let up = self.plan.replicas().get(self.submitted).map(|replica| replica.job.spec.submit);
+        up.into_iter().chain(self.plan.scale_downs.get(self.canceled).map(|(at, _)| *at)).min()
+    }
+
+    /// The next change that is due by `now`. `running_since` returns the start of a job that is running.
+    ///
+    /// Like a Kubernetes ReplicaSet, it cancels a replica that isn't running if there is one, and otherwise the newest.
+    pub fn pop(&mut self, now: SimTime, running_since: &dyn Fn(JobId) -> Option<SimTime>) -> Option<Scaling> {
+        let due = self.next_at().filter(|at| *at <= now)?;
+        if let Some(&(_, service)) = self.plan.scale_downs.get(self.canceled).filter(|(at, _)| *at == due) {
+            let live = self.live.get_mut(service)?;
+            let chosen =
+                (0..live.len()).max_by_key(|&index| running_since(live[index]).unwrap_or(SimTime::MAX));
+            debug_assert!(chosen.is_some(), "a plan never cancels more replicas than it has submitted");
+            self.canceled += 1;
+            return chosen.map(|index| Scaling::Down(live.remove(index)));
+        }
+        let replica = self.plan.replicas().get(self.submitted)?;
+        self.live.get_mut(replica.service)?.push(replica.job.spec.id);
+        self.submitted += 1;
+        Some(Scaling::Up(Arc::clone(&replica.job.spec)))
+    }
+}

@@ -1,0 +1,143 @@
+//! Tests of the text of services, their demand curves and their plans.
+
+#![allow(clippy::unwrap_used)]
+
+use proptest::prelude::*;
+
+use super::*;
+use crate::{Fleet, FleetSpec, JobId, Resources, SimTime, Site};
+
+fn fleet() -> Fleet {
+    FleetSpec::uniform("lab", 4, Resources { cpus: 64, gpus: 8, memory_mib: 0 }).build().unwrap()
+}
+
+fn plan(text: &str) -> Result<ServicePlan, ServiceError> {
+    ServicePlan::new(&[text.parse()?], &fleet(), &Site::default(), &[])
+}
+
+/// The minute of each change, with the number of replicas after it.
+fn replicas_by_minute(text: &str) -> Vec<(u64, i32)> {
+    let mut autoscaler = Autoscaler::new(Arc::new(plan(text).unwrap()));
+    let (mut count, mut changes) = (0, Vec::new());
+    while let Some(at) = autoscaler.next_at() {
+        while let Some(scaling) = autoscaler.pop(at, &|_| None) {
+            count += if matches!(scaling, Scaling::Up(_)) { 1 } else { -1 };
+        }
+        changes.push((at.as_micros() / 60_000_000, count));
+    }
+    changes
+}
+
+#[test]
+fn replicas_come_early_and_leave_late() {
+    let changes = replicas_by_minute("a:min=2,max=5,early=10min,delay=30min,demand=0h:1/1h:3.2/2h:9/3h:0");
+    assert_eq!(changes, [(0, 2), (50, 4), (110, 5), (210, 2), (1_440, 0)]);
+}
+
+#[test]
+fn a_dip_that_is_shorter_than_the_delay_changes_nothing() {
+    assert_eq!(replicas_by_minute("a:delay=11min,demand=0h:3/60min:1/70min:3"), [(0, 3), (1_440, 0)]);
+}
+
+#[test]
+fn a_curve_repeats_and_its_last_value_holds_before_its_first() {
+    let changes = replicas_by_minute("a:delay=0,until=2d,demand=08:00:6/20:00:2");
+    assert_eq!(changes, [(0, 2), (480, 6), (1_200, 2), (1_920, 6), (2_640, 2), (2_880, 0)]);
+}
+
+#[test]
+fn the_built_in_day_peaks_at_the_maximum() {
+    let day = plan("chat:max=20").unwrap();
+    let amounts = || day.services()[0].demand.iter().map(|(_, amount)| *amount);
+    assert_eq!((amounts().next(), amounts().max()), (Some(3_500), Some(20_000)));
+}
+
+#[test]
+fn a_pending_replica_is_canceled_before_a_running_one() {
+    let mut autoscaler = Autoscaler::new(Arc::new(plan("a:delay=0,demand=0h:3/1h:1").unwrap()));
+    while autoscaler.pop(SimTime::ZERO, &|_| None).is_some() {}
+    let running_since = |job: JobId| [Some(9), None, Some(0)][job.0 as usize - 1].map(SimTime::from_secs);
+    let mut next = || autoscaler.pop(SimTime::from_secs(3_600), &running_since);
+    assert_eq!(
+        [next(), next(), next()],
+        [Some(Scaling::Down(JobId(2))), Some(Scaling::Down(JobId(1))), None]
+    );
+}
+
+#[test]
+fn an_error_names_the_field() {
+    let texts = [
+        "gpus=8",
+        "chat:gpus",
+        "chat:gpu=8",
+        "chat:gpus=0",
+        "chat:gpus=12",
+        "chat:gpus=64",
+        "chat:min=11",
+        "chat:load=soon",
+        "chat:load=2d",
+        "chat:demand=0h:4/0h:5",
+        "chat:demand=0h:-4",
+        "chat:demand=week",
+        "chat:capacity=50",
+        "chat:partition=gpu",
+        "chat:max=100000,until=9d",
+    ];
+    insta::assert_snapshot!(texts.map(|text| format!("{text}\n  {}", plan(text).unwrap_err())).join("\n"));
+}
+
+fn read(fields: &str, csv: &str) -> Result<Vec<(SimTime, u64)>, String> {
+    let mut service: Service = format!("chat:{fields}").parse().unwrap();
+    service.read_demand(csv)?;
+    Ok(ServicePlan::new(&[service], &fleet(), &Site::default(), &[]).unwrap().services()[0].demand.clone())
+}
+
+#[test]
+fn a_csv_file_gives_the_same_curve_however_it_was_saved() {
+    let expected =
+        [(0, 2_500), (27_000, 10_000), (86_400, 0)].map(|(secs, amount)| (SimTime::from_secs(secs), amount));
+    for (fields, csv) in [
+        ("", "time,replicas\n0,2.5\n27000,10\n"),
+        ("", "\u{feff}\"Replicas\";\"Time\"\r\n2,5;00:00\r\n10;7:30\r\n;\r\n"),
+        ("", "# exported\ntime\treplicas\n0h\t2.5\n\n7.5h\t10"),
+        ("capacity=400", "timestamp,requests\n2025-03-01T00:00:00Z,\"1,000\"\n2025-03-01 07:30,4000\n"),
+        ("peak=10", "time,requests\n1740787200,50\n1740814200,200\n"),
+    ] {
+        assert_eq!(read(fields, csv).unwrap(), expected, "{csv}");
+    }
+}
+
+#[test]
+fn an_error_in_a_csv_file_names_the_line() {
+    let files = [
+        "",
+        "time,replicas\n",
+        "0,4\n60,5\n",
+        "time,requests\n0,4\n",
+        "time,replicas\n0,4\n\nnoon,5\n",
+        "time,replicas\n60,4\n0,5\n",
+        "time,replicas\n0,many\n",
+        "time,replicas\n0\n",
+        "time,replicas\n0,2,5\n",
+    ];
+    insta::assert_snapshot!(files.map(|csv| format!("{csv:?}\n  {}", read("", csv).unwrap_err())).join("\n"));
+}
+
+proptest! {
+    #[test]
+    fn the_plan_matches_a_scan_of_every_minute(
+        levels in prop::collection::vec(0_u64..7, 1..12), early in 0_u64..40, delay in 0_u64..40
+    ) {
+        let points: Vec<String> = (0..).zip(&levels).map(|(index, level)| format!("{}min:{level}", index * 10)).collect();
+        let text = format!("a:min=1,max=5,early={early}min,delay={delay}min,until=3h,demand={}", points.join("/"));
+        let service: Service = text.parse().unwrap();
+        prop_assert_eq!(&service.to_string().parse::<Service>().unwrap(), &service);
+        let changes = replicas_by_minute(&text);
+        for minute in 0..180_u64 {
+            let window = minute.saturating_sub(delay)..=(minute + early).min(179);
+            let highest = window.map(|at| levels[(at as usize / 10).min(levels.len() - 1)]).max().unwrap();
+            let (_, count) = changes.iter().rfind(|(at, _)| *at <= minute).unwrap();
+            prop_assert_eq!(*count as u64, highest.clamp(1, 5), "minute {}", minute);
+        }
+    }
+}
