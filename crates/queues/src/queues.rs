@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use switchyard_model::JobId;
+use switchyard_model::{JobId, Reliability, SimDuration};
 
 use crate::manifest::api_group;
 use crate::{DumpedCluster, Kind};
@@ -24,6 +24,9 @@ pub struct Queues {
     /// Turns reclaim on or off in every queue. `None` keeps what the objects say, or the scheduler's default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reclaim: Option<bool>,
+    /// How long an evicted job keeps its GPUs (`terminationGracePeriodSeconds`). The jobs of a dump have their own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub grace_secs: Option<u32>,
     /// Queues, flavors, topologies and the scheduler's configuration. Another scheduler reads them as teams.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub objects: Vec<Value>,
@@ -36,6 +39,16 @@ impl Queues {
     /// Whether a job comes from the [dump](Self::dump). Such a job needs no queue that is named after its account.
     pub fn is_dumped(&self, job: JobId) -> bool {
         self.dump.as_ref().is_some_and(|dump| dump.contains(job))
+    }
+
+    /// The grace period of the jobs that don't come from a dump.
+    pub fn grace(&self) -> SimDuration {
+        SimDuration::from_secs(self.grace_secs.unwrap_or(0).into())
+    }
+
+    /// Whether an evicted job saves all its work, because it can write a checkpoint within the grace period.
+    pub fn saves_on_eviction(&self, settings: &Reliability) -> bool {
+        settings.checkpoint.is_some() && !self.grace().is_zero() && settings.checkpoint_write <= self.grace()
     }
 
     /// The scheduler that the objects were written for.

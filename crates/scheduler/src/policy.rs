@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
 use thiserror::Error;
 
-use crate::{Charge, Discipline, NamedPolicy, Order, PlacementRule, PlanOn, Preempt, SlurmParams};
+use crate::{Charge, Discipline, NamedPolicy, Order, PlacementRule, PlanOn, Preempt, PreemptBy, SlurmParams};
 
 /// A scheduling policy: a queue order, a discipline, a placement rule and optional preemption.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -197,6 +197,11 @@ impl Policy {
             Some(multifactor) => Some(multifactor.charge),
             None => None,
         }
+    }
+
+    /// Whether a job's QOS decides which jobs it may preempt.
+    pub fn preempts_by_qos(&self) -> bool {
+        self.preempt.as_ref().is_some_and(|rules| rules.by == PreemptBy::Qos)
     }
 }
 

@@ -7,12 +7,12 @@
 use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{Price, Reliability};
+use switchyard_model::{Price, Reliability, Service};
 use switchyard_queues::Queues;
 
 use crate::{Environment, Scenario, WorkloadSource};
 
-/// The `hardware`, `profiles`, `nic_failover`, `reliability` and `queues` of a [`Scenario`], which has a getter and a setter for each.
+/// The `hardware`, `profiles`, `nic_failover`, `reliability`, `queues` and `services` of a [`Scenario`], which has a getter and a setter for each.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HardwareSettings {
     pub(crate) hardware: Option<Hardware>,
@@ -21,6 +21,7 @@ pub struct HardwareSettings {
     pub(crate) price: Option<Price>,
     pub(crate) reliability: Option<Reliability>,
     pub(crate) queues: Option<Arc<Queues>>,
+    pub(crate) services: Vec<Service>,
 }
 
 impl WorkloadSource {

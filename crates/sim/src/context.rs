@@ -23,6 +23,7 @@ use crate::operations::{FaultKind, Operations};
 use crate::policies::Policies;
 use crate::record::Recorder;
 use crate::sabotage::{Broken, BrokenSince};
+use crate::services::Services;
 use crate::timing::Timing;
 use crate::wire::{Part, Wire};
 
@@ -57,6 +58,8 @@ pub(crate) enum ScheduledEvent {
     Hidden { place: u32 },
     /// Nodes fail or return from repair.
     NodeFailures,
+    /// Services scale up or down.
+    Scale,
 }
 
 /// A message that was lost.
@@ -97,6 +100,7 @@ pub(crate) struct SimContext {
     /// The attempts that have ended, of the jobs that have checkpoint settings.
     pub(crate) goodput: GoodputTally,
     pub(crate) hardware: Option<Box<LiveHardware>>,
+    pub(crate) services: Option<Box<Services>>,
     pub(crate) queue: EventQueue<ScheduledEvent>,
     pub(crate) net: Network,
     pub(crate) clocks: Clocks,
@@ -164,6 +168,7 @@ impl SimContext {
             progress: AttemptProgress::default(),
             goodput: GoodputTally::default(),
             hardware: None,
+            services: None,
             queue: EventQueue::new(),
             net,
             clocks: Clocks::default(),
@@ -308,6 +313,7 @@ impl SimContext {
             | ScheduledEvent::Retry { .. }
             | ScheduledEvent::Monitor
             | ScheduledEvent::NodeFailures
+            | ScheduledEvent::Scale
             | ScheduledEvent::Hidden { .. }
             | ScheduledEvent::Accounted { .. } => None,
         };

@@ -32,6 +32,7 @@ impl SimContext {
             _ => FailureCause::Other,
         });
         self.goodput.add(&usage);
+        self.note_service_eviction(part, &usage, at);
         if matches!(outcome, Outcome::NodeFail | Outcome::Preempted) {
             self.recorder.usage_totals.credit(part.job, &usage.time);
         }
@@ -47,10 +48,10 @@ impl SimContext {
         tally
     }
 
-    /// How the job's latest attempt has spent its time until `end`. `None` if the job has no checkpoint settings.
+    /// How the job's latest attempt has spent its time until `end`. `None` if the job has no checkpoint settings, or is a model replica.
     fn usage(&self, record: &JobRecord, end: SimTime, outcome: Option<Outcome>) -> Option<AttemptUsage> {
         let (part, state) = (Part::of(record), self.recorder.cluster_state());
-        let progress = self.progress.with_losses(part)?;
+        let progress = self.progress.with_losses(part).filter(|_| !self.is_model_replica(part.job))?;
         let units = Resource::main(&self.fleet.capacity()).amount(&record.placement.total());
         let stop = self.progress.stopped_at(part).filter(|stop| *stop <= end);
         let until = stop.unwrap_or(end);

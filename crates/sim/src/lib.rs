@@ -60,6 +60,7 @@ mod sabotage;
 mod scenario;
 pub mod scenario_syntax;
 pub mod search;
+mod services;
 mod state_machine;
 mod stranding;
 mod timing;

@@ -1,10 +1,11 @@
 //! Running totals behind the usage ledger. They follow the committed log, so reading the ledger never scans nodes or jobs.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use imbl::OrdMap;
 use switchyard_model::{
-    Fleet, JobId, NodeId, NodeShare, Oracle, Outcome, Resources, SimDuration, SimTime, Truth,
+    Fleet, JobId, NodeId, NodeShare, Oracle, Outcome, Resources, ServicePlan, SimDuration, SimTime, Truth,
 };
 use switchyard_scheduler::metrics::{Resource, ResourceTime, TimeSplit, UsageLedger};
 
@@ -28,14 +29,39 @@ impl Integral {
     }
 }
 
+/// Attempts that are running.
+#[derive(Clone, Copy, Debug, Default)]
+struct Running {
+    units: u64,
+    /// The sum of units x start time. Their time so far is `units` x now, minus this.
+    starts: ResourceTime,
+}
+
+impl Running {
+    fn add(&mut self, units: u64, start: SimTime) {
+        self.units += units;
+        self.starts += ResourceTime::of(units, start.since(SimTime::ZERO));
+    }
+
+    fn remove(&mut self, units: u64, start: SimTime) {
+        self.units = self.units.saturating_sub(units);
+        self.starts = self.starts - ResourceTime::of(units, start.since(SimTime::ZERO));
+    }
+
+    fn until(&self, now: SimTime) -> ResourceTime {
+        ResourceTime::of(self.units, now.since(SimTime::ZERO)) - self.starts
+    }
+}
+
 /// The totals, in GPUs, or in CPUs on a cluster without GPUs.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct UsageTotals {
     /// The attempts and jobs that have ended.
     ended: UsageLedger,
-    running_units: u64,
-    /// The sum of units x start time over running attempts. Their time so far is `running_units` x now, minus this.
-    running_starts: ResourceTime,
+    running: Running,
+    /// The model replicas among `running`.
+    running_replicas: Running,
+    services: Arc<ServicePlan>,
     down: Integral,
     /// Nodes without any units down are left out.
     down_by_node: OrdMap<NodeId, u64>,
@@ -43,6 +69,14 @@ pub(crate) struct UsageTotals {
 }
 
 impl UsageTotals {
+    pub(crate) fn set_services(&mut self, plan: Arc<ServicePlan>) {
+        self.services = plan;
+    }
+
+    fn is_training(&self, job: JobId) -> bool {
+        self.services.replica(job).is_none()
+    }
+
     /// Follows an entry that was just applied to `state`. `unbound` are the nodes of the pods that the entry replaced.
     pub(crate) fn record(
         &mut self,
@@ -55,21 +89,25 @@ impl UsageTotals {
         let resource = Resource::main(&fleet.capacity());
         let mut changed = unbound.to_vec();
         match entry {
-            Entry::Start { placement, at, .. } => {
+            Entry::Start { job, placement, at, .. } => {
                 let units = resource.amount(&placement.total());
-                self.running_units += units;
-                self.running_starts += ResourceTime::of(units, at.since(SimTime::ZERO));
+                self.running.add(units, *at);
+                if !self.is_training(*job) {
+                    self.running_replicas.add(units, *at);
+                }
                 changed.extend(placement.nodes());
             }
             &Entry::Finish { job, outcome, at, .. } => {
-                self.ended.jobs.add(outcome);
+                if self.is_training(job) {
+                    self.ended.jobs.add(outcome);
+                }
                 if let Some(record) = state.job(job) {
                     self.end_attempt(record, outcome, at, resource);
                     changed.extend(record.placement.nodes());
                 }
             }
             &Entry::Requeue { job, at, .. } => {
-                self.ended.jobs.requeued += 1;
+                self.ended.jobs.requeued += u64::from(self.is_training(job));
                 if let Some(record) = state.job(job) {
                     // Whatever the cause of a requeue, the attempt counts as interrupted.
                     self.end_attempt(record, Outcome::Preempted, at, resource);
@@ -85,7 +123,8 @@ impl UsageTotals {
                 }
                 // A running job is counted later, when it has stopped.
                 Op::Order { order: Order::Cancel(job), .. }
-                    if state.job(job).is_some_and(|record| record.state != JobState::Running) =>
+                    if self.is_training(job)
+                        && state.job(job).is_some_and(|record| record.state != JobState::Running) =>
                 {
                     self.ended.jobs.add(Outcome::Cancelled);
                 }
@@ -117,6 +156,7 @@ impl UsageTotals {
         let runtime = |job| truths.get(&job).map_or(SimDuration::ZERO, |truth| Oracle::new().runtime(truth));
         if let Entry::Request(request) = entry
             && let Op::Submit(spec) = &request.op
+            && self.is_training(spec.id)
         {
             self.ended.cut_off.add_demand(spec, runtime(spec.id), resource);
         } else if let &Entry::Finish { job, outcome: Outcome::TimeLimit, .. } = entry
@@ -134,11 +174,14 @@ impl UsageTotals {
 
     fn end_attempt(&mut self, record: &JobRecord, outcome: Outcome, at: SimTime, resource: Resource) {
         let units = resource.amount(&record.placement.total());
-        self.running_units = self.running_units.saturating_sub(units);
-        self.running_starts =
-            self.running_starts - ResourceTime::of(units, record.started_at.since(SimTime::ZERO));
+        let time = ResourceTime::of(units, at.since(record.started_at));
+        self.running.remove(units, record.started_at);
+        if !self.is_training(record.spec.id) {
+            self.running_replicas.remove(units, record.started_at);
+            return self.ended.add_model_replica(time);
+        }
         let before = self.ended.interrupted;
-        self.ended.add_attempt(outcome, ResourceTime::of(units, at.since(record.started_at)));
+        self.ended.add_attempt(outcome, time);
         if self.ended.interrupted > before {
             *self.lost_by_job.entry(record.spec.id).or_default() += self.ended.interrupted - before;
         }
@@ -147,7 +190,8 @@ impl UsageTotals {
     /// The ledger from time 0 until `now`.
     pub(crate) fn ledger(&self, now: SimTime, units: u64, stranded: ResourceTime) -> UsageLedger {
         let (mut ledger, period) = (self.ended, now.since(SimTime::ZERO));
-        ledger.running = ResourceTime::of(self.running_units, period) - self.running_starts;
+        ledger.running = self.running.until(now);
+        ledger.inference += self.running_replicas.until(now);
         ledger.balanced(units, period, stranded, self.down.until(now))
     }
 

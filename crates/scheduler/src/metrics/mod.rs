@@ -16,6 +16,7 @@ mod paired;
 mod report;
 mod rows;
 mod series;
+mod serving;
 mod sizes;
 mod slowdown;
 mod specs;
@@ -43,6 +44,7 @@ pub use paired::{Better, INTERVAL_RULE, Interval, Paired, SIGN_TEST_RULE, Sample
 pub use report::{Counts, Metrics, MetricsOptions, Waits};
 pub use rows::Row;
 pub use series::{Curves, Series, Step};
+pub use serving::{GpuHold, GpuSplit, ServiceEviction, ServiceResult, Serving, Shortfall};
 pub use sizes::{Bucket, SizeOf, Sizes};
 pub use slowdown::SlowdownRule;
 pub use statistics::{NEAREST_RANK_RULE, P95_RULE, TimeStats};

@@ -19,6 +19,8 @@ pub struct UsageLedger {
     pub completed: ResourceTime,
     /// Used so far by attempts that are still running.
     pub running: ResourceTime,
+    /// The part of `completed` and `running` that model replicas held. A replica loses no work, however its attempt ends.
+    pub inference: ResourceTime,
     /// Used by attempts that exited with an error.
     pub failed: ResourceTime,
     /// Used by attempts that were preempted, lost a node, or were requeued by an operator.
@@ -35,7 +37,7 @@ pub struct UsageLedger {
     pub idle: ResourceTime,
     /// Not allocated, and either broken or on a node that is unresponsive, down or drained.
     pub down: ResourceTime,
-    /// How jobs have ended.
+    /// How jobs have ended, other than model replicas.
     pub jobs: OutcomeCounts,
     /// The work that timed-out jobs still had to do. It never ran, so it is not a part of the capacity.
     pub cut_off: CutOff,
@@ -122,6 +124,12 @@ impl UsageLedger {
             Outcome::Cancelled => &mut self.canceled,
             Outcome::TimeLimit => &mut self.timed_out,
         } += time;
+    }
+
+    /// Records the time of a model replica's attempt that has ended.
+    pub fn add_model_replica(&mut self, time: ResourceTime) {
+        self.completed += time;
+        self.inference += time;
     }
 
     /// Accounts for the capacity that no attempt used: first `stranded`, then `down`, and the rest is idle.

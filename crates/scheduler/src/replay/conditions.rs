@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Health, Part, Profiles};
-use switchyard_model::{JobId, Reliability, SimDuration, SimTime};
+use switchyard_model::{JobId, Reliability, Service, SimDuration, SimTime};
 use switchyard_queues::Queues;
 
 /// What decides how fast jobs run and when they are interrupted. By default, jobs keep their runtimes and nothing fails.
@@ -27,6 +27,8 @@ pub struct Conditions {
     pub until: Option<SimTime>,
     /// The queues of Kueue, Volcano and KAI.
     pub queues: Arc<Queues>,
+    /// The inference services that share the cluster with the jobs. Their model replicas appear in the schedule as more jobs.
+    pub services: Vec<Service>,
 }
 
 impl Conditions {
@@ -36,6 +38,7 @@ impl Conditions {
             && self.reliability.is_off()
             && self.part_faults.is_empty()
             && self.until.is_none()
+            && self.services.is_empty()
     }
 }
 

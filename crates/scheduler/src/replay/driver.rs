@@ -12,6 +12,7 @@ use switchyard_model::{
 use super::environment::Environment;
 use super::ledger::Unused;
 use super::overrun::Planned;
+use super::services::Services;
 use super::{EvictionLoop, ReplayError, ReplayOptions, Run, Span};
 use crate::cluster::HELD;
 use crate::{Charge, Cluster, ClusterError, Plan, Policy, Preemption, Scheduler, Start};
@@ -24,10 +25,12 @@ const SECOND: SimDuration = SimDuration::from_secs(1);
 pub(super) struct Live {
     pub(super) end: SimTime,
     /// The end of its time limit or grace time.
-    deadline: SimTime,
+    pub(super) deadline: SimTime,
     pub(super) span: usize,
     /// It has to make room: what becomes of it then.
     pub(super) preempted: Option<PreemptMode>,
+    /// The job that it makes room for.
+    pub(super) evicted_for: Option<JobId>,
     /// The work that it has saved by then.
     pub(super) checkpoint: SimDuration,
 }
@@ -61,6 +64,7 @@ pub(super) struct Driver {
     pub(super) unused: Unused,
     /// Only in a replay under conditions.
     pub(super) environment: Option<Box<Environment>>,
+    pub(super) services: Option<Services>,
     pub(super) eviction_loops: Vec<EvictionLoop>,
     /// The work that each preempted attempt has saved, if any, by its place in `spans`.
     pub(super) saved_by_victims: Vec<(usize, SimDuration)>,
@@ -115,6 +119,7 @@ impl Driver {
             first_pass: None,
             unused: Unused::default(),
             environment: None,
+            services: None,
             eviction_loops: Vec::new(),
             saved_by_victims: Vec::new(),
         }
@@ -145,6 +150,7 @@ impl Driver {
         self.count_unused(now);
         (self.now, self.first_pass) = (now, None);
         self.end_jobs()?;
+        self.scale_down()?;
         self.cluster.follow_outages(now);
         self.change_hardware()?;
         self.submit_jobs()?;
@@ -166,7 +172,7 @@ impl Driver {
         let end = self.ends.peek().map(|&Reverse((end, _))| end);
         // A job without a network path ends at the end of time. Under conditions, it waits for a repair instead.
         let end = end.filter(|end| *end < SimTime::MAX || self.environment.is_none());
-        let happens = [submit, end].into_iter().flatten().min();
+        let happens = [submit, end, self.next_scaling()].into_iter().flatten().min();
         let wake = self.scheduler.wake_at(&self.cluster, self.now);
         match (happens, wake) {
             (Some(happens), Some(wake)) => Some(happens.min(wake)),
@@ -301,7 +307,10 @@ impl Driver {
         if self.waited_for.contains(&job) {
             self.turns.entry(job).or_insert((span.start, None));
         }
-        self.live.insert(job, Live { end, deadline, span: self.spans.len(), preempted: None, checkpoint });
+        self.live.insert(
+            job,
+            Live { end, deadline, span: self.spans.len(), preempted: None, evicted_for: None, checkpoint },
+        );
         self.ends.push(Reverse((end, job)));
         self.spans.push(span);
     }
@@ -342,7 +351,7 @@ impl Driver {
 
     /// Notes that a job was preempted at `at`, which is when it writes its checkpoint. `None` if it is not running.
     pub(super) fn mark_preempted(&mut self, job: JobId, mode: PreemptMode, at: SimTime) -> Option<&mut Live> {
-        let fraction = self.policy().preempt.as_ref().map(|rules| rules.checkpoint).unwrap_or_default();
+        let fraction = self.saved_on_eviction();
         let checkpoint = self.progress_of(job)?.checkpoint_at(at, fraction);
         let live = self.live.get_mut(&job)?;
         (live.preempted, live.checkpoint) = (Some(mode), checkpoint);
@@ -352,12 +361,13 @@ impl Driver {
 
     /// A job has to make room. Whether it does so at once.
     fn preempt(&mut self, preemption: Preemption) -> Result<bool, ReplayError> {
-        let Preemption { victim, mode, grace, .. } = preemption;
+        let Preemption { victim, by, mode, grace } = preemption;
         let now = self.now;
         let Some(live) = self.mark_preempted(victim, mode, now) else {
             return Err(self.impossible(ClusterError::NotRunning { job: victim }));
         };
         (live.end, live.deadline) = (live.end.min(now + grace), live.deadline.min(now + grace));
+        live.evicted_for = Some(by);
         let live = *live;
         if let Some(span) = self.spans.get_mut(live.span) {
             (span.end, span.outcome) = (live.end, Outcome::Preempted);
@@ -375,6 +385,7 @@ impl Driver {
     /// A job leaves its nodes now: for good, or to go back to the queue.
     pub(super) fn release(&mut self, job: JobId, live: Live) -> Result<(), ReplayError> {
         let now = self.now;
+        self.note_service_eviction(job, live);
         let saved = self.close_attempt(job, live, FailureCause::Other, false);
         self.live.remove(&job);
         self.progress.remove(&job);

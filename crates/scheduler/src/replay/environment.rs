@@ -84,6 +84,7 @@ impl Driver {
             until,
             queues,
             aborts_on_nic_failure,
+            services: _,
         } = conditions;
         self.set_queues(Arc::clone(queues), *seed)?;
         let fleet = Arc::clone(self.cluster.fleet());
@@ -103,9 +104,10 @@ impl Driver {
         }
         let spares = SparePool::new(nodes, reliability.spares);
         let standby: Vec<NodeId> = spares.standby().collect();
+        let training = jobs.iter().filter(|job| !self.is_model_replica(job.spec.id));
         self.environment = Some(Box::new(Environment {
             reliability: reliability.clone(),
-            profiles: jobs.iter().filter_map(|job| Some((job.spec.id, profiles.of(job)?))).collect(),
+            profiles: training.filter_map(|job| Some((job.spec.id, profiles.of(job)?))).collect(),
             fabric,
             failures: FailureSource::new(reliability, *seed, nodes),
             spares,
@@ -237,7 +239,9 @@ impl Driver {
         if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get_mut(place)) {
             (planned.checkpoint, planned.interrupted_at) = (saved, now);
         }
-        self.check_pace(job, attempt);
+        if !self.is_model_replica(job) {
+            self.check_pace(job, attempt);
+        }
         self.cluster.requeue(job).map_err(|source| self.impossible(source))
     }
 
@@ -250,12 +254,15 @@ impl Driver {
         is_requeued: bool,
     ) -> SimDuration {
         let outcome = self.spans.get(live.span).map(|span| span.outcome);
+        let is_training = !self.is_model_replica(job);
         let (Some((usage, saved)), Some(environment)) =
             (self.usage(job, live, outcome), &mut self.environment)
         else {
             return live.checkpoint;
         };
-        environment.tally.add(&AttemptUsage { cause, is_requeued, ..usage });
+        if is_training {
+            environment.tally.add(&AttemptUsage { cause, is_requeued, ..usage });
+        }
         environment.tiers.remove(&job);
         if let Some(fabric) = &mut environment.fabric {
             fabric.end(job);

@@ -74,7 +74,8 @@ impl Driver {
     /// The sums over all attempts, including those that are running. `None` in a replay without conditions.
     fn tally(&self) -> Option<GoodputTally> {
         let mut tally = self.environment.as_ref()?.tally.clone();
-        let running = self.live.iter().filter_map(|(job, live)| self.usage(*job, *live, None));
+        let training = self.live.iter().filter(|(job, _)| !self.is_model_replica(**job));
+        let running = training.filter_map(|(job, live)| self.usage(*job, *live, None));
         running.for_each(|(usage, _)| tally.add(&usage));
         Some(tally)
     }
@@ -91,14 +92,24 @@ impl StepwiseReplay<'_> {
         let repeated = spans.iter().filter(|span| span.attempt > 1);
         let last: BTreeMap<JobId, u32> = repeated.map(|span| (span.job, span.attempt)).collect();
         let mut ledger = UsageLedger::default();
-        for job in driver.jobs.iter().take(driver.submitted) {
+        for job in
+            driver.jobs.iter().take(driver.submitted).filter(|job| !driver.is_model_replica(job.spec.id))
+        {
             ledger.cut_off.add_demand(&job.spec, job.runtime, resource);
         }
         for (place, span) in spans.iter().enumerate() {
             let held = resource.amount(&span.placement.total());
             let time = ResourceTime::of(held, window.overlap(span.start, span.end));
+            let is_model_replica = driver.is_model_replica(span.job);
             if driver.live.get(&span.job).is_some_and(|live| live.span == place) {
                 ledger.running += time;
+                if is_model_replica {
+                    ledger.inference += time;
+                }
+                continue;
+            }
+            if is_model_replica {
+                ledger.add_model_replica(time);
                 continue;
             }
             ledger.add_attempt(span.outcome, time);

@@ -2,7 +2,7 @@
 //!
 //! Within one instant, job ends come first, then submissions, and then one scheduling pass. Another pass follows if
 //! preemption freed nodes immediately. Under [`Conditions`], repairs and failures come between the ends and the
-//! submissions, and speeds are updated after the pass.
+//! submissions, and speeds are updated after the pass. Services scale down right after the ends.
 
 mod conditions;
 mod driver;
@@ -14,6 +14,7 @@ mod overrun;
 mod queues;
 mod resume;
 mod run;
+mod services;
 mod snapshot;
 mod stepwise;
 mod stopping;
@@ -22,7 +23,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use switchyard_fabric::{HardwareError, PartError};
-use switchyard_model::{Fleet, Job, JobId, ReliabilityError, SimTime, Site};
+use switchyard_model::{Fleet, Job, JobId, ReliabilityError, ServiceError, SimTime, Site};
 use switchyard_queues::QueueError;
 use thiserror::Error;
 
@@ -107,6 +108,9 @@ pub enum ReplayError {
     /// The queues are invalid, or a job's account has none.
     #[error(transparent)]
     Queues(#[from] QueueError),
+    /// A service is invalid, or can't run on the cluster.
+    #[error(transparent)]
+    Service(#[from] ServiceError),
     /// A custom scheduler failed.
     #[error("your scheduler failed: {0}")]
     Custom(CustomError),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Names, SimTime};
+use switchyard_model::{JobId, Names, PerMille, SimTime};
 use switchyard_queues::{QueueError, Queues};
 
 use super::ReplayError;
@@ -78,6 +78,18 @@ impl Driver {
         self.cluster.set_queues(queues);
         self.cluster.set_seed(seed);
         Ok(())
+    }
+
+    /// The share of its unsaved work that a preempted job keeps.
+    pub(super) fn saved_on_eviction(&self) -> PerMille {
+        let policy = self.scheduler.policy();
+        let environment = policy.discipline.queue_kind().and(self.environment.as_ref());
+        if environment
+            .is_some_and(|environment| self.cluster.queues().saves_on_eviction(&environment.reliability))
+        {
+            return PerMille(1_000);
+        }
+        policy.preempt.as_ref().map(|rules| rules.checkpoint).unwrap_or_default()
     }
 
     /// Kubernetes recreates an evicted job's pods at once, and the job keeps its place in the queue.

@@ -1,11 +1,13 @@
 //! A replay that the caller advances step by step, so that the work can be spread over frames or canceled.
 
+use std::borrow::Cow;
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, InitialState, Job, JobId, Rate, SimDuration, SimTime};
+use switchyard_model::{Fleet, InitialState, Job, JobId, Rate, ServicePlan, SimDuration, SimTime};
 use switchyard_queues::{QueueScheduler, Queues};
 
+use super::services::Services;
 use super::{
     Conditions, Driver, EvictionLoop, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, Stopped,
 };
@@ -47,11 +49,26 @@ impl<'a> StepwiseReplay<'a> {
         fleet: Arc<Fleet>,
         jobs: &[Job],
         policy: &Policy,
-        options: ReplayOptions<'a>,
+        mut options: ReplayOptions<'a>,
         conditions: &Conditions,
     ) -> Result<Self, ReplayError> {
-        let mut replay = Self::new(fleet, jobs, policy, options)?;
-        replay.driver.set_conditions(jobs, conditions)?;
+        let mut jobs = Cow::Borrowed(jobs);
+        let mut services = None;
+        if !conditions.services.is_empty() {
+            if policy.preempts_by_qos() {
+                ServicePlan::grant_preemption(
+                    &conditions.services,
+                    Arc::make_mut(&mut options.site),
+                    jobs.to_mut(),
+                );
+            }
+            let plan = ServicePlan::new(&conditions.services, &fleet, &options.site, &jobs)?;
+            jobs.to_mut().extend(plan.replicas().iter().map(|replica| replica.job.clone()));
+            services = Some(Services::new(Arc::new(plan)));
+        }
+        let mut replay = Self::new(fleet, &jobs, policy, options)?;
+        replay.driver.services = services;
+        replay.driver.set_conditions(&jobs, conditions)?;
         Ok(replay)
     }
 

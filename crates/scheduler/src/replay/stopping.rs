@@ -49,7 +49,8 @@ impl Driver {
         let change = environment.next_at();
         let (failures, down) = (environment.tally.node_failures, environment.down.len() as u32);
         let is_endless = environment.reliability.failure_rate > 0.0;
-        let is_idle = self.live.is_empty() && self.submitted == self.jobs.len();
+        let is_idle =
+            self.live.is_empty() && self.submitted == self.jobs.len() && self.next_scaling().is_none();
         if is_idle && change.is_none() && self.cluster.broken_in_service() == 0 {
             return Ok(due);
         }

@@ -114,7 +114,7 @@ impl Agent {
         self.booted_at
     }
 
-    /// Whether the agent has fenced itself: its lease expired, it stopped all jobs, and it has no new lease yet.
+    /// Whether the agent has fenced itself: its lease expired, it stopped all jobs except model replicas, and it has no new lease yet.
     pub const fn is_fenced(&self) -> bool {
         self.fenced
     }
@@ -256,6 +256,8 @@ impl Agent {
             }
             // A life that never got its first lease has none that could end; it must begin anew all the same.
             LeaseDecision::Over if self.lease_until.is_none() => {
+                // Only model replicas can still be running, and the leader has given them up.
+                self.stop_running(context);
                 self.incarnation += 1;
                 self.report(context);
             }
@@ -294,13 +296,19 @@ impl Agent {
             self.lease_until = None;
             return;
         }
-        let stopped = self.running().count() as u32;
-        self.stop_running(context);
-        self.lease_until = None;
-        self.fenced = true;
-        self.incarnation += 1;
-        self.barred = Arc::default();
-        context.tell(Event::NodeFencedItself { node: self.node, stopped });
+        let (model_replicas, others): (Vec<RunningPart>, Vec<_>) =
+            self.running().partition(|part| context.is_model_replica(part.job));
+        (self.lease_until, self.fenced) = (None, true);
+        if model_replicas.is_empty() {
+            self.stop_running(context);
+            self.incarnation += 1;
+            self.barred = Arc::default();
+        } else {
+            // Two copies of a model replica do no harm, so it keeps serving. The node stays in its incarnation, and tells the
+            // next leader which jobs it has stopped.
+            others.iter().for_each(|part| self.kill(Part { job: part.job, attempt: part.attempt }, context));
+        }
+        context.tell(Event::NodeFencedItself { node: self.node, stopped: others.len() as u32 });
     }
 
     fn launch(&mut self, order: LaunchOrder, from: Endpoint, context: &mut SimContext) {

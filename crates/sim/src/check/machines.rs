@@ -1,9 +1,10 @@
 //! What really runs on the nodes, as the checker heard it from each start and end.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use imbl::OrdSet;
-use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, Resources};
+use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, Resources, ServicePlan};
 
 use super::Findings;
 use super::invariant::Invariant;
@@ -17,6 +18,8 @@ pub(super) struct Machines {
     started: OrdSet<(Part, NodeId)>,
     /// GPUs that don't work; nodes without any are left out.
     broken: BTreeMap<NodeId, GpuSet>,
+    /// Its model replicas are left out of `attempts`.
+    pub(super) services: Arc<ServicePlan>,
 }
 
 impl Machines {
@@ -47,9 +50,11 @@ impl Machines {
                 format!("attempt {attempt} of job {job} starts twice on node {}", share.node.0)
             });
         }
-        let attempts = self.attempts.entry(job).or_default();
-        let other = attempts.iter().find(|(other, _)| *other != attempt).copied();
-        attempts.push((attempt, share.node));
+        let other =
+            self.attempts.get(&job).and_then(|all| all.iter().find(|(other, _)| *other != attempt)).copied();
+        if self.services.replica(job).is_none() {
+            self.attempts.entry(job).or_default().push((attempt, share.node));
+        }
         if let Some((other, node)) = other {
             findings.broken(Invariant::RunsOnce, || {
                 format!(

@@ -17,7 +17,9 @@ use std::sync::Arc;
 
 use imbl::OrdSet;
 use rand::Rng;
-use switchyard_model::{Fleet, GpuSet, JobId, NodeId, NodeShare, ReplicaId, Resources, SimDuration, SimTime};
+use switchyard_model::{
+    Fleet, GpuSet, JobId, NodeId, NodeShare, ReplicaId, Resources, ServicePlan, SimDuration, SimTime,
+};
 use switchyard_queues::{DumpedCluster, Kind, QueueScheduler};
 use switchyard_raft::{Entry, Index, Message, PeerId, Persist, RawNode, Ready, Restored, Term};
 use switchyard_scheduler::{Cluster, Discipline, Plan};
@@ -97,6 +99,11 @@ impl InvariantChecker {
 
     pub(crate) fn set_environment(&mut self, environment: &Environment) {
         self.ledger.environment = environment.clone();
+    }
+
+    /// A model replica may outlive its lease, so an old attempt may still run after the cluster state has moved on.
+    pub(crate) fn set_services(&mut self, plan: Arc<ServicePlan>) {
+        self.machines.services = plan;
     }
 
     /// The jobs of a dump are checked against their real pods, because their sizes are only approximate.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{FleetSpec, InitialState, Price, Reliability, SimTime, Site};
+use switchyard_model::{FleetSpec, InitialState, Price, Reliability, Service, SimTime, Site};
 use switchyard_queues::Queues;
 use switchyard_scheduler::Policy;
 
@@ -51,6 +51,8 @@ struct ScenarioFile {
     instant: bool,
     #[serde(default, skip_serializing_if = "is_default")]
     workload: WorkloadSource,
+    #[serde(default, skip_serializing_if = "is_default")]
+    services: Vec<Service>,
     #[serde(default, skip_serializing_if = "is_default")]
     initial: Option<Arc<InitialState>>,
     #[serde(default = "default_policy")]
@@ -102,6 +104,7 @@ impl From<&Scenario> for ScenarioFile {
             unix_start,
             instant,
             workload: scenario.jobs().clone(),
+            services: scenario.services().to_vec(),
             initial,
             policy: scenario.policy.clone(),
             policies: scenario.policies.clone(),
@@ -158,7 +161,8 @@ impl TryFrom<ScenarioFile> for Scenario {
             .with_nic_failover(file.nic_failover.unwrap_or(true))
             .with_price(file.price)
             .with_reliability(file.reliability)
-            .with_queues(file.queues);
+            .with_queues(file.queues)
+            .with_services(file.services);
         Ok(scenario.with_environment(Environment { site, unix_start, initial, instant }))
     }
 }

@@ -1,9 +1,9 @@
-//! A scenario's hardware, job profiles, reliability settings and queues.
+//! A scenario's hardware, job profiles, reliability settings, queues and services.
 
 use std::sync::Arc;
 
 use switchyard_fabric::{Hardware, Profiles};
-use switchyard_model::{Price, Reliability};
+use switchyard_model::{Price, Reliability, Service};
 use switchyard_queues::Queues;
 
 use super::{Scenario, ScenarioError};
@@ -60,6 +60,17 @@ impl Scenario {
         self.with_hardware_settings(|settings| settings.queues = queues)
     }
 
+    /// The inference services that share the cluster with the jobs.
+    pub fn services(&self) -> &[Service] {
+        self.hardware_settings().map_or(&[], |settings| &settings.services)
+    }
+
+    /// The same scenario with these services.
+    #[must_use]
+    pub fn with_services(self, services: Vec<Service>) -> Scenario {
+        self.with_hardware_settings(|settings| settings.services = services)
+    }
+
     /// The same scenario on `nodes` nodes of this hardware. This replaces its fleet.
     ///
     /// # Errors
@@ -90,8 +101,11 @@ impl Scenario {
         self.with_hardware_settings(|settings| settings.reliability = reliability)
     }
 
-    pub(crate) fn has_hardware_or_reliability(&self) -> bool {
-        self.hardware().is_some() || self.reliability().is_some_and(|settings| !settings.is_off())
+    /// Whether it has hardware, reliability settings or services, so that the progress of every attempt must be followed.
+    pub(crate) fn has_conditions(&self) -> bool {
+        self.hardware().is_some()
+            || !self.services().is_empty()
+            || self.reliability().is_some_and(|settings| !settings.is_off())
     }
 
     /// The number of nodes, if the hardware and that number describe the whole cluster.

@@ -312,7 +312,14 @@ impl Scenario {
                 "an expectation names a leader that is not in this control plane",
             ));
         }
-        let policies = if self.environment().is_plain() { Policies::new } else { Policies::at_site };
+        if self.environment().initial.is_some() && !self.services().is_empty() {
+            return Err(ScenarioError::field(
+                "services",
+                &"a run that begins with an initial state can't have services",
+            ));
+        }
+        let has_no_rights = self.environment().is_plain() && self.services().is_empty();
+        let policies = if has_no_rights { Policies::new } else { Policies::at_site };
         Ok(policies(&self.policies, &self.policy)?)
     }
 }

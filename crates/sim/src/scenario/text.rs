@@ -25,6 +25,7 @@ const KEYS: &[&str] = &[
     "unix_start",
     "instant",
     "workload",
+    "services",
     "initial",
     "policy",
     "policies",

@@ -9,6 +9,7 @@ mod fault_patterns;
 mod hardware;
 mod injections;
 mod queues;
+mod services;
 mod shrink;
 
 use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
@@ -36,6 +37,8 @@ const SILENT_FAULTS_EVERY: u64 = 5;
 const HARDWARE_EVERY: u64 = 7;
 /// One seed in so many runs under Kueue, Volcano or KAI.
 const QUEUES_EVERY: u64 = 13;
+/// One seed in so many has an inference service.
+const SERVICES_EVERY: u64 = 4;
 
 /// What went wrong in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -105,6 +108,10 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
     if let Some(scenario) = parts.as_mut().and_then(|chance| hardware::scenario(&plan.scenario, chance)) {
         plan.scenario = scenario;
     }
+    // A model replica may run twice, which would hide a broken rule.
+    if broken.is_none() && seed % SERVICES_EVERY == 2 {
+        plan.scenario = services::scenario(&plan.scenario, &mut stream(seed, "services"));
+    }
     plan.scenario.broken.extend(broken.into_iter().chain(broken.and_then(Sabotage::backed_by)));
     let wanted = broken.map(Sabotage::caught_by);
     let built = World::from_scenario(&plan.scenario, None);
@@ -144,8 +151,8 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         }
     }
     let (lead_by, done_by) = heal_a_core(&mut world, &plan);
-    let bounds =
-        [(lead_by, Expected::SomebodyLeads), (done_by, Expected::Finished(world.jobs().len() as u32))];
+    let jobs = world.jobs().len() + world.services().map_or(0, |plan| plan.replicas().len());
+    let bounds = [(lead_by, Expected::SomebodyLeads), (done_by, Expected::Finished(jobs as u32))];
     for (by, expected) in bounds {
         while world.now() < by && expected.look(&world).is_err() {
             let next = by.min(world.now() + SimDuration::from_secs(1));
@@ -215,7 +222,7 @@ fn heal_a_core(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
     let lead_by = since + timing.election_timeout_max().saturating_mul(TIMEOUTS_TO_LEAD);
     let work = world.jobs().iter().fold(SimDuration::ZERO, |sum, job| sum + job.spec.limit);
     let work = (work + timing.lease().saturating_mul(2)).saturating_mul(PATIENCE_WITH_JOBS);
-    (lead_by, lead_by + work)
+    (lead_by, world.services().map_or(lead_by, |plan| plan.end().max(lead_by)) + work)
 }
 
 /// Lets the leader answer what was asked before, and then all nodes and jobs be what they were.

@@ -66,9 +66,8 @@ impl LateStart {
         if moment + SimDuration::from_secs(86_400) + boot == SimTime::MAX {
             return Err(NO_REPLAY);
         }
-        // A replay can't hand over the progress of slowed jobs, checkpoints or failed nodes, so those are simulated.
-        let handover =
-            if scenario.has_hardware_or_reliability() { given.unwrap_or_default() } else { moment };
+        // A replay can't hand over the progress of slowed jobs, checkpoints, failed nodes or services, so those are simulated.
+        let handover = if scenario.has_conditions() { given.unwrap_or_default() } else { moment };
         let has_past = handover > SimTime::ZERO + boot || given.is_some();
         let replay = has_past.then(|| world.begin_replay(handover).map(Box::new)).transpose()?;
         if !has_past {
@@ -162,7 +161,7 @@ impl World {
     ///
     /// The log begins here. The leader's scheduler is that of any new leader: it makes reservations and sets its timers
     /// anew, and charges accounts for the jobs that have ended. A moment too early for an election is simulated from 0,
-    /// and so is a scenario with hardware or reliability settings.
+    /// and so is a scenario with hardware, reliability settings or services.
     ///
     /// If the scenario has an initial state, the replay starts from it, and an earlier `moment` means the time of that
     /// state. In an [instant](crate::Environment::instant) environment the leader takes over the replay's scheduler, so

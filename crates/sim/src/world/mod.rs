@@ -20,6 +20,7 @@ mod queues;
 mod requests;
 mod scripts;
 mod sensors;
+mod services;
 mod setup;
 mod weight;
 mod workload;
@@ -392,6 +393,7 @@ impl World {
                     context.tell(Event::AccountingCaughtUp { records: records as u32 });
                 }
             }
+            ScheduledEvent::Scale => self.scale(),
             ScheduledEvent::Monitor => self.monitor(),
             ScheduledEvent::NodeFailures => self.fail_and_repair_nodes(),
             ScheduledEvent::Hidden { place } => self.carry_out_hidden(place),

@@ -29,6 +29,7 @@ impl World {
 
     fn is_idle(&self) -> bool {
         self.submitted as usize == self.jobs.len()
+            && self.next_scaling().is_none()
             && self.login.unanswered() == 0
             && self.counts().running == 0
     }

@@ -71,12 +71,12 @@ impl World {
         }
         let queues = &self.context.with_dump(queues);
         let scheduler = self.empty_scheduler(policy, queues).map_err(|error| error.to_string())?;
-        match self
-            .jobs
-            .iter()
-            .find(|job| !queues.is_dumped(job.spec.id) && !scheduler.has_queue(&job.spec.account))
-        {
-            Some(job) => Err(no_queue(&format!("job {}", job.spec.id), &job.spec.account, &scheduler)),
+        let model_replicas = self.services().into_iter().flat_map(|plan| plan.replicas());
+        let mut jobs = self.jobs.iter().chain(model_replicas.map(|replica| &replica.job));
+        match jobs.find(|job| !queues.is_dumped(job.spec.id) && !scheduler.has_queue(&job.spec.account)) {
+            Some(job) => {
+                Err(no_queue(&format!("job {}", self.job_name(job.spec.id)), &job.spec.account, &scheduler))
+            }
             None => Ok(()),
         }
     }

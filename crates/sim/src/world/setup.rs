@@ -4,9 +4,9 @@ use std::sync::{Arc, LazyLock};
 
 use switchyard_fabric::Fabric;
 use switchyard_model::{
-    Fleet, FleetSpec, Job, JobId, Names, Price, Reliability, ReplicaId, RunDigest, SimTime, Site,
+    Fleet, FleetSpec, Job, JobId, Names, Price, Reliability, ReplicaId, RunDigest, ServicePlan, SimTime, Site,
 };
-use switchyard_scheduler::StepwiseReplay;
+use switchyard_scheduler::{Policy, StepwiseReplay};
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fleet_for};
 
 use super::World;
@@ -23,6 +23,7 @@ use crate::environment::Environment;
 use crate::hardware::LiveHardware;
 use crate::idle_nodes::IdleNodes;
 use crate::scenario::{DetailedJob, HandJob, Scenario, ScenarioError, WorkloadSource};
+use crate::services::Services;
 
 impl World {
     /// Sets the world up. `fleet` holds the machines and `jobs` the workload, which the caller has read or generated
@@ -54,10 +55,11 @@ impl World {
         self.price = price;
     }
 
-    /// What the cluster's users call its jobs and times. Only a run that starts from a snapshot has names other than numbers.
+    /// What the cluster's users call its jobs and times. Only model replicas and the jobs of a snapshot have names other than numbers.
     pub fn names(&self) -> &Names {
         static NUMBERS: LazyLock<Names> = LazyLock::new(Names::default);
-        self.context.environment.initial.as_ref().map_or(&NUMBERS, |initial| &initial.names)
+        let of_snapshot = self.context.environment.initial.as_ref().map(|initial| &initial.names);
+        of_snapshot.or(self.context.services.as_ref().map(|services| &services.names)).unwrap_or(&NUMBERS)
     }
 
     /// What a job is called after the word "job": `17`, `4711_3` or `training/j09`.
@@ -75,7 +77,7 @@ impl World {
         fleet: Fleet,
         jobs: Vec<Job>,
     ) -> Result<World, ScenarioError> {
-        let (policies, environment) = (scenario.check()?, scenario.environment());
+        let (policies, mut environment) = (scenario.check()?, scenario.environment());
         let hardware = live_hardware(scenario, &fleet)?;
         let nodes = fleet.nodes().len();
         let failures = scenario.reliability().map(|settings| {
@@ -91,7 +93,9 @@ impl World {
         let mut jobs = jobs;
         jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
         environment.fill_limits(&mut jobs);
-        let truths = jobs.iter().map(|job| (job.spec.id, job.truth)).collect();
+        let plan = service_plan(scenario, &fleet, &mut environment, &mut jobs)?;
+        let model_replicas = plan.iter().flat_map(|plan| plan.replicas()).map(|replica| &replica.job);
+        let truths = jobs.iter().chain(model_replicas).map(|job| (job.spec.id, job.truth)).collect();
         let mut context = SimContext::new(
             seed,
             Roster::new(scenario.replicas, scenario.spares),
@@ -106,7 +110,12 @@ impl World {
         context.tell_checker_limits(environment.initial.as_ref().map(|initial| initial.at));
         context.environment = environment;
         context.hardware = hardware;
-        if scenario.has_hardware_or_reliability() {
+        if let Some(plan) = plan {
+            context.checker.set_services(Arc::clone(&plan));
+            context.recorder.usage_totals.set_services(Arc::clone(&plan));
+            context.services = Some(Box::new(Services::new(plan)));
+        }
+        if scenario.has_conditions() {
             context.progress =
                 AttemptProgress::for_all_jobs(scenario.reliability().unwrap_or(&Reliability::default()));
             if nodes > MOST_NODES_WITH_ALL_HEARTBEATS && scenario.timing.has_reliable_heartbeats() {
@@ -169,6 +178,7 @@ impl World {
             self.boot_instantly(past);
         }
         self.schedule_submission();
+        self.schedule_scaling();
         self.schedule_failures();
     }
 
@@ -261,4 +271,22 @@ fn live_hardware(scenario: &Scenario, fleet: &Fleet) -> Result<Option<Box<LiveHa
     let fabric = fabric.with_nic_failover(scenario.has_nic_failover());
     let profiles = scenario.profiles().cloned().unwrap_or_default();
     Ok(Some(Box::new(LiveHardware { fabric, profiles, aborts: imbl::OrdSet::new() })))
+}
+
+/// Plans the scenario's services, after giving them the right to preempt if one of its policies preempts by QOS.
+fn service_plan(
+    scenario: &Scenario,
+    fleet: &Fleet,
+    environment: &mut Environment,
+    jobs: &mut [Job],
+) -> Result<Option<Arc<ServicePlan>>, ScenarioError> {
+    let services = scenario.services();
+    if services.is_empty() {
+        return Ok(None);
+    }
+    if scenario.policies.iter().any(Policy::preempts_by_qos) {
+        ServicePlan::grant_preemption(services, Arc::make_mut(&mut environment.site), jobs);
+    }
+    let plan = ServicePlan::new(services, fleet, &environment.site, jobs);
+    Ok(Some(Arc::new(plan.map_err(|error| ScenarioError::field("services", &error))?)))
 }

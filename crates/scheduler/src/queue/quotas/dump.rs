@@ -30,9 +30,9 @@ pub(super) fn lone_pod(cluster: &Cluster, job: JobId) -> Option<&Arc<PodSpec>> {
     of(cluster)?.lone_pods.get(&job)
 }
 
-/// How long an evicted job holds its nodes. Only a dump has grace periods.
+/// How long an evicted job holds its nodes. A job from a dump has its own grace period.
 pub(super) fn grace(cluster: &Cluster, job: JobId) -> SimDuration {
-    of(cluster).and_then(|dump| dump.gangs.get(&job)).map_or(SimDuration::ZERO, |gang| gang.grace)
+    of(cluster).and_then(|dump| dump.gangs.get(&job)).map_or(cluster.queues().grace(), |gang| gang.grace)
 }
 
 /// A job with the admission and bindings that it had in the dump.

@@ -8,7 +8,8 @@
 //! (`Timing::drift_ppm`). It grants leases only while a quorum has answered it within an election timeout; with leader
 //! stickiness no other leader can have been elected by then, so a new leader that waits a whole lease from its election
 //! outlasts every lease its predecessors granted. A job is requeued when each of its parts is known to have stopped: by
-//! a confirmed stop, by the end of the lease, or by a new incarnation.
+//! a confirmed stop, by the end of the lease, or by a new incarnation. Model replicas are the exception: they keep serving
+//! without a lease, so one that is cut off from the leader runs twice until its node hears that it was given up.
 
 mod accounts;
 mod applied;

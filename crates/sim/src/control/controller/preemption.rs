@@ -3,7 +3,7 @@
 //! A committed preemption reaches the victim's nodes as a shorter time limit. So the grace time ends even while nobody leads, and a node
 //! that missed it is told again after its next report. The victim leaves its nodes as any job does: when all parts are known to be over.
 
-use switchyard_model::{JobId, Outcome, SimTime};
+use switchyard_model::{JobId, Outcome, PerMille, SimTime};
 use switchyard_scheduler::{Cluster, Preemption};
 
 use super::quotas::eviction_of;
@@ -33,8 +33,12 @@ impl LeaderController {
             if cluster_state.preemption(job, attempt).is_some() {
                 continue;
             }
-            let terms =
+            let mut terms =
                 Preempted { by: Some(by), ..Preempted::new(&record.spec, mode, rules, now, now + grace) };
+            let settings = scheduler.policy().discipline.queue_kind().and(context.progress.settings(job));
+            if settings.is_some_and(|settings| cluster_state.queues().saves_on_eviction(settings)) {
+                terms.checkpoint = PerMille(1_000);
+            }
             if !Self::propose(core, &Entry::Preempt { job, attempt, terms }) {
                 return false;
             }

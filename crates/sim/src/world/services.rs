@@ -1,0 +1,82 @@
+//! Inference services in a running world. The autoscaler is a client like any other, so its requests wait for a leader.
+
+use std::sync::Arc;
+
+use switchyard_model::{JobId, Scaling, ServicePlan, SimTime};
+use switchyard_scheduler::metrics::{GpuHold, Serving, Window};
+
+use super::World;
+use crate::attempts::Attempt;
+use crate::cluster_state::{JobState, Op, Order};
+use crate::context::ScheduledEvent;
+use crate::wire::Part;
+
+impl World {
+    /// The services and their model replicas, if the scenario has any. [`jobs`](Self::jobs) doesn't list the replicas.
+    pub fn services(&self) -> Option<&Arc<ServicePlan>> {
+        Some(self.context.services.as_ref()?.autoscaler.plan())
+    }
+
+    /// How well the services have been served, from time zero until they ended or until now. The cost is one pass over all
+    /// attempts.
+    pub fn serving(&self) -> Option<Serving> {
+        let (plan, now) = (self.services()?, self.now());
+        let hold = |attempt: &Attempt| {
+            let record = self.cluster_state().job(attempt.job)?;
+            let gpus = attempt.lost.as_deref().unwrap_or(&record.placement).total().gpus;
+            let stopped =
+                plan.replica(attempt.job).and_then(|_| self.stopped_at(attempt.job, attempt.number));
+            let to = attempt.until.unwrap_or(now).min(stopped.unwrap_or(now));
+            Some(GpuHold { job: attempt.job, gpus, during: Window { from: attempt.from, to } })
+        };
+        let attempts = self.attempts();
+        let holds: Vec<GpuHold> =
+            (0..attempts.len()).filter_map(|index| hold(attempts.get(index)?)).collect();
+        let evictions: Vec<_> = self.context.services.as_ref()?.evictions.iter().copied().collect();
+        let period = Window { from: SimTime::ZERO, to: plan.end().min(now) };
+        Some(Serving::of(plan, &holds, &evictions, self.fleet().capacity().gpus, period))
+    }
+
+    /// When a running model replica has loaded its model, or will have. `None` for any other job, and for a replica that has
+    /// died, even if the control plane doesn't know yet.
+    pub fn replica_ready_at(&self, job: JobId) -> Option<SimTime> {
+        let record = self.cluster_state().job(job).filter(|record| record.state == JobState::Running)?;
+        let ready_at = self.services()?.ready_at(job, record.started_at);
+        ready_at.filter(|_| self.stopped_at(job, record.attempt).is_none())
+    }
+
+    fn stopped_at(&self, job: JobId, attempt: u32) -> Option<SimTime> {
+        self.context.progress.stopped_at(Part { job, attempt })
+    }
+
+    /// When the autoscaler next acts.
+    pub(super) fn next_scaling(&self) -> Option<SimTime> {
+        self.context.services.as_ref()?.autoscaler.next_at()
+    }
+
+    pub(super) fn schedule_scaling(&mut self) {
+        if let Some(at) = self.next_scaling() {
+            self.context.queue.push(at, ScheduledEvent::Scale);
+        }
+    }
+
+    pub(super) fn scale(&mut self) {
+        let context = &mut self.context;
+        while let (Some(services), state) = (&mut context.services, context.recorder.cluster_state())
+            && let Some(scaling) = services.autoscaler.pop(context.now, &|job| {
+                state
+                    .job(job)
+                    .filter(|record| record.state == JobState::Running)
+                    .map(|record| record.started_at)
+            })
+        {
+            let op = match scaling {
+                Scaling::Up(spec) => Op::Submit(spec),
+                Scaling::Down(job) if state.has_ended(job) => continue,
+                Scaling::Down(job) => Op::Order { order: Order::Cancel(job), at: context.now },
+            };
+            self.login.ask(op, context);
+        }
+        self.schedule_scaling();
+    }
+}
