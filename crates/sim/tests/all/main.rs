@@ -12,6 +12,7 @@ mod forecasts;
 mod gpu_faults;
 mod harness;
 mod history;
+mod inference;
 mod kubernetes;
 mod linearizable;
 mod members;
