@@ -203,6 +203,8 @@ export interface State {
   requeued: number;
   backfilled: number;
   mean_wait_per_start_s: number | null;
+  /** The share of the services' demand that has been served, if there are services. */
+  served_share: number | null;
   done: boolean;
   violations: string[];
   /** A hash of everything that has happened. It is the same on every platform. */

@@ -158,11 +158,14 @@ pub fn released(trials: &[&Trial], slowdown: SlowdownRule) -> Vec<Figure> {
     keys.into_iter().map(figure).collect()
 }
 
-/// The rows that follow the `released` ones: utilization, where those hold effective utilization instead, and fragmentation.
+/// The rows that follow the `released` ones: utilization, where those hold effective utilization instead, fragmentation,
+/// and the results of services.
 pub fn additional(released: &[Figure]) -> Vec<Figure> {
     let is_missing = |metric: &Metric| released.iter().all(|figure| figure.metric() != Some(*metric));
     let wanted = [Metric::CpuUtilization, Metric::GpuUtilization, Metric::Fragmentation];
-    wanted.into_iter().filter(is_missing).map(Figure::of_metric).collect()
+    let of_services =
+        [Metric::Served, Metric::MinutesShort, Metric::GainedByTraining, Metric::LostByTraining];
+    wanted.into_iter().filter(is_missing).chain(of_services).map(Figure::of_metric).collect()
 }
 
 /// The rows of `--metrics`, in the order in which `replay` lists them.

@@ -19,6 +19,7 @@ pub mod recorded;
 pub mod replay;
 pub mod replicate;
 pub mod report;
+pub mod services;
 pub mod settings;
 pub mod site_files;
 pub mod teams;

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, Outcome, SimTime, Site};
 use switchyard_queues::{Kind, Queues};
 use switchyard_scheduler::metrics::{
-    Curves, Goodput, Metrics, MetricsOptions, Resource, ResourceTime, UsageLedger,
+    Curves, Goodput, Metrics, MetricsOptions, Resource, ResourceTime, Serving, UsageLedger,
 };
 use switchyard_scheduler::{
     Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, SlowdownRule, Span, StepwiseReplay, Stopped,
@@ -31,6 +31,10 @@ pub enum Error {
         "policy \"{policy}\" runs this workload pod by pod, so it supports node failures but not faults of individual parts"
     )]
     PartFaultsOfPods { policy: Arc<str> },
+    #[error(
+        "policy \"{policy}\" runs this workload pod by pod, so it doesn't support services; use kueue, volcano or kai instead"
+    )]
+    ServicesOfPods { policy: Arc<str> },
     #[error("the replay was interrupted")]
     Interrupted,
 }
@@ -38,11 +42,13 @@ pub enum Error {
 /// The result of a replay.
 #[derive(Debug)]
 pub struct Replayed {
-    /// A span for each attempt of a job.
+    /// A span for each attempt of a job, other than model replicas.
     pub run: Run,
     pub ledger: UsageLedger,
     /// After [`replay_under`]: what failures, checkpoints and placements cost.
     pub goodput: Option<Goodput>,
+    /// In a run with services.
+    pub serving: Option<Serving>,
     /// Why the replay ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
     fleet: Arc<Fleet>,
@@ -50,6 +56,8 @@ pub struct Replayed {
     combines_attempts: bool,
     /// After a replay pod by pod: a span and a job for each time that a pod worked.
     pods: Option<(Run, Vec<Job>)>,
+    /// In a run with services: the spans of all jobs, and the jobs of the model replicas.
+    with_replicas: Option<(Run, Vec<Job>)>,
     /// After a replay pod by pod: the share of CPU time that working pods held.
     pod_cpu_utilization: Option<f64>,
     /// The GPU time that pods held before the rest of their job was bound, whether they worked or not.
@@ -172,6 +180,9 @@ fn replay_pods(
     };
     if let Some(conditions) = conditions {
         conditions.reliability.validate(trace.nodes.len() as u32).map_err(ReplayError::from)?;
+        if !conditions.services.is_empty() {
+            return Err(Error::ServicesOfPods { policy: Arc::clone(&policy.name) });
+        }
         if !conditions.part_faults.is_empty() {
             return Err(Error::PartFaultsOfPods { policy: Arc::clone(&policy.name) });
         }
@@ -193,6 +204,8 @@ fn replay_pods(
         run: Run { policy: Arc::clone(&policy.name), ..results.run },
         ledger: results.ledger,
         goodput: results.goodput,
+        serving: None,
+        with_replicas: None,
         stopped: results.stopped,
         fleet: Arc::new(Fleet::clone(&trace.fleet)),
         combines_attempts: false,
@@ -302,11 +315,22 @@ impl Replayed {
         for (span, saved) in replay.saved_by_victims().iter().map(|&(index, saved)| (&spans[index], saved)) {
             lost.entry(span.job).and_modify(|lost| *lost = (*lost - hours(span, saved)).max(0.0));
         }
+        let (fleet, plan, serving) =
+            (Arc::clone(replay.cluster().fleet()), replay.services().cloned(), replay.serving());
+        let mut run = replay.finish();
+        let with_replicas = plan.map(|plan| {
+            let all = run.clone();
+            run.spans.retain(|span| plan.replica(span.job).is_none());
+            run.never_started.retain(|(job, _)| plan.replica(*job).is_none());
+            (all, plan.replicas().iter().map(|replica| replica.job.clone()).collect())
+        });
         Replayed {
-            fleet: Arc::clone(replay.cluster().fleet()),
-            run: replay.finish(),
+            fleet,
+            run,
             ledger,
             goodput,
+            serving,
+            with_replicas,
             stopped,
             combines_attempts: false,
             pods: None,
@@ -328,7 +352,14 @@ impl Replayed {
 
     /// What was in use on which node and when.
     pub fn occupancy(&self) -> &Run {
-        self.pods.as_ref().map_or(&self.run, |(run, _)| run)
+        self.pods.as_ref().or(self.with_replicas.as_ref()).map_or(&self.run, |(run, _)| run)
+    }
+
+    /// The jobs of the [`occupancy`](Self::occupancy), if they aren't just those of the workload.
+    fn occupants(&self, jobs: &[Job]) -> Option<Cow<'_, [Job]>> {
+        let with_replicas =
+            || self.with_replicas.as_ref().map(|(_, replicas)| [jobs, replicas].concat().into());
+        self.pods.as_ref().map(|(_, pods)| pods.into()).or_else(with_replicas)
     }
 
     /// The usual metrics.
@@ -344,6 +375,9 @@ impl Replayed {
                 trial.allocated.gpus = Some(trial.utilization);
             }
         }
+        if let Some((run, _)) = &self.with_replicas {
+            trial.take_utilization(&Trial::of(run, slowdown));
+        }
         if self.combines_attempts {
             trial.combine_attempts();
         }
@@ -357,6 +391,7 @@ impl Replayed {
             down_share: self.ledger.down.share_of(self.ledger.capacity),
             fragmentation: attempts::fragmentation(self.occupancy(), &self.fleet),
             goodput: self.goodput.clone(),
+            serving: self.serving.clone(),
             stopped: self.stopped,
             queue_notes: self.queue_notes.clone().unwrap_or_default(),
             ..trial
@@ -371,9 +406,10 @@ impl Replayed {
     /// All metrics. `jobs` are those of the workload.
     pub fn metrics(&self, fleet: &Fleet, jobs: &[Job], options: MetricsOptions) -> Metrics {
         let of_jobs = Metrics::of(&self.run, fleet, jobs, options);
-        let of_attempts = match &self.pods {
-            Some((run, pods)) => {
-                let Metrics { ledgers, fragmentation, .. } = Metrics::of(run, fleet, pods, options);
+        let of_attempts = match self.occupants(jobs) {
+            Some(all) => {
+                let Metrics { ledgers, fragmentation, .. } =
+                    Metrics::of(self.occupancy(), fleet, &all, options);
                 Metrics { ledgers, fragmentation, ..of_jobs }
             }
             None => of_jobs,
@@ -393,7 +429,7 @@ impl Replayed {
 
     pub fn curves(&self, jobs: &[Job]) -> Curves {
         let of_jobs = Curves::of(&self.run, jobs);
-        let Some((run, pods)) = &self.pods else { return of_jobs };
-        Curves { running: of_jobs.running, pending: of_jobs.pending, ..Curves::of(run, pods) }
+        let Some(all) = self.occupants(jobs) else { return of_jobs };
+        Curves { running: of_jobs.running, pending: of_jobs.pending, ..Curves::of(self.occupancy(), &all) }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_scheduler::metrics::{Curves, Definition, Goodput, Row, definition};
+use switchyard_scheduler::metrics::{Curves, Definition, Goodput, Row, Serving, definition};
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
 };
@@ -45,6 +45,8 @@ pub struct Trial {
     pub pod_hours: PodHours,
     /// In a run with hardware, failures or checkpoints.
     pub goodput: Option<Goodput>,
+    /// In a run with services.
+    pub serving: Option<Serving>,
     /// Why the run ended before its jobs did, if it did.
     pub stopped: Option<Stopped>,
     /// Empty unless requested.
@@ -151,6 +153,7 @@ impl Trial {
             makespan_s: summary.makespan_secs,
             by_id: Metric::REPORTED
                 .into_iter()
+                .chain(Metric::OF_SERVICES)
                 .filter_map(|metric| Some((metric, metric.of(self)?)))
                 .collect(),
         }
@@ -159,8 +162,11 @@ impl Trial {
     /// What each of the [`main_metrics`](Self::main_metrics) means in replays that have the same settings.
     pub fn meanings(trials: &[&Trial]) -> BTreeMap<&'static str, Meaning> {
         let released = ReleasedKey::SUMMARY.map(|key| (key.key, key.metric_of_all(trials.iter().copied())));
-        let by_id =
-            Metric::REPORTED.into_iter().chain([Metric::Makespan]).map(|metric| (metric.id(), metric));
+        let by_id = Metric::REPORTED
+            .into_iter()
+            .chain([Metric::Makespan])
+            .chain(Metric::OF_SERVICES)
+            .map(|metric| (metric.id(), metric));
         let applies = |(_, metric): &(&str, Metric)| trials.iter().any(|trial| metric.of(trial).is_some());
         released
             .into_iter()
@@ -181,6 +187,12 @@ impl Trial {
             }
             _ => of.formula,
         }
+    }
+
+    /// Takes the utilization from the results of a schedule that also has the model replicas.
+    pub(crate) fn take_utilization(&mut self, all: &Trial) {
+        (self.allocated, self.effective) = (all.allocated, all.effective);
+        (self.summary.utilisation, self.gpu_utilisation) = (all.summary.utilisation, all.gpu_utilisation);
     }
 
     /// Makes the released keys count all of a job's attempts.
@@ -227,6 +239,7 @@ impl Trial {
             curves: None,
             pod_hours: PodHours::default(),
             goodput: None,
+            serving: None,
             stopped: None,
             teams: Vec::new(),
             queue_notes: QueueNotes::default(),

@@ -316,7 +316,7 @@ pub fn axis_begin(environment: &Environment) -> SimTime {
     environment.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at)
 }
 
-/// The hardware, failures and queues that a replay of the scenario needs.
+/// The hardware, failures, queues and services that a replay of the scenario needs.
 pub fn conditions_of(scenario: &Scenario) -> Conditions {
     let mut conditions = Conditions::default();
     conditions.hardware = scenario.hardware().cloned();
@@ -324,6 +324,7 @@ pub fn conditions_of(scenario: &Scenario) -> Conditions {
     conditions.aborts_on_nic_failure = !scenario.has_nic_failover();
     conditions.reliability = scenario.reliability().cloned().unwrap_or_default();
     conditions.queues = scenario.queues().cloned().unwrap_or_default();
+    conditions.services = scenario.services().to_vec();
     conditions.seed = scenario.seed;
     conditions
 }

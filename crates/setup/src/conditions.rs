@@ -12,7 +12,7 @@ use switchyard_workload::Workload;
 
 use crate::Session;
 use crate::error::{Error, refuse};
-use crate::{fault_trace, open};
+use crate::{fault_trace, open, services};
 
 /// The conditions for `workload` on `fleet`, or `None` if no setting asks for any.
 pub fn of(
@@ -30,6 +30,7 @@ pub fn of(
     }
     let mut conditions = Conditions::default();
     spec.apply_to_conditions(&mut conditions);
+    services::complete(&mut conditions.services, session)?;
     conditions.reliability = reliability(conditions.reliability, spec, fleet, session)?;
     if spec.hardware().is_some() && spec.profiles.is_none() && !has_profiles() {
         session.say("No job has a profile, so placement doesn't affect speed. Use --profiles mixed to assign profiles.".to_owned());

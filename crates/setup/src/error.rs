@@ -93,7 +93,9 @@ impl From<replay::Error> for Error {
             replay::Error::Jobs(error) => error.into(),
             replay::Error::Pods(error) => error.into(),
             replay::Error::Interrupted => Error::Interrupted,
-            replay::Error::PartFaultsOfPods { .. } => Error::Question(error.to_string()),
+            replay::Error::PartFaultsOfPods { .. } | replay::Error::ServicesOfPods { .. } => {
+                Error::Question(error.to_string())
+            }
         }
     }
 }

@@ -20,6 +20,7 @@ pub mod pod_input;
 pub mod policy;
 pub mod queues;
 pub mod scenario;
+pub mod services;
 mod session;
 pub mod setting;
 pub mod site;

@@ -135,6 +135,7 @@ pub fn prepare(
     notes.into_iter().for_each(|note| session.say(note));
     if variant.grants_preemption
         && let Some(note) = give_rights(&mut site, &workload.jobs, &policy)
+        && spec.services.is_none()
     {
         session.say(note);
     }
@@ -265,7 +266,9 @@ impl MachineOptions {
         seed: u64,
     ) -> Result<Workload, Error> {
         let Some(mix) = self.spec.mix() else { return refuse!("no workload mix is selected") };
-        let pool = Pool::of(fleet, site).with_queues(&self.queues);
+        let mut services = Vec::new();
+        self.spec.apply_to_services(&mut services);
+        let pool = Pool::of(fleet, site).with_queues(&self.queues, &services);
         mix.take_load(form).and_then(|mix| mix.generate(&pool, seed)).map_err(Error::Question)
     }
 

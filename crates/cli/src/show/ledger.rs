@@ -10,6 +10,7 @@ pub(crate) fn rows(ledger: &UsageLedger, fleet: &Fleet) -> Vec<(&'static str, St
     let parts = [
         ("  completed", ledger.completed),
         ("  in progress", ledger.running),
+        ("    of which inference", ledger.inference),
         ("  failed", ledger.failed),
         ("  interrupted", ledger.interrupted),
         ("    of which saved", ledger.saved),
@@ -40,7 +41,7 @@ pub(crate) fn timed_out(ledger: &UsageLedger, fleet: &Fleet) -> (&'static str, S
 pub(crate) fn json(ledger: &UsageLedger, fleet: &Fleet) -> Value {
     let (jobs, cut_off) = (&ledger.jobs, &ledger.cut_off);
     let parts = ledger.parts().map(|(key, time)| (key.to_owned(), time.as_hours_f64().into()));
-    json!({
+    let mut usage = json!({
         "unit": unit(fleet),
         "capacity": ledger.capacity.as_hours_f64(),
         "parts": Map::from_iter(parts),
@@ -49,5 +50,9 @@ pub(crate) fn json(ledger: &UsageLedger, fleet: &Fleet) -> Value {
             "canceled": jobs.canceled, "preempted": jobs.preempted,
         },
         "cut_off": { "jobs": cut_off.jobs, "hours": cut_off.time.as_hours_f64(), "share": cut_off.share() },
-    })
+    });
+    if ledger.inference.as_micros() > 0 {
+        usage["inference"] = ledger.inference.as_hours_f64().into();
+    }
+    usage
 }

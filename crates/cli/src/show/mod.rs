@@ -23,6 +23,7 @@ pub(crate) mod recorded;
 pub(crate) mod replay_json;
 pub(crate) mod replay_table;
 pub(crate) mod run_page;
+mod services;
 pub(crate) mod teams;
 
 use std::io::{self, ErrorKind, IsTerminal, Write};

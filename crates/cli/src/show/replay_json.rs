@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use switchyard_experiment::metric::Meaning;
 use switchyard_experiment::recorded::Check;
+use switchyard_experiment::services;
 use switchyard_experiment::settings::Unused;
 use switchyard_experiment::trial::{MainMetrics, Trial};
 use switchyard_model::JobId;
@@ -42,6 +43,8 @@ struct Figures<'a> {
     queues: Option<super::teams::Json<'a>>,
     #[serde(flatten)]
     goodput: Option<serde_json::Value>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    inference: Option<serde_json::Value>,
     #[serde(skip_serializing_if = "Option::is_none")]
     metrics_horizon: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -98,6 +101,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         goodput: setting.conditions.as_ref().zip(computed.replayed.goodput.as_ref()).map(
             |(conditions, goodput)| super::goodput::json(conditions, goodput, computed.replayed.stopped),
         ),
+        inference: computed.replayed.serving.as_ref().map(services::details),
         metrics_horizon: metrics.map(|metrics| metrics.options.horizon.definition()),
         metrics: metrics.map(|metrics| metrics::figures(metrics, &computed.trial, &workload.jobs)),
         unused_settings: &setting.unused,

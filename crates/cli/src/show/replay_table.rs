@@ -6,7 +6,7 @@ use switchyard_model::{JobId, SimDuration};
 use switchyard_setup::fleet::described;
 use switchyard_setup::setting::Setting;
 
-use super::{goodput, ledger, metrics, teams};
+use super::{goodput, ledger, metrics, services, teams};
 use crate::commands::replay::{Figures, ReplayArgs};
 
 pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> String {
@@ -64,6 +64,9 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
     }
     if let (Some(conditions), Some(results)) = (&setting.conditions, &figures.replayed.goodput) {
         table += &format!("\n\n{}", goodput::page(conditions, results, figures.replayed.stopped, fleet));
+    }
+    if let Some(serving) = &figures.replayed.serving {
+        table += &format!("\n\n{}", services::page(serving));
     }
     match &figures.metrics {
         Some(all) => format!("{table}\n\n{}", metrics::page(all, &figures.trial, &workload.jobs)),

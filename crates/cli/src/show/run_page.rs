@@ -12,7 +12,7 @@ use switchyard_run::baseline::BaselineView;
 use switchyard_run::run_source::conditions_of;
 use switchyard_sim::{Expected, Scenario, Violation, World};
 
-use super::{goodput, ledger};
+use super::{goodput, ledger, services};
 
 /// Times are in seconds.
 #[derive(Serialize)]
@@ -46,6 +46,8 @@ struct Figures<'a> {
     /// With hardware or reliability settings, the keys that `replay` gains with them.
     #[serde(flatten)]
     goodput: Option<Value>,
+    #[serde(flatten)]
+    services: Option<Value>,
     simulated_s: f64,
     events: u64,
     violations: usize,
@@ -86,6 +88,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
             .into(),
         usage: ledger::json(&world.ledger(), world.fleet()),
         goodput: world.goodput().map(|results| goodput::json(&conditions_of(scenario), &results, None)),
+        services: world.serving().as_ref().map(services::json),
         simulated_s: world.now().as_secs_f64(),
         events: world.steps(),
         violations: world.violations().len(),
@@ -183,12 +186,9 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("verdict", figures.verdict),
         ("digest", figures.digest),
     ]);
-    let table = super::table(&rows);
-    match world.goodput() {
-        Some(results) => {
-            let page = goodput::page(&conditions_of(scenario), &results, None, world.fleet());
-            format!("{table}\n\n{page}")
-        }
-        None => table,
-    }
+    let mut sections = vec![super::table(&rows)];
+    let goodput = |results| goodput::page(&conditions_of(scenario), &results, None, world.fleet());
+    sections.extend(world.goodput().map(goodput));
+    sections.extend(world.serving().as_ref().map(services::page));
+    sections.join("\n\n")
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_experiment::metric::Metric;
 use switchyard_experiment::quotas::team_names;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::settings::{Setting, table as settings};
@@ -101,8 +102,9 @@ impl<'a> Plan<'a> {
             digest.absorb(table::line(&plan.identity(run)).as_bytes());
         }
         for conditions in experiments.iter().filter_map(|experiment| experiment.conditions.as_ref()) {
-            let Conditions { hardware, profiles, reliability, seed, until, .. } = conditions;
+            let Conditions { hardware, profiles, reliability, seed, until, services, .. } = conditions;
             digest.absorb(digest::of(&(hardware, profiles, reliability, seed, until)).as_bytes());
+            services.iter().for_each(|service| digest.absorb(service.to_string().as_bytes()));
         }
         for experiment in experiments.iter().filter(|_| plan.teams.is_some()) {
             digest.absorb(digest::of(&experiment.machine_options.queues).as_bytes());
@@ -126,6 +128,12 @@ impl<'a> Plan<'a> {
 
     fn has_conditions(&self) -> bool {
         self.experiments.iter().any(|experiment| experiment.conditions.is_some())
+    }
+
+    /// The metrics of services, if any run has a service.
+    fn service_metrics(&self) -> &'static [Metric] {
+        let has_services = |experiment: &Experiment<'_>| experiment.machine_options.spec.services.is_some();
+        if self.experiments.iter().any(has_services) { &Metric::OF_SERVICES } else { &[] }
     }
 
     /// There are as many on all machines.
@@ -162,6 +170,7 @@ impl<'a> Plan<'a> {
                 metrics,
                 owned(if self.has_conditions() { &goodput::COLUMNS } else { &[] }),
                 self.team_columns(),
+                self.service_metrics().iter().map(|metric| metric.id().to_owned()).collect(),
             ]
             .concat(),
         )
@@ -238,6 +247,8 @@ impl<'a> Plan<'a> {
         };
         let metrics: Vec<String> = trial.metrics.iter().map(metric).collect();
         let goodput = if self.has_conditions() { goodput::cells(trial).to_vec() } else { Vec::new() };
+        let of_service =
+            |metric: &Metric| metric.of(trial).map(|value| value.to_string()).unwrap_or_default();
         table::line(
             &[
                 key.to_vec(),
@@ -246,6 +257,7 @@ impl<'a> Plan<'a> {
                 metrics,
                 goodput,
                 self.team_cells(trial),
+                self.service_metrics().iter().map(of_service).collect(),
             ]
             .concat(),
         )

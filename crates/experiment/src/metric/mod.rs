@@ -45,6 +45,17 @@ impl Metric {
         Metric::Fragmentation,
     ];
 
+    /// The metrics of a run with services.
+    pub const OF_SERVICES: [Metric; 7] = [
+        Metric::Served,
+        Metric::MinutesShort,
+        Metric::ServingTime,
+        Metric::LoadingTime,
+        Metric::GainedByTraining,
+        Metric::LostByTraining,
+        Metric::ServiceEvictions,
+    ];
+
     /// Its name as a heading.
     pub fn title(self) -> String {
         capital(self.name())
@@ -56,6 +67,7 @@ impl Metric {
             FigureUnit::Seconds => rounded(value),
             // Checkpoint intervals are chosen by differences of less than one point.
             FigureUnit::Share if self == Metric::TrainingEfficiency => format!("{:.1}%", value * 100.0),
+            FigureUnit::Share if self == Metric::Served => served(value),
             FigureUnit::Share if self == Metric::Down && value > 0.0 && value < 0.0005 => {
                 "less than 0.1%".to_owned()
             }
@@ -82,4 +94,9 @@ impl Metric {
         keys.dedup();
         keys
     }
+}
+
+/// A share of demand. It is rounded down, so that a service that misses 99.9% never seems to meet it.
+fn served(share: f64) -> String {
+    format!("{}%", (share * 10_000.0 + 1e-6).floor() / 100.0)
 }

@@ -149,6 +149,27 @@ metrics! {
     Energy: "energy_kwh_estimate", "estimated energy", Counted("kWh"), Lower,
         "An estimate from the hardware's idle and peak power draw, excluding networking and cooling.",
         |trial| trial.goodput.as_ref()?.energy_kwh;
+    Served: "served_share", "demand served", Share, Higher,
+        "The share of the services' demand for which a model replica was ready. Each service is weighted by its GPUs.",
+        |trial| Metric::Served.of_serving(trial.serving.as_ref()?);
+    MinutesShort: "short_min", "time short", Counted("min"), Lower,
+        "The minutes in which at least one service had fewer model replicas ready than it needed.",
+        |trial| Metric::MinutesShort.of_serving(trial.serving.as_ref()?);
+    ServingTime: "serving_gpu_h", "serving requests", Counted("GPU-h"), Lower,
+        "GPU-hours held by model replicas that are ready, whether or not they are needed.",
+        |trial| Metric::ServingTime.of_serving(trial.serving.as_ref()?);
+    LoadingTime: "loading_gpu_h", "loading the model", Counted("GPU-h"), Lower,
+        "GPU-hours held by model replicas that are loading the model.",
+        |trial| Metric::LoadingTime.of_serving(trial.serving.as_ref()?);
+    GainedByTraining: "training_gained_gpu_h", "gained by training", Counted("GPU-h"), Higher,
+        "GPU-hours that training held beyond what a fixed split would leave it, where each service always keeps its maximum.",
+        |trial| Metric::GainedByTraining.of_serving(trial.serving.as_ref()?);
+    LostByTraining: "training_evicted_gpu_h", "lost by training", Counted("GPU-h"), Lower,
+        "Work that training jobs had not saved when they were evicted for a model replica.",
+        |trial| Metric::LostByTraining.of_serving(trial.serving.as_ref()?);
+    ServiceEvictions: "service_evictions", "evictions for services", Counted("attempts"), Lower,
+        "The number of times that a training job was evicted for a model replica.",
+        |trial| Metric::ServiceEvictions.of_serving(trial.serving.as_ref()?);
     TrainingTime: "training_time_s", "training time", Seconds, Lower,
         "The time from submitting the training run until it ends.",
         measured_elsewhere;

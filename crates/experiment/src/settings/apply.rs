@@ -1,7 +1,7 @@
 //! Turns the settings of a [`RunSpec`] into the parts of a run.
 
 use switchyard_fabric::Hardware;
-use switchyard_model::{Reliability, SimTime};
+use switchyard_model::{Reliability, Service, SimTime};
 use switchyard_queues::Queues;
 use switchyard_scheduler::Conditions;
 use switchyard_workload::LoadScale;
@@ -25,9 +25,12 @@ impl RunSpec {
         self.failure_rate.is_some() || self.fault_trace.is_some()
     }
 
-    /// Whether it sets anything about hardware, failures or checkpoints. Results then include goodput.
+    /// Whether it sets anything about hardware, failures, checkpoints or services. Results then include goodput.
     pub fn sets_conditions(&self) -> bool {
-        self.hardware.is_some() || self.profiles.is_some() || self.has_any(Group::Failures)
+        self.hardware.is_some()
+            || self.profiles.is_some()
+            || self.has_any(Group::Failures)
+            || self.services.is_some()
     }
 
     /// The changes to make to the jobs before they run.
@@ -79,6 +82,15 @@ impl RunSpec {
         self.apply_to_reliability(&mut conditions.reliability);
         conditions.seed = self.failure_seed.unwrap_or(conditions.seed);
         conditions.until = self.stop_after.map(|length| SimTime::ZERO + length).or(conditions.until);
+        self.apply_to_services(&mut conditions.services);
+    }
+
+    /// Adds the services, or changes those with the same names. The caller reads their demand files.
+    pub fn apply_to_services(&self, services: &mut Vec<Service>) {
+        for edit in self.services.iter().flatten() {
+            // The fields were checked when they were set, so only a service beyond the limit can fail. It is left out.
+            drop(Service::edit(services, edit));
+        }
     }
 
     /// Adds the teams, or changes the queues with their names if there are any queues already. Then applies the quotas,
@@ -105,6 +117,7 @@ impl RunSpec {
             set_borrowing(queues, team, *limit).map_err(|problem| (&BORROW, problem))?;
         }
         queues.reclaim = self.reclaim.or(queues.reclaim);
+        queues.grace_secs = self.grace.map(|grace| grace.as_secs_f64() as u32).or(queues.grace_secs);
         Ok(())
     }
 

@@ -94,6 +94,10 @@ pub struct RunSpec {
     /// A limit of `None` is unlimited.
     pub borrowing: Option<Vec<(String, Option<u32>)>>,
     pub reclaim: Option<bool>,
+    pub grace: Option<SimDuration>,
+
+    /// Each is `NAME:FIELD=VALUE,...`, which adds a service or changes the one with that name.
+    pub services: Option<Vec<String>>,
 }
 
 // The parsers reject NaN, the only value that isn't equal to itself.
@@ -129,7 +133,7 @@ impl RunSpec {
 
     /// Applies `KEY=VALUE` as a user wrote it, and returns the setting that changed.
     ///
-    /// The key can also name one item of a list, as `quota:research` and `bf_window` do. That item is added to the list.
+    /// The key can also name one item of a list, as `quota:research`, `service:chat:early` and `bf_window` do. That item is added to the list.
     ///
     /// # Errors
     /// When the key is unknown, the front end doesn't support it, or the value is invalid.

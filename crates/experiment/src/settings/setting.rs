@@ -44,6 +44,7 @@ pub enum Group {
     Workload,
     Failures,
     Queues,
+    Inference,
 }
 
 impl Group {
@@ -54,6 +55,7 @@ impl Group {
             Group::Workload => "Workload",
             Group::Failures => "Failures and checkpoints",
             Group::Queues => "Queues (Kueue, Volcano and KAI)",
+            Group::Inference => "Inference",
         }
     }
 }
@@ -115,7 +117,8 @@ impl Setting {
         Setting::all().find(|setting| setting.key == key || setting.aliases.contains(&key.as_str()))
     }
 
-    /// The setting that a key changes, and the list item if the key names one: the team in `quota:TEAM`, or a policy parameter.
+    /// The setting that a key changes, and the list item if the key names one: the team in `quota:TEAM`, the
+    /// service and field in `service:NAME:FIELD`, or a policy parameter.
     ///
     /// # Errors
     /// When there is no such setting or parameter.
@@ -124,7 +127,9 @@ impl Setting {
         let of_team = || {
             let (name, team) = key.split_once(':')?;
             let setting = Setting::named(name)?;
-            [&table::QUOTA, &table::BORROW].contains(&setting).then_some((setting, Some(team)))
+            [&table::QUOTA, &table::BORROW, &table::SERVICE]
+                .contains(&setting)
+                .then_some((setting, Some(team)))
         };
         let parameter = || policy::is_parameter(key).then_some((&table::PARAM, Some(key)));
         Setting::named(key).map(|setting| (setting, None)).or_else(of_team).or_else(parameter).ok_or_else(

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Reliability, Site};
+use switchyard_model::{Fleet, FleetSpec, Reliability, Service, Site};
 use switchyard_queues::QueueStatus;
 use switchyard_scheduler::{Conditions, Policy, check_queues};
 use switchyard_workload::LimitModel;
@@ -66,7 +66,8 @@ impl Cluster {
 
     /// The nodes that generated jobs are made for.
     pub fn pool(&self) -> Result<Pool, String> {
-        Ok(Pool::of(&self.build()?, &self.site).with_queues(&self.conditions.queues))
+        Ok(Pool::of(&self.build()?, &self.site)
+            .with_queues(&self.conditions.queues, &self.conditions.services))
     }
 
     /// The teams' queues on the idle cluster. Empty if its scheduler has no queues, or one queue takes all jobs.
@@ -124,6 +125,7 @@ impl Cluster {
         changed.change_queues(&spec)?;
         spec.apply_to_conditions(&mut changed.conditions);
         changed.conditions.reliability.validate(changed.nodes()).map_err(|error| error.to_string())?;
+        changed.conditions.services.iter().try_for_each(Service::check).map_err(|error| error.to_string())?;
 
         if spec.limits == Some(LimitModel::AsGiven) {
             return Err(

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_fabric::Hardware;
-use switchyard_model::{Fleet, Node, Partition, Profile, Resources, Shape, SimDuration, Site};
+use switchyard_model::{Fleet, Node, Partition, Profile, Resources, Service, Shape, SimDuration, Site};
 use switchyard_queues::Queues;
 use switchyard_workload::Workload;
 
@@ -73,8 +73,14 @@ impl Pool {
     }
 
     /// The same nodes, for jobs that are dealt out to these queues.
-    pub fn with_queues(self, queues: &Queues) -> Pool {
-        Pool { queues: team_names(queues).into_iter().map(Into::into).collect(), ..self }
+    /// A queue that is named after a service gets no jobs, unless there is no other.
+    pub fn with_queues(self, queues: &Queues, services: &[Service]) -> Pool {
+        let mut names = team_names(queues);
+        let is_for_training = |name: &&str| services.iter().all(|service| *service.name != **name);
+        if names.iter().any(is_for_training) {
+            names.retain(is_for_training);
+        }
+        Pool { queues: names.into_iter().map(Into::into).collect(), ..self }
     }
 
     pub const fn units_per_node(&self) -> u32 {

@@ -21,6 +21,7 @@ class State(TypedDict):
     requeued: int
     backfilled: int
     mean_wait_per_start_s: float | None
+    served_share: float | None
     done: bool
     violations: list[str]
     digest: str

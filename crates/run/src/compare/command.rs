@@ -2,6 +2,7 @@
 
 use switchyard_experiment::site_files::OF_CONF;
 use switchyard_experiment::text::quoted;
+use switchyard_model::duration;
 use switchyard_model::{FleetSpec, Repair, SimDuration};
 use switchyard_scheduler::Policy;
 
@@ -117,6 +118,10 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
         queues.teams.iter().for_each(|team| add(&["--team", &team.to_string()]));
         queues.reclaim.iter().for_each(|on| add(&["--reclaim", if *on { "on" } else { "off" }]));
     }
+    if queues.grace_secs.is_some() {
+        add(&["--grace", &duration::print(queues.grace())]);
+    }
+    subject.source().scenario.services().iter().for_each(|service| add(&["--service", &service.to_string()]));
     if subject.is_scaled() {
         add(&["--scale"]);
     }

@@ -10,7 +10,7 @@ use switchyard_experiment::settings::{Group, PolicySpec, Setting, Variant, table
 use switchyard_experiment::site_files::OF_CONF;
 use switchyard_experiment::what_if::words::count;
 use switchyard_experiment::what_if::{Cluster, Jobs, Study};
-use switchyard_model::{FleetSpec, Reliability, Repair, Site};
+use switchyard_model::{FleetSpec, Reliability, Repair, ServicePlan, Site};
 use switchyard_queues::{Kind, Queues};
 use switchyard_scheduler::{Conditions, Policy, check_queues};
 use switchyard_sim::{Environment, WorkloadSource};
@@ -114,6 +114,11 @@ fn queues(plan: &ClusterPlan, given: &Given) -> Result<Queues, Refusal> {
 
 pub(super) fn cluster(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal> {
     let mut cluster = without_queues(plan, given)?;
+    if !cluster.conditions.services.is_empty() {
+        let fleet = cluster.build().map_err(at(&table::NODES))?;
+        ServicePlan::new(&cluster.conditions.services, &fleet, &cluster.site, &[])
+            .map_err(at(&table::SERVICE))?;
+    }
     let queues = queues(plan, given)?;
     if queues == Queues::default() {
         return Ok(cluster);
@@ -121,6 +126,13 @@ pub(super) fn cluster(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refu
     let kind = cluster.policy.discipline.queue_kind().or_else(|| queues.scheduler()).unwrap_or(Kind::Kueue);
     let fleet = cluster.build().map_err(at(&table::NODES))?;
     let scheduler = check_queues(kind, &queues, &fleet).map_err(at(&table::TEAM))?;
+    if let Some(service) =
+        cluster.conditions.services.iter().find(|service| !scheduler.has_queue(service.account()))
+    {
+        let problem =
+            format!("the service \"{}\" needs a team named \"{}\"", service.name, service.account());
+        return Err((&table::TEAM, problem));
+    }
     match given.accounts.iter().find(|account| !scheduler.has_queue(account)).map(|account| &**account) {
         Some("") => {
             Err((&table::TEAM, "some jobs in the trace have no account, so they have no queue".to_owned()))
@@ -150,7 +162,7 @@ fn without_queues(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal>
         conditions.profiles = plan.profiles();
     }
     let Variant { policy, form, grants_preemption, .. } = variant(plan, given)?;
-    if grants_preemption && site.is_plain() && given.trace.is_none() {
+    if grants_preemption && site.is_plain() && given.trace.is_none() && conditions.services.is_empty() {
         let problem =
             "preemption needs partitions or QOS; add a slurm.conf, or a trace whose jobs have a QOS";
         return Err((&table::PREEMPT, problem.to_owned()));
@@ -236,6 +248,7 @@ impl RunSource {
         }
         scenario = scenario.with_queues(Queues::clone(&cluster.conditions.queues));
         scenario = scenario.with_price(plan.spec.price);
+        scenario = scenario.with_services(cluster.conditions.services.clone());
         scenario.fleet = Some(cluster.fleet);
         let mut source = RunSource::new(scenario, jobs);
         if let Some(site) = given.site.as_ref().filter(|_| given.trace.is_some()) {

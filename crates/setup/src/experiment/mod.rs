@@ -193,7 +193,7 @@ impl<'a> Experiment<'a> {
         let Some(first) = self.replicates.first().filter(|_| matters) else { return Ok(()) };
         let workload = self.workload(first, &variant.form)?;
         let mut site = self.site.clone();
-        let rights = if variant.grants_preemption {
+        let rights = if variant.grants_preemption && self.machine_options.spec.services.is_none() {
             give_rights(&mut site, &workload.jobs, &variant.policy)
         } else {
             None

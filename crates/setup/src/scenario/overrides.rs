@@ -12,7 +12,7 @@ use switchyard_sim::{Scenario, World};
 use crate::Session;
 use crate::error::{Error, refuse};
 use crate::setting::Customize;
-use crate::{conditions, queues};
+use crate::{conditions, queues, services};
 
 /// Builds the world of a scenario. Some settings depend on its cluster, which may be sized to fit the workload.
 pub(super) type Build<'a> = &'a dyn Fn(&Scenario) -> Result<World, Error>;
@@ -61,6 +61,12 @@ pub(super) fn apply(
         let own = scenario.queues().map(|queues| (**queues).clone()).unwrap_or_default();
         scenario = scenario.with_queues(queues::of(spec, own, session)?);
     }
+    if spec.services.is_some() {
+        let mut all = scenario.services().to_vec();
+        spec.apply_to_services(&mut all);
+        services::complete(&mut all, session)?;
+        scenario = scenario.with_services(all);
+    }
     if spec.has_any(Group::Policy) || customize.is_some() {
         scenario = with_policy(scenario, spec, customize, build, session)?;
     }
@@ -97,7 +103,9 @@ fn with_policy(
         if let Some(note) =
             give_rights(Arc::make_mut(&mut environment.site), build(&scenario)?.jobs(), &variant.policy)
         {
-            session.say(note);
+            if scenario.services().is_empty() {
+                session.say(note);
+            }
             scenario = scenario.with_environment(environment);
         }
     }

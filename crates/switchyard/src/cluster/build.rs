@@ -93,7 +93,7 @@ fn of_jobs(
     }
     if let Some(conditions) = setting.conditions {
         scenario.seed = conditions.seed;
-        scenario = scenario.with_reliability(conditions.reliability);
+        scenario = scenario.with_reliability(conditions.reliability).with_services(conditions.services);
         if conditions.hardware.is_some() {
             scenario = scenario
                 .on_hardware(conditions.hardware)

@@ -55,6 +55,8 @@ pub struct State {
     pub backfilled: u32,
     /// The mean time from submission to start, over all starts so far.
     pub mean_wait_per_start_s: Option<f64>,
+    /// The share of the services' demand that has been served, if there are services.
+    pub served_share: Option<f64>,
     /// Whether no job is left that can run.
     pub done: bool,
     /// A sentence for each violation of an invariant.
@@ -113,6 +115,7 @@ impl Cluster {
             requeued: counts.requeued,
             backfilled: counts.backfilled,
             mean_wait_per_start_s: world.mean_wait().map(SimDuration::as_secs_f64),
+            served_share: world.serving().map(|serving| serving.served_share()),
             done: world.is_done(),
             violations: violations
                 .map(|one| format!("{}: {}: {}", one.at, one.invariant.name(), one.seen))

@@ -24,6 +24,7 @@ macro_rules! field {
 
 mod cluster;
 mod failures;
+mod inference;
 mod policy;
 mod queues;
 mod workload;
@@ -32,6 +33,7 @@ use super::setting::{Field, FrontEnd, Group, Setting, Source};
 
 pub use cluster::*;
 pub use failures::*;
+pub use inference::*;
 pub use policy::*;
 pub use queues::*;
 pub use workload::*;
@@ -82,6 +84,8 @@ pub(super) static ALL: &[&Setting] = &[
     &NIC_FAILOVER,
     &SCRIPT,
     &PRICE,
+    &GRACE,
+    &SERVICE,
 ];
 
 /// An entry that every front end supports and that always has an effect. Entries override what differs.

@@ -1,8 +1,10 @@
 //! The settings for the queues of Kueue, Volcano and KAI.
 
+use switchyard_model::SimDuration;
+
 use super::{FILES_ARE_DROPPED, WHAT_IF_READS_NO_FILES, setting};
 use crate::settings::Group::Queues;
-use crate::settings::{JobOrigin, Setting, Source, Usage, values};
+use crate::settings::{JobOrigin, Setting, Source, Usage, duration, values};
 
 pub static QUEUES: Setting = Setting {
     help: "Read queues from manifests, a kubectl dump or the scheduler's ConfigMap\n\n\
@@ -78,6 +80,19 @@ pub static RECLAIM: Setting = Setting {
     ignored: without_queues,
     ..setting(Queues, "reclaim", "on|off", field!(reclaim, values::switch, |on| values::print_switch(*on)))
 };
+
+pub static GRACE: Setting = Setting {
+    help: "How long an evicted job keeps its GPUs [default: 0]\n\n\
+           With --checkpoint, the job saves its work in that time if the write fits. For Slurm, use --param GraceTime=SECONDS.",
+    example: "20min",
+    ignored: without_queues,
+    ..setting(Queues, "grace", "DURATION", field!(grace, grace_period, |grace| duration::print(*grace)))
+};
+
+fn grace_period(text: &str) -> Result<SimDuration, String> {
+    let grace = duration::whole_seconds(duration::parse(text)?);
+    if grace > SimDuration::from_secs(86_400) { Err("it can be at most 1 day".to_owned()) } else { Ok(grace) }
+}
 
 fn print_quota((team, gpus): &(String, u32)) -> String {
     format!("{team}={gpus}")
