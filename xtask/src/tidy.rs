@@ -3,6 +3,7 @@
 mod encodings;
 mod files;
 mod imports;
+mod manual;
 mod sources;
 mod traces;
 mod version;
@@ -36,6 +37,7 @@ pub(crate) fn tidy() -> Outcome {
         traces::check(file, &mut findings);
         version::check(file, &mut findings);
     }
+    manual::check(&files, &mut findings);
     findings.sort();
     for finding in &findings {
         println!("{}:{}: {}", finding.path, finding.line, finding.says);
