@@ -117,20 +117,35 @@ pub struct PodHours {
 /// The main metrics of a run, by their keys in JSON.
 #[derive(Debug, serde::Serialize)]
 pub struct MainMetrics {
+    /// Jobs that ran.
     jobs: usize,
+    /// Jobs that didn't.
     never_started: usize,
+    /// Jobs that were backfilled.
     backfilled: usize,
+    /// Preempted attempts.
     preemptions: usize,
+    /// The mean wait.
     mean_wait_s: f64,
+    /// The median wait.
     median_wait_s: f64,
+    /// The 95th percentile wait.
     p95_wait_s: f64,
+    /// The maximum wait.
     max_wait_s: f64,
+    /// The mean bounded slowdown.
     mean_bounded_slowdown: f64,
+    /// CPU utilization.
     utilisation: f64,
+    /// GPU utilization, if there are GPUs.
     #[serde(skip_serializing_if = "Option::is_none")]
     gpu_utilisation: Option<f64>,
+    /// From the first submission to the last end.
     makespan_s: f64,
-    /// The same results and a few more, under IDs that always mean the same.
+    /// The same results under IDs that always mean the same: `mean_to_last_start_s`, `median_to_last_start_s`,
+    /// `p95_to_last_start_s`, `max_to_last_start_s`, `mean_pending_s`, `median_pending_s`, `p95_pending_s`, `max_pending_s`,
+    /// `slowdown_last_attempt`, `slowdown_all_attempts`, `cpu_allocated_share`, `gpu_allocated_share`, `cpu_effective_share`,
+    /// `gpu_effective_share` and `gpu_fragmented_share`.
     #[serde(flatten)]
     by_id: BTreeMap<Metric, f64>,
 }

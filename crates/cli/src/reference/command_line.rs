@@ -9,6 +9,9 @@ use crate::{exit, help};
 
 const HEADS: [&str; 2] = ["argument", "meaning"];
 
+/// Help that is longer than this many bytes is printed in full only once.
+const LONG_HELP: usize = 150;
+
 fn arguments(command: &Command) -> impl Iterator<Item = &Arg> {
     command
         .get_positionals()
@@ -37,7 +40,13 @@ fn row(arg: &Arg) -> [String; 2] {
     [format!("{short}`{arg}`"), text]
 }
 
-fn section(command: &Command, is_shared: impl Fn(&Arg) -> bool) -> String {
+/// `groups` has the names of all shared options under each heading, and `described` the command that first had each row.
+fn section(
+    command: &Command,
+    groups: &BTreeMap<&str, BTreeSet<&str>>,
+    described: &mut BTreeMap<[String; 2], String>,
+    is_shared: impl Fn(&Arg) -> bool,
+) -> String {
     let usage = command.clone().render_usage().to_string().replace("Usage: ", "");
     let about = command.get_long_about().or(command.get_about()).unwrap().to_string();
     let about = about.split("\n\n").map(sentence).collect::<Vec<_>>().join(" ");
@@ -45,11 +54,37 @@ fn section(command: &Command, is_shared: impl Fn(&Arg) -> bool) -> String {
     let mut text = format!("### {name}\n\n{about}\n\n`{usage}`\n\n");
     let (shared, own): (Vec<_>, Vec<_>) = arguments(command).partition(|arg| is_shared(arg));
     if !own.is_empty() {
-        text += &(table(HEADS, own.into_iter().map(row)) + "\n");
+        let once = |arg: &Arg| {
+            let [usage, help] = row(arg);
+            let first = described.entry(row(arg)).or_insert_with(|| name.to_owned());
+            match help.split_once(". ") {
+                Some((summary, _)) if first != name && help.len() > LONG_HELP => {
+                    [usage, format!("{summary}. See [{first}](#{}).", first.replace(' ', "-"))]
+                }
+                _ => [usage, help],
+            }
+        };
+        text += &(table(HEADS, own.into_iter().map(once)) + "\n");
     }
-    let names: Vec<_> = shared.iter().filter_map(|arg| Some(format!("`--{}`", arg.get_long()?))).collect();
-    if !names.is_empty() {
-        text += &format!("[Shared options](#shared-options): {}.\n\n", names.join(" "));
+    let headings: BTreeSet<_> = shared.iter().filter_map(|arg| arg.get_help_heading()).collect();
+    let group = |heading: &str| {
+        let own = shared.iter().filter(|arg| arg.get_help_heading() == Some(heading));
+        let own: BTreeSet<_> = own.filter_map(|arg| arg.get_long()).collect();
+        let missing = &groups[heading] - &own;
+        let list = |names: &BTreeSet<&str>| Vec::from_iter(names.iter().copied()).join("` `--");
+        let anchor = heading.to_lowercase().replace([',', '(', ')'], "").replace(' ', "-");
+        let link = format!("[{heading}](#{anchor})");
+        if missing.is_empty() {
+            link
+        } else if missing.len() < own.len() {
+            format!("{link} except `--{}`", list(&missing))
+        } else {
+            format!("{link}, only `--{}`", list(&own))
+        }
+    };
+    if !headings.is_empty() {
+        text +=
+            &format!("Shared options: {}.\n\n", Vec::from_iter(headings.into_iter().map(group)).join("; "));
     }
     text
 }
@@ -70,16 +105,22 @@ fn commands_options_and_exit_codes() {
             && rows.iter().filter(|other| **other == own).count() > 2
     };
     let mut shared = BTreeMap::<_, Vec<_>>::new();
+    let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
     let mut seen = BTreeSet::new();
     for arg in all.iter().filter(|arg| is_shared(arg) && seen.insert(row(arg))) {
         shared.entry(arg.get_help_heading()).or_default().push(row(arg));
+        groups.entry(arg.get_help_heading().unwrap()).or_default().extend(arg.get_long());
     }
     let shared = shared.into_iter().map(|(heading, rows)| {
         heading.map(|heading| format!("### {heading}\n\n")).unwrap_or_default() + &table(HEADS, rows) + "\n"
     });
     let codes = exit::HELP.lines().filter_map(|line| line.trim().split_once("  "));
+    let mut described = BTreeMap::new();
     let parts = [
-        ("commands", commands().map(|command| section(command, is_shared)).collect()),
+        (
+            "commands",
+            commands().map(|command| section(command, &groups, &mut described, is_shared)).collect(),
+        ),
         ("shared", shared.collect()),
         ("exit codes", table(["code", "meaning"], codes.map(|(code, text)| [code.into(), text.into()]))),
     ];

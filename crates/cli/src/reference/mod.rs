@@ -1,7 +1,9 @@
 //! Tests that keep the manual's tables equal to the code. With `UPDATE_DOCS=1` they rewrite the tables.
 #![allow(clippy::unwrap_used)]
 
+mod catalogs;
 mod command_line;
+mod json;
 
 use std::{env, fs};
 
@@ -13,8 +15,6 @@ use switchyard_scheduler::metrics::{Better, Unit, definition};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
 use switchyard_workload::kubernetes::{KNOWN_SETTINGS, KnownSettings};
-
-use crate::options::policy::{discipline_rows, order_rows, placement_rows};
 
 /// Compares what stands between `<!-- generated: NAME -->` and `<!-- end -->` with the text for that name.
 fn assert_current(page: &str, parts: &[(&str, String)]) {
@@ -156,15 +156,4 @@ fn silent_faults_and_the_guard_s_shapes() {
     );
     let shapes = crate::incident::guard::shapes().into_iter().map(|shape| [format!("`{shape}`")]);
     assert_current("reference/agents.md", &[("shapes", table(["allowed"], shapes))]);
-}
-
-#[test]
-fn parts_of_policies() {
-    let row = |(name, rule): (&str, &str)| [format!("`{name}`"), rule.into()];
-    let tables = [
-        table(["`--order`", "which job is next"], order_rows().map(row)),
-        table(["`--discipline`", "backfill rule"], discipline_rows().map(row)),
-        table(["`--placement`", "which nodes a job gets"], placement_rows().map(row)),
-    ];
-    assert_current("reference/policies.md", &[("parts", tables.join("\n"))]);
 }

@@ -15,82 +15,126 @@ use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RUL
 /// Times are in seconds, utilisation is a fraction of 1.
 #[derive(Serialize)]
 struct Page<'a> {
+    /// Switchyard's version.
     version: &'a str,
+    /// The workloads' description.
     workload: String,
-    /// Of the jobs that were read; null for generated ones.
+    /// A digest of the trace's jobs.
     input_digest: Option<String>,
+    /// The seeds, slices or repeats.
     replicates: Vec<String>,
+    /// The cluster's nodes.
     nodes: usize,
+    /// Its CPUs.
     cpus: u32,
+    /// Its GPUs.
     gpus: u32,
+    /// As in `--limits`.
     limits: String,
+    /// As in `--overrun`.
     overrun: &'a str,
+    /// The first policy's name.
     baseline: &'a str,
+    /// The compared policies.
     policies: Vec<Policy<'a>>,
+    /// How intervals are computed.
     interval_rule: &'a str,
+    /// How p-values are computed.
     sign_test_rule: &'a str,
+    /// The compared metrics.
     figures: Vec<Figure<'a>>,
-    /// Scripts may rely on the length of `figures`, so newer metrics have their own list.
+    /// Like `figures`, whose length scripts may rely on: fragmentation, and utilization if `figures` has effective
+    /// utilization.
     additional_figures: Vec<Figure<'a>>,
-    /// What the keys of `runs` mean.
+    /// What the keys of `runs` mean, as in `replay`.
     definitions: BTreeMap<&'static str, Meaning>,
+    /// Each policy on each workload.
     runs: Vec<Run<'a>>,
+    /// As in `replay`, for the policy that comes closest.
     #[serde(skip_serializing_if = "Option::is_none")]
     recorded: Option<serde_json::Value>,
+    /// Warnings about the result.
     caution: Option<String>,
+    /// What the replays leave out of a dump, one sentence each. `caution` includes them.
     not_modeled: Vec<String>,
+    /// Settings that had no effect, if any.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     unused_settings: &'a [Unused],
 }
 
 #[derive(Serialize)]
 struct Policy<'a> {
+    /// Its name.
     name: &'a str,
+    /// Its queue order.
     order: &'a str,
+    /// Its backfill rule.
     discipline: &'a str,
+    /// Its placement rule.
     placement: &'a str,
 }
 
 #[derive(Serialize)]
 struct Figure<'a> {
+    /// `mean_wait_s`, `p95_wait_s`, `mean_bounded_slowdown`, `utilisation` and `gpu_utilisation`; for pods and queues also
+    /// `stranded_gang_gpu_h` and `lost_gpu_h`; then those of `--metrics`.
     key: &'a str,
-    /// Null for the detailed metrics of `--metrics`.
+    /// Its ID, or null for those of `--metrics`.
     metric_id: Option<Metric>,
+    /// Its unit.
     unit: &'a str,
-    /// Null where neither way is better by itself.
+    /// `lower`, `higher` or null.
     better: Option<&'a str>,
+    /// Its definition.
     definition: &'a str,
+    /// Each policy's result.
     policies: Vec<Of<'a>>,
 }
 
 #[derive(Serialize)]
 struct Of<'a> {
+    /// Its name.
     policy: &'a str,
+    /// The number of runs.
     n: u64,
+    /// Their mean.
     mean: f64,
+    /// Their standard deviation.
     sd: Option<f64>,
-    /// To the baseline; null for the baseline itself.
+    /// The paired differences from the baseline.
     difference: Option<Difference>,
 }
 
 #[derive(Serialize)]
 struct Difference {
+    /// Their mean.
     mean: f64,
+    /// Their standard deviation.
     sd: Option<f64>,
+    /// The mean's 95% interval.
     interval_95: Option<[f64; 2]>,
+    /// Runs that were better.
     better: Option<u64>,
+    /// Runs that were worse.
     worse: Option<u64>,
+    /// Runs that were equal.
     equal: u64,
+    /// The sign test's p-value.
     sign_test_p: Option<f64>,
 }
 
 #[derive(Serialize)]
 struct Run<'a> {
+    /// The policy's name.
     policy: &'a str,
+    /// The workload's seed.
     seed: Option<u64>,
+    /// The trace's slice.
     slice: Option<u32>,
+    /// The counts and metrics of `replay`.
     #[serde(flatten)]
     metrics: MainMetrics,
+    /// The keys of `replay` for queues, if any policy has them.
     #[serde(flatten)]
     queues: Option<super::teams::Json<'a>>,
 }

@@ -11,49 +11,83 @@ use crate::commands::explain::Explanation;
 /// Times are in the trace's own seconds.
 #[derive(Default, Serialize)]
 struct Told<'a> {
+    /// The job's ID.
     job: u64,
+    /// The time in question.
     at_s: f64,
+    /// The policy's name.
     policy: &'a str,
+    /// The job's submit time.
     submit_s: f64,
+    /// Its time limit.
     time_limit_s: f64,
+    /// The GPU models that it accepts.
     gpu_models: &'a [Arc<str>],
+    /// Its named resources per node.
     resources: NamedResources,
+    /// `waiting`, `running`, `ended` or `not submitted`.
     state: &'static str,
+    /// Its attempt number.
     attempt: Option<u32>,
+    /// When it started.
     start_s: Option<f64>,
-    /// When the job has ended, or has to by its time limit.
+    /// When it ended, or when a running job reaches its limit.
     end_s: Option<f64>,
+    /// The nodes that it got.
     nodes: Vec<&'a str>,
+    /// How it ended.
     outcome: Option<Outcome>,
+    /// The last scheduling pass.
     last_pass_s: Option<f64>,
+    /// Why it is pending.
     reason: Option<String>,
+    /// The facts behind that.
     evidence: Option<String>,
+    /// What has to change.
     would_start_it: Option<String>,
+    /// The reason in `squeue`.
     slurm_code: Option<&'static str>,
+    /// Its predicted start, if known.
     predicted_start_s: Option<f64>,
+    /// Its backfill reservation.
     reservation: Option<Reserved<'a>>,
+    /// The jobs ahead of it.
     ahead: Option<Vec<u64>>,
+    /// Its multifactor priority.
     priority: Option<Priority>,
 }
 
 #[derive(Serialize)]
 struct Reserved<'a> {
+    /// The reserved start.
     at_s: f64,
+    /// The reserved nodes.
     nodes: Vec<&'a str>,
+    /// Jobs that have to end first.
     waits_for: Vec<u64>,
 }
 
 #[derive(Serialize)]
 struct Priority {
+    /// The total.
     priority: f64,
+    /// The partition's tier.
     tier: u16,
+    /// When it was computed.
     as_of_s: f64,
+    /// The age term.
     age: f64,
+    /// The fair share term.
     fairshare: f64,
+    /// The size term.
     job_size: f64,
+    /// The partition term.
     partition: f64,
+    /// The QOS term.
     qos: f64,
+    /// The resource term.
     tres: f64,
+    /// The nice value.
     nice: i32,
 }
 

@@ -18,37 +18,61 @@ use crate::commands::replay::{Figures as Computed, ReplayArgs};
 /// Times are in seconds; `utilisation` is a fraction, 0 to 1.
 #[derive(Serialize)]
 struct Figures<'a> {
+    /// The workload's name.
     workload: &'a str,
+    /// The policy's name.
     policy: &'a str,
+    /// Its queue order.
     order: &'a str,
+    /// Its backfill rule.
     discipline: &'a str,
+    /// Its placement rule.
     placement: &'a str,
+    /// As in `--limits`.
     limits: String,
+    /// As in `--overrun`.
     overrun: &'a str,
+    /// The cluster's nodes.
     nodes: usize,
+    /// Its CPUs.
     cpus: u32,
+    /// Its GPUs.
     gpus: u32,
     #[serde(flatten)]
     main: MainMetrics,
+    /// The recorded waits, if the trace has them.
     #[serde(skip_serializing_if = "Option::is_none")]
     recorded: Option<serde_json::Value>,
+    /// For each metric's key, the `metric_id`, `name`, `unit` and `definition` of its value.
     definitions: BTreeMap<&'static str, Meaning>,
+    /// The jobs that never started.
     never_started_jobs: Vec<NeverStarted>,
+    /// How the percentile is computed.
     p95_rule: &'a str,
+    /// The slowdown's threshold.
     bounded_slowdown_threshold_s: f64,
+    /// The slowdown's formula.
     bounded_slowdown_rule: String,
+    /// The utilization's formula.
     utilisation_rule: &'a str,
+    /// The ledger: `unit` (GPU-hours or CPU-hours), `capacity`, and `parts` with `completed`, `running`, `failed`,
+    /// `interrupted`, `canceled`, `timed_out`, `stranded`, `idle` and `down`. `outcomes` counts jobs by how they ended,
+    /// including `preempted`. `cut_off` has `jobs`, `hours` and `share`. `run --json` has the same object.
     usage: serde_json::Value,
     #[serde(flatten)]
     queues: Option<super::teams::Json<'a>>,
+    /// The goodput metrics, with hardware, failures or checkpoints.
     #[serde(flatten)]
     goodput: Option<serde_json::Value>,
+    /// The time window of `--metrics`.
     #[serde(skip_serializing_if = "Option::is_none")]
     inference: Option<serde_json::Value>,
     #[serde(skip_serializing_if = "Option::is_none")]
     metrics_horizon: Option<&'a str>,
+    /// With `--metrics`, each one's `value`, `unit`, `formula` and `source`.
     #[serde(skip_serializing_if = "Option::is_none")]
     metrics: Option<BTreeMap<String, Figure>>,
+    /// Settings that had no effect, if any.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     unused_settings: &'a [Unused],
 }
@@ -56,9 +80,13 @@ struct Figures<'a> {
 /// A job that never started, and why not.
 #[derive(Serialize)]
 struct NeverStarted {
+    /// Its ID.
     job: u64,
+    /// Why it can't start.
     reason: String,
+    /// The facts behind that.
     evidence: String,
+    /// The reason in `squeue`.
     slurm_code: &'static str,
 }
 

@@ -11,14 +11,19 @@ use super::{WIDTH, column_width};
 /// What a run adds to the JSON output if any policy has queues.
 #[derive(Serialize)]
 pub(crate) struct Json<'a> {
+    /// With queues, the results of each `team`.
     teams: &'a [TeamResult],
+    /// With queues, their settings that aren't modeled.
     unmodeled_settings: &'a [String],
+    /// With queues, jobs that kept evicting each other.
     eviction_loops: Vec<Loop<'a>>,
 }
 
 #[derive(Serialize)]
 struct Loop<'a> {
+    /// When it was detected.
     at_s: f64,
+    /// The jobs' IDs.
     jobs: &'a [JobId],
 }
 
