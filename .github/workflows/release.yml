@@ -146,7 +146,7 @@ jobs:
           GH_REPO: ${{ github.repository }}
 
   # Publishing can't be undone, so it comes last. Add required reviewers to the environment to approve it by hand.
-  # npm trusts this workflow only for a package that exists, so the first version is published by hand (docs/reference/publishing.md).
+  # npm trusts this workflow only for a package that exists, so the first version is published by hand (CONTRIBUTING.md).
   npm:
     needs: draft
     if: vars.NPM_TRUSTED_PUBLISHER == 'true'
