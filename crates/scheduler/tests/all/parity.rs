@@ -63,7 +63,11 @@ fn recorded_rows(name: &str) -> Vec<Row> {
 /// A trace of this folder, and its clock.
 fn own_rows(name: &str) -> (Vec<Row>, u64) {
     let path = format!("{}/tests/all/parity/{name}.json", env!("CARGO_MANIFEST_DIR"));
-    let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+    rows_and_clock(&std::fs::read_to_string(path).unwrap())
+}
+
+fn rows_and_clock(json: &str) -> (Vec<Row>, u64) {
+    let file: Value = serde_json::from_str(json).unwrap();
     let row = |row: &Value| Row {
         id: integer(&row[0]),
         submit: number(&row[1]),
@@ -143,6 +147,23 @@ fn whole_nodes_without_backfill() {
     assert_eq!(deviations_under(&policy().backfill_off(), 1.0, &rows, None), (vec![], vec![]));
 }
 
+/// The figures of docs/evidence/validation.md. These are all the traces of one recording session, without any selection.
+#[test]
+fn random_traces() {
+    let traces: Vec<_> = recording("slurm/random.jsonl").lines().map(rows_and_clock).collect();
+    let score = |knows_clock: bool| {
+        let (mut whole_traces, mut close_starts) = (0, 0);
+        for (rows, clock) in &traces {
+            let (off, swapped) = deviations(rows, knows_clock.then_some(*clock));
+            whole_traces += usize::from(off.is_empty() && swapped.is_empty());
+            close_starts += rows.len() - off.len();
+        }
+        (whole_traces, close_starts)
+    };
+    let jobs: usize = traces.iter().map(|(rows, _)| rows.len()).sum();
+    assert_eq!([(traces.len(), jobs), score(true), score(false)], [(40, 1120), (26, 987), (23, 954)]);
+}
+
 #[test]
 fn out_of_sample() {
     for name in [
@@ -163,7 +184,7 @@ fn out_of_sample() {
     }
 }
 
-/// Ends that are less than a second apart in reality, with or without a pass in between: docs/evidence/validation.md says how often that happens.
+/// Ends that are less than a second apart in reality, with or without a pass in between.
 #[test]
 fn what_a_log_of_whole_seconds_cannot_tell() {
     for name in ["shared-11", "shared-12"] {
