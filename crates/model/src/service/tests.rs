@@ -87,7 +87,8 @@ fn an_error_names_the_field() {
 }
 
 fn read(fields: &str, csv: &str) -> Result<Vec<(SimTime, u64)>, String> {
-    let mut service: Service = format!("chat:{fields}").parse().unwrap();
+    let mut service = Service::new("chat");
+    service.set_fields(fields).unwrap();
     service.read_demand(csv)?;
     Ok(ServicePlan::new(&[service], &fleet(), &Site::default(), &[]).unwrap().services()[0].demand.clone())
 }

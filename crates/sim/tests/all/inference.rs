@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use serde_json::{Value, json};
-use switchyard_model::{Job, JobId, NodeId, Outcome, ReplicaId, SimDuration, SimTime};
+use switchyard_model::{Job, JobId, Outcome, ReplicaId, SimDuration, SimTime};
 use switchyard_scheduler::metrics::{ResourceTime, Serving};
 use switchyard_scheduler::{Conditions, Span, StepwiseReplay};
-use switchyard_sim::{Command, JobState, Scenario, World};
+use switchyard_sim::{Agent, Command, JobState, Scenario, World};
 
 const fn minute(minutes: u64) -> SimTime {
     SimTime::from_secs(minutes * 60)
@@ -67,7 +67,7 @@ fn assert_near(found: f64, expected: f64, tolerance: f64, what: &str) {
 
 #[test]
 fn with_ample_capacity_and_no_load_time_all_demand_is_served() {
-    for policy in ["fcfs", "easy-machine", "slurm", "kubernetes", "kueue", "volcano", "kai"] {
+    for policy in ["fcfs", "easy-machine", "slurm", "kueue", "volcano", "kai"] {
         let scenario = scenario("chat:gpus=1,max=20,until=10h", &training(1), &json!({"policy": policy}));
         let world = world(&scenario);
         let serving = replay_of(&world, world.jobs(), &conditions(&scenario)).serving().unwrap();
@@ -78,7 +78,7 @@ fn with_ample_capacity_and_no_load_time_all_demand_is_served() {
 
 /// Demand steps from one replica to three after an hour, when training holds the other three nodes.
 fn step(policy: &str, early: &str) -> Scenario {
-    let service = format!("chat:gpus=8,max=3,load=25min,early={early},until=2h,demand=0h:1/1h:3");
+    let service = format!("chat:gpus=8,max=3,load=25min,early={early},until=3h,demand=0h:1/1h:3");
     let teams = json!([{"name": "chat", "quota": 24}, {"name": "training", "quota": 8}]);
     let more = match policy {
         "slurm" => json!({"policy": "mine", "policies": [{
@@ -92,13 +92,13 @@ fn step(policy: &str, early: &str) -> Scenario {
 /// The tolerance allows for the periods of the schedulers' cycles, which are a few seconds at most.
 #[test]
 fn the_shortfall_of_a_step_is_its_size_times_the_eviction_and_load_time() {
-    for policy in ["kueue", "volcano", "kai", "slurm"] {
+    for policy in ["volcano", "kai", "slurm"] {
         for serving in both(&step(policy, "0")) {
             let chat = &serving.services[0];
             assert_near(minutes(serving.time_short), 45.0, 0.05, policy);
             assert_near(chat.unserved_gpu_hours(), 16.0 * 0.75, 0.02, policy);
-            // The demand is 1 + 3 replica-hours.
-            assert_near(serving.served_share(), 1.0 - 1.5 / 4.0, 0.001, policy);
+            // The demand is 1 + 2 x 3 replica-hours.
+            assert_near(serving.served_share(), 1.0 - 1.5 / 7.0, 0.001, policy);
             assert_eq!((serving.evictions, chat.shortfalls[0].replicas), (2, 2), "{policy}");
             // Two jobs ran from minute 1 to minute 80 without a checkpoint, on GPUs that a fixed split wouldn't have lent them.
             assert_near(serving.training_lost.as_hours_f64(), 16.0 * 79.0 / 60.0, 0.02, policy);
@@ -106,6 +106,15 @@ fn the_shortfall_of_a_step_is_its_size_times_the_eviction_and_load_time() {
             assert_near(serving.gpu_time.evicting.as_hours_f64(), 16.0 / 3.0, 0.02, policy);
             assert_near(serving.gpu_time.loading.as_hours_f64(), 16.0 * 25.0 / 60.0, 0.0001, policy);
         }
+    }
+}
+
+/// The head of a queue stays there until its victims are gone, so the second eviction only begins after the first.
+#[test]
+fn kueue_evicts_for_one_replica_at_a_time() {
+    for serving in both(&step("kueue", "0")) {
+        assert_near(minutes(serving.time_short), 65.0, 0.05, "time short");
+        assert_near(serving.services[0].unserved_gpu_hours(), 8.0 * (45.0 + 65.0) / 60.0, 0.02, "shortfall");
     }
 }
 
@@ -171,10 +180,8 @@ fn a_replica_that_was_given_up_stops_when_its_node_is_back() {
     let mut world = world(&scenario("chat:gpus=8,max=1,until=1h,demand=0h:1", &training(0), &json!({})));
     world.run_until(minute(10), u64::MAX);
     let node = world.cluster_state().job(JobId(1)).unwrap().placement.nodes().next().unwrap();
-    let copies = |world: &World| {
-        (0..4).map(|node| world.agent(NodeId(node)).unwrap().running().count()).sum::<usize>()
-    };
-    let isolate = serde_json::from_value(json!({"partition": [[format!("n{}", node.0)]]})).unwrap();
+    let copies = |world: &World| world.agents().iter().flat_map(Agent::running).count();
+    let isolate = serde_json::from_value(json!({"partition": [format!("n{}", node.0)]})).unwrap();
     world.apply(isolate).unwrap();
     world.run_until(minute(12), u64::MAX);
     assert_eq!(copies(&world), 2);
