@@ -113,6 +113,10 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'Slurm'], ['slurm', 'Replay with kube-scheduler', /Slurm: Climate 68 min/, 'Diagram'], ['kubernetes', 'Replay with Kueue'],
     ['kueue', 'Replay with Volcano'], ['volcano', 'Replay with KAI'], ['kai', 'Next'], ['why', 'Test yourself'],
   ],
+  inference: [
+    ['look', 'Next'], ['guess', 'At 08:25'], ['evicting', 'Next', /evicts 4 training jobs/, CAPTION], ['cost', 'Next', /short for 45 min/, CAPTION],
+    ['why', 'Test yourself'],
+  ],
   'broken-database': [
     ['look', 'Next'], ['guess', 'Check slurmdbd'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],
     ['see', 'Next', /No, a blocked daemon still looks healthy/], ['why', 'Test yourself'],

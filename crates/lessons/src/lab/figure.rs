@@ -2,6 +2,7 @@
 
 mod control;
 mod queues;
+mod services;
 mod training;
 
 use std::collections::BTreeSet;
@@ -135,7 +136,12 @@ impl TryFrom<String> for Figure {
 }
 
 fn rows() -> impl Iterator<Item = &'static (&'static str, Argument, Unit, Read)> {
-    FIGURES.iter().chain(&training::FIGURES).chain(&queues::FIGURES).chain(&control::FIGURES)
+    FIGURES
+        .iter()
+        .chain(&training::FIGURES)
+        .chain(&queues::FIGURES)
+        .chain(&control::FIGURES)
+        .chain(&services::FIGURES)
 }
 
 impl Figure {

@@ -93,6 +93,11 @@ impl ServiceResult {
         1.0 - self.unserved.share_of(self.demand)
     }
 
+    /// The GPU-hours that the served demand kept busy.
+    pub fn served_gpu_hours(&self) -> f64 {
+        (self.demand - self.unserved).as_hours_f64() / WHOLE_REPLICA as f64
+    }
+
     /// The GPU-hours of ready replicas that would have served the rest.
     pub fn unserved_gpu_hours(&self) -> f64 {
         self.unserved.as_hours_f64() / WHOLE_REPLICA as f64

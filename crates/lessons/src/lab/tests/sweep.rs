@@ -74,6 +74,16 @@ fn the_checkpoint_curve_passes_through_the_lab_s_three_jobs() {
 }
 
 #[test]
+fn scaling_up_early_trades_unserved_demand_for_idle_gpus() {
+    let (rows, best) = results("inference");
+    // Every 15 minutes on four nodes is 8 GPU-hours.
+    let hours: Vec<Vec<u64>> =
+        rows.into_iter().map(|(_, values)| values.into_iter().flatten().collect()).collect();
+    assert_eq!(hours, [[24, 0], [16, 0], [8, 0], [0, 0], [0, 8], [0, 16], [0, 24]]);
+    assert_eq!(best.as_deref(), Some("45 min"));
+}
+
+#[test]
 fn the_other_curves_show_what_their_captions_say() {
     assert_eq!(results("partition").1.as_deref(), Some("90 s"), "the first lease that outlasts the glitch");
     let is_early = |values: &[Option<u64>]| values[0].is_some_and(|micros| micros < 3_600_000_000);
