@@ -64,9 +64,10 @@ struct Figures<'a> {
     /// The goodput metrics, with hardware, failures or checkpoints.
     #[serde(flatten)]
     goodput: Option<serde_json::Value>,
-    /// The time window of `--metrics`.
+    /// With services: the results of each one, and where the GPU-hours went while they ran.
     #[serde(skip_serializing_if = "Option::is_none")]
     inference: Option<serde_json::Value>,
+    /// The time window of `--metrics`.
     #[serde(skip_serializing_if = "Option::is_none")]
     metrics_horizon: Option<&'a str>,
     /// With `--metrics`, each one's `value`, `unit`, `formula` and `source`.
