@@ -256,8 +256,13 @@ impl Agent {
             }
             // A life that never got its first lease has none that could end; it must begin anew all the same.
             LeaseDecision::Over if self.lease_until.is_none() => {
-                // Only model replicas can still be running, and the leader has given them up.
-                self.stop_running(context);
+                // The leader has requeued the model replicas that kept running without a lease.
+                let parts: Vec<Part> = self.limits().map(|(part, _)| part).collect();
+                for part in parts {
+                    if context.is_model_replica(part.job) {
+                        self.kill(part, context);
+                    }
+                }
                 self.incarnation += 1;
                 self.report(context);
             }
