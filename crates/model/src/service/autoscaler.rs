@@ -48,8 +48,8 @@ impl Autoscaler {
         let due = self.next_at().filter(|at| *at <= now)?;
         if let Some(&(_, service)) = self.plan.scale_downs.get(self.canceled).filter(|(at, _)| *at == due) {
             let live = self.live.get_mut(service)?;
-            let chosen =
-                (0..live.len()).max_by_key(|&index| running_since(live[index]).unwrap_or(SimTime::MAX));
+            let newest = || (0..live.len()).max_by_key(|&index| running_since(live[index]));
+            let chosen = live.iter().rposition(|job| running_since(*job).is_none()).or_else(newest);
             debug_assert!(chosen.is_some(), "a plan never cancels more replicas than it has submitted");
             self.canceled += 1;
             return chosen.map(|index| Scaling::Down(live.remove(index)));

@@ -56,11 +56,16 @@ impl Service {
 
     /// The whole number of days after which the demand repeats.
     pub fn period(&self) -> SimDuration {
-        let last = match &self.demand {
-            DemandCurve::Points(points) => points.last().map_or(0, |(at, _)| at.as_micros()),
-            _ => 0,
+        let days = match &self.demand {
+            DemandCurve::Points(points) => match points[..] {
+                // A last point that repeats the first, as in 0h:4/12h:9/24h:4, only closes the curve.
+                [(_, first), .., (at, last)] if first == last => at.as_micros().div_ceil(DAY_MICROS),
+                [.., (at, _)] => at.as_micros() / DAY_MICROS + 1,
+                [] => 1,
+            },
+            _ => 1,
         };
-        SimDuration::from_micros(last.div_ceil(DAY_MICROS).max(1).saturating_mul(DAY_MICROS))
+        SimDuration::from_micros(days.max(1).saturating_mul(DAY_MICROS))
     }
 
     /// Every change of the demand before `end`, starting at time zero. `None` if that takes more than `limit` points.

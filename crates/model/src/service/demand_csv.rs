@@ -44,8 +44,7 @@ impl Service {
                 if cells.iter().skip(header.len()).any(|cell| !cell.is_empty()) {
                     return Err(format!("expected {} columns, but found {}", header.len(), cells.len()));
                 }
-                // Spreadsheets that separate columns with semicolons write a decimal comma.
-                let amount = amount.replace(',', if separator == ';' { "." } else { "" });
+                let amount = without_commas(amount, separator);
                 push_point(&mut points, since_first_midnight(time, &mut first_day)?, &amount)
             };
             push().map_err(|problem| format!("line {number}: {problem}"))?;
@@ -65,6 +64,22 @@ fn cells(line: &str, separator: char) -> Vec<String> {
         letter == separator && !is_quoted
     };
     line.split(ends_cell).map(|cell| cell.trim().trim_matches('"').trim().to_owned()).collect()
+}
+
+/// Spreadsheets that separate columns with semicolons write a decimal comma. Elsewhere, commas can only separate thousands.
+fn without_commas(number: &str, separator: char) -> String {
+    let whole = number.split('.').next().unwrap_or_default();
+    let has_thousands = whole.split(',').skip(1).all(|group| group.len() == 3);
+    number.replace(
+        ',',
+        if separator == ';' {
+            "."
+        } else if has_thousands {
+            ""
+        } else {
+            ","
+        },
+    )
 }
 
 /// The time of a row. Dates and Unix times count from the midnight before the first of them.

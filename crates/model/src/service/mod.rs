@@ -74,11 +74,11 @@ pub struct Service {
 pub struct ServiceError(String);
 
 impl Service {
-    /// A service with the default value in every field.
+    /// A service with the default value in every field. It needs its `gpus` before it can run.
     pub fn new(name: &str) -> Service {
         Service {
             name: name.into(),
-            gpus: 1,
+            gpus: 0,
             min: 1,
             max: 10,
             load: SimDuration::ZERO,
@@ -111,20 +111,21 @@ impl Service {
         if let Some(known) = services.iter_mut().find(|service| *service.name == *name) {
             return known.set_fields(fields);
         }
-        if services.len() >= MAX_SERVICES {
-            return Err(ServiceError(format!("there can be at most {MAX_SERVICES} services")));
-        }
+        check_count(services.len() + 1)?;
         let mut service = Service::new(name);
         service.set_fields(fields)?;
         services.push(service);
         Ok(())
     }
 
-    /// Checks that the fields agree with each other.
+    /// Checks that it has `gpus`, and that the fields agree with each other.
     ///
     /// # Errors
     /// Names the fields that don't.
     pub fn check(&self) -> Result<(), ServiceError> {
+        if self.gpus == 0 {
+            return Err(self.error("there is no such service to change, and a new one needs gpus=N"));
+        }
         if self.min > self.max {
             return Err(self.error(&format!("min is {}, which is more than max ({})", self.min, self.max)));
         }
@@ -143,4 +144,11 @@ impl Service {
     fn error(&self, problem: &str) -> ServiceError {
         ServiceError(format!("service \"{}\": {problem}", self.name))
     }
+}
+
+fn check_count(services: usize) -> Result<(), ServiceError> {
+    if services > MAX_SERVICES {
+        return Err(ServiceError(format!("there can be at most {MAX_SERVICES} services")));
+    }
+    Ok(())
 }

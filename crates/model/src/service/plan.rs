@@ -6,13 +6,14 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::{Service, ServiceError, WHOLE_REPLICA};
+use super::{Service, ServiceError, WHOLE_REPLICA, check_count};
 use crate::{
     Destination, Fleet, Job, JobId, JobSpec, Names, PerMille, Qos, Resources, Shape, SimDuration, SimTime,
     Site, Truth,
 };
 
-const MAX_DEMAND_STEPS: u64 = 1_000_000;
+/// For all services together. It is enough for 20 services with the built-in day for a year and a half.
+const MAX_DEMAND_STEPS: u64 = 3_200_000;
 const MAX_REPLICA_JOBS: usize = 200_000;
 const HOUR: SimDuration = SimDuration::from_secs(3_600);
 /// A service was already running when the run begins, so a replica that starts before this has its model loaded.
@@ -63,6 +64,8 @@ impl ServicePlan {
         site: &Site,
         jobs: &[Job],
     ) -> Result<ServicePlan, ServiceError> {
+        check_count(services.len())?;
+        let mut steps_left = MAX_DEMAND_STEPS;
         let last_submit = jobs.iter().map(|job| job.spec.submit.as_micros()).max().unwrap_or(0);
         let workload_length = HOUR.saturating_mul(last_submit.div_ceil(HOUR.as_micros()));
         let (mut plan, mut templates, mut scale_ups) = (ServicePlan::default(), Vec::new(), Vec::new());
@@ -74,7 +77,8 @@ impl ServicePlan {
             let end = SimTime::ZERO + service.until.unwrap_or(workload_length.max(service.period()));
             let too_long =
                 || service.error("the run is too long for this demand; end it earlier with until=");
-            let mut demand = service.demand_until(end, MAX_DEMAND_STEPS).ok_or_else(too_long)?;
+            let mut demand = service.demand_until(end, steps_left).ok_or_else(too_long)?;
+            steps_left = steps_left.saturating_sub(demand.len() as u64);
             demand.push((end, 0));
             let mut count = 0;
             for (at, wanted) in wanted_replicas(service, &demand) {
