@@ -55,9 +55,10 @@ pub fn most_short(result: &ServiceResult) -> u64 {
     result.shortfalls.iter().map(|shortfall| shortfall.replicas).max().unwrap_or(0)
 }
 
-/// If demand went unserved and nothing was evicted for it, says how to make the scheduler evict.
+/// If demand went unserved while model replicas waited for GPUs and nothing was evicted for them, says how to make the scheduler evict.
 pub fn eviction_advice(serving: &Serving, policy: &Policy) -> Option<String> {
     if serving.evictions > 0
+        || !serving.has_waited
         || serving.served_share() >= SERVED_TARGET
         || serving.gpu_time.training.as_micros() == 0
     {

@@ -63,7 +63,7 @@ pub struct Counts {
     pub pending: u32,
     /// The number of running jobs.
     pub running: u32,
-    /// The number of jobs that have ended.
+    /// The number of jobs that have ended, other than model replicas.
     pub finished: u32,
     /// The number of requeues.
     pub requeued: u32,
@@ -214,7 +214,7 @@ impl Recorder {
                 Op::SetReclaim(on) => Some(Event::ReclaimSet(*on)),
                 Op::Order { order: Order::Cancel(job), .. } if self.cluster_state.has_ended(*job) => {
                     self.counts.pending -= 1;
-                    self.counts.finished += 1;
+                    self.counts.finished += u32::from(self.usage_totals.is_training(*job));
                     if let Some(record) = self.cluster_state.job(*job) {
                         self.pending_queue.leave(&record.spec);
                     }
@@ -241,7 +241,7 @@ impl Recorder {
             Entry::Finish { job, outcome, at, .. } => {
                 self.attempts.end(*job, *at, None);
                 self.counts.running -= 1;
-                self.counts.finished += 1;
+                self.counts.finished += u32::from(self.usage_totals.is_training(*job));
                 Some(Event::JobFinished { job: *job, outcome: *outcome })
             }
             Entry::Requeue { job, attempt, cause, at } => {

@@ -73,7 +73,7 @@ impl UsageTotals {
         self.services = plan;
     }
 
-    fn is_training(&self, job: JobId) -> bool {
+    pub(crate) fn is_training(&self, job: JobId) -> bool {
         self.services.replica(job).is_none()
     }
 

@@ -10,7 +10,6 @@ pub(crate) fn rows(ledger: &UsageLedger, fleet: &Fleet) -> Vec<(&'static str, St
     let parts = [
         ("  completed", ledger.completed),
         ("  in progress", ledger.running),
-        ("    of which inference", ledger.inference),
         ("  failed", ledger.failed),
         ("  interrupted", ledger.interrupted),
         ("    of which saved", ledger.saved),
@@ -19,6 +18,7 @@ pub(crate) fn rows(ledger: &UsageLedger, fleet: &Fleet) -> Vec<(&'static str, St
         ("  stranded", ledger.stranded),
         ("  idle", ledger.idle),
         ("  down", ledger.down),
+        ("inference's part", ledger.inference),
     ];
     let row = |(label, time): (&'static str, ResourceTime)| {
         (label, format!("{:.1} ({})", time.as_hours_f64(), percent(time.share_of(ledger.capacity))))

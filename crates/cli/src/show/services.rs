@@ -21,7 +21,7 @@ pub(crate) fn page(serving: &Serving) -> String {
             "training lost".to_owned(),
             format!("{} (in {})", hours(serving.training_lost), counted(serving.evictions, "eviction")),
         ),
-        ("while serving".to_owned(), format!("{} in {}", hours(total), serving.period.length())),
+        ("cluster capacity".to_owned(), format!("{} in {}", hours(total), serving.period.length())),
     ];
     for (_, label, time) in serving.gpu_time.parts().into_iter().filter(|(.., time)| time.as_micros() > 0) {
         let value = format!("{:.1} ({})", time.as_hours_f64(), percent(time.share_of(total)));

@@ -76,6 +76,7 @@ fn baseline(setting: &Setting) -> Assignments {
     };
     let policy = match (setting.group, setting.key) {
         (_, "queues") => "policy=volcano",
+        (_, "grace") => "policy=kai team=a=28,b=4",
         (Group::Queues, _) => "policy=volcano team=a=16,b=16",
         _ => "policy=seed-lab",
     };

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, ServicePlan, SimDuration, SimTime, WHOLE_REPLICA};
+use switchyard_model::{JobId, ModelReplica, ServicePlan, SimDuration, SimTime, WHOLE_REPLICA};
 
 use super::amounts::ResourceTime;
 use super::horizon::Window;
@@ -127,6 +127,8 @@ pub struct Serving {
     pub training_lost: ResourceTime,
     /// The number of those evictions.
     pub evictions: u64,
+    /// Whether a model replica that was submitted in the period had to wait for GPUs.
+    pub has_waited: bool,
     /// Every change in the GPUs that training jobs hold, from the start of the period.
     pub training_gpus: Vec<(SimTime, u64)>,
 }
@@ -190,6 +192,7 @@ impl Serving {
             training_gained,
             training_lost,
             evictions: count,
+            has_waited: has_waited(plan, attempts, period),
             training_gpus,
         }
     }
@@ -226,6 +229,19 @@ impl ServiceResult {
         }
         ServiceResult { name: Arc::clone(name), demand: total, unserved, shortfalls, ready }
     }
+}
+
+fn has_waited(plan: &ServicePlan, attempts: &[GpuHold], period: Window) -> bool {
+    // Longer than a scheduler takes to start a job on idle GPUs.
+    let deadline = |replica: &ModelReplica| replica.job.spec.submit + SimDuration::from_secs(60);
+    let is_due =
+        |replica: &&ModelReplica| replica.job.spec.submit >= period.from && deadline(replica) <= period.to;
+    let is_prompt = |attempt: &&GpuHold| {
+        plan.replica(attempt.job)
+            .filter(is_due)
+            .is_some_and(|replica| attempt.during.from <= deadline(replica))
+    };
+    attempts.iter().filter(is_prompt).count() < plan.replicas().iter().filter(is_due).count()
 }
 
 /// A sum of amounts that each count for a while.

@@ -151,8 +151,8 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         }
     }
     let (lead_by, done_by) = heal_a_core(&mut world, &plan);
-    let jobs = world.jobs().len() + world.services().map_or(0, |plan| plan.replicas().len());
-    let bounds = [(lead_by, Expected::SomebodyLeads), (done_by, Expected::Finished(jobs as u32))];
+    let bounds =
+        [(lead_by, Expected::SomebodyLeads), (done_by, Expected::Finished(world.jobs().len() as u32))];
     for (by, expected) in bounds {
         while world.now() < by && expected.look(&world).is_err() {
             let next = by.min(world.now() + SimDuration::from_secs(1));

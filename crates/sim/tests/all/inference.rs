@@ -71,7 +71,7 @@ fn with_ample_capacity_and_no_load_time_all_demand_is_served() {
         let scenario = scenario("chat:gpus=1,max=20,until=10h", &training(1), &json!({"policy": policy}));
         let world = world(&scenario);
         let serving = replay_of(&world, world.jobs(), &conditions(&scenario)).serving().unwrap();
-        assert_eq!((serving.time_short, serving.evictions), (SimDuration::ZERO, 0), "{policy}");
+        assert_eq!((serving.time_short, serving.has_waited), (SimDuration::ZERO, false), "{policy}");
         assert_near(serving.served_share(), 1.0, 0.0, policy);
     }
 }
@@ -99,7 +99,11 @@ fn the_shortfall_of_a_step_is_its_size_times_the_eviction_and_load_time() {
             assert_near(chat.unserved_gpu_hours(), 16.0 * 0.75, 0.02, policy);
             // The demand is 1 + 2 x 3 replica-hours.
             assert_near(serving.served_share(), 1.0 - 1.5 / 7.0, 0.001, policy);
-            assert_eq!((serving.evictions, chat.shortfalls[0].replicas), (2, 2), "{policy}");
+            assert_eq!(
+                (serving.evictions, chat.shortfalls[0].replicas, serving.has_waited),
+                (2, 2, true),
+                "{policy}"
+            );
             // Two jobs ran from minute 1 to minute 80 without a checkpoint, on GPUs that a fixed split wouldn't have lent them.
             assert_near(serving.training_lost.as_hours_f64(), 16.0 * 79.0 / 60.0, 0.02, policy);
             assert_near(serving.training_gained.as_hours_f64(), 16.0 * 79.0 / 60.0, 0.02, policy);
