@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_model::Price;
 use switchyard_run::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::Intervention;
@@ -52,6 +53,8 @@ pub(crate) struct Baseline {
     asked_at: f64,
     view: Option<BaselineView>,
     progress: Option<u8>,
+    /// The price that `view` shows.
+    price: Option<Price>,
 }
 
 impl Baseline {
@@ -85,10 +88,12 @@ impl Baseline {
         let reply = worker.receive().transpose()?;
         let replied = reply.is_some();
         let answered = self.asked.take_if(|_| replied).filter(|asked| asked.acts == self.acts);
+        let price = simulation.world().price();
+        let is_repriced = std::mem::replace(&mut self.price, price) != price;
         let mut difference = self
             .view
             .as_ref()
-            .filter(|view| view.swapped != swapped)
+            .filter(|view| view.swapped != swapped || is_repriced)
             .map(|view| Arc::clone(&view.difference));
         match reply.zip(answered) {
             Some((Reply::Done(done), _)) => (difference, self.progress) = (Some(done.into()), None),
@@ -100,13 +105,16 @@ impl Baseline {
         }
         if let Some(difference) = difference {
             let act = split_last_act(&self.acts).1;
-            self.view = Some(BaselineView::of(
-                simulation.world().fleet(),
-                simulation.world().names(),
-                act,
-                difference,
-                swapped,
-            ));
+            self.view = Some(
+                BaselineView::of(
+                    simulation.world().fleet(),
+                    simulation.world().names(),
+                    act,
+                    difference,
+                    swapped,
+                )
+                .priced(price),
+            );
         }
         let is_old = |view: &BaselineView| view.difference.at != wanted.at && now - self.asked_at >= EVERY;
         if self.asked.is_none() && (self.progress.is_some() || self.view.as_ref().is_none_or(is_old)) {

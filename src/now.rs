@@ -153,6 +153,7 @@ fn update(
     if changed {
         now.state.follow_scene(world.interventions(), has_moved);
     }
+    changed |= now.state.set_price(world.price());
     let mut selects = std::mem::replace(&mut now.selected, selected.thing()) != selected.thing();
     selects |= picks.read().filter(|pick| **pick == Picked::Only).count() > 0;
     let mut news = None;

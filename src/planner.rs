@@ -5,7 +5,7 @@ use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::intent::{File, Intent, PlannerIntent};
 use switchyard_actions::sizes::FIRST_MOMENT;
-use switchyard_model::SimTime;
+use switchyard_model::{Price, SimTime};
 use switchyard_panels::new_cluster_ui;
 use switchyard_run::planner::{Answer, Planner, PlannerView, Question, Refusal, Stage, answer};
 use switchyard_run::run_source::{CalibrationChoice, RunSource};
@@ -66,6 +66,8 @@ struct Form {
     run: u64,
     /// The revision of the visitor's files that it has seen.
     files: u32,
+    /// The run's price when the form last took it.
+    price: Option<Price>,
     /// The revision of the form that is being answered.
     answering: Option<u64>,
 }
@@ -125,6 +127,7 @@ fn update(
         (planning.paused, simulation.playback.playing) = (Some(simulation.run), false);
     }
     let (run, import) = (simulation.run, &simulation.intake.import);
+    let price = simulation.source.scenario.price();
     let mut changed = planning.form.take_if(|form| form.run != run).is_some() || planning.view.is_none();
     // A link to an answer keeps the load that it was asked at.
     let open = if planning.linked.is_some() { Planner::new } else { Planner::for_new_cluster };
@@ -132,6 +135,7 @@ fn update(
         planner: open(&simulation.source, simulation.world().fleet().nodes().len() as u32, import),
         run,
         files: import.revision(),
+        price,
         answering: None,
     });
     if std::mem::replace(&mut form.files, import.revision()) != import.revision() {
@@ -140,6 +144,9 @@ fn update(
         if import.is_clean() && planning.view.is_some() {
             simulation.intake.import.close();
         }
+    }
+    if std::mem::replace(&mut form.price, price) != price {
+        form.planner.set_price(price);
     }
     if let Some((source, calibration)) = planning.checked.take() {
         form.planner.take_check(&source, calibration);

@@ -84,6 +84,9 @@ impl Comparison {
             Some(Effect::Fetch(download)) => {
                 self.worker.iter().for_each(|worker| worker.send(&Request::Save(download)));
             }
+            Some(Effect::Reprice(price)) => {
+                self.worker.iter().for_each(|worker| worker.send(&Request::Reprice(price)));
+            }
             Some(Effect::Save { name, mime, text }) => {
                 out.browser.run(Command::Save { name: &name, mime, bytes: text.as_bytes() });
             }
@@ -131,6 +134,8 @@ fn update(
         let effect = comparison.linked.take().and_then(|linked| comparison.state.restore(linked));
         comparison.carry_out(effect, &mut out);
     }
+    let repriced = comparison.state.set_price(simulation.source.scenario.price());
+    comparison.carry_out(repriced, &mut out);
     for Routed(intent) in intents.read() {
         match comparison.state.apply(intent, &simulation.world().policy().name, simulation.world().limits()) {
             Ok(effect) => comparison.carry_out(effect, &mut out),

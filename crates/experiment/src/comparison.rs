@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::Fleet;
+use switchyard_model::{Fleet, Price};
 use switchyard_scheduler::metrics::{Better, Interval, Paired, Sample, Verdict};
 use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
@@ -157,10 +157,15 @@ impl<'a> Comparison<'a> {
         };
         let runs: Vec<&Trial> = trials.iter().flatten().collect();
         let released = figure::released(&runs, design.slowdown);
+        let mut additional = figure::additional(&released);
+        if let Some(price) = runs.iter().find_map(|trial| trial.price) {
+            let costs = figure::costs(released.iter().chain(&additional).filter_map(Figure::metric), price);
+            additional.extend(costs);
+        }
         Comparison {
             design,
             trials,
-            additional: all(figure::additional(&released)),
+            additional: all(additional),
             figures: all(released),
             metrics: all(runs.first().map(|trial| figure::detailed(trial)).unwrap_or_default()),
             recorded: None,
@@ -175,8 +180,13 @@ impl<'a> Comparison<'a> {
     /// The rows for the page and the HTML report, in the order of the registry.
     pub fn shown(&self) -> Vec<&Compared> {
         let mut rows: Vec<&Compared> = self.figures.iter().chain(&self.additional).collect();
-        rows.sort_by_key(|compared| compared.figure.metric());
+        rows.sort_by_key(|compared| compared.figure.place());
         rows
+    }
+
+    /// What a GPU-hour costs, if the runs have a price.
+    pub fn price(&self) -> Option<Price> {
+        self.trials.iter().flatten().find_map(|trial| trial.price)
     }
 
     /// The metric that stands for waiting in these results.

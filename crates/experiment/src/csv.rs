@@ -7,6 +7,7 @@ use switchyard_scheduler::Run;
 use switchyard_workload::text_cell;
 
 use crate::comparison::Comparison;
+use crate::cost;
 use crate::metric::Metric;
 use crate::text::seconds;
 use crate::trial::Trial;
@@ -47,12 +48,15 @@ fn row(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String {
 
 /// A row for each run, with the keys that `compare --json` has under `runs`.
 pub fn metrics(comparison: &Comparison<'_>) -> String {
-    let mut table = format!("{},{}\n", METRICS_HEADER.trim_end(), Metric::REPORTED.map(Metric::id).join(","));
+    let priced =
+        |cells: Vec<String>| comparison.price().map_or(String::new(), |_| format!(",{}", cells.join(",")));
+    let ids = Metric::REPORTED.map(Metric::id).join(",");
+    let mut table = format!("{},{ids}{}\n", METRICS_HEADER.trim_end(), priced(cost::columns()));
     for (name, trials) in comparison.names().zip(comparison.trials) {
         for (replicate, trial) in comparison.design.replicates.iter().zip(trials) {
             let released = metrics_row(name, replicate.seed(), &or_empty(replicate.slice()), trial);
             let by_id = Metric::REPORTED.map(|metric| or_empty(metric.of(trial)));
-            table += &format!("{},{}\n", released.trim_end(), by_id.join(","));
+            table += &format!("{},{}{}\n", released.trim_end(), by_id.join(","), priced(cost::cells(trial)));
         }
     }
     table

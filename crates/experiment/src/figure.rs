@@ -1,9 +1,11 @@
 //! A metric as a row of a comparison: its key, its label, and how its values are written.
 
+use switchyard_model::{Price, dollars};
 use switchyard_scheduler::SlowdownRule;
 use switchyard_scheduler::metrics::{Better, Unit};
 use switchyard_workload::{Generator, Recipe};
 
+use crate::cost::Cost;
 use crate::metric::{Metric, ReleasedKey};
 use crate::trial::Trial;
 
@@ -30,6 +32,7 @@ pub(crate) enum Value {
     Registry(Metric),
     /// The detailed metric at this index of [`Trial::metrics`].
     Detailed(usize),
+    Cost(Cost),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +43,7 @@ pub enum FigureUnit {
     Ratio,
     /// A fraction of 1. It is shown as a percentage, and its differences in percentage points.
     Share,
+    Dollars,
     /// Something that is counted: jobs, attempts, hours of a resource.
     Counted(&'static str),
 }
@@ -52,6 +56,7 @@ impl FigureUnit {
             FigureUnit::Hours => "h",
             FigureUnit::Ratio => "ratio",
             FigureUnit::Share => "share",
+            FigureUnit::Dollars => "USD",
             FigureUnit::Counted(what) => what,
         }
     }
@@ -59,7 +64,7 @@ impl FigureUnit {
     /// What follows the label in a table.
     pub fn head(self) -> String {
         match self {
-            FigureUnit::Ratio => String::new(),
+            FigureUnit::Ratio | FigureUnit::Dollars => String::new(),
             FigureUnit::Share => ", %".to_owned(),
             // The label already names the resource.
             FigureUnit::Counted("resource h") => ", h".to_owned(),
@@ -78,6 +83,9 @@ impl FigureUnit {
 
     /// The value, which is in the figure's own unit, as tables show it.
     pub fn shown(self, value: f64) -> String {
+        if self == FigureUnit::Dollars {
+            return dollars(value);
+        }
         let (value, decimals) = self.scaled(value);
         format!("{value:.decimals$}")
     }
@@ -88,7 +96,7 @@ impl FigureUnit {
             FigureUnit::Seconds => (value, 1),
             FigureUnit::Minutes => (value / 60.0, 1),
             FigureUnit::Hours => (value / 3600.0, 1),
-            FigureUnit::Ratio => (value, 2),
+            FigureUnit::Ratio | FigureUnit::Dollars => (value, 2),
             FigureUnit::Share => (value * 100.0, 2),
             FigureUnit::Counted(_) => (value, 1),
         }
@@ -102,7 +110,7 @@ impl FigureUnit {
             size if size >= 99.95 => 1.min(most),
             _ => most,
         };
-        let shown = format!("{value:.decimals$}");
+        let shown = if self == FigureUnit::Dollars { dollars(value) } else { format!("{value:.decimals$}") };
         let nothing = !shown.bytes().any(|byte| matches!(byte, b'1'..=b'9'));
         match shown.strip_prefix('-') {
             Some(rest) if nothing => rest.to_owned(),
@@ -168,6 +176,23 @@ pub fn additional(released: &[Figure]) -> Vec<Figure> {
     wanted.into_iter().filter(is_missing).chain(of_services).map(Figure::of_metric).collect()
 }
 
+/// The rows that a price adds: the cost of the cluster, and of each of the `shown` metrics that is in GPU-hours.
+pub fn costs(shown: impl Iterator<Item = Metric>, price: Price) -> Vec<Figure> {
+    let metrics = shown.filter(|metric| metric.is_gpu_hours());
+    let figure = |cost: Cost| {
+        let better = if let Cost::Of(metric) = cost { metric.better() } else { Better::Lower };
+        let figure = Figure::new(
+            &cost.key(),
+            &cost.name(),
+            FigureUnit::Dollars,
+            Some(better),
+            &cost.definition(price),
+        );
+        Figure { value: Value::Cost(cost), ..figure }
+    };
+    [Cost::Capacity].into_iter().chain(metrics.map(Cost::Of)).map(figure).collect()
+}
+
 /// The rows of `--metrics`, in the order in which `replay` lists them.
 pub fn detailed(trial: &Trial) -> Vec<Figure> {
     let figure = |(index, row): (usize, &switchyard_scheduler::metrics::Row)| Figure {
@@ -215,6 +240,15 @@ impl Figure {
         if let Value::Registry(metric) = self.value { Some(metric) } else { None }
     }
 
+    /// The entry of the registry next to which it is listed.
+    pub(crate) const fn place(&self) -> Option<Metric> {
+        match self.value {
+            Value::Cost(Cost::Capacity) => Some(Metric::Makespan),
+            Value::Cost(Cost::Of(metric)) => Some(metric),
+            _ => self.metric(),
+        }
+    }
+
     /// The name for the page and the HTML report. Text tables keep the released [`Figure::name`].
     pub fn title(&self) -> &str {
         self.metric().map_or(&self.name, |metric| metric.name())
@@ -224,6 +258,7 @@ impl Figure {
     pub fn of(&self, trial: &Trial) -> Option<f64> {
         match self.value {
             Value::Stored => None,
+            Value::Cost(cost) => cost.of(trial),
             Value::Registry(metric) => metric.of(trial),
             Value::Detailed(index) => trial.metrics.get(index)?.value,
         }

@@ -5,6 +5,7 @@
 mod attempts;
 pub mod chart;
 pub mod comparison;
+pub mod cost;
 pub mod csv;
 pub mod difference;
 pub mod digest;

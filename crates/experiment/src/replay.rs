@@ -387,6 +387,7 @@ impl Replayed {
                 stranded,
                 lost,
             },
+            capacity_hours: self.ledger.capacity.as_hours_f64(),
             down_hours: self.ledger.down.as_hours_f64(),
             down_share: self.ledger.down.share_of(self.ledger.capacity),
             fragmentation: attempts::fragmentation(self.occupancy(), &self.fleet),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::Serialize;
-use switchyard_model::{Job, JobId, Outcome};
+use switchyard_model::{Job, JobId, Outcome, Price, with_cost};
 use switchyard_scheduler::Run;
 
 use crate::attempts;
@@ -33,6 +33,9 @@ pub struct TeamResult {
     pub is_time_pending: bool,
     pub preemptions: usize,
     pub lost_gpu_h: f64,
+    /// What those GPU-hours cost, if there is a price.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lost_usd: Option<f64>,
 }
 
 impl TeamResult {
@@ -140,9 +143,13 @@ impl TeamMetric {
     }
 
     /// A heading, and these values as text in the unit that the heading names.
-    fn cells(self, wait: Metric, values: &[Option<f64>]) -> (String, Vec<String>) {
+    fn cells(self, wait: Metric, values: &[Option<f64>], price: Option<Price>) -> (String, Vec<String>) {
         let unit = FigureUnit::Seconds.for_people(values.iter().flatten().copied().fold(0.0, f64::max));
-        let text = |value: f64| if self == TeamMetric::Wait { unit.shown(value) } else { amount(value) };
+        let text = |value: f64| match self {
+            TeamMetric::Wait => unit.shown(value),
+            TeamMetric::Preemptions => amount(value),
+            TeamMetric::Lost => with_cost(&amount(value), value, price),
+        };
         let heading = if self == TeamMetric::Wait {
             format!("{}{}", self.name(wait), unit.head())
         } else {
@@ -223,7 +230,7 @@ impl TeamTable {
     }
 
     /// All metrics of one policy, as means over its runs. `None` if those have no teams.
-    pub fn of_policy(runs: &[&[TeamResult]], headings: Headings) -> Option<TeamTable> {
+    pub fn of_policy(runs: &[&[TeamResult]], headings: Headings, price: Option<Price>) -> Option<TeamTable> {
         let wait = wait_metric(runs);
         let names = Some(names(runs)).filter(|names| !names.is_empty())?;
         let shown = &names[..names.len().min(MAX_TEAMS)];
@@ -231,6 +238,7 @@ impl TeamTable {
             metric.cells(
                 headings.wait(wait),
                 &shown.iter().map(|name| metric.mean(runs, name)).collect::<Vec<_>>(),
+                price,
             )
         };
         let jobs = |name: &&str| {
@@ -255,7 +263,7 @@ impl TeamTable {
         let policies: Vec<Vec<&[TeamResult]>> =
             comparison.trials.iter().map(|trials| teams(trials)).collect();
         if let [only] = &policies[..] {
-            return TeamTable::of_policy(only, headings).into_iter().collect();
+            return TeamTable::of_policy(only, headings, comparison.price()).into_iter().collect();
         }
         let (names, wait) = (names(&policies.concat()), wait_metric(&policies.concat()));
         let shown = &names[..names.len().min(MAX_TEAMS)];
@@ -264,7 +272,7 @@ impl TeamTable {
                 policies.iter().flat_map(|runs| shown.iter().map(move |name| metric.mean(runs, name)));
             let values: Vec<Option<f64>> = values.collect();
             values.iter().flatten().find(|value| metric == TeamMetric::Wait || **value > 0.0)?;
-            let (corner, cells) = metric.cells(headings.wait(wait), &values);
+            let (corner, cells) = metric.cells(headings.wait(wait), &values, comparison.price());
             let columns: Vec<_> =
                 titles.iter().cloned().zip(cells.chunks(shown.len()).map(<[_]>::to_vec)).collect();
             let several = if comparison.design.replicates.len() > 1 {

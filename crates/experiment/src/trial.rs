@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use switchyard_model::Price;
 use switchyard_scheduler::metrics::{Curves, Definition, Goodput, Row, Serving, definition};
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
@@ -33,6 +34,10 @@ pub struct Trial {
     /// The capacity that was out of service, in GPU-hours (or CPU-hours) and as a share.
     pub down_hours: f64,
     pub down_share: f64,
+    /// All GPU-hours (or CPU-hours) that the cluster had.
+    pub capacity_hours: f64,
+    /// See [`Trial::set_price`].
+    pub price: Option<Price>,
     /// Without interrupted attempts.
     pub effective: Shares,
     pub fragmentation: Option<f64>,
@@ -148,6 +153,8 @@ pub struct MainMetrics {
     /// `gpu_effective_share` and `gpu_fragmented_share`.
     #[serde(flatten)]
     by_id: BTreeMap<Metric, f64>,
+    #[serde(flatten)]
+    costs: BTreeMap<String, f64>,
 }
 
 impl Trial {
@@ -166,6 +173,7 @@ impl Trial {
             utilisation: summary.utilisation,
             gpu_utilisation: self.gpu_utilisation,
             makespan_s: summary.makespan_secs,
+            costs: self.costs(),
             by_id: Metric::REPORTED
                 .into_iter()
                 .chain(Metric::OF_SERVICES)
@@ -247,6 +255,8 @@ impl Trial {
             utilization: allocated.gpus.unwrap_or(allocated.cpus),
             down_hours: 0.0,
             down_share: 0.0,
+            capacity_hours: 0.0,
+            price: None,
             effective,
             fragmentation: None,
             never: None,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobId, JobSpec};
+use switchyard_model::{JobId, JobSpec, Price};
 use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
@@ -36,6 +36,8 @@ pub struct Question {
     pub draws: Option<usize>,
     /// Multiplies the work that a run may take; 0 counts as 1.
     pub effort: u32,
+    /// What a GPU-hour of lost work costs.
+    pub price: Option<Price>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

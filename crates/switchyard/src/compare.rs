@@ -3,7 +3,6 @@
 use serde::Serialize;
 use serde_json::Value;
 use switchyard_experiment::comparison::{self, Row};
-use switchyard_experiment::metric::Metric;
 use switchyard_experiment::settings::{FrontEnd, PolicySpec, Variant};
 use switchyard_scheduler::metrics::Verdict;
 use switchyard_setup::experiment::compare::{self, Request, Runs, Task};
@@ -92,9 +91,9 @@ fn replicates(options: &mut Options, input: &InputArgs) -> Result<ReplicateArgs,
 }
 
 fn summary(comparison: &comparison::Comparison<'_>) -> Table {
-    let mut rows: Vec<(Metric, &str, &Row)> = Vec::new();
+    let mut rows: Vec<(&str, &str, &Row)> = Vec::new();
     for compared in comparison.shown() {
-        let Some(metric) = compared.figure.metric() else { continue };
+        let metric = compared.figure.metric().map_or(&*compared.figure.key, |metric| metric.id());
         rows.extend(comparison.names().zip(&compared.rows).map(|(policy, row)| (metric, policy, row)));
     }
     let interval = |row: &Row| row.paired.and_then(|paired| paired.interval);
@@ -104,8 +103,8 @@ fn summary(comparison: &comparison::Comparison<'_>) -> Table {
         Verdict::Equal => "no clear difference",
     };
     let mut table = Table::default();
-    let mut add = |name, value: &dyn Fn(&(Metric, &str, &Row)) -> Value| table.add(name, &rows, value);
-    add("metric", &|(metric, ..)| metric.id().into());
+    let mut add = |name, value: &dyn Fn(&(&str, &str, &Row)) -> Value| table.add(name, &rows, value);
+    add("metric", &|(metric, ..)| (*metric).into());
     add("policy", &|(_, policy, _)| (*policy).into());
     add("mean", &|(.., row)| row.sample.mean.into());
     add("sd", &|(.., row)| row.sample.sd.into());

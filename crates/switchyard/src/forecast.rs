@@ -58,6 +58,7 @@ impl Simulation {
             seed: options.parse("seed", from_str)?.unwrap_or(0),
             draws: options.count("draws", 0..=999)?.map(|draws| draws as usize),
             effort: options.count("effort", 1..=10_000)?.unwrap_or(1),
+            price: options.parse("price", from_str)?,
             ..Question::default()
         };
         options.finish()?;

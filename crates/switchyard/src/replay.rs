@@ -42,7 +42,7 @@ impl Simulation {
         let mut setting = prepare(&input, &spec, &customize, &mut session)?;
         notes::before_replay(&setting, &mut session);
         let (replayed, recorded) = setting.replay(&input, &mut |_| ())?;
-        let trial = replayed.trial(slowdown.rule(input.generate.as_ref()));
+        let trial = replayed.trial(slowdown.rule(input.generate.as_ref())).priced(spec.price);
         notes::after_replay(&setting, &replayed, &mut session);
         notes::about_queues(&setting, &trial, &mut session);
         trial.queue_notes.not_modeled().into_iter().for_each(|note| session.say(note));
@@ -63,7 +63,8 @@ impl Replay {
         &self.run.policy
     }
 
-    /// Every metric that applies, by its ID, and the counts `jobs`, `never_started`, `backfilled` and `preemptions`.
+    /// Every metric that applies, by its ID, and the counts `jobs`, `never_started`, `backfilled` and `preemptions`. With a
+    /// `price`, it also has the costs, whose keys end in `_usd`.
     pub const fn metrics(&self) -> &Map<String, Value> {
         &self.metrics
     }
@@ -147,7 +148,8 @@ pub(crate) fn metrics_of(trial: &Trial) -> Map<String, Value> {
     ];
     let counts = counts.map(|(key, count)| (key.to_owned(), count.into()));
     let value = |metric: &Metric| Some((metric.id().to_owned(), metric.of(trial)?.into()));
-    Metric::ALL.iter().filter_map(value).chain(counts).collect()
+    let costs = trial.costs().into_iter().map(|(key, cost)| (key, cost.into()));
+    Metric::ALL.iter().filter_map(value).chain(counts).chain(costs).collect()
 }
 
 /// Says how the run compares with the waits that its trace recorded.

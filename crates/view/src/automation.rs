@@ -3,8 +3,8 @@
 use switchyard_actions::daemons::{daemon_name, sentence};
 use switchyard_actions::fault_display;
 use switchyard_actions::words::{capitalised, clock};
-use switchyard_model::{JobId, SimDuration};
-use switchyard_run::baseline::{BaselineView, Row, tally_row, tally_rows};
+use switchyard_model::{JobId, Price, SimDuration};
+use switchyard_run::baseline::{BaselineView, Row, tally_hours_row, tally_row, tally_rows};
 use switchyard_sim::operations::{Daemon, Fault, FaultKind, Mode, Tally};
 use switchyard_sim::{Agent, Command, Event, Order, RunningPart, World};
 
@@ -41,19 +41,22 @@ const fn about(daemon: Daemon) -> &'static str {
 }
 
 /// Failures come first: a broken GPU that kills every job also empties the queue, which makes wait times look good.
-fn figures(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
-    let row = |name, about, value| tally_row(name, about, value, shown, other);
-    let failed = row(
+fn figures(shown: &Tally, other: Option<&Tally>, price: Option<Price>) -> Vec<Row> {
+    let failed = tally_row(
         "Failed jobs",
         "Jobs that exited with an error, or lost a node and were not requeued.",
         |tally| tally.failed_jobs,
+        shown,
+        other,
     );
-    let lost = row(
+    let lost = tally_hours_row(
         "GPU-hours lost",
         "GPU time used by attempts that failed, were interrupted or were canceled.",
-        |tally| (tally.lost + 1_800) / 3_600,
+        |tally| tally.lost,
+        (shown, other),
+        price,
     );
-    [failed, lost].into_iter().chain(tally_rows(shown, other)).collect()
+    [failed, lost].into_iter().chain(tally_rows(shown, other, price)).collect()
 }
 
 impl AutomationView {
@@ -70,7 +73,7 @@ impl AutomationView {
                 .map(|daemon| (daemon, daemon_name(daemon), about(daemon), operations.mode(daemon))),
             acts_on_absent_evidence: operations.acts_on_absent_evidence(),
             trials: if is_open { trials(world) } else { Vec::new() },
-            figures: if is_open { figures(operations.tally(), other) } else { Vec::new() },
+            figures: if is_open { figures(operations.tally(), other, world.price()) } else { Vec::new() },
             other: baseline.map(|baseline| baseline.label.clone()),
             findings: found.take(FINDINGS_SHOWN).collect(),
         }
@@ -124,7 +127,7 @@ mod tests {
             assert_eq!(shown.shown, world.ledger().jobs.failed.to_string());
             world.operations().tally().clone()
         };
-        let rows = figures(&tally_with(Mode::Enforce), Some(&tally_with(Mode::Observe)));
+        let rows = figures(&tally_with(Mode::Enforce), Some(&tally_with(Mode::Observe)), None);
         assert_eq!([&*rows[0].name, &rows[0].shown, &rows[0].other], ["Failed jobs", "1", "7"]);
     }
 }

@@ -7,7 +7,7 @@ use switchyard_model::SimTime;
 use switchyard_run::scenario_file::attribute;
 use switchyard_sim::{Event, ResourceTime, Scenario, World};
 
-use crate::captions::{Caption, Offer, Topic};
+use crate::captions::{Caption, Offer, Topic, hours_unit};
 
 /// How many interventions are spelled out.
 const INTERVENTIONS_SHOWN: usize = 2;
@@ -88,7 +88,7 @@ impl RunSummary {
 }
 
 fn caveats(world: &World) -> String {
-    let (ledger, unit) = (world.ledger(), unit(world.fleet()));
+    let ledger = world.ledger();
     let mut sentences = Vec::new();
     if ledger.jobs.failed > 0 {
         sentences.push(format!("{} failed.", counted(ledger.jobs.failed, "job")));
@@ -99,7 +99,8 @@ fn caveats(world: &World) -> String {
     }
     let lost = ledger.interrupted.as_hours_f64().round() as u64;
     if lost > 0 {
-        sentences.push(format!("Requeued jobs lost {} {unit}-hours.", grouped(lost)));
+        let unit = hours_unit(world, ledger.interrupted.as_hours_f64());
+        sentences.push(format!("Requeued jobs lost {} {unit}.", grouped(lost)));
     }
     if world.policy().discipline.is_kubernetes() {
         sentences.push("Under Kubernetes, the mean wait can vary by 20% or more between runs.".to_owned());

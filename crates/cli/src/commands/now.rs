@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use switchyard_forecast::{Forecaster, LiveCluster, Question, Step};
+use switchyard_model::Price;
 use switchyard_setup::options::SlurmArgs;
 use switchyard_setup::snapshot;
 use switchyard_setup::snapshot::{WhatIfArgs, find_job, offset};
@@ -70,6 +71,16 @@ pub(crate) struct NowArgs {
     /// Multiply the work budget of each simulation by N, for a more accurate forecast on a large cluster
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000), help_heading = "Forecast")]
     pub(crate) effort: u32,
+
+    /// Price of a GPU-hour in dollars, to show the cost of work that a what-if loses to preemption
+    #[arg(
+        long,
+        value_name = "DOLLARS",
+        allow_negative_numbers = true,
+        conflicts_with = "backtest",
+        help_heading = "Forecast"
+    )]
+    pub(crate) price: Option<Price>,
 
     /// Skip the search for remedies, which is the slowest step
     #[arg(long, help_heading = "Forecast")]
@@ -161,5 +172,6 @@ fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {
         seed: args.seed,
         draws: args.draws.map(usize::from),
         effort: args.effort,
+        price: args.price,
     })
 }

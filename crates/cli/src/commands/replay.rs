@@ -68,7 +68,8 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let outputs = outputs.map(|(option, path)| (option, path.as_deref()));
     paths::check(&paths::read_by(&args.input, &args.settings), &outputs)?;
     let mut session = session::new();
-    let mut setting = prepare(&args.input, &args.settings.spec()?, &Ok, &mut session)?;
+    let spec = args.settings.spec()?;
+    let mut setting = prepare(&args.input, &spec, &Ok, &mut session)?;
     notes::before_replay(&setting, &mut session);
     let (replayed, recorded) =
         with_replay_bar(setting.workload.jobs.len(), |tell| setting.replay(&args.input, tell))?;
@@ -92,7 +93,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let options = MetricsOptions { slowdown, horizon: args.figures.horizon.horizon(), size: None };
     let metrics = args.figures.metrics.then(|| replayed.metrics(fleet, &workload.jobs, options));
     let teams = if has_teams([policy]) { replayed.teams(&workload.jobs) } else { Vec::new() };
-    let trial = Trial { teams, ..replayed.trial(slowdown) };
+    let trial = Trial { teams, ..replayed.trial(slowdown) }.priced(spec.price);
     notes::about_queues(&setting, &trial, &mut session);
     let figures = Figures { trial, replayed, metrics, recorded };
     let page = if args.json {

@@ -193,13 +193,16 @@ fn baseline(
     };
     let mut without = begin(&Scenario { interventions: earlier.to_vec(), ..scenario.clone() })?;
     without.run_until(world.now(), u64::MAX);
-    Ok(Some(BaselineView::of(
-        world.fleet(),
-        world.names(),
-        act,
-        Difference::of(world, &without, since).into(),
-        false,
-    )))
+    Ok(Some(
+        BaselineView::of(
+            world.fleet(),
+            world.names(),
+            act,
+            Difference::of(world, &without, since).into(),
+            false,
+        )
+        .priced(world.price()),
+    ))
 }
 
 /// Says what broke since the last time.

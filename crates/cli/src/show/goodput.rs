@@ -3,11 +3,11 @@
 use serde_json::{Map, Value, json};
 use switchyard_experiment::text::{aligned, counted, grouped};
 use switchyard_experiment::trial::Trial;
-use switchyard_model::{Fleet, Reliability, Repair, SimDuration, Tier};
+use switchyard_model::{Fleet, Price, Reliability, Repair, SimDuration, Tier, with_cost};
 use switchyard_scheduler::metrics::{AttemptGroup, Goodput, Resource};
 use switchyard_scheduler::{Conditions, Stopped};
 
-use super::ledger::{percent, unit};
+use super::ledger::{part, percent, unit};
 
 /// The columns that a sweep gains under conditions.
 pub(crate) const COLUMNS: [&str; 10] = [
@@ -58,9 +58,11 @@ pub(crate) fn page(
     goodput: &Goodput,
     stopped: Option<Stopped>,
     fleet: &Fleet,
+    price: Option<Price>,
 ) -> String {
-    let mut sections =
-        vec![super::table(&[settings(conditions), totals(conditions, goodput, stopped, fleet)].concat())];
+    let mut sections = vec![super::table(
+        &[settings(conditions), totals(conditions, goodput, stopped, fleet, price)].concat(),
+    )];
     let (tally, units) = (&goodput.tally, units(fleet));
     let ettr = |group: &AttemptGroup| group.time.ettr().map_or("-".to_owned(), |ettr| format!("{ettr:.3}"));
     if conditions.reliability.has_failures() {
@@ -143,6 +145,7 @@ fn totals(
     goodput: &Goodput,
     stopped: Option<Stopped>,
     fleet: &Fleet,
+    price: Option<Price>,
 ) -> Vec<(&'static str, String)> {
     let (time, tally) = (goodput.time(), &goodput.tally);
     let mut rows: Vec<_> = stopped.iter().map(|stopped| ("stopped early", stopped.to_string())).collect();
@@ -153,7 +156,8 @@ fn totals(
         rows.push(("interruptions", format!("{} (from {failures})", goodput.interruptions())));
     }
     rows.push(("failed jobs", tally.all.failed_jobs.to_string()));
-    rows.push(("allocated", format!("{:.1} {}", time.total().as_hours_f64(), unit(fleet))));
+    let allocated = time.total().as_hours_f64();
+    rows.push(("allocated", with_cost(&format!("{allocated:.1} {}", unit(fleet)), allocated, price)));
     let parts = [
         ("  useful work", time.useful),
         ("  slowdown", time.slowdown),
@@ -161,8 +165,8 @@ fn totals(
         ("  restarts", time.restarting),
         ("  lost work", time.lost),
     ];
-    for (label, part) in parts.into_iter().filter(|(_, part)| part.as_micros() > 0) {
-        rows.push((label, format!("{:.1} ({})", part.as_hours_f64(), percent(part.share_of(time.total())))));
+    for (label, own) in parts.into_iter().filter(|(_, own)| own.as_micros() > 0) {
+        rows.push((label, part(own, time.total(), price)));
     }
     let energy =
         |kwh: f64| format!("{} kWh (estimated, without network or cooling)", grouped(kwh.round() as u64));
@@ -211,7 +215,12 @@ fn settings_json(conditions: &Conditions) -> Value {
 }
 
 /// The keys that `replay --json` gains under conditions.
-pub(crate) fn json(conditions: &Conditions, goodput: &Goodput, stopped: Option<Stopped>) -> Value {
+pub(crate) fn json(
+    conditions: &Conditions,
+    goodput: &Goodput,
+    stopped: Option<Stopped>,
+    price: Option<Price>,
+) -> Value {
     let (time, tally) = (goodput.time(), &goodput.tally);
     let by_size = tally.by_size.iter().map(|(most, group)| {
         json!({
@@ -228,7 +237,7 @@ pub(crate) fn json(conditions: &Conditions, goodput: &Goodput, stopped: Option<S
         json!({ "tier": tier.name(), "attempts": group.attempts, "placement_slowdown": group.time.slowdown_factor() })
     });
     let hours = time.parts().map(|(key, part)| (key.to_owned(), part.as_hours_f64().into()));
-    json!({
+    let mut keys = json!({
         "conditions": settings_json(conditions),
         "stopped": stopped.map(|stopped| json!({ "reason": stop_key(stopped), "message": stopped.to_string() })),
         "ettr": goodput.ettr,
@@ -243,5 +252,10 @@ pub(crate) fn json(conditions: &Conditions, goodput: &Goodput, stopped: Option<S
         "energy_kwh_estimate": goodput.energy_kwh,
         "by_job_size": by_size.collect::<Vec<_>>(),
         "by_placement": by_placement.collect::<Vec<_>>(),
-    })
+    });
+    if let Some(price) = price {
+        let costs = time.parts().map(|(key, part)| (key.to_owned(), price.cost(part.as_hours_f64()).into()));
+        keys["allocated_usd"] = Map::from_iter(costs).into();
+    }
+    keys
 }

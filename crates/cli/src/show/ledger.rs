@@ -1,12 +1,12 @@
 //! Where the GPU-hours of a run went, as table rows and as JSON. A cluster without GPUs counts CPU-hours instead.
 
 use serde_json::{Map, Value, json};
-use switchyard_model::Fleet;
+use switchyard_model::{Fleet, Price};
 use switchyard_scheduler::metrics::{ResourceTime, UsageLedger};
 pub(crate) use switchyard_setup::notes::{percent, unit};
 
 /// The capacity, followed by each of its parts that isn't zero.
-pub(crate) fn rows(ledger: &UsageLedger, fleet: &Fleet) -> Vec<(&'static str, String)> {
+pub(crate) fn rows(ledger: &UsageLedger, fleet: &Fleet, price: Option<Price>) -> Vec<(&'static str, String)> {
     let parts = [
         ("  completed", ledger.completed),
         ("  in progress", ledger.running),
@@ -20,25 +20,33 @@ pub(crate) fn rows(ledger: &UsageLedger, fleet: &Fleet) -> Vec<(&'static str, St
         ("  down", ledger.down),
         ("inference's part", ledger.inference),
     ];
-    let row = |(label, time): (&'static str, ResourceTime)| {
-        (label, format!("{:.1} ({})", time.as_hours_f64(), percent(time.share_of(ledger.capacity))))
-    };
-    let total = (unit(fleet), format!("{:.1} available", ledger.capacity.as_hours_f64()));
+    let row = |(label, time): (&'static str, ResourceTime)| (label, part(time, ledger.capacity, price));
+    let capacity = ledger.capacity.as_hours_f64();
+    let cost = price.map(|price| format!(" ({} at ${price} each)", price.cost_text(capacity)));
+    let total = (unit(fleet), format!("{capacity:.1} available{}", cost.unwrap_or_default()));
     [total].into_iter().chain(parts.into_iter().filter(|(_, time)| time.as_micros() > 0).map(row)).collect()
 }
 
+/// `12.0 (37.5%)`, followed by the cost if there is a price.
+pub(super) fn part(time: ResourceTime, whole: ResourceTime, price: Option<Price>) -> String {
+    let hours = time.as_hours_f64();
+    let cost = price.map(|price| format!(", {}", price.cost_text(hours))).unwrap_or_default();
+    format!("{hours:.1} ({}{cost})", percent(time.share_of(whole)))
+}
+
 /// The number of jobs that hit their time limit, and how much work that cut off.
-pub(crate) fn timed_out(ledger: &UsageLedger, fleet: &Fleet) -> (&'static str, String) {
+pub(crate) fn timed_out(ledger: &UsageLedger, fleet: &Fleet, price: Option<Price>) -> (&'static str, String) {
     let (jobs, cut_off) = (ledger.jobs.timed_out, &ledger.cut_off);
     let mut value = jobs.to_string();
     if jobs > 0 {
         let (hours, share) = (cut_off.time.as_hours_f64(), percent(cut_off.share()));
-        value += &format!(" ({hours:.1} {} cut off, {share} of the workload)", unit(fleet));
+        let cost = price.map(|price| format!(", worth {}", price.cost_text(hours))).unwrap_or_default();
+        value += &format!(" ({hours:.1} {} cut off{cost}, {share} of the workload)", unit(fleet));
     }
     ("timed out", value)
 }
 
-pub(crate) fn json(ledger: &UsageLedger, fleet: &Fleet) -> Value {
+pub(crate) fn json(ledger: &UsageLedger, fleet: &Fleet, price: Option<Price>) -> Value {
     let (jobs, cut_off) = (&ledger.jobs, &ledger.cut_off);
     let parts = ledger.parts().map(|(key, time)| (key.to_owned(), time.as_hours_f64().into()));
     let mut usage = json!({
@@ -53,6 +61,16 @@ pub(crate) fn json(ledger: &UsageLedger, fleet: &Fleet) -> Value {
     });
     if ledger.inference.as_micros() > 0 {
         usage["inference"] = ledger.inference.as_hours_f64().into();
+    }
+    if let Some(price) = price {
+        let cost = |time: ResourceTime| Value::from(price.cost(time.as_hours_f64()));
+        usage["capacity_usd"] = cost(ledger.capacity);
+        usage["parts_usd"] =
+            Map::from_iter(ledger.parts().map(|(key, time)| (key.to_owned(), cost(time)))).into();
+        usage["cut_off"]["usd"] = cost(cut_off.time);
+        if ledger.inference.as_micros() > 0 {
+            usage["inference_usd"] = cost(ledger.inference);
+        }
     }
     usage
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use switchyard_experiment::trial::Trial;
-use switchyard_model::Job;
-use switchyard_scheduler::metrics::{Definition, Metrics, Row, Unit};
+use switchyard_model::{Job, dollars};
+use switchyard_scheduler::metrics::{Definition, Metrics, Resource, Row, Unit};
 
 use super::wrapped;
 
@@ -13,6 +13,8 @@ use super::wrapped;
 #[derive(Serialize)]
 pub(crate) struct Figure {
     value: Option<f64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    usd: Option<f64>,
     unit: &'static str,
     formula: &'static str,
     source: &'static str,
@@ -34,7 +36,10 @@ pub(crate) fn figures(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> BTreeMa
             unit => unit.symbol(),
         };
         let formula = trial.formula(definition);
-        (row.key(), Figure { value: row.value, unit, formula, source: definition.source })
+        (
+            row.key(),
+            Figure { value: row.value, usd: cost(&row, trial), unit, formula, source: definition.source },
+        )
     };
     rows(metrics, jobs).into_iter().map(figure).collect()
 }
@@ -51,7 +56,7 @@ pub(crate) fn page(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> String {
         }
     }
     let block = |(kind, rows): &(&Definition, Vec<&Row>)| {
-        let line = |row: &&Row| format!("\n  {:width$}  {}", row.key(), value(row));
+        let line = |row: &&Row| format!("\n  {:width$}  {}", row.key(), value(row, trial));
         let meaning = wrapped(&format!("{}: {}. [{}]", kind.key, trial.formula(kind), kind.source));
         format!("\n\n{meaning}{}", rows.iter().map(line).collect::<String>())
     };
@@ -63,12 +68,21 @@ pub(crate) fn page(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> String {
     format!("{horizon}\n{slowdown}{blocks}")
 }
 
-fn value(row: &Row) -> String {
+/// What a figure in GPU-hours costs, if there is a price.
+fn cost(row: &Row, trial: &Trial) -> Option<f64> {
+    let is_gpu_hours = row.definition.unit == Unit::ResourceHours && row.of == Resource::Gpus.name();
+    Some(trial.price?.cost(row.value.filter(|_| is_gpu_hours)?))
+}
+
+fn value(row: &Row, trial: &Trial) -> String {
     let Some(value) = row.value else { return "-".to_owned() };
     match row.definition.unit {
         Unit::Share => format!("{:.2} %", value * 100.0),
         Unit::Jobs | Unit::Attempts => format!("{value} {}", row.definition.unit.symbol()),
         Unit::Ratio => format!("{value:.4}"),
-        unit => format!("{value:.2} {}", unit.symbol()),
+        unit => {
+            let cost = cost(row, trial).map(|cost| format!(" ({})", dollars(cost))).unwrap_or_default();
+            format!("{value:.2} {}{cost}", unit.symbol())
+        }
     }
 }

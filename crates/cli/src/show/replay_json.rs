@@ -125,10 +125,12 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         bounded_slowdown_threshold_s: options.slowdown.threshold().as_secs_f64(),
         bounded_slowdown_rule: options.slowdown.definition(),
         utilisation_rule: options.utilisation.definition(),
-        usage: super::ledger::json(&computed.replayed.ledger, fleet),
+        usage: super::ledger::json(&computed.replayed.ledger, fleet, computed.trial.price),
         queues: super::teams::Json::of(&computed.trial),
         goodput: setting.conditions.as_ref().zip(computed.replayed.goodput.as_ref()).map(
-            |(conditions, goodput)| super::goodput::json(conditions, goodput, computed.replayed.stopped),
+            |(conditions, goodput)| {
+                super::goodput::json(conditions, goodput, computed.replayed.stopped, computed.trial.price)
+            },
         ),
         inference: computed.replayed.serving.as_ref().map(services::details),
         metrics_horizon: metrics.map(|metrics| metrics.options.horizon.definition()),

@@ -11,7 +11,7 @@ use crate::commands::replay::{Figures, ReplayArgs};
 
 pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> String {
     let Setting { workload, fleet, policy, .. } = setting;
-    let summary = &figures.trial.summary;
+    let (summary, price) = (&figures.trial.summary, figures.trial.price);
     let (slowdown, utilisation) = (summary.options.slowdown, summary.options.utilisation);
     let mut rows = vec![
         ("workload", workload.name.to_string()),
@@ -24,7 +24,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
         ("overrun", args.input.overrun.name().to_owned()),
         ("jobs", summary.jobs.to_string()),
         ("never started", never_started(figures)),
-        ledger::timed_out(&figures.replayed.ledger, fleet),
+        ledger::timed_out(&figures.replayed.ledger, fleet, price),
         ("backfilled", summary.backfilled.to_string()),
         ("mean wait", length(summary.mean_wait_secs)),
         ("median wait", length(summary.median_wait_secs)),
@@ -53,20 +53,21 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
     if summary.preemptions > 0 {
         rows.push(("preemptions", summary.preemptions.to_string()));
     }
-    rows.extend(ledger::rows(&figures.replayed.ledger, fleet));
+    rows.extend(ledger::rows(&figures.replayed.ledger, fleet, price));
     let has_value = |(_, metric): &(ReleasedKey, Metric)| metric.of(&figures.trial).is_some();
     let mut table = super::table(&rows) + &super::clarifications(released.into_iter().filter(has_value));
     if let Some(unmodeled) = figures.trial.queue_notes.not_modeled() {
         table = format!("{}\n\n{table}", super::wrapped(&unmodeled));
     }
-    if let Some(by_team) = TeamTable::of_policy(&[&figures.trial.teams], Headings::Released) {
+    if let Some(by_team) = TeamTable::of_policy(&[&figures.trial.teams], Headings::Released, price) {
         table += &format!("\n\n{}", teams::table(&by_team));
     }
     if let (Some(conditions), Some(results)) = (&setting.conditions, &figures.replayed.goodput) {
-        table += &format!("\n\n{}", goodput::page(conditions, results, figures.replayed.stopped, fleet));
+        table +=
+            &format!("\n\n{}", goodput::page(conditions, results, figures.replayed.stopped, fleet, price));
     }
     if let Some(serving) = &figures.replayed.serving {
-        table += &format!("\n\n{}", services::page(serving));
+        table += &format!("\n\n{}", services::page(serving, price));
     }
     match &figures.metrics {
         Some(all) => format!("{table}\n\n{}", metrics::page(all, &figures.trial, &workload.jobs)),

@@ -7,7 +7,7 @@ use serde_json::Value;
 use switchyard_experiment::metric::{Meaning, Metric, ReleasedKey};
 use switchyard_experiment::settings::Unused;
 use switchyard_experiment::text::counted;
-use switchyard_model::SimDuration;
+use switchyard_model::{Price, SimDuration};
 use switchyard_run::baseline::BaselineView;
 use switchyard_run::run_source::conditions_of;
 use switchyard_sim::{Expected, Scenario, Violation, World};
@@ -42,6 +42,8 @@ struct Figures<'a> {
     /// The same value, under the ID of its metric.
     mean_wait_per_start_s: Option<f64>,
     definitions: BTreeMap<&'static str, Meaning>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    price_usd: Option<Price>,
     usage: Value,
     /// With hardware or reliability settings, the keys that `replay` gains with them.
     #[serde(flatten)]
@@ -86,9 +88,12 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
         definitions: [ReleasedKey::LIVE_WAIT.key, Metric::MeanWaitPerStart.id()]
             .map(|key| (key, Metric::MeanWaitPerStart.meaning()))
             .into(),
-        usage: ledger::json(&world.ledger(), world.fleet()),
-        goodput: world.goodput().map(|results| goodput::json(&conditions_of(scenario), &results, None)),
-        services: world.serving().as_ref().map(services::json),
+        price_usd: world.price(),
+        usage: ledger::json(&world.ledger(), world.fleet(), world.price()),
+        goodput: world
+            .goodput()
+            .map(|results| goodput::json(&conditions_of(scenario), &results, None, world.price())),
+        services: world.serving().map(|serving| services::json(&serving, world.price())),
         simulated_s: world.now().as_secs_f64(),
         events: world.steps(),
         violations: world.violations().len(),
@@ -168,7 +173,7 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("jobs", figures.jobs.to_string()),
         ("finished", figures.finished.to_string()),
         ("failed", usage.jobs.failed.to_string()),
-        ledger::timed_out(&usage, world.fleet()),
+        ledger::timed_out(&usage, world.fleet(), world.price()),
         ("running", figures.running.to_string()),
         ("pending", figures.pending.to_string()),
         ("requeued", figures.requeued.to_string()),
@@ -178,7 +183,7 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
     if figures.requeued > 0 {
         rows.push(("", "(per start, so a requeued job counts more than once)".to_owned()));
     }
-    rows.extend(ledger::rows(&usage, world.fleet()));
+    rows.extend(ledger::rows(&usage, world.fleet(), world.price()));
     rows.extend([
         ("simulated time", world.now().to_string()),
         ("events", figures.events.to_string()),
@@ -187,8 +192,9 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         ("digest", figures.digest),
     ]);
     let mut sections = vec![super::table(&rows)];
-    let goodput = |results| goodput::page(&conditions_of(scenario), &results, None, world.fleet());
+    let goodput =
+        |results| goodput::page(&conditions_of(scenario), &results, None, world.fleet(), world.price());
     sections.extend(world.goodput().map(goodput));
-    sections.extend(world.serving().as_ref().map(services::page));
+    sections.extend(world.serving().map(|serving| services::page(&serving, world.price())));
     sections.join("\n\n")
 }

@@ -1,17 +1,21 @@
 //! The results of inference services, as text and JSON.
 
 use serde_json::Value;
+use switchyard_experiment::cost::Cost;
 use switchyard_experiment::metric::Metric;
 use switchyard_experiment::services::{details, metrics, most_short};
 use switchyard_experiment::text::{aligned, counted};
-use switchyard_model::SimDuration;
+use switchyard_model::{Price, SimDuration, with_cost};
 use switchyard_scheduler::metrics::{ResourceTime, ServiceResult, Serving};
 
-use super::ledger::percent;
+use super::ledger::part;
 
 /// The totals, where the GPU-hours went while the services ran, and a row for each service.
-pub(crate) fn page(serving: &Serving) -> String {
-    let hours = |time: ResourceTime| format!("{:.1} GPU-hours", time.as_hours_f64());
+pub(crate) fn page(serving: &Serving, price: Option<Price>) -> String {
+    let hours = |time: ResourceTime| {
+        let hours = time.as_hours_f64();
+        with_cost(&format!("{hours:.1} GPU-hours"), hours, price)
+    };
     let total = serving.gpu_time.total();
     let mut rows = vec![
         ("demand served".to_owned(), Metric::Served.text(serving.served_share())),
@@ -24,8 +28,7 @@ pub(crate) fn page(serving: &Serving) -> String {
         ("cluster capacity".to_owned(), format!("{} in {}", hours(total), serving.period.length())),
     ];
     for (_, label, time) in serving.gpu_time.parts().into_iter().filter(|(.., time)| time.as_micros() > 0) {
-        let value = format!("{:.1} ({})", time.as_hours_f64(), percent(time.share_of(total)));
-        rows.push((format!("  {}", label.to_lowercase()), value));
+        rows.push((format!("  {}", label.to_lowercase()), part(time, total, price)));
     }
     let rows: Vec<(&str, String)> =
         rows.iter().map(|(label, value)| (label.as_str(), value.clone())).collect();
@@ -43,8 +46,12 @@ fn minutes(time: SimDuration) -> String {
 }
 
 /// The keys that `run --json` gains with services. A replay has the same ones.
-pub(crate) fn json(serving: &Serving) -> Value {
+pub(crate) fn json(serving: &Serving, price: Option<Price>) -> Value {
     let mut keys = metrics(serving);
+    for metric in Metric::OF_SERVICES.into_iter().filter(|metric| metric.is_gpu_hours()) {
+        let cost = price.zip(metric.of_serving(serving)).map(|(price, hours)| price.cost(hours));
+        keys.extend(cost.map(|cost| (Cost::Of(metric).key(), cost.into())));
+    }
     keys.insert("inference".to_owned(), details(serving));
     keys.into()
 }

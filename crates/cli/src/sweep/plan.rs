@@ -8,7 +8,7 @@ use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::settings::{Setting, table as settings};
 use switchyard_experiment::teams::TeamMetric;
 use switchyard_experiment::trial::Trial;
-use switchyard_experiment::{csv, digest};
+use switchyard_experiment::{cost, csv, digest};
 use switchyard_model::RunDigest;
 use switchyard_scheduler::Conditions;
 use switchyard_setup::experiment::Experiment;
@@ -56,8 +56,8 @@ static IN_IDENTITY: [&Setting; 8] = [
 ];
 
 /// The settings that change the results, but that neither the columns nor the conditions and queues show.
-static ONLY_IN_DIGEST: [&Setting; 4] =
-    [&settings::SPEEDUP, &settings::RUN_NODES, &settings::RUN_DAYS, &settings::SEED];
+static ONLY_IN_DIGEST: &[&Setting] =
+    &[&settings::PRICE, &settings::SPEEDUP, &settings::RUN_NODES, &settings::RUN_DAYS, &settings::SEED];
 
 /// All runs: each point on each of the workloads, which change fastest.
 pub(crate) struct Plan<'a> {
@@ -136,6 +136,10 @@ impl<'a> Plan<'a> {
         if self.experiments.iter().any(has_services) { &Metric::OF_SERVICES } else { &[] }
     }
 
+    fn has_price(&self) -> bool {
+        self.experiments.iter().any(|experiment| experiment.machine_options.spec.price.is_some())
+    }
+
     /// There are as many on all machines.
     fn replicates(&self) -> &'a [Replicate] {
         self.experiments.first().map_or(&[], |first| &first.replicates)
@@ -171,6 +175,7 @@ impl<'a> Plan<'a> {
                 owned(if self.has_conditions() { &goodput::COLUMNS } else { &[] }),
                 self.team_columns(),
                 self.service_metrics().iter().map(|metric| metric.id().to_owned()).collect(),
+                self.cost_columns(),
             ]
             .concat(),
         )
@@ -194,6 +199,27 @@ impl<'a> Plan<'a> {
             .into_iter()
             .chain(values.map(|value| value.map(|value| value.to_string()).unwrap_or_default()))
             .collect()
+    }
+
+    fn cost_columns(&self) -> Vec<String> {
+        if !self.has_price() {
+            return Vec::new();
+        }
+        let teams = self.teams.iter().flatten().map(|team| format!("team_{team}_lost_usd"));
+        cost::columns().into_iter().chain(teams).collect()
+    }
+
+    fn cost_cells(&self, trial: &Trial) -> Vec<String> {
+        if !self.has_price() {
+            return Vec::new();
+        }
+        let lost = |name: &&str| trial.teams.iter().find(|team| *team.team == **name)?.lost_usd;
+        let teams = self
+            .teams
+            .iter()
+            .flatten()
+            .map(|team| lost(team).map(|cost| cost.to_string()).unwrap_or_default());
+        cost::cells(trial).into_iter().chain(teams).collect()
     }
 
     /// The axes that have a column of their own, with their places.
@@ -258,6 +284,7 @@ impl<'a> Plan<'a> {
                 goodput,
                 self.team_cells(trial),
                 self.service_metrics().iter().map(of_service).collect(),
+                self.cost_cells(trial),
             ]
             .concat(),
         )

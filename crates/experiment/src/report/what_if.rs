@@ -74,7 +74,7 @@ fn summary(answer: &Answer) -> String {
         let (class, verdict) = match answer.worse.contains(bar) {
             _ if answer.stopped_runs != [0, 0] => ("", "Incomplete"),
             true if bar.is_clear => ("bad", "Worse"),
-            _ if texts[0] == texts[1] => ("", "The same"),
+            _ if !bar.differs() => ("", "The same"),
             _ if bar.is_noise => ("", "Within the noise"),
             // Slower jobs raise utilization too, so only its direction is given.
             _ if bar.is_clear && bar.is_better() && bar.metric != Metric::Utilization => ("good", "Better"),
@@ -95,7 +95,7 @@ fn search(curve: &Curve) -> String {
     let mut rows = vec![vec![curve.setting.clone(), curve.metric.title(), String::new()]];
     for (index, point) in curve.points.iter().enumerate() {
         let mark = if curve.chosen == Some(index) { "Chosen" } else { "" };
-        rows.push(vec![point.label.clone(), curve.metric.text(point.value), mark.to_owned()]);
+        rows.push(vec![point.label.clone(), curve.text(point), mark.to_owned()]);
     }
     format!("<h2>What the search tried</h2>\n{}", table(&rows))
 }

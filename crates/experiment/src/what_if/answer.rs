@@ -3,10 +3,12 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use switchyard_model::Price;
 
 use super::Study;
 use super::bar::{Bar, released_label};
 use super::teams::TeamChange;
+use super::words::with_dollars;
 use crate::metric::{Metric, ReleasedKey};
 use crate::recorded::Check;
 use crate::text::{aligned, capital};
@@ -37,6 +39,9 @@ pub struct Answer {
     pub down_share: [f64; 2],
     /// How many runs on each side were given up on before their jobs finished.
     pub stopped_runs: [usize; 2],
+    /// What a GPU-hour costs, if there is a price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub price_usd: Option<Price>,
     /// What a search tried.
     pub curve: Option<Curve>,
     /// What else a reader must know, such as jobs that never started.
@@ -76,6 +81,16 @@ pub struct Point {
     pub label: String,
     /// The mean over all runs.
     pub value: f64,
+    /// The same in dollars, for GPU-hours with a price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub value_usd: Option<f64>,
+}
+
+impl Curve {
+    /// The value of one of its points, with its cost if it has one.
+    pub fn text(&self, point: &Point) -> String {
+        with_dollars(self.metric.text(point.value), point.value_usd)
+    }
 }
 
 impl Answer {
@@ -110,8 +125,10 @@ impl Answer {
         let is_training = self.bars.first().is_some_and(|bar| bar.metric == Metric::TrainingTime);
         let row = |name: String, [before, after]: [String; 2]| vec![name, before, after];
         let title = if is_training { "Training time by cause" } else { "Lost GPU-hours by cause" };
-        let total =
-            [0, 1].map(|side| first.metric.text(self.causes.iter().map(|bar| bar.values[side]).sum()));
+        let total = [0, 1].map(|side| {
+            let cost = self.causes.iter().map(|bar| Some(bar.values_usd?[side])).sum();
+            with_dollars(first.metric.text(self.causes.iter().map(|bar| bar.values[side]).sum()), cost)
+        });
         let mut rows = vec![row(title.to_owned(), self.labels.clone())];
         for bar in &self.causes {
             rows.push(row(capital(bar.metric.name().trim_start_matches("training run's ")), bar.texts()));
@@ -128,11 +145,13 @@ impl fmt::Display for Answer {
         self.bottleneck.iter().try_for_each(|bottleneck| writeln!(f, "{bottleneck}"))?;
         if !self.bars.is_empty() {
             let [before, after] = &self.labels;
-            let width = before.chars().count().max(after.chars().count()).max(10);
+            let priced = self.bars.iter().filter(|bar| bar.values_usd.is_some()).flat_map(Bar::texts);
+            let width =
+                priced.chain(self.labels.clone()).map(|text| text.chars().count()).fold(10, usize::max);
             writeln!(f, "\n{:20}  {before:>width$}  {after:>width$}", "")?;
             for bar in &self.bars {
                 let [before, after] = bar.texts();
-                let noise = if bar.is_noise && before != after { "  within the noise" } else { "" };
+                let noise = if bar.is_noise && bar.differs() { "  within the noise" } else { "" };
                 writeln!(f, "{:20}  {before:>width$}  {after:>width$}{noise}", released_label(bar.metric))?;
             }
         }
@@ -148,7 +167,7 @@ impl fmt::Display for Answer {
             writeln!(f, "\n{:20}  {}", curve.setting, released_label(curve.metric))?;
             for (index, point) in curve.points.iter().enumerate() {
                 let mark = if curve.chosen == Some(index) { "  <-" } else { "" };
-                writeln!(f, "{:20}  {}{mark}", point.label, curve.metric.text(point.value))?;
+                writeln!(f, "{:20}  {}{mark}", point.label, curve.text(point))?;
             }
         }
         writeln!(f, "\n{}", self.method)?;

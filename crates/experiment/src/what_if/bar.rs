@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_scheduler::metrics::{Paired, Verdict};
 
 use super::answer::mean;
-use super::measure::{Measures, applicable};
+use super::measure::{Measures, applicable, cost_of};
+use super::words::with_dollars;
 use crate::comparison::ENOUGH;
 use crate::metric::{Metric, ReleasedKey};
 use crate::text::capital;
@@ -20,6 +21,9 @@ pub struct Bar {
     pub definition: String,
     /// The means over all runs.
     pub values: [f64; 2],
+    /// The same in dollars, for GPU-hours with a price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub values_usd: Option<[f64; 2]>,
     /// The 95% interval of the mean difference.
     pub interval: Option<[f64; 2]>,
     /// Whether the difference stands out from the noise.
@@ -37,7 +41,9 @@ impl Bar {
     pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
         let metric = applicable(metric, baseline.iter().chain(changed));
         let values = |runs: &[Measures]| runs.iter().map(|run| run.value(metric)).collect::<Vec<_>>();
-        Bar::of_values(metric, &values(baseline), &values(changed))
+        let bar = Bar::of_values(metric, &values(baseline), &values(changed));
+        let [before, after] = bar.values.map(|value| cost_of(metric, value, baseline));
+        Bar { values_usd: before.zip(after).map(<[f64; 2]>::from), ..bar }
     }
 
     /// From the metric's value in each run.
@@ -50,6 +56,7 @@ impl Bar {
             metric,
             definition: metric.definition().to_owned(),
             values: [baseline, changed].map(|values| mean(values, |value| *value)),
+            values_usd: None,
             interval: paired.interval.map(|interval| [interval.low, interval.high]),
             is_clear: has_enough_runs && stands_out,
             is_noise: has_enough_runs && !stands_out,
@@ -58,11 +65,18 @@ impl Bar {
 
     /// Whether the difference is both clear and large enough to show in the rounded values.
     pub fn matters(&self) -> bool {
-        self.is_clear && self.texts()[0] != self.texts()[1]
+        self.is_clear && self.differs()
     }
 
+    /// Whether the rounded values differ. Their costs don't count, so that a price never changes a finding.
+    pub fn differs(&self) -> bool {
+        self.metric.text(self.values[0]) != self.metric.text(self.values[1])
+    }
+
+    /// The values, with their costs if they have any.
     pub fn texts(&self) -> [String; 2] {
-        self.values.map(|value| self.metric.text(value))
+        let text = |side: usize| self.metric.text(self.values[side]);
+        [0, 1].map(|side| with_dollars(text(side), self.values_usd.map(|costs| costs[side])))
     }
 
     pub fn is_better(&self) -> bool {
@@ -71,7 +85,7 @@ impl Bar {
 
     /// Whether it visibly gets worse, and that isn't known to be noise.
     pub fn is_worse(&self) -> bool {
-        !self.is_noise && !self.is_better() && self.texts()[0] != self.texts()[1]
+        !self.is_noise && !self.is_better() && self.differs()
     }
 
     /// `the mean wait drops from 20 min to 2 min`.
@@ -83,7 +97,7 @@ impl Bar {
         };
         let [from, to] = self.texts();
         let verb = if self.values[1] < self.values[0] { "drops" } else { "rises" };
-        if from == to {
+        if !self.differs() {
             format!("{noun} stays at {from}")
         } else if !self.is_noise {
             format!("{noun} {verb} from {from} to {to}")

@@ -1,7 +1,7 @@
 //! What limits an answer: the sentences that must follow its headline, and the period and load that it holds for.
 
 use super::answer::{Answer, mean};
-use super::measure::Measures;
+use super::measure::{Measures, price_of};
 use super::words::{amount, rounded};
 use super::{Jobs, Study};
 use crate::metric::Metric;
@@ -45,6 +45,7 @@ impl Answer {
             period_s: runs.map(|runs| mean(runs, |run| run.period_secs)),
             load: load(runs[0]).zip(load(runs[1])).map(<[f64; 2]>::from),
             down_share: runs.map(|runs| mean(runs, |run| run.value(Metric::Down))),
+            price_usd: price_of(runs[0]),
             stopped_runs: runs.map(stopped),
             ..Answer::default()
         };
@@ -94,13 +95,13 @@ impl Answer {
         caveats
     }
 
-    fn method_of(&self, study: &Study, runs: [&[Measures]; 2]) -> String {
-        let jobs = match mean(runs[0], |run| run.jobs as f64).round() {
+    fn method_of(&self, study: &Study, sides: [&[Measures]; 2]) -> String {
+        let jobs = match mean(sides[0], |run| run.jobs as f64).round() {
             ..1.5 => "job".to_owned(),
             jobs => counted(amount(jobs), "job"),
         };
         let failures =
-            if runs.into_iter().flatten().all(|run| run.has_failures) { " and failures" } else { "" };
+            if sides.into_iter().flatten().all(|run| run.has_failures) { " and failures" } else { "" };
         let (runs, period) = (counted(study.seeds.len(), "run"), both(self.period_s.map(rounded)));
         let mut method = match study.jobs {
             _ if study.seeds.len() == 1 => {
@@ -119,6 +120,14 @@ impl Answer {
         if self.down_share.iter().any(|share| *share > 0.0) {
             let shares = both(self.down_share.map(|share| Metric::Down.text(share)));
             method += &format!(" The share of capacity that is under repair or held as spares is {shares}.");
+        }
+        if let Some(price) = self.price_usd {
+            let daily = sides.map(|runs| {
+                let gpus =
+                    mean(runs, |run| run.capacity_hours * 3_600.0 / run.period_secs.max(f64::MIN_POSITIVE));
+                format!("{} a day", price.cost_text(24.0 * gpus))
+            });
+            method += &format!(" At ${price} per GPU-hour, the cluster costs {}.", both(daily));
         }
         method
     }

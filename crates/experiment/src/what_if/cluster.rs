@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Reliability, Service, Site};
+use switchyard_model::{Fleet, FleetSpec, Price, Reliability, Service, Site};
 use switchyard_queues::QueueStatus;
 use switchyard_scheduler::{Conditions, Policy, check_queues};
 use switchyard_workload::LimitModel;
@@ -37,6 +37,8 @@ pub struct Cluster {
     pub keeps_groups: bool,
     /// The inferred outages and holds that every run gets.
     pub calibration: Arc<Calibration>,
+    /// What a GPU-hour costs. Answers only report it.
+    pub price: Option<Price>,
 }
 
 impl Cluster {
@@ -53,6 +55,7 @@ impl Cluster {
             has_default_repair: false,
             keeps_groups: false,
             calibration: Arc::default(),
+            price: None,
         }
     }
 

@@ -1,11 +1,13 @@
 //! What failures cost, where the time went, and what to do about runs that don't finish.
 
+use switchyard_model::with_cost;
+
 use super::Study;
 use super::answer::{cost_metric, mean};
 use super::bar::Bar;
 use super::caveats::stopped;
 use super::cluster::Cluster;
-use super::measure::{Measures, mean_of};
+use super::measure::{Measures, mean_of, price_of};
 use super::words::{amount, count, rounded};
 use crate::metric::Metric;
 use crate::text::{counted, listed};
@@ -55,7 +57,11 @@ pub(super) fn cost(study: &Study, failing: &Cluster, [with, without]: [&[Measure
     let parts = [(down, "on nodes under repair"), (wasted, "in lost work and restarts")];
     let parts = parts.iter().filter(|(hours, _)| *hours > 0.0);
     let parts = listed(
-        parts.map(|(hours, what)| format!("{} {what}", counted(amount(*hours), unit))).collect(),
+        parts
+            .map(|(hours, what)| {
+                format!("{} {what}", with_cost(&counted(amount(*hours), unit), *hours, price_of(with)))
+            })
+            .collect(),
         "and",
     );
     let times = |interruptions: f64| counted(amount(interruptions), "time");

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobId, Oracle, Outcome, Reliability, SimDuration, SimTime};
+use switchyard_model::{Job, JobId, Oracle, Outcome, Price, Reliability, SimDuration, SimTime};
 use switchyard_scheduler::metrics::Resource;
 use switchyard_scheduler::{ReplayOptions, Run, SlowdownRule, Stopped};
 use switchyard_workload::Workload;
@@ -25,6 +25,8 @@ pub struct Measures {
     pub is_time_pending: bool,
     /// Whether nodes can fail in this run.
     pub has_failures: bool,
+    /// `None` on a cluster without GPUs.
+    pub price: Option<Price>,
     /// Attempts that a failure ended.
     pub interruptions: usize,
     pub never_started: usize,
@@ -80,6 +82,16 @@ pub(super) fn applicable<'a>(metric: Metric, runs: impl IntoIterator<Item = &'a 
         (Metric::P95Wait, true) => Metric::P95Pending,
         _ => metric,
     }
+}
+
+/// What a GPU-hour costs in these runs.
+pub(super) fn price_of(runs: &[Measures]) -> Option<Price> {
+    runs.first()?.price
+}
+
+/// What `metric` costs when it has this value, if it is in GPU-hours and the runs have a price.
+pub(super) fn cost_of(metric: Metric, value: f64, runs: &[Measures]) -> Option<f64> {
+    Some(price_of(runs).filter(|_| metric.is_gpu_hours())?.cost(value))
 }
 
 /// The mean over `runs` of the [`applicable`] metric.
@@ -139,6 +151,7 @@ impl Measures {
             values,
             is_time_pending: ReleasedKey::MEAN_WAIT.metric(&trial) == Metric::MeanPending,
             has_failures: conditions.reliability.has_failures(),
+            price: cluster.price.filter(|_| run.capacity.gpus > 0),
             interruptions: run.spans.iter().filter(|span| span.outcome == Outcome::NodeFail).count(),
             never_started: never_started.len(),
             stopped: replayed

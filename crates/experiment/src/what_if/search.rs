@@ -9,10 +9,10 @@ use super::bar::Bar;
 use super::caveats::stopped;
 use super::conclusion::of_change;
 use super::failures::remedy;
-use super::measure::{Measures, applicable, mean_of};
+use super::measure::{Measures, applicable, cost_of, mean_of};
 use super::question::Change;
 use super::resize::MOST_NODES;
-use super::words::{count, rounded};
+use super::words::{count, rounded, with_dollars};
 use super::{Executor, Study};
 use crate::metric::{Metric, ReleasedKey};
 use crate::text::counted;
@@ -93,6 +93,7 @@ pub(super) fn fewest_nodes(
         setting: f64::from(*nodes),
         label: crate::text::grouped((*nodes).into()),
         value: mean_of(Metric::P95Wait, runs),
+        value_usd: None,
     };
     let chosen = sizes.iter().position(|(nodes, _)| Some(*nodes) == found);
     let metric = applicable(Metric::P95Wait, sizes.iter().flat_map(|(_, runs)| *runs));
@@ -200,6 +201,7 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
         setting: interval.as_secs_f64(),
         label: rounded(interval.as_secs_f64()),
         value: mean_of(metric, runs),
+        value_usd: cost_of(metric, mean_of(metric, runs), runs),
     };
     // An interval that is longer than every job is the same as none. Beyond the longest interval, none may be better still.
     let writes = mean_of(Metric::CheckpointWrites, runs) > 0.0;
@@ -218,7 +220,8 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             .notes
             .push(format!("These intervals are excluded because some runs didn't finish: {intervals}."));
     }
-    let (value, period) = (metric.text(mean_of(metric, runs)), rounded(answer.period_s[1]));
+    let (value, period) = (mean_of(metric, runs), rounded(answer.period_s[1]));
+    let value = with_dollars(metric.text(value), cost_of(metric, value, runs));
     let finding = match metric {
         _ if without.is_some() => {
             detail = format!(

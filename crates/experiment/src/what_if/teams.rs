@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::bar::Bar;
-use super::measure::Measures;
-use super::words::{amount, rounded};
+use super::measure::{Measures, price_of};
+use super::words::{amount, rounded, with_dollars};
 use crate::comparison::NOTHING;
 use crate::metric::Metric;
 use crate::teams::{self, TeamMetric, TeamResult};
@@ -18,6 +18,9 @@ pub struct TeamChange {
     pub mean_wait: Option<Bar>,
     pub preemptions: [f64; 2],
     pub lost_gpu_h: [f64; 2],
+    /// What those GPU-hours cost, if there is a price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lost_usd: Option<[f64; 2]>,
 }
 
 impl TeamChange {
@@ -40,6 +43,7 @@ impl TeamChange {
                 mean_wait: (!before.is_empty()).then(|| Bar::of_values(metric, &before, &after)),
                 preemptions: means(TeamMetric::Preemptions),
                 lost_gpu_h: means(TeamMetric::Lost),
+                lost_usd: price_of(runs[0]).map(|price| means(TeamMetric::Lost).map(|lost| price.cost(lost))),
             }
         };
         teams::names(&sides.concat()).into_iter().map(change).collect()
@@ -53,7 +57,14 @@ impl TeamChange {
             if before == after { before } else { format!("{after} (was {before})") }
         };
         let wait = self.mean_wait.as_ref().map_or(NOTHING.to_owned(), |bar| pair(bar.texts()));
-        [self.team.clone(), wait, pair(self.preemptions.map(amount)), pair(self.lost_gpu_h.map(amount))]
+        let lost =
+            |side: usize| with_dollars(amount(self.lost_gpu_h[side]), self.lost_usd.map(|costs| costs[side]));
+        let lost = match (self.lost_usd, [0, 1].map(lost)) {
+            // Parentheses within parentheses would be hard to read.
+            (Some(_), [before, after]) if before != after => format!("{after}, was {before}"),
+            (_, lost) => pair(lost),
+        };
+        [self.team.clone(), wait, pair(self.preemptions.map(amount)), lost]
     }
 
     /// By how many seconds its wait grows, if that is more than noise.
@@ -88,18 +99,13 @@ pub(super) fn sentences(opening: &str, teams: &[TeamChange], subject: Option<&st
     };
     let (preemptions, hours) = (growth(|team| team.preemptions), growth(|team| team.lost_gpu_h));
     let text = |value: f64, noun| counted(amount(value.abs()), noun);
+    let cost: Option<f64> =
+        teams.iter().map(|team| team.lost_usd.map(|[before, after]| after - before)).sum();
+    let lost = with_dollars(text(hours, "GPU-hour"), cost.map(f64::abs));
     if preemptions >= 0.05 && hours > 0.0 {
-        detail.push(format!(
-            "The cost is {} and {}.",
-            text(preemptions, "more preemption"),
-            text(hours, "GPU-hour")
-        ));
+        detail.push(format!("The cost is {} and {lost}.", text(preemptions, "more preemption"),));
     } else if preemptions <= -0.05 && hours < 0.0 {
-        detail.push(format!(
-            "It avoids {} and saves {}.",
-            text(preemptions, "preemption"),
-            text(hours, "GPU-hour")
-        ));
+        detail.push(format!("It avoids {} and saves {lost}.", text(preemptions, "preemption"),));
     }
     (headline, detail.join(" "))
 }

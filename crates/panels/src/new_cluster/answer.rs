@@ -106,7 +106,7 @@ fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
     let column_width = rect.width() / bars.len() as f32;
     for bar in bars {
         let (mut column, texts) = (take_left(&mut rect, column_width), bar.texts());
-        let is_noise = bar.is_noise && texts[0] != texts[1];
+        let is_noise = bar.is_noise && bar.differs();
         let response = ui
             .interact(column, ui.id().with(bar.metric.title()), Sense::hover())
             .on_hover_text(bar.metric.definition());
@@ -186,7 +186,7 @@ fn curve_ui(ui: &mut Ui, curve: &Curve) {
         ui.allocate_exact_size(vec2(ui.available_width(), CURVE_HEIGHT), Sense::hover());
     let (Some(first), Some(last)) = (points.first(), points.last()) else { return };
     let title = format!("{} by {}", metric.title(), curve.setting.to_lowercase());
-    let describe = |index: usize| format!("{}: {}", points[index].label, metric.text(points[index].value));
+    let describe = |index: usize| format!("{}: {}", points[index].label, curve.text(&points[index]));
     let response = response
         .picture(|| format!("{title}. {}.", (0..points.len()).map(describe).collect::<Vec<_>>().join("; ")));
     paint_label(ui, take_top(&mut plot, 22.0).left_top(), Align2::LEFT_TOP, &title);

@@ -15,7 +15,7 @@ use switchyard_sim::{Intervention, Scenario, World};
 pub use difference::{Course, Difference, Point};
 pub use replayer::{Replayer, Reply, Request};
 pub use swap::{Swap, undo};
-pub use tally::{tally_row, tally_rows};
+pub use tally::{tally_hours_row, tally_row, tally_rows};
 pub use view::{BaselineView, Row, act_name};
 
 /// What was done to a world apart from what its scenario plans.

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{capitalised, counted, counted_are, grouped, node_name, span, unit};
-use switchyard_model::{Fleet, JobId, Names, SimDuration, SimTime};
+use switchyard_model::{Fleet, JobId, Names, Price, SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention};
 
 use super::{Course, Difference};
@@ -46,6 +46,18 @@ pub struct BaselineView {
 }
 
 impl BaselineView {
+    /// The same view with this price in its rows of GPU-hours.
+    #[must_use]
+    pub fn priced(mut self, price: Option<Price>) -> Self {
+        let [shown, other] = self.courses();
+        for priced in tally_rows(&shown.tally, Some(&other.tally), price) {
+            if let Some(row) = self.rows.iter_mut().find(|row| row.name == priced.name) {
+                *row = priced;
+            }
+        }
+        self
+    }
+
     /// Words the difference that `act` has made.
     pub fn of(
         fleet: &Fleet,
@@ -111,7 +123,7 @@ impl BaselineView {
                 counted(course.own_jobs.into(), "job")
             );
         }
-        let tally = tally_rows(&shown.tally, Some(&other.tally));
+        let tally = tally_rows(&shown.tally, Some(&other.tally), None);
         rows.extend(tally.into_iter().take(3).filter(|row| row.shown != "0" || row.other != "0"));
         if shown.failed + other.failed > 0 {
             rows.push(row("failed jobs", "Jobs that have failed since the start of the run.", |course| {

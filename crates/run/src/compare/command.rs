@@ -122,6 +122,7 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
         add(&["--grace", &duration::print(queues.grace())]);
     }
     subject.source().scenario.services().iter().for_each(|service| add(&["--service", &service.to_string()]));
+    subject.source().scenario.price().iter().for_each(|price| add(&["--price", &price.to_string()]));
     if subject.is_scaled() {
         add(&["--scale"]);
     }

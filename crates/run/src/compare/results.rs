@@ -68,7 +68,7 @@ pub struct Plot {
 }
 
 /// The first decision in which a variant differs from the first one.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Decision {
     pub words: String,
     /// Its moment in microseconds, and its job; none if there is no such decision.
@@ -143,7 +143,7 @@ impl Results {
             plots: charts.iter().map(|chart| plot_from(chart, from)).collect(),
             from_micros: from.as_micros(),
             until_micros: charts.first().map_or(0, |chart| chart.until.max(from).as_micros()),
-            decisions: std::mem::take(&mut work.decisions),
+            decisions: work.decisions.clone(),
         }
     }
 }

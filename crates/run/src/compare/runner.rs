@@ -18,7 +18,7 @@ use switchyard_experiment::site_files::{Fitted, fit};
 use switchyard_experiment::trial::Trial;
 use switchyard_experiment::waits::{GroupWaits, JobSize};
 use switchyard_experiment::{chart, csv, report};
-use switchyard_model::{FleetSpec, Names, SimTime};
+use switchyard_model::{FleetSpec, Names, Price, SimTime};
 use switchyard_scheduler::metrics::{Curves, CutOff, Series};
 use switchyard_scheduler::queues::Queues;
 use switchyard_scheduler::{Conditions, Overrun, ReplayOptions, Run, StepwiseReplay};
@@ -38,6 +38,8 @@ pub enum Request {
     /// The next replay of this plan.
     Next(Plan),
     Save(Download),
+    /// Changes the price in the results, without running anything again.
+    Reprice(Option<Price>),
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -48,6 +50,8 @@ pub enum Reply {
     Calibrating,
     /// The last one is.
     Done(Box<Results>),
+    /// The results with the new price, if all runs are done.
+    Repriced(Option<Box<Results>>),
     File(Download, String),
 }
 
@@ -73,6 +77,11 @@ impl Runner {
             self.work.as_mut().ok_or("nothing has run yet")?.as_mut().map_err(|error| error.clone())?;
         let reply = match *request {
             Request::Next(_) => advance(work, &mut self.plain, &self.subject),
+            Request::Reprice(price) => {
+                self.subject.set_price(price);
+                let is_done = work.trials.iter().map(Vec::len).sum::<usize>() >= work.plan.runs();
+                Ok(Reply::Repriced(is_done.then(|| work.results(&self.subject))))
+            }
             Request::Save(download) => {
                 work.file(&self.subject, download).map(|text| Reply::File(download, text))
             }
@@ -110,7 +119,7 @@ fn advance(work: &mut Work, plain: &mut Option<Work>, subject: &Subject) -> Outc
             work.check = check;
         }
     }
-    Ok(Reply::Done(Box::new(Results::of(work))))
+    Ok(Reply::Done(work.results(subject)))
 }
 
 /// A comparison as far as it has come. Of a schedule only figures stay, and curves for the first workload.
@@ -336,6 +345,12 @@ impl Work {
             trials.push(trial);
         }
         Ok(done + 1 >= self.plan.runs())
+    }
+
+    fn results(&mut self, subject: &Subject) -> Box<Results> {
+        let price = subject.source().scenario.price();
+        self.trials.iter_mut().flatten().for_each(|trial| trial.set_price(price));
+        Box::new(Results::of(self))
     }
 
     fn file(&self, subject: &Subject, download: Download) -> Outcome<String> {

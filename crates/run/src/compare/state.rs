@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::{CompareIntent, Download};
 use switchyard_actions::words::{counted, grouped};
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, Price, SimTime};
 use switchyard_workload::LimitModel;
 
 use super::command::{self, FLEET_FILE, JOBS_FILE};
@@ -23,6 +23,8 @@ pub enum Effect {
     Repeat(Plan),
     /// Ask the worker for a file.
     Fetch(Download),
+    /// Tell the worker the new price.
+    Reprice(Option<Price>),
     Save {
         name: String,
         mime: &'static str,
@@ -57,11 +59,17 @@ enum Phase {
 pub struct CompareState {
     setup: Setup,
     phase: Phase,
+    /// The scene's price, which applies to whichever jobs are chosen.
+    price: Option<Price>,
 }
 
 impl Default for CompareState {
     fn default() -> Self {
-        CompareState { setup: Setup::new(Subject::of(&RunSource::yard(None, 0))), phase: Phase::Idle }
+        CompareState {
+            setup: Setup::new(Subject::of(&RunSource::yard(None, 0))),
+            phase: Phase::Idle,
+            price: None,
+        }
     }
 }
 
@@ -71,6 +79,17 @@ impl CompareState {
         let yard = RunSource::yard(None, scene.scenario.seed);
         let subjects = [scene, &yard].into_iter().chain(dropped).map(Subject::of).collect();
         self.change(|setup| setup.offer(subjects));
+        // A worker that stays still has the old price, which only `set_price` corrects.
+        if !self.needs_worker() {
+            self.price = scene.scenario.price();
+        }
+    }
+
+    /// The scene's price may have changed. Results that are there or on their way follow it.
+    pub fn set_price(&mut self, price: Option<Price>) -> Option<Effect> {
+        let is_new = std::mem::replace(&mut self.price, price) != price;
+        self.setup.subject.set_price(price);
+        (is_new && self.needs_worker()).then_some(Effect::Reprice(price))
     }
 
     /// What a link says of the tab: nothing while it is closed and as it began, or about a trace that the scene does not show.
@@ -170,6 +189,7 @@ impl CompareState {
     }
 
     fn start(&mut self, plan: Plan) -> Effect {
+        self.setup.subject.set_price(self.price);
         self.phase = Phase::Running { plan: plan.clone(), done: 0 };
         Effect::Start(self.setup.subject.source().clone(), plan)
     }
@@ -194,6 +214,10 @@ impl CompareState {
                 let headline = results.headline.clone();
                 self.phase = Phase::Done { plan: plan.clone(), results: results.into() };
                 Some(Effect::Announce(headline))
+            }
+            (Ok(Reply::Repriced(Some(repriced))), Phase::Done { results, .. }) => {
+                *results = repriced.into();
+                None
             }
             (Ok(Reply::File(download, text)), Phase::Done { plan, .. }) => {
                 let (name, mime) = file_name(plan, download);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_experiment::replay::has_teams;
-use switchyard_model::{FleetSpec, SimTime};
+use switchyard_model::{FleetSpec, Price, SimTime};
 use switchyard_scheduler::queues::Queues;
 use switchyard_scheduler::{Conditions, NamedPolicy, Policy};
 use switchyard_sim::{Command, Environment, Intervention, Scenario, WorkloadSource};
@@ -40,6 +40,13 @@ impl Subject {
         })
     }
 
+    /// The price is only reported, so the subject stays [the same](Self::is).
+    pub(super) fn set_price(&mut self, price: Option<Price>) {
+        if self.0.scenario.price() != price {
+            self.0.scenario = self.0.scenario.clone().with_price(price);
+        }
+    }
+
     /// The same with another policy, if it has one of that name.
     pub fn under(mut self, policy: &str) -> Self {
         if self.policy(policy).is_ok() {
@@ -61,7 +68,7 @@ impl Subject {
         let (a, b) = (&self.0.scenario, &other.0.scenario);
         let same_jobs = self.0.files().eq(other.0.files()) && (self.has_files() || a.seed == b.seed);
         same_jobs
-            && a.workload == b.workload
+            && (a.workload == b.workload || a.clone().with_price(b.price()).workload == b.workload)
             && a.fleet == b.fleet
             && a.policies == b.policies
             && a.queues() == b.queues()

@@ -20,6 +20,7 @@ use switchyard_actions::cluster_plan::{ClusterPlan, MOST_NODES};
 use switchyard_experiment::settings::{FrontEnd, JobOrigin, PolicySpec, Setting, table};
 use switchyard_experiment::what_if::{Change, Cluster, Mix};
 use switchyard_fabric::Hardware;
+use switchyard_model::Price;
 use switchyard_scheduler::Policy;
 use switchyard_workload::LoadScale;
 
@@ -237,6 +238,13 @@ impl Planner {
             Ok(()) => self.invalid.remove(key),
             Err(problem) => self.invalid.insert(key, (text.to_owned(), problem)),
         };
+    }
+
+    /// Follows a price that was changed outside the form.
+    pub fn set_price(&mut self, price: Option<Price>) {
+        self.plan.spec.price = price;
+        self.invalid.remove(table::PRICE.key);
+        self.restart();
     }
 
     pub fn ask(&mut self, question: &str) {

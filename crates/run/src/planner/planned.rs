@@ -346,6 +346,7 @@ impl RunSource {
         // A question may turn failures or checkpoints on, and then needs their times.
         plan.spec.apply_to_conditions(&mut cluster.conditions);
         cluster.conf_policy = self.policy(OF_CONF).ok();
+        cluster.price = self.scenario.price();
         cluster.grants_preemption = self.grants_preemption();
         cluster.speedup = plan.spec.speedup.clone().unwrap_or_default();
         let reliability = plan.reliability();

@@ -117,7 +117,9 @@ impl Experiment<'_> {
         Ok(Trial {
             never: first_never
                 .map(|(job, reason)| notes::never_started(&job.to_string(), reason, pods.is_some())),
-            ..wanted.trial(&replayed, &self.fleet, &workload.jobs, options)
+            ..wanted
+                .trial(&replayed, &self.fleet, &workload.jobs, options)
+                .priced(self.machine_options.spec.price)
         })
     }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_actions::words::{counted, grouped, span, unit, units_of};
-use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
+use switchyard_model::{JobId, NodeId, SimDuration, SimTime, with_cost};
 use switchyard_sim::{JobState, World};
 
 use super::caption::{Cost, Tone};
@@ -91,7 +91,13 @@ pub(crate) fn hours(amount: f64) -> String {
 
 /// `9.1 GPU-hours`.
 pub(super) fn lost_work(world: &World, victims: &[Victim]) -> String {
-    format!("{} {}-hours", hours(lost_hours(world, victims)), unit(world.fleet()))
+    let lost = lost_hours(world, victims);
+    format!("{} {}", hours(lost), hours_unit(world, lost))
+}
+
+/// What follows this many hours of the cluster's main resource: `GPU-hours`, or `GPU-hours ($27.30)` with a price.
+pub(crate) fn hours_unit(world: &World, hours: f64) -> String {
+    with_cost(&format!("{}-hours", unit(world.fleet())), hours, world.price())
 }
 
 /// Tenths of a minute, so that a reader who multiplies gets the GPU-hours that are shown.
@@ -135,7 +141,7 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
     Some(Cost {
         label: "Lost work",
         value: hours(lost),
-        unit: format!("{unit}-hours"),
+        unit: hours_unit(world, lost),
         detail,
         about: "The work that the affected jobs had done since their last checkpoint. Without checkpoints, all of their work is lost.",
         tone: Tone::Bad,

@@ -25,7 +25,7 @@ pub use anchor::{anchor_bounds, close_up_bounds, lit_bounds, scenery_bounds};
 pub use caption::{Anchor, Caption, Cost, Focus, Note, Offer, Shot, Tone, Topic};
 pub(crate) use election::{control_plane, is_asking_for_votes, majority, status_of, tally};
 pub use headline::{headline, inside_node};
-pub(crate) use losses::{has_checkpoints, hours, whole_minutes};
+pub(crate) use losses::{has_checkpoints, hours, hours_unit, whole_minutes};
 pub use narrator::{Narrator, Reader};
 pub use scenario::scenario_caption;
 pub use scheduling::ringed;

@@ -9,7 +9,7 @@ use switchyard_run::baseline::BaselineView;
 use switchyard_sim::World;
 
 use super::caption::{Caption, Cost, Offer, Tone, Topic};
-use super::losses::hours;
+use super::losses::{hours, hours_unit};
 use crate::layout::lane::lane_blocks;
 use crate::scene_state::SceneState;
 
@@ -124,7 +124,7 @@ pub(super) fn stranded(world: &World) -> Option<Cost> {
     (time >= LEAST_HOURS && kubernetes::is_in_force(world)).then(|| Cost {
         label: "Allocated but idle",
         value: hours(time),
-        unit: format!("{unit}-hours"),
+        unit: hours_unit(world, time),
         detail: format!("{} held right now", counted(stranded.units.into(), unit)),
         about: "A pod holds its GPUs once it is bound, but its job does no work until all of its pods are bound.",
         tone: Tone::Bad,

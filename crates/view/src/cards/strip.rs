@@ -4,7 +4,7 @@ use switchyard_actions::words::{counted, day, minute, unit};
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::{StretchKind, World};
 
-use crate::captions::{has_checkpoints, hours, whole_minutes};
+use crate::captions::{has_checkpoints, hours, hours_unit, whole_minutes};
 
 /// The strip reaches at least this far into the future, unless the job ends before.
 const LEAST_AHEAD: SimDuration = SimDuration::from_secs(1_800);
@@ -63,9 +63,9 @@ impl StripCard {
         });
         let title = if lost > 0.0 {
             format!(
-                "Job {name} lost {} {}-hours in {}",
+                "Job {name} lost {} {} in {}",
                 hours(lost),
-                unit(world.fleet()),
+                hours_unit(world, lost),
                 counted(strip.interruptions.max(1).into(), "interruption")
             )
         } else {

@@ -1,5 +1,6 @@
 //! A world's schedule and figures as CSV, by the writers of the command line.
 
+use switchyard_experiment::cost::PRICE_KEY;
 use switchyard_experiment::csv;
 use switchyard_experiment::figure::usual_slowdown;
 use switchyard_experiment::trial::Trial;
@@ -63,11 +64,12 @@ fn cpu_utilization(world: &World, mut run: Run) -> f64 {
 fn ledger_columns(world: &World, ledger: &UsageLedger) -> Vec<(String, String)> {
     let mut columns =
         vec![("ledger_resource".to_owned(), Resource::main(&world.fleet().capacity()).name().to_owned())];
-    let times = [("capacity", ledger.capacity)]
+    let times: Vec<_> = [("capacity", ledger.capacity)]
         .into_iter()
         .chain(ledger.parts())
-        .chain([("cut_off", ledger.cut_off.time)]);
-    columns.extend(times.map(|(key, time)| (format!("{key}_h"), time.as_hours_f64().to_string())));
+        .chain([("cut_off", ledger.cut_off.time)])
+        .collect();
+    columns.extend(times.iter().map(|(key, time)| (format!("{key}_h"), time.as_hours_f64().to_string())));
     columns.push(("cut_off_share".to_owned(), ledger.cut_off.share().to_string()));
     let jobs = ledger.jobs;
     let counts = [
@@ -79,6 +81,11 @@ fn ledger_columns(world: &World, ledger: &UsageLedger) -> Vec<(String, String)> 
         ("requeues", jobs.requeued),
     ];
     columns.extend(counts.map(|(key, count)| (key.to_owned(), count.to_string())));
+    if let Some(price) = world.price() {
+        columns.push((PRICE_KEY.to_owned(), price.to_string()));
+        let costs = times.iter().map(|(key, time)| (key, price.cost(time.as_hours_f64())));
+        columns.extend(costs.map(|(key, cost)| (format!("{key}_usd"), cost.to_string())));
+    }
     columns
 }
 

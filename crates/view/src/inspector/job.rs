@@ -18,6 +18,7 @@ use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, StretchKind, Wo
 
 use super::caption::{DETAIL_CHARS, HEADLINE_CHARS, fits};
 use super::{FreeBars, InspectorView, Tone, act, command_act};
+use crate::captions::hours_unit;
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
     let mut view = InspectorView::new(world, Thing::Job(job));
@@ -50,7 +51,7 @@ fn lost_work(world: &World, job: JobId, view: &mut InspectorView) {
         1..1_000 => format!("{}.{}", tenths / 10, tenths % 10),
         _ => grouped((tenths + 5) / 10),
     };
-    let amount = format!("{hours} {}-hours", unit(world.fleet()));
+    let amount = format!("{hours} {}", hours_unit(world, lost.as_hours_f64()));
     let sentence = format!("It lost {amount} of work when it was interrupted.");
     let both = format!("{} {sentence}", view.detail);
     if fits(&both, DETAIL_CHARS) {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::NowIntent;
 use switchyard_experiment::text::{capital, quoted};
-use switchyard_model::{JobId, SimDuration};
+use switchyard_model::{JobId, Price, SimDuration};
 use switchyard_sim::Intervention;
 
 use super::{Answer, Change, ChangeKind, LiveCluster, NowView, Question, Step, acts};
@@ -21,6 +21,7 @@ pub struct NowState {
     view: NowView,
     job: Option<JobId>,
     effort: u32,
+    price: Option<Price>,
     /// Those made in the scene or the terminal.
     acts: Vec<Change>,
     /// What the worker is busy with, and what it last answered or failed at.
@@ -56,6 +57,11 @@ impl NowState {
             _ => {}
         }
         view.problem.clone()
+    }
+
+    /// Returns whether that changes the price.
+    pub fn set_price(&mut self, price: Option<Price>) -> bool {
+        std::mem::replace(&mut self.price, price) != price
     }
 
     /// The tab tells about the job that is selected in the scene.
@@ -95,6 +101,7 @@ impl NowState {
             what_ifs: if changes.is_empty() { Vec::new() } else { vec![changes] },
             rows: ROWS,
             effort: self.effort,
+            price: self.price,
             ..Question::default()
         }
     }
@@ -166,6 +173,7 @@ impl NowState {
         }
         words.extend((!policy.is_empty()).then(|| format!("--policy {}", quoted(&policy.join("+")))));
         words.extend((self.effort > 1).then(|| format!("--effort {}", self.effort)));
+        words.extend(self.price.map(|price| format!("--price {price}")));
         Some(words.join(" "))
     }
 }

@@ -222,6 +222,7 @@ fn baseline(
         // A slurm.conf whose scheduler isn't supported can still describe the nodes.
         conf_policy: options.conf().and_then(|conf| policy_of(conf).ok()).map(|(policy, _)| policy),
         has_default_repair: spec.repair.is_none() && spares.is_none(),
+        price: spec.price,
         speedup: spec.speedup.unwrap_or_default(),
         ..Cluster::new(fleet_spec, site, policy, conditions)
     };

@@ -68,7 +68,7 @@ pub(super) fn trials(
         let replayed = replay_under(&fleet, &workload, None, &cluster.policy, options, &cluster.conditions)?;
         let wanted =
             Wanted { metrics: args.metrics, curves: args.html.is_some() && run == 0, teams, waits: false };
-        Ok::<_, Failure>(wanted.trial(&replayed, &fleet, &workload.jobs, metrics))
+        Ok::<_, Failure>(wanted.trial(&replayed, &fleet, &workload.jobs, metrics).priced(side.price))
     };
     let mut progress = Runs::new(sides.len() * study.seeds.len());
     let of_side = |side| {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_experiment::text::listed;
 use switchyard_experiment::trial::QueueNotes;
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, Price, SimTime, dollars, with_cost};
 use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
 use switchyard_workload::kubernetes::QueuedJob;
 
@@ -136,6 +136,9 @@ pub struct TeamCost {
     pub preempted: [usize; 2],
     /// The work that those pods had done.
     pub lost_gpu_hours: [f64; 2],
+    /// What that work costs, if there is a price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lost_usd: Option<[f64; 2]>,
     /// Preemptions in the whole forecast, as a mean over its runs.
     pub mean_preemptions: [f64; 2],
     /// The mean remaining wait of its jobs, including running ones that are preempted.
@@ -163,7 +166,12 @@ impl TeamCost {
             self.team.to_string(),
             pair(self.started.map(|count| count.to_string())),
             pair(self.preempted.map(|count| count.to_string())),
-            pair(self.lost_gpu_hours.map(|lost| hours(lost, "<"))),
+            pair([0, 1].map(|side| match (self.lost_gpu_hours[side], self.lost_usd) {
+                (lost, Some(costs)) if lost > 0.0 => {
+                    format!("{} ({})", hours(lost, "<"), dollars(costs[side]))
+                }
+                (lost, _) => hours(lost, "<"),
+            })),
             span(switchyard_model::SimDuration::from_secs(after)),
             wait_change(after as i64 - before as i64),
         ]
@@ -171,9 +179,11 @@ impl TeamCost {
 
     /// The same row as a line of text.
     pub fn sentence(&self) -> String {
-        let [team, started, preempted, lost, wait, change] = self.cells();
+        let [team, started, preempted, lost, wait, change] =
+            TeamCost { lost_usd: None, ..self.clone() }.cells();
+        let cost = self.lost_usd.map(|[_, cost]| format!(" ({})", dollars(cost))).unwrap_or_default();
         format!(
-            "{team}: {started} started, {preempted} preempted, {lost} GPU-hours lost, mean wait {wait} ({change})."
+            "{team}: {started} started, {preempted} preempted, {lost} GPU-hours lost{cost}, mean wait {wait} ({change})."
         )
     }
 }
@@ -221,8 +231,12 @@ impl QueuedCluster<'_> {
             let changed = Case::of(self.live, changes).ok()?;
             let kind = self.kind_in(&changed)?;
             let after = self.explained((&changed, kind)).ok()?;
-            let teams = self.team_costs([&before, &after.outcome], [findings.runs, runs]);
-            let mut summary = self.summary(&teams, &after.outcome, [findings.runs, runs]);
+            let (mut teams, price) =
+                (self.team_costs([&before, &after.outcome], [findings.runs, runs]), findings.question.price);
+            for team in &mut teams {
+                team.lost_usd = price.map(|price| team.lost_gpu_hours.map(|lost| price.cost(lost)));
+            }
+            let mut summary = self.summary(&teams, &after.outcome, [findings.runs, runs], price);
             if changed.reclaim == Some(true)
                 && teams.iter().all(|team| team.preempted[0] == team.preempted[1])
             {
@@ -275,11 +289,18 @@ impl QueuedCluster<'_> {
         teams.into_iter().map(finish).collect()
     }
 
-    fn summary(self, teams: &[TeamCost], at_once: &Played, [baseline, runs]: [&[Played]; 2]) -> String {
+    fn summary(
+        self,
+        teams: &[TeamCost],
+        at_once: &Played,
+        [baseline, runs]: [&[Played]; 2],
+        price: Option<Price>,
+    ) -> String {
         let started: usize = teams.iter().map(|team| team.started[1]).sum();
         let victims = at_once.records.iter().filter(|(_, record)| record.preemptions > 0).map(|(job, _)| job);
         let (preempted, victims) = (victims.clone().count(), self.names(victims, "and"));
-        let lost = hours(teams.iter().map(|team| team.lost_gpu_hours[1]).sum(), "less than ");
+        let lost = teams.iter().map(|team| team.lost_gpu_hours[1]).sum();
+        let lost = with_cost(&format!("{} GPU-hours", hours(lost, "less than ")), lost, price);
         let starts = match started {
             0 => "no pending job starts".to_owned(),
             1 => "1 job starts".to_owned(),
@@ -287,12 +308,10 @@ impl QueuedCluster<'_> {
         };
         let mut text = match preempted {
             0 => format!("Immediate effect: {starts} and no job is preempted."),
-            1 => format!(
-                "Immediate effect: {starts} and job {victims} is preempted, losing {lost} GPU-hours of work."
-            ),
-            _ => format!(
-                "Immediate effect: {starts} and jobs {victims} are preempted, losing {lost} GPU-hours of work."
-            ),
+            1 => format!("Immediate effect: {starts} and job {victims} is preempted, losing {lost} of work."),
+            _ => {
+                format!("Immediate effect: {starts} and jobs {victims} are preempted, losing {lost} of work.")
+            }
         };
         let [before, after] =
             [0, 1].map(|side| teams.iter().map(|team| team.mean_preemptions[side]).sum::<f64>());
