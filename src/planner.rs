@@ -1,4 +1,4 @@
-//! Connects the New cluster form with its web worker, the visitor's files, downloads and the run that it starts.
+//! Connects the New cluster form with its web workers, the visitor's files, downloads and the run that it starts.
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
@@ -7,7 +7,8 @@ use switchyard_actions::intent::{File, Intent, PlannerIntent};
 use switchyard_actions::sizes::FIRST_MOMENT;
 use switchyard_model::{Price, SimTime};
 use switchyard_panels::new_cluster_ui;
-use switchyard_run::planner::{Answer, Planner, PlannerView, Question, Refusal, Stage, answer};
+use switchyard_run::planner::parallel::{Answerer, Dispatcher, News, Reply, Request, worker_count};
+use switchyard_run::planner::{Planner, PlannerView, Question, Refusal, Stage};
 use switchyard_run::run_source::{CalibrationChoice, RunSource};
 use switchyard_view::announce::Topic;
 use switchyard_view::export::Export;
@@ -23,25 +24,56 @@ use crate::modes::{NewClusterForm, SwitchState};
 use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
-use crate::worker::{Interim, Post, Service, Worker};
+use crate::worker::{Post, Service, Worker};
 
-/// A worker starts once the form has been left alone for this long, so that typing or dragging doesn't start dozens.
+/// Workers start once the form has been left alone for this long, so that typing or dragging doesn't start dozens.
 const SETTLE_SECS: f64 = 0.3;
 
-/// The worker's end.
-pub(crate) struct WhatIf(RunSource);
+/// Preliminary answers appear after this long, so that a quick answer doesn't flicker.
+const PRELIMINARY_SECS: f64 = 1.0;
 
-impl Service for WhatIf {
+impl Service for Answerer {
     const NAME: &str = "what-if";
-    type Request = String;
-    type Reply = Answer;
+    type Request = Request;
+    type Reply = Reply;
 
     fn for_run(source: RunSource) -> Result<Self, String> {
-        Ok(WhatIf(source))
+        Ok(Answerer::new(&source))
     }
 
-    fn reply(&mut self, question: String, post: Post<'_>) -> Result<Answer, String> {
-        answer(&self.0, &question.parse()?, &mut |share| post(Interim::Progress(share)))
+    fn reply(&mut self, request: Request, _: Post<'_>) -> Result<Reply, String> {
+        self.handle(request)
+    }
+}
+
+/// The workers that answer one question. Dropping it ends them all.
+struct Pool {
+    workers: Vec<Worker<Answerer>>,
+    dispatcher: Dispatcher,
+    /// In seconds.
+    started: f64,
+}
+
+impl Pool {
+    fn start(browser: &Browser, source: &RunSource, question: &Question, now: f64) -> Pool {
+        let count = worker_count(source, browser.cores());
+        let workers = (0..count).map(|_| Worker::start(browser, source)).collect();
+        Pool { workers, dispatcher: Dispatcher::new(question, count), started: now }
+    }
+
+    /// Takes all replies, and sends the requests that follow from them.
+    fn exchange(&mut self, now: f64) -> Option<News> {
+        let mut news = None;
+        for reply in self.workers.iter().flat_map(|worker| std::iter::from_fn(|| worker.receive())) {
+            news = self.dispatcher.receive(reply).or(news);
+            if let Some(News::Done(_)) = news {
+                return news;
+            }
+        }
+        for (worker, request) in self.dispatcher.requests(now - self.started >= PRELIMINARY_SECS) {
+            self.workers[worker].send(&request);
+        }
+        news
     }
 }
 
@@ -51,8 +83,8 @@ pub(crate) struct Planning {
     form: Option<Form>,
     /// While the form is open.
     view: Option<PlannerView>,
-    worker: Option<Worker<WhatIf>>,
-    /// When the next worker starts, in seconds.
+    pool: Option<Pool>,
+    /// When the next workers start, in seconds.
     due: Option<f64>,
     linked: Option<Question>,
     /// The replay and the calibration of the replay check that the visitor is coming from.
@@ -162,41 +194,62 @@ fn update(
     }
 
     let (planner, now) = (&mut form.planner, time.elapsed_secs_f64());
-    if form.answering.replace(planner.revision()) != Some(planner.revision()) {
-        (planning.worker, planning.due, changed) = (None, Some(now + SETTLE_SECS), true);
+    let answered = form.answering.replace(planner.revision());
+    if answered != Some(planner.revision()) {
+        // A form that has just opened has nothing to wait for.
+        let due = now + answered.map_or(0.0, |_| SETTLE_SECS);
+        (planning.pool, planning.due, changed) = (None, Some(due), true);
     }
     if planning.due.take_if(|due| *due <= now).is_some()
         && let Some((source, question)) = planner.work()
     {
-        planning.worker.insert(Worker::start(&out.browser, &source)).send(&question.to_string());
+        planning.pool = Some(Pool::start(&out.browser, &source, &question, now));
     }
-    if let Some(share) = planning.worker.as_ref().and_then(Worker::progress) {
+    if let Some(pool) = planning.pool.as_mut().filter(|_| planner.is_working()) {
+        let (news, share) = (pool.exchange(now), pool.dispatcher.progress());
         planner.progress(share);
         if let Some(PlannerView { stage: Stage::Working(shown), .. }) = &mut planning.view {
             *shown = share;
         }
+        if let Some(news) = news {
+            let has_answer = planning.view.as_ref().is_some_and(|view| view.preliminary.is_some());
+            take_news(news, has_answer, planner, &mut out);
+            changed = true;
+        }
     }
-    if let Some(reply) = planning.worker.as_ref().and_then(Worker::receive) {
-        let words = reply
-            .as_ref()
-            .map_or_else(String::clone, |answer| format!("{} {}", answer.headline, answer.detail));
-        out.announcements.write(Announce(Topic::Answer, words));
-        planner.receive(reply);
-        changed = true;
-    }
-    planning.worker.take_if(|_| !planner.is_working());
+    planning.pool.take_if(|_| !planner.is_working());
     if changed {
         planning.view = Some(planner.view());
     }
-    if changed || planning.due.is_some() || planning.worker.is_some() {
+    if changed || planning.due.is_some() || planning.pool.is_some() {
         redraw.wake();
     }
     extras.set("planner", || exported(planner, planning.view.as_ref()));
 }
 
+/// A screen reader gets the first preliminary answer and the final one.
+fn take_news(news: News, has_answer: bool, planner: &mut Planner, out: &mut Outputs) {
+    match news {
+        News::Preliminary(preliminary) => {
+            if !has_answer {
+                let words = format!("{} {}", preliminary.warning(), preliminary.answer.headline);
+                out.announcements.write(Announce(Topic::Answer, words));
+            }
+            planner.receive_preliminary(preliminary);
+        }
+        News::Done(reply) => {
+            let words = reply
+                .as_ref()
+                .map_or_else(String::clone, |answer| format!("{} {}", answer.headline, answer.detail));
+            out.announcements.write(Announce(Topic::Answer, words));
+            planner.receive(reply);
+        }
+    }
+}
+
 fn close(mut planning: ResMut<Planning>, mut simulation: ResMut<Simulation>) {
     planning.view = None;
-    planning.worker = None;
+    planning.pool = None;
     planning.due = None;
     if let Some(form) = &mut planning.form {
         form.answering = None;
@@ -258,9 +311,12 @@ fn exported(planner: &Planner, view: Option<&PlannerView>) -> Value {
         Stage::Refused(why) => ("refused", why.as_str(), None),
         Stage::Done(answer) => ("done", answer.headline.as_str(), Some(answer)),
     };
+    let preliminary = view.preliminary.as_ref().map(|preliminary| {
+        json!({ "runs": preliminary.runs, "total_runs": preliminary.total_runs, "words": preliminary.answer.headline })
+    });
     json!({
         "stage": stage, "words": words, "answer": answer, "question": view.questions.current, "cluster": view.totals,
-        "command": planner.command(),
+        "command": planner.command(), "preliminary": preliminary,
     })
 }
 

@@ -58,6 +58,8 @@ pub(crate) trait Platform: Send + Sync {
     fn set_timeout(&self, millis: u32, callback: Box<dyn FnOnce() + Send>) -> Timeout;
     /// Downloads a file of the site.
     fn fetch(&self, path: &str, done: Box<dyn FnOnce(Download)>);
+    /// How many workers can run at the same time.
+    fn cores(&self) -> usize;
     /// A failure to start arrives as a reply.
     fn start_worker(&self, service: &str, source: &RunSource) -> Box<dyn WorkerPort>;
 }

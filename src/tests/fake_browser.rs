@@ -129,6 +129,10 @@ impl Platform for FakeBrowser {
         done(std::fs::read(file).map_err(|_| "the server responded with status 404".to_owned()));
     }
 
+    fn cores(&self) -> usize {
+        2
+    }
+
     fn start_worker(&self, service: &str, source: &RunSource) -> Box<dyn WorkerPort> {
         let server = Server::start(service, &json(source), &mut contents_of(Some(source))).unwrap();
         WORKERS.with_borrow_mut(|workers| {

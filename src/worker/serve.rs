@@ -5,12 +5,12 @@ use switchyard_run::baseline::Replayer;
 use switchyard_run::compare::scoreboard::Scorer;
 use switchyard_run::compare::{Checker, Runner};
 use switchyard_run::import::Reader;
+use switchyard_run::planner::parallel::Answerer;
 use switchyard_run::run_source::RunSource;
 use switchyard_view::now::Forecaster;
 
 use super::{Post, Service, json, parse};
 use crate::classroom::service as classroom;
-use crate::planner::WhatIf;
 
 /// The contents of the files that are attached to a message. They are copied one at a time, because they can be large.
 type Files<'a> = &'a mut dyn Iterator<Item = Vec<u8>>;
@@ -41,7 +41,7 @@ impl Server {
             Checker::NAME => start::<Checker>(source),
             Scorer::NAME => start::<Scorer>(source),
             Forecaster::NAME => start::<Forecaster>(source),
-            WhatIf::NAME => start::<WhatIf>(source),
+            Answerer::NAME => start::<Answerer>(source),
             _ => Err(format!("unknown worker service {name}")),
         }
     }

@@ -25,6 +25,11 @@ async function script() {
   return blob;
 }
 
+/** How many workers can run at the same time. */
+export function cores() {
+  return navigator.hardwareConcurrency || 1;
+}
+
 /** @param {(Uint8Array | number)[]} files bytes, or the number of a stored file */
 function attached(files) {
   return files.map((file) => (typeof file === 'number' ? stored.get(file) : file));

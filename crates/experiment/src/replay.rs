@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, Outcome, SimTime, Site};
-use switchyard_queues::{Kind, Queues};
+use switchyard_queues::Queues;
 use switchyard_scheduler::metrics::{
     Curves, Goodput, Metrics, MetricsOptions, Resource, ResourceTime, Serving, UsageLedger,
 };
@@ -297,10 +297,10 @@ impl Replayed {
     fn of_finished(replay: StepwiseReplay<'_>) -> Replayed {
         let (ledger, goodput, stopped) = (replay.ledger(), replay.goodput(), replay.stopped());
         let queue_notes = replay.queue_scheduler().map(|scheduler| {
-            let original = replay.cluster().queues().scheduler().map(Kind::project);
+            let original = replay.cluster().queues().scheduler();
             QueueNotes {
                 unmodeled: scheduler.unmodeled().to_vec(),
-                translated_from: original.filter(|original| *original != scheduler.kind().project()),
+                translated_from: original.filter(|original| *original != scheduler.kind()),
                 eviction_loops: replay.eviction_loops().to_vec(),
             }
         });

@@ -89,6 +89,45 @@ impl TeamResult {
     }
 }
 
+/// Serializes teams with the fields that their JSON leaves out.
+pub(crate) mod all_fields {
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    use super::TeamResult;
+
+    type Fields = (String, [usize; 3], [Option<f64>; 4], bool, f64);
+
+    pub(crate) fn serialize<S: Serializer>(teams: &[TeamResult], serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(teams.iter().map(|team| -> Fields {
+            let counts = [team.jobs, team.never_started, team.preemptions];
+            let optional = [team.mean_wait_s, team.mean_to_last_start_s, team.mean_pending_s, team.lost_usd];
+            (team.team.to_string(), counts, optional, team.is_time_pending, team.lost_gpu_h)
+        }))
+    }
+
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Vec<TeamResult>, D::Error> {
+        let team =
+            |(name, [jobs, never_started, preemptions], optional, is_time_pending, lost_gpu_h): Fields| {
+                let [mean_wait_s, mean_to_last_start_s, mean_pending_s, lost_usd] = optional;
+                TeamResult {
+                    team: name.into(),
+                    jobs,
+                    never_started,
+                    mean_wait_s,
+                    mean_to_last_start_s,
+                    mean_pending_s,
+                    is_time_pending,
+                    preemptions,
+                    lost_gpu_h,
+                    lost_usd,
+                }
+            };
+        Ok(Vec::deserialize(deserializer)?.into_iter().map(team).collect())
+    }
+}
+
 /// What is reported for each team.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TeamMetric {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use switchyard_model::Price;
+use switchyard_queues::Kind;
 use switchyard_scheduler::metrics::{Curves, Definition, Goodput, Row, Serving, definition};
 use switchyard_scheduler::{
     EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
@@ -70,12 +71,12 @@ pub struct Shares {
 }
 
 /// What a reader must know about a run under Kueue, Volcano or KAI.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct QueueNotes {
     /// Settings that could change decisions but aren't modeled, as noun phrases.
     pub unmodeled: Vec<String>,
     /// The scheduler that the queues were written for, if it is another one.
-    pub translated_from: Option<&'static str>,
+    pub translated_from: Option<Kind>,
     pub eviction_loops: Vec<EvictionLoop>,
 }
 
@@ -87,7 +88,7 @@ impl QueueNotes {
 
     /// What `policy` made of another scheduler's queues, in a sentence.
     pub fn translation(&self, policy: &str) -> Option<String> {
-        self.translated_from.map(|original| {
+        self.translated_from.map(Kind::project).map(|original| {
             format!(
                 "The queues were written for {original}, so {policy} gets only their GPU quotas, borrowing limits and \
                  reclaim setting."

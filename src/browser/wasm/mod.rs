@@ -171,6 +171,10 @@ impl Platform for Shell {
         Box::new(gloo_timers::callback::Timeout::new(millis, callback))
     }
 
+    fn cores(&self) -> usize {
+        shell::cores()
+    }
+
     fn start_worker(&self, service: &str, source: &RunSource) -> Box<dyn WorkerPort> {
         Box::new(worker::Port::start(service, source))
     }

@@ -109,6 +109,7 @@ extern "C" {
     pub(super) fn progress(id: u32) -> Option<f32>;
     pub(super) fn receive(id: u32) -> Option<String>;
     pub(super) fn stop(id: u32);
+    pub(super) fn cores() -> usize;
 }
 
 #[wasm_bindgen]

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
 use switchyard_model::{Job, JobId, Oracle, Outcome, Price, Reliability, SimDuration, SimTime};
 use switchyard_scheduler::metrics::Resource;
 use switchyard_scheduler::{ReplayOptions, Run, SlowdownRule, Stopped};
@@ -16,7 +17,8 @@ use crate::replay::replay_under;
 use crate::teams::TeamResult;
 use crate::trial::QueueNotes;
 
-#[derive(Clone, Debug, PartialEq)]
+/// What an answer needs of one replay. Workers exchange it in a format without field names, so no field may be skipped.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Measures {
     pub jobs: usize,
     /// The metrics that apply to this run.
@@ -53,6 +55,7 @@ pub struct Measures {
     pub keeps_groups: bool,
     pub training: Option<Training>,
     /// Empty unless one side of the question has queues.
+    #[serde(with = "crate::teams::all_fields")]
     pub teams: Vec<TeamResult>,
     pub queue_notes: QueueNotes,
     /// Empty unless they are compared with the recorded waits.
@@ -67,7 +70,7 @@ pub(super) struct Wanted {
 }
 
 /// How the training run went.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Training {
     /// From its submission to its end, or until the replay stopped.
     pub secs: f64,

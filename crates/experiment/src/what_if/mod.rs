@@ -105,10 +105,32 @@ impl Study {
     /// # Errors
     /// When the change is impossible on this cluster, or a replay fails.
     pub fn answer(&self, question: &Question, executor: Executor<'_>) -> Result<Answer, String> {
+        self.conclude(question, true, executor)
+    }
+
+    /// The answer from the first `runs` seeds, without the search for a bottleneck.
+    ///
+    /// Each batch that it asks for is the beginning of the batch that [`answer`](Self::answer) asks for at that point. A search
+    /// for nodes would take another path with fewer seeds, so it has no preliminary answer.
+    pub fn preliminary(&self, question: &Question, runs: usize, executor: Executor<'_>) -> Option<Answer> {
+        if runs == 0 || matches!(question, Question::FewestNodes(_)) {
+            return None;
+        }
+        Study { seeds: self.seeds.get(..runs)?.to_vec(), ..self.clone() }
+            .conclude(question, false, executor)
+            .ok()
+    }
+
+    fn conclude(
+        &self,
+        question: &Question,
+        is_final: bool,
+        executor: Executor<'_>,
+    ) -> Result<Answer, String> {
         let (mut study, assumptions) = self.assuming(question)?;
         let check = study.calibrate(question, executor)?;
         let mut answer = match question {
-            Question::Change(change) => study.answer_change(change, executor),
+            Question::Change(change) => study.answer_change(change, is_final, executor),
             Question::FewestNodes(wait) => search::fewest_nodes(&study, *wait, executor),
             Question::BestCheckpoint => search::best_checkpoint(&study, executor),
         }?;
@@ -119,13 +141,17 @@ impl Study {
         })
     }
 
-    fn answer_change(&self, change: &Change, executor: Executor<'_>) -> Result<Answer, String> {
+    fn answer_change(
+        &self,
+        change: &Change,
+        is_final: bool,
+        executor: Executor<'_>,
+    ) -> Result<Answer, String> {
         let changed = self.cluster.changed(change)?;
-        let by_team = has_teams([&self.cluster.policy, &changed.policy]);
-        let before = self.measure_teams(&self.cluster, by_team, executor)?;
-        let after = self.measure_teams(&changed, by_team, executor)?;
-        let bottleneck = self.bottleneck(change, &changed, [&before, &after], executor)?;
-        Ok(Answer { bottleneck, ..conclusion::of_change(self, change, &changed, [&before, &after]) })
+        let both = self.measure_all(&[&self.cluster, &changed], executor)?;
+        let runs = [&both[0][..], &both[1]];
+        let bottleneck = if is_final { self.bottleneck(change, &changed, runs, executor)? } else { None };
+        Ok(Answer { bottleneck, ..conclusion::of_change(self, change, &changed, runs) })
     }
 
     /// The two clusters that an answer compares, unless it is from a search that found nothing.
@@ -204,7 +230,18 @@ impl Study {
         self.measure_teams(cluster, has_teams([&cluster.policy]), executor)
     }
 
-    /// The same, with results per team if `by_team` is set.
+    /// The same for several clusters, in one batch that goes seed by seed. Its beginning is then enough for a first answer.
+    fn measure_all(&self, sides: &[&Cluster], executor: Executor<'_>) -> Result<Vec<Vec<Measures>>, String> {
+        let wanted = Wanted { teams: has_teams(sides.iter().map(|side| &side.policy)), waits: false };
+        let replay = |index: usize| self.replay(sides[index % sides.len()], index / sides.len(), wanted);
+        let mut by_side = vec![Vec::new(); sides.len()];
+        for (index, run) in executor(sides.len() * self.seeds.len(), &replay)?.into_iter().enumerate() {
+            by_side[index % sides.len()].push(run);
+        }
+        Ok(by_side)
+    }
+
+    /// Like [`measure`](Self::measure), with results per team if `by_team` is set.
     fn measure_teams(
         &self,
         side: &Cluster,

@@ -152,11 +152,15 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
             "set the checkpoint write time first; if checkpoints take no time, the shortest interval is always best".to_owned()
         );
     }
-    let (metric, baseline) = (cost_metric(study), study.measure(&study.cluster, executor)?);
+    let intervals = INTERVALS.map(|minutes| SimDuration::from_secs(minutes * 60));
+    let mut clusters = vec![study.cluster.clone()];
+    for interval in intervals {
+        clusters.push(study.cluster.changed(&Change::Checkpoint(Some(interval)))?);
+    }
+    let mut all = study.measure_all(&clusters.iter().collect::<Vec<_>>(), executor)?;
+    let (metric, baseline) = (cost_metric(study), all.remove(0));
     let (mut tried, mut unfinished, mut awaits_repairs) = (Vec::new(), Vec::new(), false);
-    for interval in INTERVALS.map(|minutes| SimDuration::from_secs(minutes * 60)) {
-        let cluster = study.cluster.changed(&Change::Checkpoint(Some(interval)))?;
-        let runs = study.measure(&cluster, executor)?;
+    for (interval, runs) in intervals.into_iter().zip(all) {
         if stopped(&runs) == 0 {
             tried.push((interval, runs));
         } else {

@@ -1,10 +1,11 @@
 //! What if: the questions to choose from, and the progress or the answer.
 
 use egui::{
-    Align, Id, ProgressBar, Rect, Response, RichText, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType, vec2,
+    Align, Id, Label, Layout, ProgressBar, Rect, Response, RichText, Stroke, StrokeKind, Ui, WidgetInfo,
+    WidgetType, vec2,
 };
 use switchyard_actions::intent::{Intent, PlannerIntent};
-use switchyard_run::planner::{PlannerView, QuestionsView, Stage};
+use switchyard_run::planner::{PlannerView, Preliminary, QuestionsView, Stage};
 
 use super::answer::{answer_ui, extra_height};
 use super::fields::{choices_ui, control_height, text_ui};
@@ -19,8 +20,11 @@ const GAP: f32 = 6.0;
 
 /// The height that the answer needs, with the questions above it and its first notes below.
 pub(super) fn height(view: &PlannerView) -> f32 {
-    let Stage::Done(answer) = &view.stage else { return 316.0 };
-    316.0 + extra_height(answer)
+    match (&view.stage, &view.preliminary) {
+        (Stage::Done(answer), _) => 316.0 + extra_height(answer),
+        (_, Some(preliminary)) => 360.0 + extra_height(&preliminary.answer),
+        _ => 316.0,
+    }
 }
 
 pub(super) fn what_if_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
@@ -30,11 +34,13 @@ pub(super) fn what_if_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
         ui.label(RichText::new(text).font(medium_font(17.0)).color(UiColours::of(ui).muted));
         ui.add_space(12.0);
     };
+    if let (Stage::Working(share), Some(preliminary)) = (&view.stage, &view.preliminary) {
+        return preliminary_ui(ui, preliminary, *share, out);
+    }
     match &view.stage {
         Stage::Working(share) => {
             status(ui, "Replaying the same jobs with and without the change…");
-            ui.add(ProgressBar::new(*share).fill(UiColours::of(ui).info).desired_height(6.0))
-                .named(|| "What-if progress".to_owned());
+            progress_ui(ui, *share);
             ui.add_space(12.0);
             button_ui(ui, "Cancel", PlannerIntent::Cancel, out);
         }
@@ -45,6 +51,28 @@ pub(super) fn what_if_ui(ui: &mut Ui, view: &PlannerView, out: &mut Outbox) {
         Stage::Refused(why) => drop(ui.label(muted(ui, why).size(17.0))),
         Stage::Done(answer) => answer_ui(ui, answer, view.adopt.as_deref(), out),
     }
+}
+
+fn progress_ui(ui: &mut Ui, share: f32) {
+    ui.add(ProgressBar::new(share).fill(UiColours::of(ui).info).desired_height(6.0))
+        .named(|| "What-if progress".to_owned());
+}
+
+/// The warning and Cancel stay above the answer, so that they are in view however long it is.
+fn preliminary_ui(ui: &mut Ui, preliminary: &Preliminary, share: f32, out: &mut Outbox) {
+    ui.horizontal(|ui| {
+        let room = vec2(ui.available_width() - 90.0, chip_height(ui));
+        ui.allocate_ui_with_layout(room, Layout::left_to_right(Align::Center), |ui| {
+            ui.set_min_size(room);
+            let warning = RichText::new(preliminary.warning()).font(medium_font(14.0));
+            ui.add(Label::new(warning.color(UiColours::of(ui).warn)).wrap());
+        });
+        button_ui(ui, "Cancel", PlannerIntent::Cancel, out);
+    });
+    ui.add_space(4.0);
+    progress_ui(ui, share);
+    ui.add_space(10.0);
+    answer_ui(ui, &preliminary.answer, None, out);
 }
 
 fn button_ui(ui: &mut Ui, label: &str, intent: PlannerIntent, out: &mut Outbox) {

@@ -3,7 +3,7 @@
 use egui_kittest::Harness;
 use switchyard_panels::{Outbox, SetUp, Theme, new_cluster_ui};
 use switchyard_run::import::Import;
-use switchyard_run::planner::{Planner, PlannerView, answer};
+use switchyard_run::planner::{Planner, PlannerView, Preliminary, answer};
 use switchyard_run::run_source::RunSource;
 
 use crate::check::{SIZES, text_defects};
@@ -22,7 +22,16 @@ fn views() -> Vec<PlannerView> {
     for question in ["nodes=+8", "hardware=gb200-nvl72", "checkpoint=best", "p95-wait=1h"] {
         planner.ask(question);
         let (source, question) = planner.work().unwrap();
-        planner.receive(Ok(answer(&source, &question, &mut |_| {}).unwrap()));
+        let answer = answer(&source, &question).unwrap();
+        if question.to_string() == "nodes=+8" {
+            planner.receive_preliminary(Box::new(Preliminary {
+                answer: answer.clone(),
+                runs: 1,
+                total_runs: 10,
+            }));
+            views.push(planner.view());
+        }
+        planner.receive(Ok(answer));
         views.push(planner.view());
     }
     planner.set("restart", "soon").unwrap();

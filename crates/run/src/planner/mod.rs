@@ -3,6 +3,7 @@
 mod command;
 mod given;
 mod other;
+pub mod parallel;
 mod planned;
 mod preview;
 mod questions;
@@ -30,6 +31,7 @@ use other::OTHER_KEY;
 use recorded::CALIBRATE_KEY;
 
 pub use given::{FileChecksums, Given};
+pub use parallel::Preliminary;
 pub use planned::{Planned, Refusal};
 pub use preview::Preview;
 pub use switchyard_experiment::what_if::{Answer, Bar, Curve, Question, TeamChange};
@@ -60,6 +62,8 @@ pub struct Planner {
     /// As it was entered.
     question: String,
     stage: Stage,
+    /// The latest one, while the answer is being computed.
+    preliminary: Option<Box<Preliminary>>,
     /// Counts the changes that call for a new answer.
     revision: u64,
 }
@@ -88,6 +92,7 @@ impl Planner {
             calibration: None,
             question: FIRST_QUESTION.to_owned(),
             stage: Stage::Working(0.0),
+            preliminary: None,
             revision: 0,
         };
         planner.take_files(import);
@@ -172,6 +177,7 @@ impl Planner {
 
     fn restart(&mut self) {
         self.stage = Stage::Working(0.0);
+        self.preliminary = None;
         self.revision += 1;
     }
 
@@ -379,6 +385,10 @@ impl Planner {
         }
     }
 
+    pub fn receive_preliminary(&mut self, preliminary: Box<Preliminary>) {
+        self.preliminary = Some(preliminary);
+    }
+
     pub fn receive(&mut self, answer: Result<Answer, String>) {
         self.stage = match answer {
             Ok(mut answer) => {
@@ -427,24 +437,10 @@ impl Planner {
     }
 }
 
-/// Answers a question one replay after the other, and reports the share that is done after each.
+/// Answers a question one replay after the other. The page uses [`parallel`], which gives the same answer.
 ///
 /// # Errors
 /// When the question can't be asked of this run.
-pub fn answer(
-    source: &RunSource,
-    question: &Question,
-    progress: &mut dyn FnMut(f32),
-) -> Result<Answer, String> {
-    let study = source.study()?;
-    let (expected, mut done) = (study.expected_replays(question), 0);
-    study.answer(question, &mut |count, task| {
-        let run = |index| {
-            let measures = task(index);
-            done += 1;
-            progress(done as f32 / expected.max(done + 1) as f32);
-            measures
-        };
-        (0..count).map(run).collect()
-    })
+pub fn answer(source: &RunSource, question: &Question) -> Result<Answer, String> {
+    source.study()?.answer(question, &mut |count, task| (0..count).map(task).collect())
 }

@@ -3,7 +3,7 @@
 use switchyard_experiment::text::capital;
 
 use super::preview::Preview;
-use super::{Answer, Planner, TeamTable, questions, rows};
+use super::{Answer, Planner, Preliminary, TeamTable, questions, rows};
 use crate::slurm_conf::about;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -18,6 +18,8 @@ pub struct PlannerView {
     pub totals: String,
     pub questions: QuestionsView,
     pub stage: Stage,
+    /// Only while the stage is [`Stage::Working`].
+    pub preliminary: Option<Box<Preliminary>>,
     /// The button that copies the answer's change into the form.
     pub adopt: Option<String>,
     pub can_start: bool,
@@ -121,6 +123,7 @@ impl Planner {
                 .filter(|_| wrong.is_none())
                 .and_then(|change| questions::adopt_label(&change, &stage)),
             can_start: wrong.is_none(),
+            preliminary: self.preliminary.clone().filter(|_| matches!(stage, Stage::Working(_))),
             stage,
             groups,
             more,

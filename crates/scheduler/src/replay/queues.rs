@@ -16,7 +16,7 @@ use crate::check_queues;
 const MAX_NAMED: usize = 8;
 
 /// Jobs that kept evicting each other although nothing else happened.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[non_exhaustive]
 pub struct EvictionLoop {
     /// When it was first noticed.

@@ -22,7 +22,7 @@ fn assert_agree(
     fields.iter().for_each(|(key, text)| planner.set(key, text).unwrap());
     planner.ask(question);
     let (source, question) = planner.work().unwrap();
-    let mut on_page = answer(&source, &question, &mut |_| {}).unwrap();
+    let mut on_page = answer(&source, &question).unwrap();
     assert!(on_page.bars[0].values[0] > 0.0, "{on_page}");
 
     let folder = crate::common::scratch(test);

@@ -242,7 +242,7 @@ impl QueuedCluster<'_> {
             {
                 summary += &now.why_nothing_is_reclaimed();
             }
-            let translated_from = Some(self.kind().project()).filter(|own| *own != kind.project());
+            let translated_from = Some(self.kind()).filter(|own| *own != kind);
             if let Some(note) =
                 (QueueNotes { translated_from, ..QueueNotes::default() }).translation(kind.project())
             {
