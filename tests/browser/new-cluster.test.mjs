@@ -87,3 +87,70 @@ test('a kept run and a link with a question bring the form back', async (t) => {
   await visited.until('the kept run', (state) => state.digest === digest);
   assertNoErrors(visited);
 });
+
+/** Runs in the page. It claims three cores, and keeps the replies of what-if workers until `release` lets that many through. */
+function holdReplays() {
+  Object.defineProperty(navigator, 'hardwareConcurrency', { value: 3 });
+  /** @type {{ index: number, deliver: () => void }[]} */
+  let held = [];
+  let allowed = 0;
+  const release = (count = allowed) => {
+    allowed = count;
+    for (const { index, deliver } of held) if (index < allowed) deliver();
+    held = held.filter(({ index }) => index >= allowed);
+  };
+  Object.assign(window, { release });
+  window.Worker = class extends Worker {
+    /** @param {(event: MessageEvent) => void} receive */
+    set onmessage(receive) {
+      this.addEventListener('message', (event) => {
+        const index = typeof event.data === 'string' ? JSON.parse(event.data).Ok?.Replayed?.index : undefined;
+        held.push({ index: index ?? -1, deliver: () => receive(event) });
+        release();
+      });
+    }
+  };
+}
+
+test('an answer is preliminary until all runs are in, and Cancel ends all workers', async (t) => {
+  const hash = 'v=1&hardware=pcie&nodes=4&workload=training&run_days=2&load=90&failure_rate=200&checkpoint=4h&price=2.5&what_if=checkpoint:1h';
+  const visited = await visitReady(t, { hash, prepare: (page) => page.addInitScript(holdReplays) });
+  /** @param {number} count */
+  const release = (count) => visited.page.evaluate(`release(${count})`);
+  // Each run is one replay for each side.
+  await release(5);
+  await visited.untilText(/Preliminary answer, based on 2 of 10 runs/);
+  await visited.shot('what-if-preliminary');
+  assert.equal(visited.page.workers().length, 4);
+  await visited.press('Cancel');
+  await visited.until('no workers', ({ planner }) => planner?.stage === 'canceled' && !planner.preliminary && visited.page.workers().length === 0);
+
+  await release(Infinity);
+  await visited.press('Run again');
+  const planner = await answerTo(visited, 'checkpoint=1h');
+  assert.equal(planner.preliminary, null);
+  await visited.untilText(/At \$2\.50 per GPU-hour, the cluster costs \$1,920 a day/);
+  const [program, ...args] = [...CLI, ...planner.command.split(' ').slice(1).map((word) => word.replaceAll('\'', '')), '--json'];
+  const { stdout } = await promisify(execFile)(program, args, { cwd: CHECKOUT });
+  /** @param {string} text The page's JSON reader may change a number's last digit. */
+  const rounded = (text) => JSON.parse(text, (_, value) => (typeof value === 'number' ? value.toPrecision(12) : value));
+  assert.deepEqual(rounded(JSON.stringify(planner.answer)), rounded(stdout));
+  assertNoErrors(visited);
+});
+
+test('a price can be entered without restarting the run, and goes into its link', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&nodes=4&t=3600&paused=1&tab=charts' });
+  const { digest } = await visited.until('the first hour', (state) => state.now_micros === 3600e6);
+  await visited.fill('Price in dollars per GPU-hour', '2.5');
+  await visited.untilText(/Where 32\.0 GPU-hours \(\$80\.00\) went/);
+  await visited.shot('price-ledger');
+  assert.equal((await visited.state()).digest, digest);
+  const link = await linkOf(visited);
+  assert.match(link, /&price=2\.50&/);
+  await openLink(visited, 'v=1&nodes=1&t=0');
+  assert.equal((await openLink(visited, link)).digest, digest);
+  await visited.untilText(/\(\$80\.00\)/);
+  await visited.act({ set_price: null });
+  await visited.untilText(/Where 32\.0 GPU-hours went/);
+  assertNoErrors(visited);
+});

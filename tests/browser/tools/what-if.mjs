@@ -2,7 +2,7 @@
 // cargo xtask dist && node tests/browser/tools/what-if.mjs [LINK]     LINK is a fragment with a `what_if` key
 
 import { launch } from '../harness/browser.mjs';
-import { deferDrawing } from '../harness/clock.mjs';
+import { deferDrawing } from '../harness/drawing.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 

@@ -24,6 +24,7 @@ mod outputs;
 mod parts;
 mod pictures;
 mod pods;
+mod price;
 mod readme;
 mod recorded;
 mod refusals;

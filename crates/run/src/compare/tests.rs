@@ -55,6 +55,26 @@ fn headline(state: &CompareState) -> String {
 }
 
 #[test]
+fn a_new_price_changes_the_results_without_running_again() {
+    let mut gpus = source(&JOBS);
+    gpus.scenario.fleet = Some(FleetSpec::uniform("four", 4, Resources { cpus: 1, gpus: 3, memory_mib: 0 }));
+    let mut state = CompareState::default();
+    state.follow(&gpus, None);
+    let Some(Effect::Start(source, plan)) = state.apply(&ToEnd, "easy", AsGiven).unwrap() else { panic!() };
+    let mut runner = Runner::new(Subject::of(&source));
+    state.receive(runner.handle(&Request::Next(plan)));
+    let cost = |state: &CompareState| {
+        results(state).tables[0].rows.iter().find(|row| row[0] == "cost of the cluster").map(|row| row[1].clone())
+    };
+    assert_eq!(cost(&state), None);
+    let Some(Effect::Reprice(price)) = state.set_price("2".parse().ok()) else { panic!() };
+    state.receive(runner.handle(&Request::Reprice(price)));
+    // The last job ends after 15 minutes, on 12 GPUs.
+    assert_eq!(cost(&state).as_deref(), Some("$6.00"));
+    assert!(state.set_price(price).is_none());
+}
+
+#[test]
 fn one_click_tells_the_waits_who_gains_and_the_first_decision() {
     let results = results(&after(&source(&JOBS), &[Run]));
     insta::assert_snapshot!(results.headline, @"The mean wait is 3 min with Backfill (EASY) and 7.3 min with Strict FIFO.");

@@ -12,7 +12,7 @@ const MEMORY_MB: u64 = 1_024;
 /// An estimate of what a worker needs for the largest generated cluster.
 const WORKER_MB: u64 = 80;
 /// Each worker also reads the files and keeps several copies of their jobs, which takes about this many times their size.
-const FILE_FACTOR: u64 = 16;
+const FILE_FACTOR: u64 = 32;
 /// A compressed file is assumed to hold this many times its size.
 const COMPRESSION: u64 = 10;
 

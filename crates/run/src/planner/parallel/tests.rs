@@ -91,6 +91,6 @@ fn the_number_of_workers_follows_the_cores_until_memory_limits_it() {
         RunSource { jobs: JobSource::File(file), ..RunSource::first() }
     };
     assert_eq!([0, 1, 2, 8, 64].map(|cores| worker_count(&RunSource::first(), cores)), [2, 2, 3, 9, 11]);
-    let files = [("a.csv", 10), ("a.csv.gz", 1), ("a.csv", 500)];
-    assert_eq!(files.map(|(name, mb)| worker_count(&with_file(name, mb), 8)), [4, 4, 1]);
+    let files = [("a.csv", 5), ("a.csv.gz", 1), ("a.csv", 500)];
+    assert_eq!(files.map(|(name, mb)| worker_count(&with_file(name, mb), 8)), [4, 2, 1]);
 }
