@@ -80,7 +80,7 @@ fn summary(answer: &Answer) -> String {
             _ if bar.is_clear && bar.is_better() && bar.metric != Metric::Utilization => ("good", "Better"),
             _ => ("", if bar.values[1] > bar.values[0] { "Higher" } else { "Lower" }),
         };
-        let name = escaped(&bar.metric.title());
+        let name = escaped(&bar.title());
         format!("<tr><th scope=\"row\">{name}</th>{before}{after}<td class=\"{class}\">{verdict}</td></tr>")
     };
     let heads: String = answer.labels.iter().map(|label| Tag("th").with(label)).collect();

@@ -70,7 +70,7 @@ pub struct Curve {
     pub points: Vec<Point>,
     /// The index of the point that the search chose.
     pub chosen: Option<usize>,
-    /// The value that the metric had to stay under.
+    /// The value that the metric had to reach: an upper limit for a wait, or a lower one for the demand served.
     pub target: Option<f64>,
 }
 
@@ -148,11 +148,16 @@ impl fmt::Display for Answer {
             let priced = self.bars.iter().filter(|bar| bar.values_usd.is_some()).flat_map(Bar::texts);
             let width =
                 priced.chain(self.labels.clone()).map(|text| text.chars().count()).fold(10, usize::max);
-            writeln!(f, "\n{:20}  {before:>width$}  {after:>width$}", "")?;
+            let first = self.bars.iter().map(|bar| released_label(bar.metric).len()).fold(20, usize::max);
+            writeln!(f, "\n{:first$}  {before:>width$}  {after:>width$}", "")?;
             for bar in &self.bars {
                 let [before, after] = bar.texts();
                 let noise = if bar.is_noise && bar.differs() { "  within the noise" } else { "" };
-                writeln!(f, "{:20}  {before:>width$}  {after:>width$}{noise}", released_label(bar.metric))?;
+                writeln!(
+                    f,
+                    "{:first$}  {before:>width$}  {after:>width$}{noise}",
+                    released_label(bar.metric)
+                )?;
             }
         }
         self.recorded_sentence().iter().try_for_each(|recorded| writeln!(f, "\n{recorded}"))?;

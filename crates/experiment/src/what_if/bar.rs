@@ -34,7 +34,16 @@ pub struct Bar {
 
 /// A metric's label in the text of an answer, which scripts may match.
 pub(super) fn released_label(metric: Metric) -> String {
-    capital(ReleasedKey::of(metric).label)
+    capital(ReleasedKey::of(metric).label) + unit_of(metric)
+}
+
+/// What follows the name of a metric whose unit is in neither its name nor its values.
+fn unit_of(metric: Metric) -> &'static str {
+    match metric {
+        Metric::MinutesShort => " (min)",
+        Metric::GainedByTraining | Metric::LostByTraining => " (GPU-h)",
+        _ => "",
+    }
 }
 
 impl Bar {
@@ -68,6 +77,11 @@ impl Bar {
         self.is_clear && self.differs()
     }
 
+    /// Its heading.
+    pub fn title(&self) -> String {
+        self.metric.title() + unit_of(self.metric)
+    }
+
     /// Whether the rounded values differ. Their costs don't count, so that a price never changes a finding.
     pub fn differs(&self) -> bool {
         self.metric.text(self.values[0]) != self.metric.text(self.values[1])
@@ -92,6 +106,11 @@ impl Bar {
     pub(super) fn movement(&self) -> String {
         let noun = match self.metric {
             Metric::Utilization | Metric::TrainingEfficiency => self.metric.name().to_owned(),
+            Metric::Served => "the share of demand that is served".to_owned(),
+            Metric::MinutesShort => "the number of minutes with too few replicas".to_owned(),
+            Metric::GainedByTraining | Metric::LostByTraining => {
+                format!("the number of GPU-hours {}", self.metric.name())
+            }
             Metric::Wasted => format!("the number of {}", self.metric.name()),
             _ => format!("the {}", self.metric.name()),
         };

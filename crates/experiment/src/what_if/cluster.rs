@@ -126,6 +126,7 @@ impl Cluster {
         changed.change_nodes(&spec)?;
         changed.change_policy(&spec)?;
         changed.change_queues(&spec)?;
+        changed.change_services(change)?;
         spec.apply_to_conditions(&mut changed.conditions);
         changed.conditions.reliability.validate(changed.nodes()).map_err(|error| error.to_string())?;
         changed.conditions.services.iter().try_for_each(Service::check).map_err(|error| error.to_string())?;
@@ -219,7 +220,7 @@ impl Cluster {
             Question::Change(change) => {
                 (self.changed(change).unwrap_or_else(|_| self.clone()), change.spec())
             }
-            Question::FewestNodes(_) => (self.clone(), RunSpec::default()),
+            Question::FewestNodes(_) | Question::LatestScaleUp => (self.clone(), RunSpec::default()),
             Question::BestCheckpoint => {
                 let mut searched = self.baseline_for(question);
                 // The search turns checkpoints on, and the interval doesn't matter here.

@@ -9,7 +9,7 @@ use super::measure::{Measures, mean_of};
 use super::question::Change;
 use super::teams::{self, TeamChange};
 use super::words::amount;
-use super::{Study, failures};
+use super::{Study, failures, services};
 use crate::comparison::ENOUGH;
 use crate::metric::Metric;
 use crate::replay::{caveat, reservations_caveat};
@@ -17,7 +17,8 @@ use crate::settings::Group;
 use crate::text::{capital, counted};
 
 /// The metrics that are checked for getting worse, whatever the question is about.
-const WATCHED: [Metric; 7] = [
+const WATCHED: [Metric; 8] = [
+    Metric::Served,
     Metric::TrainingTime,
     Metric::MeanWait,
     Metric::P95Wait,
@@ -33,7 +34,12 @@ fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
         .iter()
         .map(|cluster| &cluster.conditions.reliability)
         .any(|own| own.has_failures() || own.checkpoint.is_some());
-    match change {
+    let has_services = !study.cluster.conditions.services.is_empty();
+    let mut metrics = match change {
+        Change::FixedSplit | Change::Early(_) => return services::METRICS.into(),
+        Change::Setting(spec) if has_services && (spec.services.is_some() || spec.grace.is_some()) => {
+            return services::METRICS.into();
+        }
         Change::Checkpoint(_) | Change::FailureRate(_) | Change::Spares(_) if is_training => {
             vec![Metric::TrainingTime, Metric::TrainingEfficiency, Metric::Wasted]
         }
@@ -52,7 +58,9 @@ fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
             Metric::Utilization,
             if has_waste { Metric::Wasted } else { Metric::P95Wait },
         ],
-    }
+    };
+    metrics.extend(has_services.then_some(Metric::Served));
+    metrics
 }
 
 /// Whether utilization moves mostly because the same jobs take more or less GPU time. That is neither a gain nor a cost: slower
@@ -110,6 +118,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
             failures::cost(study, sides[failing], [runs[failing], runs[healthy]])
         }
         _ if !is_complete => unfinished(study, &opening, changed, runs),
+        Change::FixedSplit => services::sharing(&study.cluster, runs),
         Change::Reclaim(_) => teams::sentences(&opening, &teams, None),
         Change::Quota(team, _) | Change::Borrow(team, _) => teams::sentences(&opening, &teams, Some(team)),
         _ => (format!("{opening}, {}.", bars[0].movement()), trade_off(&bars, &worse, runs)),
@@ -124,6 +133,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let mut notes = notes_on_runs(&labels, runs);
     notes.extend(lost_to_preemption(&bars, runs));
     notes.extend(failures::notes(sides, runs));
+    notes.extend(services::notes(sides, runs));
     notes.extend(notes_on_models(change, sides, runs));
     let answer = Answer {
         detail,

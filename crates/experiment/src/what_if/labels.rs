@@ -32,6 +32,15 @@ pub(super) fn label(cluster: &Cluster, change: &Change) -> String {
             format!("Failure rate {}", reliability.failure_rate)
         }
         Change::FailureRate(_) => "No failures".to_owned(),
+        Change::FixedSplit => {
+            let is_fixed = cluster.conditions.services.iter().all(|service| service.min == service.max);
+            if is_fixed { "Fixed split" } else { "Shared" }.to_owned()
+        }
+        Change::Early(_) => match cluster.early() {
+            Some(early) if early.is_zero() => "On demand".to_owned(),
+            Some(early) => format!("{early} early"),
+            None => "Baseline".to_owned(),
+        },
         Change::Spares(_) => count(reliability.spares, "spare"),
         Change::Reclaim(_) => if cluster.reclaims() { "Reclaim" } else { "No reclaim" }.to_owned(),
         Change::Quota(team, _) | Change::Borrow(team, _) => {
@@ -80,6 +89,9 @@ pub(super) fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) ->
             format!("At {} per 1,000 node-days", counted(rate, "failure"))
         }
         Change::FailureRate(_) => "Without failures".to_owned(),
+        Change::FixedSplit => "With a fixed split".to_owned(),
+        Change::Early(early) if early.is_zero() => "Without scaling up early".to_owned(),
+        Change::Early(early) => format!("When services scale up {early} early"),
         Change::Spares(spares) => format!("With {}", count(*spares, "hot spare")),
         Change::Reclaim(on) => if *on { "With reclaim" } else { "Without reclaim" }.to_owned(),
         Change::Quota(team, gpus) => format!("If {team} has a quota of {}", count(*gpus, "GPU")),

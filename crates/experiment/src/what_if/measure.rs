@@ -47,6 +47,8 @@ pub struct Measures {
     pub allocated_hours: f64,
     /// The offered load, unless the jobs arrive as one batch.
     pub load: Option<f64>,
+    /// The share of all GPUs that model replicas held while the services ran. `load` includes it.
+    pub service_load: f64,
     /// The most GPUs that were in use at once.
     pub peak_gpus: u32,
     /// The mean time from a job's submission until its dependencies and begin time let it start.
@@ -167,6 +169,9 @@ impl Measures {
             capacity_hours,
             allocated_hours: replayed.ledger.allocated().as_hours_f64(),
             load: None,
+            service_load: replayed.serving.as_ref().map_or(0.0, |serving| {
+                (serving.gpu_time.serving + serving.gpu_time.loading).share_of(serving.gpu_time.total())
+            }),
             peak_gpus: peak_gpus(replayed.occupancy()),
             ineligible_secs: ineligible / first_attempts().count().max(1) as f64,
             keeps_groups: cluster.keeps_groups,

@@ -19,6 +19,7 @@ mod question;
 mod recorded;
 mod resize;
 mod search;
+mod services;
 mod teams;
 #[cfg(test)]
 mod tests;
@@ -92,11 +93,12 @@ impl Study {
         (0..runs).map(|run| first.wrapping_add(run)).collect()
     }
 
-    /// About how many replays the answer takes. A search for nodes may take more or fewer.
+    /// About how many replays the answer takes. A search may take more or fewer.
     pub fn expected_replays(&self, question: &Question) -> usize {
         let variants = match question {
             Question::Change(_) => 2,
             Question::FewestNodes(_) => self.cluster.nodes().max(1).ilog2() as usize + 4,
+            Question::LatestScaleUp => services::USUAL_TRIES,
             Question::BestCheckpoint => search::INTERVALS.len() + 1,
         };
         variants * self.seeds.len() + self.checking_replays()
@@ -111,9 +113,9 @@ impl Study {
     /// The answer from the first `runs` seeds, without the search for a bottleneck.
     ///
     /// Each batch that it asks for is the beginning of the batch that [`answer`](Self::answer) asks for at that point. A search
-    /// for nodes would take another path with fewer seeds, so it has no preliminary answer.
+    /// that bisects would take another path with fewer seeds, so it has no preliminary answer.
     pub fn preliminary(&self, question: &Question, runs: usize, executor: Executor<'_>) -> Option<Answer> {
-        if runs == 0 || matches!(question, Question::FewestNodes(_)) {
+        if runs == 0 || matches!(question, Question::FewestNodes(_) | Question::LatestScaleUp) {
             return None;
         }
         Study { seeds: self.seeds.get(..runs)?.to_vec(), ..self.clone() }
@@ -132,6 +134,7 @@ impl Study {
         let mut answer = match question {
             Question::Change(change) => study.answer_change(change, is_final, executor),
             Question::FewestNodes(wait) => search::fewest_nodes(&study, *wait, executor),
+            Question::LatestScaleUp => services::latest_scale_up(&study, executor),
             Question::BestCheckpoint => search::best_checkpoint(&study, executor),
         }?;
         answer.notes = [assumptions, answer.notes].concat();
@@ -255,6 +258,9 @@ impl Study {
         let (cluster, workload) = self.inputs(side, run)?;
         let until = self.training_time().and(cluster.conditions.until);
         let measures = Measures::of(&cluster, &workload, self.seeds[run], until, wanted)?;
-        Ok(Measures { load: self.load(side, run, &workload), ..measures })
+        Ok(Measures {
+            load: self.load(side, run, &workload).map(|load| load + measures.service_load),
+            ..measures
+        })
     }
 }

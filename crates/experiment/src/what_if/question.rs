@@ -9,6 +9,8 @@ use switchyard_model::SimDuration;
 use super::resize::MOST_NODES;
 use crate::settings::{FrontEnd, PolicySpec, RunSpec, Setting, duration, table, values};
 
+const MAX_EARLY: SimDuration = SimDuration::from_secs(7 * 86_400);
+
 /// The one thing that differs from the baseline.
 ///
 /// The settings that have a variant of their own get an answer that is worded for them. Any other is a [`Change::Setting`].
@@ -31,6 +33,10 @@ pub enum Change {
     Quota(String, u32),
     /// A team and how many GPUs it may borrow. `None` is unlimited.
     Borrow(String, Option<u32>),
+    /// Every service keeps its maximum all day.
+    FixedSplit,
+    /// Every service scales up this long before it has to.
+    Early(SimDuration),
     /// A spec that has exactly one setting.
     Setting(Box<RunSpec>),
 }
@@ -57,12 +63,12 @@ impl Change {
         }
     }
 
-    /// The setting that it changes, with its new value. Empty for [`Change::MoreNodes`], which depends on the cluster.
+    /// The setting that it changes, with its new value. Empty for the changes that depend on the cluster.
     pub fn spec(&self) -> RunSpec {
         let mut spec = RunSpec::default();
         match self.clone() {
             Change::Nodes(nodes) => spec.nodes = Some(nodes),
-            Change::MoreNodes(_) => {}
+            Change::MoreNodes(_) | Change::FixedSplit | Change::Early(_) => {}
             Change::Hardware(hardware) => spec.hardware = Some(Some(hardware)),
             Change::Policy(policy) => spec.policy = Some(policy),
             Change::Backfill(on) => spec.backfill = Some(on),
@@ -80,8 +86,11 @@ impl Change {
 
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Change::MoreNodes(more) = self {
-            return write!(f, "nodes={more:+}");
+        match self {
+            Change::MoreNodes(more) => return write!(f, "nodes={more:+}"),
+            Change::FixedSplit => return f.write_str("split=fixed"),
+            Change::Early(early) => return write!(f, "early={}", duration::print(*early)),
+            _ => {}
         }
         let separator = if matches!(self, Change::Quota(..) | Change::Borrow(..)) { ':' } else { '=' };
         let spec = self.spec();
@@ -97,6 +106,8 @@ pub enum Question {
     /// The fewest nodes that keep the 95th percentile wait under this time.
     FewestNodes(SimDuration),
     BestCheckpoint,
+    /// How late the services can scale up, and still serve 99.9% of their demand.
+    LatestScaleUp,
 }
 
 impl Question {
@@ -132,6 +143,13 @@ impl FromStr for Question {
             ("nodes", Some(("-", count))) => more_nodes(count, -1),
             ("more-nodes", _) => more_nodes(value, 1),
             ("checkpoint", _) if value.eq_ignore_ascii_case("best") => Ok(Question::BestCheckpoint),
+            ("split", _) if value.eq_ignore_ascii_case("fixed") => Ok(Question::Change(Change::FixedSplit)),
+            ("split", _) => Err("expected split=fixed".to_owned()),
+            ("early", _) if value.eq_ignore_ascii_case("best") => Ok(Question::LatestScaleUp),
+            ("early", _) => match duration::parse(value)? {
+                early if early <= MAX_EARLY => Ok(Question::Change(Change::Early(early))),
+                _ => Err("a service can scale up at most 7 days early".to_owned()),
+            },
             ("p95-wait", _) => Ok(Question::FewestNodes(duration::whole_seconds(duration::parse(value)?))),
             _ if value.is_empty() && Setting::named(key) == Some(&table::TEAM) => {
                 Err("expected team=NAME=QUOTA, such as team=research=32".to_owned())
@@ -150,6 +168,7 @@ impl fmt::Display for Question {
         match self {
             Question::Change(change) => change.fmt(f),
             Question::FewestNodes(wait) => write!(f, "p95-wait={}", duration::print(*wait)),
+            Question::LatestScaleUp => f.write_str("early=best"),
             Question::BestCheckpoint => f.write_str("checkpoint=best"),
         }
     }

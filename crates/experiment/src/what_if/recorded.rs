@@ -27,7 +27,7 @@ impl Study {
         let Some(recorded) = self.recorded.clone() else { return Ok(None) };
         let other = match question {
             Question::Change(change) => self.cluster.changed(change)?.policy,
-            Question::FewestNodes(_) | Question::BestCheckpoint => self.cluster.policy.clone(),
+            _ => self.cluster.policy.clone(),
         };
         let policies = [&self.cluster.policy, &other];
         let verified =

@@ -19,6 +19,11 @@ const CURVE_HEIGHT: f32 = 126.0;
 /// In a narrower card, the metrics stand below each other.
 const SIDE_BY_SIDE: f32 = 480.0;
 
+/// In a wide card. Four bars make two even rows.
+const fn bars_per_row(answer: &Answer) -> usize {
+    if answer.bars.len() == 4 { 2 } else { 3 }
+}
+
 /// About how much taller than a headline and a row of bars the answer is. What doesn't fit scrolls.
 pub(super) fn extra_height(answer: &Answer) -> f32 {
     let sentences = answer.caveats.len()
@@ -27,6 +32,8 @@ pub(super) fn extra_height(answer: &Answer) -> f32 {
         + usize::from(answer.worse_sentence().is_some());
     let causes = if answer.curve.is_some() { 0 } else { answer.cause_rows().len() };
     let text = 40.0 * sentences as f32 + 18.0 * answer.notes.len().min(3) as f32 + TABLE_ROW * causes as f32;
+    let has_second_row = answer.curve.is_none() && answer.bars.len() > bars_per_row(answer);
+    let text = text + if has_second_row { BARS_HEIGHT } else { 0.0 };
     if answer.teams.is_empty() || answer.curve.is_some() {
         return text;
     }
@@ -55,7 +62,7 @@ pub(super) fn answer_ui(ui: &mut Ui, answer: &Answer, adopt: Option<&str>, out: 
         Some(curve) => curve_ui(ui, curve),
         None if answer.is_about_teams() => {}
         None => {
-            let per_row = if width < SIDE_BY_SIDE { 1 } else { answer.bars.len().max(1) };
+            let per_row = if width < SIDE_BY_SIDE { 1 } else { bars_per_row(answer) };
             answer.bars.chunks(per_row).for_each(|bars| bars_ui(ui, &answer.labels, bars));
         }
     }
@@ -108,21 +115,14 @@ fn bars_ui(ui: &mut Ui, labels: &[String; 2], bars: &[Bar]) {
         let (mut column, texts) = (take_left(&mut rect, column_width), bar.texts());
         let is_noise = bar.is_noise && bar.differs();
         let response = ui
-            .interact(column, ui.id().with(bar.metric.title()), Sense::hover())
+            .interact(column, ui.id().with(bar.title()), Sense::hover())
             .on_hover_text(bar.metric.definition());
         response.picture(|| {
             let noise = if is_noise { " The difference is within the noise." } else { "" };
-            format!(
-                "{}. {}: {}. {}: {}.{noise}",
-                bar.metric.title(),
-                labels[0],
-                texts[0],
-                labels[1],
-                texts[1]
-            )
+            format!("{}. {}: {}. {}: {}.{noise}", bar.title(), labels[0], texts[0], labels[1], texts[1])
         });
         let title = take_top(&mut column, 22.0);
-        ui.painter().text(title.left_top(), Align2::LEFT_TOP, bar.metric.title(), font.clone(), colors.muted);
+        ui.painter().text(title.left_top(), Align2::LEFT_TOP, bar.title(), font.clone(), colors.muted);
         let text_room =
             texts.iter().map(|text| text_width(ui, text, font.clone())).fold(0.0, f32::max) + 20.0;
         let largest = bar.values[0].max(bar.values[1]).max(f64::MIN_POSITIVE);
@@ -199,8 +199,9 @@ fn curve_ui(ui: &mut Ui, curve: &Curve) {
     let height = |value: f64| (value - low) / (high - low).max(f64::MIN_POSITIVE);
     let y = |value: f64| egui::lerp(plot.bottom()..=plot.top(), height(value) as f32);
     let x = |setting: f64| {
-        let share =
-            (setting / first.setting).ln() / (last.setting / first.setting).ln().max(f64::MIN_POSITIVE);
+        // The axis is logarithmic, unless it starts at zero.
+        let place = |value: f64| if first.setting > 0.0 { (value / first.setting).ln() } else { value };
+        let share = place(setting) / place(last.setting).max(f64::MIN_POSITIVE);
         egui::lerp(plot.x_range(), share as f32)
     };
 

@@ -64,7 +64,11 @@ fn a_new_price_changes_the_results_without_running_again() {
     let mut runner = Runner::new(Subject::of(&source));
     state.receive(runner.handle(&Request::Next(plan)));
     let cost = |state: &CompareState| {
-        results(state).tables[0].rows.iter().find(|row| row[0] == "cost of the cluster").map(|row| row[1].clone())
+        results(state).tables[0]
+            .rows
+            .iter()
+            .find(|row| row[0] == "cost of the cluster")
+            .map(|row| row[1].clone())
     };
     assert_eq!(cost(&state), None);
     let Some(Effect::Reprice(price)) = state.set_price("2".parse().ok()) else { panic!() };

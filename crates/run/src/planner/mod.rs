@@ -10,6 +10,7 @@ mod questions;
 mod queue_rows;
 mod recorded;
 mod rows;
+mod services;
 mod teams;
 #[cfg(test)]
 mod tests;
@@ -29,6 +30,7 @@ use crate::import::Import;
 use crate::run_source::{CalibrationChoice, RunSource};
 use other::OTHER_KEY;
 use recorded::CALIBRATE_KEY;
+use services::INFERENCE_KEY;
 
 pub use given::{FileChecksums, Given};
 pub use parallel::Preliminary;
@@ -210,6 +212,17 @@ impl Planner {
             }
             (CALIBRATE_KEY, _) if (text == "on") == self.calibration.is_some() => {}
             (CALIBRATE_KEY, _) => self.calibration = (text == "on").then(CalibrationChoice::default),
+            (INFERENCE_KEY, _) if (text == "on") == self.plan.spec.services.is_some() => {}
+            (INFERENCE_KEY, _) if text == "on" => self.add_service(),
+            (INFERENCE_KEY, _) => self.remove_services(),
+            // An empty field is on its way to other text, so it must not remove the row.
+            (_, Some(setting)) if *setting == table::SERVICE && text.trim().is_empty() => {
+                self.record_validity(
+                    setting.key,
+                    text,
+                    Err("enter a service, or set Inference to None".to_owned()),
+                );
+            }
             (OTHER_KEY, _) => {
                 let parsed = other::parse(&self.plan, text).map(|plan| self.plan = plan);
                 self.record_validity(OTHER_KEY, text, parsed);
@@ -277,6 +290,7 @@ impl Planner {
                 Change::MoreNodes(_) => self.question.clone(),
                 Change::FailureRate(rate) if rate > 0.0 => "failure-rate=0".to_owned(),
                 Change::Reclaim(on) => format!("reclaim={}", if on { "off" } else { "on" }),
+                Change::Early(_) => services::SPLIT_QUESTION.to_owned(),
                 _ => FIRST_QUESTION.to_owned(),
             };
         }
@@ -309,6 +323,10 @@ impl Planner {
             Change::Policy(policy) => plan.replace_policy(Some(policy.clone())),
             Change::Backfill(_) if Policy::all_names().any(|name| *name == *changed.policy.name) => {
                 plan.replace_policy(Some(PolicySpec::named(&changed.policy.name)));
+            }
+            _ if changed.conditions.services != cluster.conditions.services => {
+                plan.spec.services =
+                    Some(changed.conditions.services.iter().map(ToString::to_string).collect());
             }
             Change::Quota(..) | Change::Borrow(..) if self.uses_queue_files => return None,
             _ if spec.teams.is_some() && self.uses_queue_files => return None,

@@ -14,6 +14,7 @@ static WITH_OWN_ROW: &[&Setting] = &[
     &table::HARDWARE,
     &table::SPEEDUP,
     &table::PRICE,
+    &table::SERVICE,
     &table::NODES,
     &table::POLICY,
     &table::WEIGHT_AGE,

@@ -7,15 +7,17 @@ use switchyard_model::Reliability;
 use switchyard_scheduler::Policy;
 
 use super::other::OTHER_KEY;
+use super::services::SPLIT_QUESTION;
 use super::{Choice, Planner, QuestionsView, Stage};
 
 /// The questions that have a text field: their key, their title in the menu, the first value, and the field's label.
-const EDITABLE: [(&str, &str, &str, &str); 8] = [
+const EDITABLE: [(&str, &str, &str, &str); 9] = [
     ("nodes", "More or fewer nodes", "-8", "Nodes, such as +8, -4 or 72"),
     ("p95-wait", "Fewest nodes", "1 h", "Target 95th percentile wait"),
     ("checkpoint", "Checkpoint interval", "30 min", "Checkpoint interval, or off"),
     ("failure-rate", "Failure rate", "13", "Failures per 1,000 node-days"),
     ("spares", "Hot spares", "2", "Hot spares"),
+    ("early", "Scale-up lead time", "30 min", "How early the services scale up"),
     ("load", "More demand", "1.3", "How many times as fast jobs arrive"),
     ("speedup", "Faster GPUs", "1.5", "Your measured speedup"),
     (OTHER_KEY, "Any other setting", "order=shortest", "The setting, as KEY=VALUE"),
@@ -50,11 +52,23 @@ pub(super) fn view(planner: &Planner, cluster: Option<&Cluster>) -> QuestionsVie
             ),
         });
     }
+    let has_services = plan.spec.services.is_some();
+    if has_services {
+        usual.extend([
+            Choice::new(SPLIT_QUESTION, "Fixed split", "What if the services kept their GPUs all day?"),
+            Choice::new(
+                "early=best",
+                "Scale up early",
+                "How early must the services scale up to serve 99.9% of demand?",
+            ),
+        ]);
+    }
     let current = planner.question.clone();
     let key = current.split('=').next().unwrap_or_default();
     let is_fixed = usual[1..].iter().any(|choice| choice.value == current);
     let mut others: Vec<Choice> = EDITABLE
         .iter()
+        .filter(|row| has_services || row.0 != "early")
         .map(|(own, title, first, _)| {
             let value = if *own == key && usual.iter().all(|choice| choice.value != current) {
                 current.clone()
@@ -108,6 +122,7 @@ pub(super) fn adopt_label(change: &Change, stage: &Stage) -> Option<String> {
             format!("Use {}", answer.labels[1])
         }
         Change::Checkpoint(Some(interval)) => format!("Use {interval}"),
+        Change::Early(early) if !early.is_zero() => format!("Use {early}"),
         _ => "Use this setting".to_owned(),
     })
 }

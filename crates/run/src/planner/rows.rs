@@ -222,7 +222,7 @@ impl Form<'_> {
         };
         let workload =
             self.row(&table::MIX, "Workload", "The jobs that are submitted", menu, workload.to_owned());
-        [workload, load].into_iter().chain(self.planner.calibrate_row()).collect()
+        [workload, load].into_iter().chain(self.planner.calibrate_row()).chain(self.service_rows()).collect()
     }
 
     fn failure_rows(&self) -> Vec<Row> {

@@ -35,6 +35,34 @@ fn at(source: &RunSource, moment: SimTime) -> World {
 }
 
 #[test]
+fn adding_a_service_makes_room_for_it() {
+    let mut planner = Planner::for_new_cluster(&RunSource::first(), 32, &Import::default());
+    planner.set("inference", "on").unwrap();
+    let settings = [&table::SERVICE, &table::POLICY, &table::LOAD].map(|setting| planner.plan.get(setting));
+    assert_eq!(settings, ["chat:gpus=8,min=4,max=16,load=10min,demand=day", "kai", "62"]);
+    assert_eq!(planner.work().unwrap().1.to_string(), "split=fixed");
+
+    let labels = ["On demand", "20 min early"].map(str::to_owned);
+    planner.receive(Ok(Answer { labels, change: Some("early=20min".to_owned()), ..Answer::default() }));
+    planner.adopt();
+    assert_eq!(
+        planner.plan.get(&table::SERVICE),
+        "chat:gpus=8,min=4,max=16,load=10min,early=20min,demand=day"
+    );
+    planner.set("service", "").unwrap();
+    assert!(planner.source().is_err() && planner.plan.spec.services.is_some());
+
+    planner.set("inference", "off").unwrap();
+    assert_eq!(planner.work().unwrap().1.to_string(), FIRST_QUESTION);
+    for (key, text) in [("policy", "kueue"), ("teams", "a=192,b=64"), ("inference", "on")] {
+        planner.set(key, text).unwrap();
+    }
+    let settings = [&table::POLICY, &table::TEAM, &table::RECLAIM].map(|setting| planner.plan.get(setting));
+    assert_eq!(settings, ["kueue", "a=96,b=32,chat=128", "on"]);
+    assert!(planner.source().is_ok());
+}
+
+#[test]
 fn the_first_screen_is_busy_on_dgx_h100_and_answers_the_backfill_switch() {
     let mut with = at(&RunSource::first(), FIRST_MOMENT);
     assert_eq!(&*with.fabric().unwrap().hardware().name, "dgx-h100");

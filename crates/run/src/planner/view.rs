@@ -73,7 +73,7 @@ impl Choice {
 pub struct QuestionsView {
     /// The question that is asked, as a choice's value.
     pub current: String,
-    /// The three that have buttons.
+    /// Those that have buttons.
     pub usual: Vec<Choice>,
     /// Those in the menu.
     pub others: Vec<Choice>,

@@ -33,7 +33,8 @@ pub(crate) struct WhatIfArgs {
     ///
     /// QUESTION is KEY=VALUE for any setting, such as hardware=dgx-b200, policy=easy+order=shortest, load=1.3,
     /// checkpoint=1h or quota:TEAM=16. nodes=+8 and nodes=-4 add or remove nodes. checkpoint=best searches for the best
-    /// interval, and p95-wait=TIME for the fewest nodes that keep the 95th percentile wait under TIME. --policies sets the
+    /// interval, and p95-wait=TIME for the fewest nodes that keep the 95th percentile wait under TIME. With --service, split=fixed
+    /// compares sharing with a fixed split, and early=best searches for the latest scale-up that serves 99.9% of demand. --policies sets the
     /// baseline policy. Without --seeds, there are 10 runs, or 5 for a trace or more than 256 nodes.
     #[arg(long, value_name = "QUESTION", conflicts_with = "repeats")]
     pub(crate) what_if: Option<String>,

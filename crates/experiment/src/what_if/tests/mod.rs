@@ -10,6 +10,7 @@ use super::*;
 use crate::site_files::SiteFiles;
 
 mod recorded;
+mod services;
 mod traps;
 
 const fn minutes(minutes: u64) -> SimDuration {
