@@ -50,6 +50,7 @@ impl DecodedPod {
     }
 
     /// The extended resources that the pod requests, other than `nvidia.com/gpu`.
+    #[inline]
     pub fn extended_resources(&self) -> &NamedResources {
         const NONE: &NamedResources = &NamedResources::new();
         self.extras.as_ref().map_or(NONE, |extras| &extras.extended)
@@ -63,6 +64,7 @@ impl DecodedPod {
 impl Deref for DecodedPod {
     type Target = PodSpec;
 
+    #[inline]
     fn deref(&self) -> &PodSpec {
         &self.spec
     }

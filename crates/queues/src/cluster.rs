@@ -6,6 +6,7 @@ use std::sync::Arc;
 use switchyard_kube::{DecodedNode, DecodedPod, Effect, Node, PodSpec, Toleration};
 use switchyard_model::{JobId, NamedResources};
 
+use crate::job_table::JobTable;
 use crate::tree::{QueueId, QueueTree};
 use crate::{Binding, Job, Pod, PodKey, Usage};
 
@@ -18,6 +19,8 @@ pub(crate) struct NodeState {
     pub(crate) occupied: Load,
     /// Running and pipelined pods: what will be there once the terminating pods are gone.
     pub(crate) held: Load,
+    /// The requests in `occupied`, as kube-scheduler's least-allocated score counts them.
+    pub(crate) scored_requests: Usage,
     /// The pods that are bound to it, in ascending order.
     pub(crate) pods: Vec<PodKey>,
     /// Pods that no queue manages. They count in `occupied` and `held`, and are never evicted.
@@ -31,11 +34,13 @@ impl NodeState {
     }
 
     /// What a pod can use right now.
+    #[inline]
     pub(crate) fn idle(&self) -> Usage {
         self.capacity - self.occupied.total()
     }
 
     /// What a pod can use once the terminating pods are gone.
+    #[inline]
     pub(crate) fn future_idle(&self) -> Usage {
         self.capacity - self.held.total()
     }
@@ -83,8 +88,6 @@ fn tolerates_cordon(toleration: &Toleration) -> bool {
 pub(crate) struct Load {
     /// Their requests, without shared GPUs.
     pub(crate) requests: Usage,
-    /// Their requests as kube-scheduler's least-allocated score counts them.
-    pub(crate) scored_requests: Usage,
     pub(crate) extended: NamedResources,
     /// The MiB in use on each shared GPU. A GPU is removed when its last pod leaves.
     pub(crate) shared_gpus: BTreeMap<u32, i64>,
@@ -98,7 +101,6 @@ impl Load {
 
     fn add_requests(&mut self, spec: &DecodedPod, sign: i64) {
         self.requests.count(Usage::of_pod(spec.requests), sign);
-        self.scored_requests.count(spec.scored_requests.into(), sign);
         count_extended(&mut self.extended, spec, sign);
     }
 
@@ -109,6 +111,7 @@ impl Load {
 }
 
 /// Adds a pod's extended resources to a total, or subtracts them if the sign is negative.
+#[inline]
 pub(crate) fn count_extended(total: &mut NamedResources, pod: &DecodedPod, sign: i64) {
     match pod.extended_resources() {
         extended if extended.is_empty() => {}
@@ -139,14 +142,21 @@ pub(crate) struct JobEntry {
     pub(crate) pending_pods: u32,
 }
 
-/// Everything that the three schedulers have in common. Pods change only through [`Cluster::update_pod`], which keeps the
+/// The fields of a [`Pod`] that evicting and pipelining change.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Hold {
+    pub(crate) is_terminating: bool,
+    pub(crate) pipelined: Option<Binding>,
+}
+
+/// Everything that the three schedulers have in common. Pods change only through its methods, which keep the
 /// totals current, so that a cycle never has to add up the whole cluster.
 #[derive(Clone, Debug)]
 pub(crate) struct Cluster {
     pub(crate) tree: Arc<QueueTree>,
     pub(crate) nodes: Vec<NodeState>,
     pub(crate) queues: Vec<QueueLoad>,
-    pub(crate) jobs: BTreeMap<JobId, JobEntry>,
+    pub(crate) jobs: JobTable,
     /// The jobs that have pending pods.
     pub(crate) waiting: BTreeSet<JobId>,
 }
@@ -154,7 +164,7 @@ pub(crate) struct Cluster {
 impl Cluster {
     pub(crate) fn new(tree: Arc<QueueTree>) -> Cluster {
         let queues = vec![QueueLoad::default(); tree.len()];
-        Cluster { tree, nodes: Vec::new(), queues, jobs: BTreeMap::new(), waiting: BTreeSet::new() }
+        Cluster { tree, nodes: Vec::new(), queues, jobs: JobTable::default(), waiting: BTreeSet::new() }
     }
 
     /// Replaces a node, or adds it if the index is the next free one.
@@ -172,6 +182,7 @@ impl Cluster {
                 capacity,
                 occupied,
                 held,
+                scored_requests: Usage::default(),
                 pods: Vec::new(),
                 other_pods: Vec::new(),
             });
@@ -182,9 +193,12 @@ impl Cluster {
         let state = &mut self.nodes[index as usize];
         let before =
             std::mem::replace(&mut state.other_pods, pods.into_iter().map(DecodedPod::from).collect());
-        for load in [&mut state.occupied, &mut state.held] {
-            before.iter().for_each(|pod| load.add_requests(pod, -1));
-            state.other_pods.iter().for_each(|pod| load.add_requests(pod, 1));
+        for (pods, sign) in [(&before, -1), (&state.other_pods, 1)] {
+            for pod in pods {
+                state.occupied.add_requests(pod, sign);
+                state.held.add_requests(pod, sign);
+                state.scored_requests.count(pod.scored_requests.into(), sign);
+            }
         }
     }
 
@@ -194,7 +208,7 @@ impl Cluster {
 
     pub(crate) fn add_job(&mut self, job: Job, queue: QueueId) {
         let id = job.id;
-        self.jobs.insert(id, JobEntry { job, queue, held: Usage::default(), pending_pods: 0 });
+        self.jobs.insert(JobEntry { job, queue, held: Usage::default(), pending_pods: 0 });
         self.count_job(id, 1);
     }
 
@@ -211,11 +225,20 @@ impl Cluster {
         Some(totals.replace(entry, key, pod))
     }
 
-    /// Puts back what [`update_pod`](Self::update_pod) returned.
-    pub(crate) fn restore_pod(&mut self, key: PodKey, pod: Pod) {
-        if let Some((entry, mut totals)) = self.entry_and_totals(key.job) {
-            totals.replace(entry, key, pod);
-        }
+    /// Changes where a pod counts toward its queue, and returns what it was before. Trials do little else, so this is
+    /// much cheaper than [`update_pod`](Self::update_pod).
+    pub(crate) fn swap_hold(&mut self, key: PodKey, hold: Hold) -> Option<Hold> {
+        let (entry, mut totals) = self.entry_and_totals(key.job)?;
+        let index = key.index as usize;
+        entry.job.pods.get(index)?;
+        totals.count_in_queue(entry, index, -1);
+        let pod = &mut entry.job.pods[index];
+        let before = Hold {
+            is_terminating: std::mem::replace(&mut pod.is_terminating, hold.is_terminating),
+            pipelined: std::mem::replace(&mut pod.pipelined, hold.pipelined),
+        };
+        totals.count_in_queue(entry, index, 1);
+        Some(before)
     }
 
     fn count_job(&mut self, job: JobId, sign: i64) {
@@ -260,6 +283,7 @@ impl Totals<'_> {
         let Some(binding) = &pod.bound else { return };
         let node = &mut self.nodes[binding.node as usize];
         node.occupied.add(pod, binding, sign);
+        node.scored_requests.count(pod.spec.scored_requests.into(), sign);
         match node.pods.binary_search(&key) {
             Ok(place) => _ = node.pods.remove(place),
             Err(place) => node.pods.insert(place, key),

@@ -10,6 +10,7 @@ mod draws;
 mod dump;
 mod engine;
 mod job;
+mod job_table;
 pub mod kai;
 pub mod kueue;
 mod manifest;

@@ -68,7 +68,8 @@ impl Session<'_> {
             total: Resources::ZERO,
             queues: vec![Resources::ZERO; self.shares.len()],
         };
-        for (&job, entry) in &self.cluster.jobs {
+        for entry in self.cluster.jobs.values() {
+            let job = entry.job.id;
             let (minimum, held) = (self.minimum(job), Resources::from(entry.held));
             let mut promised = Resources::ZERO - held.above(minimum);
             if entry.job.volcano.phase == Phase::Inqueue {

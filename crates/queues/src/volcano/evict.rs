@@ -45,6 +45,7 @@ struct Prospects {
     freeable: Vec<Usage>,
     /// The nodes that could have enough for each kind of pod that has been looked at.
     promising: Vec<(DecodedPod, Vec<u32>)>,
+    candidates: Vec<PodKey>,
 }
 
 impl Session<'_> {
@@ -168,8 +169,7 @@ impl Session<'_> {
         prospects: &mut Prospects,
         is_untouched: bool,
     ) -> Result<(), Failure> {
-        let spec = self.pod(pod).spec.clone();
-        if !spec.preempts {
+        if !self.pod(pod).spec.preempts {
             return Err(Failure::NeverPreempts);
         }
         if scope == Scope::OtherQueues {
@@ -178,26 +178,30 @@ impl Session<'_> {
             self.check_nomination(pod)?;
         }
         self.update_prospects(pod.job, scope, prospects);
-        let known = prospects.promising.iter().find(|(other, _)| are_alike(&spec, other));
+        let spec = &self.pod(pod).spec;
+        let known = prospects.promising.iter().find(|(other, _)| are_alike(spec, other));
         let is_known = known.is_some();
         let mut nodes =
-            known.map_or_else(|| self.promising_nodes(&spec, prospects), |(_, nodes)| nodes.clone());
+            known.map_or_else(|| self.promising_nodes(spec, prospects), |(_, nodes)| nodes.clone());
         if is_untouched && !is_known {
-            prospects.promising.push((spec, nodes.clone()));
+            prospects.promising.push((spec.clone(), nodes.clone()));
         }
 
         // Preempt goes from the best score down. Reclaim doesn't score, so all nodes tie.
-        let mut scores = vec![0.0; nodes.len()];
+        let mut scores = Vec::new();
         if scope != Scope::OtherQueues {
             let mut scored: Vec<(f64, u32)> = self.scores(pod, &nodes, None).into_iter().zip(nodes).collect();
             scored.sort_by(|one, other| other.0.total_cmp(&one.0));
             (scores, nodes) = scored.into_iter().unzip();
         }
         for next in 0..nodes.len() {
-            let ties = scores[next..].partition_point(|&score| score >= scores[next]);
+            let ties = match scores.get(next) {
+                Some(best) => scores[next..].partition_point(|score| score >= best),
+                None => nodes.len() - next,
+            };
             let drawn = self.draws.pick(Subject::VictimNode(pod, &nodes[next..next + ties]), ties);
             nodes.swap(next, next + drawn);
-            if self.make_room_on(nodes[next], pod, scope) {
+            if self.make_room_on(nodes[next], pod, scope, &mut prospects.candidates) {
                 return Ok(());
             }
         }
@@ -278,7 +282,7 @@ impl Session<'_> {
         if scope == Scope::OwnJob {
             return add(own);
         }
-        for entry in self.cluster.jobs.values().filter(|entry| entry.held.pods > 0) {
+        for entry in self.cluster.jobs.unordered().iter().filter(|entry| entry.held.pods > 0) {
             let is_in_reach = match scope {
                 Scope::OtherQueues => self.engine.specs[entry.queue].is_reclaimable,
                 _ => entry.queue == own.queue,
@@ -298,21 +302,30 @@ impl Session<'_> {
         promising.map(|(index, _)| index).collect()
     }
 
-    fn make_room_on(&mut self, node: u32, pod: PodKey, scope: Scope) -> bool {
+    /// `candidates` is only a buffer, which saves an allocation for each node.
+    fn make_room_on(&mut self, node: u32, pod: PodKey, scope: Scope, candidates: &mut Vec<PodKey>) -> bool {
         let (own, request) = (self.entry(pod.job), self.request(pod));
         let (queue, state) = (own.queue, &self.cluster.nodes[node as usize]);
         let is_candidate = |other: &PodKey| {
-            self.is_in_scope(self.entry(other.job), own, scope)
-                && self.pod(*other).is_running()
+            let entry = self.entry(other.job);
+            self.is_in_scope(entry, own, scope)
+                && entry.job.pods[other.index as usize].is_running()
                 && !self.placed.contains_key(other)
         };
-        let mut candidates: Vec<PodKey> = state.pods.iter().copied().filter(is_candidate).collect();
-        let free = state.future_idle();
+        candidates.clear();
+        candidates.extend(state.pods.iter().copied().filter(is_candidate));
+        let (free, priority) = (state.future_idle(), own.job.priority);
         if scope == Scope::OtherQueues && candidates.is_empty() {
             return false;
         }
-        shuffle(&mut candidates, self.draws, |pods| Subject::Victim(pod, pods));
-        let verdict = self.verdict(self.voters(scope), pod, &candidates);
+        shuffle(candidates, self.draws, |pods| Subject::Victim(pod, pods));
+        // The job's earlier pods have often brought the borrowing queues back to what they deserve.
+        let could_name =
+            |victim: &PodKey| self.could_name(self.voters(scope), self.entry(victim.job), priority);
+        if scope == Scope::OtherQueues && !fits(&request, &free) && !candidates.iter().any(could_name) {
+            return false;
+        }
+        let verdict = self.verdict(self.voters(scope), pod, candidates);
         if !fits(&request, &verdict.victims.iter().fold(free, |free, &victim| free + self.request(victim))) {
             let depends_on_order = |(_, plugin): &(PodKey, Plugin)| {
                 matches!(plugin, Plugin::Gang | Plugin::Drf | Plugin::Proportion)

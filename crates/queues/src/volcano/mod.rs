@@ -212,7 +212,8 @@ impl Engine for Volcano {
         if !self.config.has(Pass::Enqueue) {
             session.enqueue_all();
         }
-        for pass in &self.config.passes {
+        for (place, pass) in self.config.passes.iter().enumerate() {
+            session.scores_again = self.config.passes[place..].iter().any(|pass| *pass != Pass::Reclaim);
             match pass {
                 Pass::Enqueue => session.enqueue(),
                 Pass::Allocate => session.allocate(),

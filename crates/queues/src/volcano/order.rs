@@ -1,6 +1,6 @@
 //! The order of queues, jobs, pods and victims.
 
-use std::cmp::Reverse;
+use std::cmp::{Ordering, Reverse};
 
 use switchyard_model::{JobId, SimTime};
 
@@ -19,17 +19,23 @@ pub(super) type Rank = (Keys, (SimTime, JobId));
 
 impl Session<'_> {
     pub(super) fn queue_before(&self, one: QueueId, other: QueueId) -> bool {
-        if !self.config.orders_queues {
+        if one == other || !self.config.orders_queues {
             return one < other;
         }
         let branches =
             if self.config.has_hierarchy { self.cluster.tree.branches(one, other) } else { (one, other) };
-        let key = |queue: QueueId, branch: QueueId| {
-            let deserves_nothing =
-                self.config.uses_capacity() && self.entitlements[branch].deserved.is_empty();
-            (Reverse(self.engine.specs[queue].priority), self.shares[branch], deserves_nothing, queue)
-        };
-        key(one, branches.0) < key(other, branches.1)
+        let priority = |queue: QueueId| self.engine.specs[queue].priority;
+        if priority(one) != priority(other) {
+            return priority(one) > priority(other);
+        }
+        let deserves_nothing =
+            |branch: QueueId| self.config.uses_capacity() && self.entitlements[branch].deserved.is_empty();
+        match self.shares[branches.0].partial_cmp(&self.shares[branches.1]) {
+            Some(Ordering::Equal) => {
+                (deserves_nothing(branches.0), one) < (deserves_nothing(branches.1), other)
+            }
+            order => order == Some(Ordering::Less),
+        }
     }
 
     /// A heap of the queues that `include` accepts.
@@ -77,7 +83,8 @@ impl Session<'_> {
         let job = self.job(job);
         let pending =
             job.keyed_pods().filter(|(_, pod)| pod.is_pending() && is_best_effort(&pod.spec) == best_effort);
-        let mut pods: Vec<PodKey> = pending.map(|(key, _)| key).collect();
+        let mut pods = Vec::with_capacity(job.pods.len());
+        pods.extend(pending.map(|(key, _)| key));
         if self.config.orders_pods {
             pods.sort_by_key(|pod| Reverse(job.pods[pod.index as usize].spec.priority));
         }

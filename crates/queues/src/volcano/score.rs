@@ -23,7 +23,7 @@ impl Session<'_> {
         let score = |(place, &index): (usize, &u32)| {
             let node = state(index);
             let used = node.occupied.requests + request;
-            let (mut seen, mut seen_with_defaults) = (used, node.occupied.scored_requests + with_defaults);
+            let (mut seen, mut seen_with_defaults) = (used, node.scored_requests + with_defaults);
             if let Some(offsets) = self.score_offsets.get(&index) {
                 seen += offsets.0;
                 seen_with_defaults += offsets.1;

@@ -41,6 +41,8 @@ pub(super) struct Session<'a> {
     pub(super) enqueued: BTreeSet<JobId>,
     /// The pods that were placed on idle resources, and whether they were then bound.
     pub(super) placed: BTreeMap<PodKey, bool>,
+    /// Whether this action or a later one scores nodes. If not, the next two fields aren't kept up to date.
+    pub(super) scores_again: bool,
     /// The pods that were evicted, even if that was undone. The least and balanced scores no longer see them.
     unseen: BTreeSet<PodKey>,
     /// What those scores see on a node besides its bound pods: requests, and requests with defaults filled in.
@@ -181,6 +183,7 @@ impl<'a> Session<'a> {
             network: network.map(|(tree, scoring)| Network::new(tree, scoring, &cluster.nodes)),
             enqueued: BTreeSet::new(),
             placed: BTreeMap::new(),
+            scores_again: true,
             unseen: BTreeSet::new(),
             score_offsets: BTreeMap::new(),
             nominations: BTreeMap::new(),
@@ -310,7 +313,7 @@ impl<'a> Session<'a> {
 
     pub(super) fn evict(&mut self, pod: PodKey, node: u32) {
         self.cluster.evict(pod);
-        if self.unseen.insert(pod) {
+        if self.scores_again && self.unseen.insert(pod) {
             self.offset_scores(pod, node, -1);
         }
         self.recount(pod, node, -1);
@@ -355,6 +358,9 @@ impl<'a> Session<'a> {
     }
 
     fn offset_scores(&mut self, pod: PodKey, node: u32, sign: i64) {
+        if !self.scores_again {
+            return;
+        }
         let spec = &self.pod(pod).spec;
         let (requests, with_defaults) = (Usage::from(spec.requests), Usage::from(spec.scored_requests));
         let offsets = self.score_offsets.entry(node).or_default();

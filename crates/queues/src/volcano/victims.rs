@@ -132,10 +132,15 @@ impl Session<'_> {
             let mut heap = Heap::new(candidates, &before);
             candidates = std::iter::from_fn(|| heap.pop(&before)).collect();
         }
-        let mut remaining: BTreeMap<QueueId, Usage> = BTreeMap::new();
+        // What each queue has left. A node's pods belong to only a few queues.
+        let mut remaining: Vec<(QueueId, Usage)> = Vec::new();
         candidates.retain(|&pod| {
             let (queue, usage) = (self.entry(pod.job).queue, self.request(pod));
-            let left = remaining.entry(queue).or_insert(self.cluster.queues[queue].held);
+            let place = remaining.iter().position(|(known, _)| *known == queue).unwrap_or_else(|| {
+                remaining.push((queue, self.cluster.queues[queue].held));
+                remaining.len() - 1
+            });
+            let left = &mut remaining[place].1;
             let (held, request) = (Resources::from(*left), Resources::from(usage));
             let is_named = if self.config.uses_capacity() {
                 REQUESTABLE.iter().any(|&resource| request[resource] > 0.0 && wanted[resource] > 0.0)
