@@ -17,6 +17,8 @@ use crate::modes::Lesson;
 
 /// Events between two looks at the clock.
 const SLICE: u64 = 64;
+/// The same under Kueue, Volcano and KAI, whose evictions cause several long passes within a few events.
+const QUEUES_SLICE: u64 = 8;
 /// A frame that took longer (a hidden tab, a stalled machine) counts as this long, except in slow motion.
 const FRAME_MAX_SECS: f64 = 0.1;
 /// At this speed or slower, a message takes long enough to be seen on its way.
@@ -210,7 +212,11 @@ pub(crate) fn advance(
     let until = if may_rest && cost.should_rest() { before } else { until };
     let began = Instant::now();
     // Slow motion keeps to the wall clock: its few events need no budget.
-    let slice = if playback.slow.is_some() { u64::MAX } else { SLICE };
+    let slice = match playback.slow {
+        Some(_) => u64::MAX,
+        None if may_rest => QUEUES_SLICE,
+        None => SLICE,
+    };
     // The last instant is always finished. Otherwise the state at a stop would depend on the computer's speed.
     while line.run_until(until, slice, speed) == Progress::OutOfBudget
         && (began.elapsed().as_secs_f64() < budget || line.world().now() >= until)

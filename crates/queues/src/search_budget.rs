@@ -22,6 +22,10 @@ impl SearchBudget {
         SearchBudget { limit: Some(work), spent: 0, was_cut: false }
     }
 
+    pub(crate) const fn is_unlimited(self) -> bool {
+        self.limit.is_none()
+    }
+
     /// The value of `spent` at which a search for this many pods gives up, if it begins now.
     pub(crate) fn deadline(self, pods: usize) -> u64 {
         self.limit.map_or(u64::MAX, |limit| limit.min(self.spent + BASE_WORK + WORK_PER_POD * pods as u64))

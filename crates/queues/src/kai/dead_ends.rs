@@ -7,28 +7,38 @@
 use switchyard_model::JobId;
 
 use super::config::Eviction;
-use super::nodes::free_gpus;
 use super::request::{Request, Smallest};
 use super::roster::Ticket;
 use super::search::{Failure, Search};
 use super::session::Session;
-use super::trial::Victim;
+use super::trial::{Rejection, Victim};
 use crate::PodKey;
 
 /// What has failed since the cluster last changed.
 #[derive(Default)]
 pub(super) struct DeadEnds {
     trials: Vec<DeadEnd>,
-    /// The searches in which every trial was a dead end.
-    searches: Vec<(Question, Failure)>,
+    searches: FailedSearches,
 }
 
+/// The searches in which every trial was a dead end.
+pub(super) type FailedSearches = Vec<(Question, Failure)>;
+
 impl DeadEnds {
+    /// Goes on from an earlier cycle that ended with the same pods and shares.
+    pub(super) const fn after(searches: FailedSearches) -> DeadEnds {
+        DeadEnds { trials: Vec::new(), searches }
+    }
+
+    pub(super) fn into_searches(self) -> FailedSearches {
+        self.searches
+    }
+
     /// A search that gets nowhere with its first pod ends there, so the same pod and candidates lead to the same trials.
     pub(super) fn answer(&self, question: &Question) -> Option<Failure> {
         let is_repeated = |(earlier, _): &&(Question, Failure)| {
             earlier.asker.queue == question.asker.queue
-                && earlier.asker.rank < question.asker.rank
+                && earlier.asker.rank <= question.asker.rank
                 && earlier.pod.whole == question.pod.whole
                 && earlier.pod.uses_claims == question.pod.uses_claims
                 && earlier.candidates == question.candidates
@@ -43,6 +53,7 @@ impl DeadEnds {
 }
 
 /// Everything that decides which trials a search proposes for the first of a job's identical pods.
+#[derive(Clone, Debug)]
 pub(super) struct Question {
     asker: Ticket,
     pod: Request,
@@ -87,52 +98,53 @@ impl Session<'_> {
         let DeadEnd { asker: earlier, free, .. } = &self.dead_ends.trials[place];
         let is_no_earlier =
             asker.rank > earlier.rank || asker.rank == earlier.rank && earlier.cost.is_within(asker.cost);
+        is_no_earlier && self.is_too_little(free, pods)
+    }
+
+    /// Whether some pods surely don't fit on nodes with these free GPUs, and may be rejected without an attempt.
+    pub(super) fn is_too_little(&self, free: &[i64], pods: &[Request]) -> bool {
         let need = Smallest::of(pods, self.nodes);
         // Pods that share GPUs are placed at random, and skipping a draw would change the later ones.
         let draws_nothing = pods.iter().all(|pod| pod.shared.is_none());
-        is_no_earlier
-            && draws_nothing
+        draws_nothing
             && need.size.gpu() > 0
             && free.iter().map(|free| free / need.size.gpu()).sum::<i64>() < need.count
     }
 
-    /// Takes note that the asking job has just failed to fit on the `usable` nodes.
-    pub(super) fn remember_dead_end(
+    /// Rejects a trial in which the asking job didn't fit beside these free GPUs, and remembers it for later jobs.
+    pub(super) fn reject_for_room(
         &mut self,
         search: &Search,
         asker: Ticket,
+        pods: &[Request],
         victims: &[&Victim],
-        usable: &[u32],
-    ) {
-        let Some(place) = self.find_dead_end(search, victims) else { return };
+        free: Vec<i64>,
+    ) -> Rejection {
         let is_independent = |victim: &&Victim| {
             victim.binding.shared_gpus.is_empty()
                 && self.transaction.tree.branches(asker.queue, self.entry(victim.key.job).queue).0
                     == asker.queue
         };
-        if !victims.iter().all(is_independent) {
-            return;
-        }
-        let free = |&node: &u32| free_gpus(&self.transaction.nodes[node as usize], &self.nodes[node]);
-        let dead_end = DeadEnd {
-            asker,
-            victims: victims.iter().map(|victim| victim.key).collect(),
-            free: usable.iter().map(free).filter(|&free| free > 0).collect(),
-        };
+        let place = self.find_dead_end(search, victims).filter(|_| victims.iter().all(is_independent));
+        let Some(place) = place else { return Rejection::AskerNotPlaced };
+        let is_dead_end = self.is_too_little(&free, pods);
+        let dead_end = DeadEnd { asker, victims: victims.iter().map(|victim| victim.key).collect(), free };
         match place {
             Ok(place) => self.dead_ends.trials[place] = dead_end,
             Err(place) => self.dead_ends.trials.insert(place, dead_end),
         }
+        if is_dead_end { Rejection::DeadEnd } else { Rejection::AskerNotPlaced }
     }
 
-    /// Where the dead end of a trial is or belongs, by queue and then victims. `None` if such trials aren't remembered.
+    /// Where the dead end of a trial is or belongs, by queue, size and then victims. `None` if such trials aren't remembered.
     fn find_dead_end(&self, search: &Search, victims: &[&Victim]) -> Option<Result<usize, usize>> {
         // A job with a pod that needs no GPU opens more nodes to the victims.
         let is_usual = search.action == Eviction::Reclaim && search.nodes.len() == self.free.nodes.len();
         is_usual.then(|| {
             self.dead_ends.trials.binary_search_by(|known| {
                 let keys = victims.iter().map(|victim| &victim.key);
-                known.asker.queue.cmp(&search.asker.queue).then_with(|| known.victims.iter().cmp(keys))
+                let size = (known.asker.queue, known.victims.len()).cmp(&(search.asker.queue, victims.len()));
+                size.then_with(|| known.victims.iter().cmp(keys))
             })
         })
     }

@@ -34,6 +34,8 @@ struct Branch {
     last_served: Option<QueueId>,
     /// What a leaf has given up as possible victims so far.
     taken: Amount,
+    /// What a dry run adds to the queue's use.
+    assumed: Amount,
     standing: Option<Standing>,
 }
 
@@ -162,6 +164,16 @@ impl Line {
         None
     }
 
+    /// Orders the queues as if `leaf` used this much more. The rule for changes between two turns applies here too.
+    pub(super) fn assume(&mut self, tree: &QueueTree, leaf: QueueId, change: Amount) {
+        tree.path(leaf).for_each(|queue| self.branches[queue].assumed += change);
+    }
+
+    /// A queue's use, including what is assumed.
+    pub(super) fn used(&self, queue: QueueId, session: &Session<'_>) -> Amount {
+        session.used(queue) + self.branches[queue].assumed
+    }
+
     /// Catches up after an eviction, which changes other queues' use and the victims' next pods.
     pub(super) fn refresh(&mut self, session: &Session<'_>) {
         for branch in &mut self.branches {
@@ -231,7 +243,8 @@ impl Line {
         let leaf = self.next_leaf(queue, session);
         let leaf = &self.branches[leaf];
         let next = leaf.tickets.last().map(|(ticket, _)| ticket.cost).unwrap_or_default();
-        let (spec, share, used) = (&session.rules.queues[queue], session.shares[queue], session.used(queue));
+        let (spec, share, used) =
+            (&session.rules.queues[queue], session.shares[queue], self.used(queue, session));
         let (with_next, after) =
             if self.is_reversed { (used, used - leaf.taken - next) } else { (used + next, used + next) };
         let ratio = |amount| ratio(amount, share.allowed, session.nodes.total).to_bits();

@@ -7,6 +7,7 @@ mod allocate;
 mod amount;
 mod config;
 mod dead_ends;
+mod dry_run;
 mod evict;
 mod explain;
 mod line;

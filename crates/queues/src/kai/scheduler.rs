@@ -8,7 +8,7 @@ use switchyard_model::{JobId, SimDuration, SimTime};
 use super::Rules;
 use super::amount::{Amount, ONE_GPU, Resource, UNLIMITED};
 use super::config::Stage;
-use super::dead_ends::DeadEnds;
+use super::dead_ends::{DeadEnds, FailedSearches};
 use super::nodes::{FreeGpus, NodeTable};
 use super::roster::Roster;
 use super::session::{Outlook, Session};
@@ -38,6 +38,9 @@ pub(super) struct Kai {
     retries: u32,
     /// Set if the last cycle placed and evicted nothing, and nothing has happened since.
     standstill: Option<Standstill>,
+    /// The shares and the failed searches of the last cycle, while the pods are as they were at its end. They save the next
+    /// cycle, and above all the one that explains the pending jobs, from repeating those searches.
+    failed: Option<(Vec<Share>, FailedSearches)>,
 }
 
 /// While nothing changes, only the actions that failed by chance can have another result.
@@ -58,6 +61,7 @@ impl Kai {
             next_cycle: None,
             retries: 0,
             standstill: None,
+            failed: None,
         }
     }
 
@@ -126,6 +130,7 @@ impl Engine for Kai {
         let has_work =
             !cluster.waiting.is_empty() || !self.roster.changed.is_empty() || !self.stale_since.is_empty();
         (self.next_cycle, self.retries, self.standstill) = (has_work.then_some(now), 0, None);
+        self.failed = None;
     }
 
     fn cycle(&mut self, cluster: &mut Cluster, now: SimTime, draws: &mut dyn Draws, log: &mut Log) {
@@ -135,15 +140,18 @@ impl Engine for Kai {
             self.next_cycle = None;
             return;
         }
+        let shares = self.shares(cluster, &nodes);
+        // A limited budget has to pay for every search, or its results would depend on what is remembered.
+        let failed = self.failed.take().filter(|(before, _)| *before == shares && log.budget.is_unlimited());
         let mut session = Session {
-            shares: self.shares(cluster, &nodes),
+            shares,
             free: FreeGpus::new(cluster, &nodes),
             transaction: Transaction::new(cluster),
             rules: &self.rules,
             nodes: &nodes,
             roster: &mut self.roster,
             ghosts: Vec::new(),
-            dead_ends: DeadEnds::default(),
+            dead_ends: DeadEnds::after(failed.map(|(_, searches)| searches).unwrap_or_default()),
             now,
             draws,
             log,
@@ -172,7 +180,8 @@ impl Engine for Kai {
         session.outlook.was_unlucky = !unlucky.is_empty();
         self.standstill =
             (!session.has_changes()).then_some(Standstill { unlucky, until: session.outlook.timer });
-        let Session { transaction, outlook, .. } = session;
+        let Session { transaction, outlook, shares, dead_ends, .. } = session;
+        self.failed = transaction.has_only_placed().then(|| (shares, dead_ends.into_searches()));
         transaction.commit();
         self.plan_next_cycle(cluster, &outlook, &log.decisions, now);
     }

@@ -16,7 +16,7 @@ use super::trial::{Fate, Rejection, Victim};
 use crate::Subject;
 
 /// Why an action found no victims for a job.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub(super) enum Failure {
     Delayed,
     OverShare,

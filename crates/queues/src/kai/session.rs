@@ -41,7 +41,7 @@ pub(super) struct Outlook {
 }
 
 /// A queue's bound that some pods would exceed.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub(super) struct Exceeded {
     pub(super) queue: QueueId,
     pub(super) resource: Resource,
@@ -163,7 +163,7 @@ impl Session<'_> {
 }
 
 /// Only the resources that the pods request are checked.
-fn first_excess(used: Amount, cost: Amount, bound: Amount) -> Option<Resource> {
+pub(super) fn first_excess(used: Amount, cost: Amount, bound: Amount) -> Option<Resource> {
     let total = used + cost;
     Resource::ALL.into_iter().find(|&resource| cost[resource] > 0 && total[resource] > bound[resource])
 }

@@ -5,7 +5,7 @@ use super::queue::QueueSpec;
 use crate::tree::{QueueId, QueueTree};
 
 /// What a queue gets in one cycle.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Share {
     pub(super) fair: Amount,
     /// The larger of its quota and its fair share, capped by its limit.

@@ -5,6 +5,7 @@ use switchyard_model::JobId;
 use super::amount::Amount;
 use super::config::Eviction;
 use super::line::Line;
+use super::nodes::free_gpus;
 use super::placement::Purpose;
 use super::request::Request;
 use super::roster::{Ticket, active_pods, minimum};
@@ -58,7 +59,7 @@ pub(super) enum Fate {
 }
 
 /// Why a trial isn't valid.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub(super) enum Rejection {
     AskerNotPlaced,
     /// The same, and it holds for the jobs further back in its queue too.
@@ -89,11 +90,20 @@ impl Session<'_> {
         }
         let nodes = search.nodes.len() + victims.len();
         self.log.budget.spent += ((pods.len() + victims.len()) * (1 + nodes / 32)) as u64;
+        let usable = usable_nodes(search, &victims);
+        let predicted = self.dry_run(search, asker, &victims, &usable);
+        if let Some(free) = predicted.filter(|free| self.is_too_little(free, pods)) {
+            debug_assert_eq!(self.room_after_failure(search, asker, pods, &victims).as_ref(), Some(&free));
+            return Err(self.reject_for_room(search, asker, pods, &victims, free));
+        }
         let start = self.checkpoint();
-        victims.iter().for_each(|victim| self.displace(victim));
-        let result = self
-            .place_in_order(search, asker, pods, &victims)
-            .and_then(|()| self.judge(search, pods, &victims));
+        let result = match self.place_in_order(search, asker, pods, &victims, &usable) {
+            Ok(()) => self.judge(search, pods, &victims),
+            Err(job) if job == asker.job() => {
+                Err(self.reject_for_room(search, asker, pods, &victims, self.free_gpus_on(&usable)))
+            }
+            Err(job) => Err(Rejection::VictimNotPlaced(job)),
+        };
         if result.is_err() {
             self.roll_back(start);
         }
@@ -125,21 +135,38 @@ impl Session<'_> {
         }
     }
 
-    /// Gives the asking job and each victim's job one attempt, for its next pods.
+    /// What a real trial leaves free if the asking job doesn't fit. It checks the prediction of a dry run.
+    fn room_after_failure(
+        &mut self,
+        search: &Search,
+        asker: Ticket,
+        pods: &[Request],
+        victims: &[&Victim],
+    ) -> Option<Vec<i64>> {
+        let (start, usable) = (self.checkpoint(), usable_nodes(search, victims));
+        let result = self.place_in_order(search, asker, pods, victims, &usable);
+        let free = (result == Err(asker.job())).then(|| self.free_gpus_on(&usable));
+        self.roll_back(start);
+        free
+    }
+
+    /// The free GPUs on each of these nodes that has some.
+    fn free_gpus_on(&self, nodes: &[u32]) -> Vec<i64> {
+        let free = |&node: &u32| free_gpus(&self.transaction.nodes[node as usize], &self.nodes[node]);
+        nodes.iter().map(free).filter(|&free| free > 0).collect()
+    }
+
+    /// Evicts the victims, and then gives the asking job and each victim's job one attempt, for its next pods. The error is
+    /// the job that had to be placed but wasn't.
     fn place_in_order(
         &mut self,
         search: &Search,
         asker: Ticket,
         pods: &[Request],
         victims: &[&Victim],
-    ) -> Result<(), Rejection> {
-        let mut usable = Vec::with_capacity(search.nodes.len() + victims.len());
-        usable.extend_from_slice(&search.nodes);
-        for victim in victims {
-            if let Err(place) = usable.binary_search(&victim.binding.node) {
-                usable.insert(place, victim.binding.node);
-            }
-        }
+        usable: &[u32],
+    ) -> Result<(), JobId> {
+        victims.iter().for_each(|victim| self.displace(victim));
         let mut tickets = Vec::with_capacity(victims.len() + 1);
         tickets.push(asker);
         let mut turns: Vec<(JobId, Vec<Request>)> = Vec::with_capacity(victims.len());
@@ -155,16 +182,9 @@ impl Session<'_> {
             let job = ticket.job();
             let turn = turns.binary_search_by_key(&job, |(job, _)| *job).ok();
             let next = turn.map_or(pods, |turn| &turns[turn].1);
-            match (self.place(job, next, &usable, Purpose::Trial(victims)), turn) {
-                (Err(_), None) => {
-                    self.remember_dead_end(search, asker, victims, &usable);
-                    let is_dead_end = self.is_dead_end(search, &asker, pods, victims);
-                    return Err(if is_dead_end { Rejection::DeadEnd } else { Rejection::AskerNotPlaced });
-                }
-                (Err(_), Some(_)) if search.action == Eviction::Consolidation => {
-                    return Err(Rejection::VictimNotPlaced(job));
-                }
-                _ => {}
+            let must_fit = turn.is_none() || search.action == Eviction::Consolidation;
+            if self.place(job, next, usable, Purpose::Trial(victims)).is_err() && must_fit {
+                return Err(job);
             }
         }
         Ok(())
@@ -197,4 +217,14 @@ impl Session<'_> {
         }
         self.check_reclaim(search, pods, victims)
     }
+}
+
+/// The nodes of the search and those of the victims, in ascending order.
+fn usable_nodes(search: &Search, victims: &[&Victim]) -> Vec<u32> {
+    let mut nodes = Vec::with_capacity(search.nodes.len() + victims.len());
+    nodes.extend_from_slice(&search.nodes);
+    nodes.extend(victims.iter().map(|victim| victim.binding.node));
+    nodes.sort_unstable();
+    nodes.dedup();
+    nodes
 }
