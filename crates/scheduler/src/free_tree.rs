@@ -20,35 +20,25 @@ impl FreeTree {
             *place = free;
         }
         for place in (1..self.leaves).rev() {
-            self.refresh(place);
+            self.most[place] = larger(&self.most[2 * place], &self.most[2 * place + 1]);
         }
     }
 
     /// Node `index` has this free now.
+    #[inline]
     pub(crate) fn set(&mut self, index: usize, free: Resources) {
-        let mut place = self.leaves + index;
-        let Some(leaf) = self.most.get_mut(place) else { return };
-        *leaf = free;
-        while place > 1 {
+        let (mut place, mut most) = (self.leaves + index, free);
+        while let Some(here) = self.most.get_mut(place).filter(|here| **here != most) {
+            *here = most;
+            let Some(sibling) = self.most.get(place ^ 1).filter(|_| place > 1) else { return };
+            most = larger(&most, sibling);
             place /= 2;
-            if !self.refresh(place) {
-                break;
-            }
         }
     }
 
-    /// Whether the place changed.
-    fn refresh(&mut self, place: usize) -> bool {
-        let (Some(&a), Some(&b)) = (self.most.get(2 * place), self.most.get(2 * place + 1)) else {
-            return false;
-        };
-        let most = Resources {
-            cpus: a.cpus.max(b.cpus),
-            gpus: a.gpus.max(b.gpus),
-            memory_mib: a.memory_mib.max(b.memory_mib),
-        };
-        let Some(here) = self.most.get_mut(place) else { return false };
-        std::mem::replace(here, most) != most
+    /// The largest amount of each resource that any node has free.
+    pub(crate) fn most(&self) -> Resources {
+        self.most.get(1).copied().unwrap_or_default()
     }
 
     /// The first node from `from` on that has `need` free.
@@ -101,6 +91,15 @@ impl FreeTree {
             return Some(place);
         }
         self.first_below(2 * place, need).or_else(|| self.first_below(2 * place + 1, need))
+    }
+}
+
+/// The larger amount of each resource.
+fn larger(one: &Resources, other: &Resources) -> Resources {
+    Resources {
+        cpus: one.cpus.max(other.cpus),
+        gpus: one.gpus.max(other.gpus),
+        memory_mib: one.memory_mib.max(other.memory_mib),
     }
 }
 

@@ -225,20 +225,14 @@ impl Scheduler {
     pub fn plan(&mut self, cluster: &Cluster, now: SimTime) -> Plan {
         custom::begin_pass();
         self.throttle = self.throttle.with_running_jobs(cluster.running().len());
-        let changes = self.queue_tracker.sync(
-            cluster,
-            &mut self.ranker,
-            &mut self.room,
-            now,
-            self.throttle.timers_resume,
-        );
+        self.queue_tracker.sync(cluster, &mut self.ranker, &mut self.room, now, self.throttle.timers_resume);
         let mut pass = Pass::new(
             &self.policy,
             cluster,
             now,
             self.explains,
             self.queue_tracker.ranking(),
-            &changes,
+            self.queue_tracker.changes(),
             &mut self.room,
         );
         (pass.forecasts, pass.lowers_limits) = (self.forecasts, self.lowers_limits);
@@ -253,10 +247,9 @@ impl Scheduler {
         self.work.add(pass.total_work());
         self.standstill = pass.standstill_after();
         self.revised = std::mem::take(&mut pass.revised);
-        let (plan, planned) = pass.into_plan();
-        let awaited = planned.iter().any(|&job| cluster.is_awaited(job));
+        let plan = pass.into_plan(&mut self.planned);
+        let awaited = self.planned.iter().any(|&job| cluster.is_awaited(job));
         self.again = awaited.then_some(now);
-        self.planned = planned;
         self.ranker.planned(cluster, &plan.starts, now);
         plan
     }

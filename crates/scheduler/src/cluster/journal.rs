@@ -43,6 +43,7 @@ impl Journal {
         Journal { spare: 2 * nodes, ..Journal::default() }
     }
 
+    #[inline]
     pub(crate) fn note(&mut self, change: Change) {
         if self.changes.len() >= KEPT + self.spare {
             self.changes.pop_front();
@@ -56,10 +57,17 @@ impl Journal {
     }
 
     /// The changes since `bookmark`, or `None` when it belongs to another cluster or they are no longer kept.
-    pub(crate) fn since(&self, bookmark: &Bookmark) -> Option<impl Iterator<Item = Change> + '_> {
+    pub(crate) fn since(&self, bookmark: &Bookmark) -> Option<impl Iterator<Item = Change> + use<'_>> {
         let read = bookmark.next.checked_sub(self.first)?;
         let read = usize::try_from(read).ok().filter(|&read| read <= self.changes.len())?;
         Arc::ptr_eq(&self.of, &bookmark.of).then(|| self.changes.range(read..).copied())
+    }
+
+    /// The same, and moves the bookmark past those changes.
+    pub(crate) fn read(&self, bookmark: &mut Bookmark) -> Option<impl Iterator<Item = Change> + use<'_>> {
+        let changes = self.since(bookmark)?;
+        bookmark.next = self.first + self.changes.len() as u64;
+        Some(changes)
     }
 }
 

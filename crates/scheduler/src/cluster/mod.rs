@@ -411,7 +411,8 @@ impl Cluster {
 
     pub(crate) fn check(&self, job: JobId, placement: &Placement) -> Result<(), ClusterError> {
         let pending = self.pending_job(job);
-        if pending.is_some_and(|pending| !self.licences().covers(pending.licences())) {
+        let licences = pending.map(Pending::licences).unwrap_or_default();
+        if !licences.is_empty() && !self.licences().covers(licences) {
             return Err(ClusterError::NoLicences { job });
         }
         let named = pending.filter(|_| self.has_named());

@@ -139,7 +139,8 @@ impl Cluster {
     /// The first time after `now` at which a pending job may become eligible, or gain or lose access to nodes.
     pub(crate) fn next_opening(&self, now: SimTime) -> Option<SimTime> {
         let after = (Excluded((now, JobId(u64::MAX))), Unbounded);
-        let begins = self.later.range(after).next().map(|&(begin, _)| begin);
+        let later = (!self.later.is_empty()).then(|| self.later.range(after).next());
+        let begins = later.flatten().map(|&(begin, _)| begin);
         [begins, self.kept.next_turn(now), self.outages.next_change(now), self.next_usage_update(now)]
             .into_iter()
             .flatten()
@@ -158,7 +159,10 @@ impl Cluster {
     }
 
     /// The changes since `bookmark`, or `None` if they aren't known.
-    pub(crate) fn changes_since(&self, bookmark: &Bookmark) -> Option<impl Iterator<Item = Change> + '_> {
-        self.journal.since(bookmark)
+    pub(crate) fn read_changes(
+        &self,
+        bookmark: &mut Bookmark,
+    ) -> Option<impl Iterator<Item = Change> + use<'_>> {
+        self.journal.read(bookmark)
     }
 }

@@ -1,4 +1,4 @@
-//! Free capacity: a pass draws it down as it starts jobs, and gives it back when it is over.
+//! Free capacity: a pass draws it down as it starts jobs, and the next pass reads what has changed from the cluster.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,9 +20,8 @@ pub(crate) struct FreeCapacity {
     nodes: Vec<NodeState>,
     free: Resources,
     tree: FreeTree,
-    /// What the nodes were before this pass took from them, latest last.
-    taken: Vec<(NodeId, NodeState)>,
-    free_before: Resources,
+    /// The nodes that this pass has taken from.
+    taken: Vec<NodeId>,
     fleet: Option<Arc<Fleet>>,
     /// The nodes of advance reservations, and the moment of the pass.
     kept: Arc<ReservedWindows>,
@@ -103,9 +102,9 @@ impl FreeCapacity {
     }
 
     /// These jobs came, went or changed.
-    pub(crate) fn jobs_changed(&mut self, cluster: &Cluster, jobs: &[JobId]) {
+    pub(crate) fn jobs_changed(&mut self, cluster: &Cluster, jobs: impl Iterator<Item = JobId>) {
         let Some(mix) = &mut self.mix else { return };
-        for &job in jobs {
+        for job in jobs {
             let pending = cluster.pending_job(job).map(|pending| &*pending.spec);
             mix.set(job, pending.or_else(|| cluster.running_job(job).map(|running| &*running.spec)));
         }
@@ -113,6 +112,7 @@ impl FreeCapacity {
     }
 
     /// Reads anew what a node has.
+    #[inline]
     pub(crate) fn refresh(&mut self, cluster: &Cluster, node: NodeId) {
         let (Some(state), Some(now)) = (self.nodes.get_mut(node.index()), cluster.node(node)) else { return };
         if state != now {
@@ -123,10 +123,15 @@ impl FreeCapacity {
 
     /// All changed nodes have been read: a pass begins.
     pub(crate) fn begin(&mut self, cluster: &Cluster, now: SimTime) {
+        // The last plan has usually been carried out, and then these nodes are right already.
+        while let Some(node) = self.taken.pop() {
+            self.refresh(cluster, node);
+        }
         self.now = now;
-        self.broken = Arc::clone(cluster.all_broken());
+        if !Arc::ptr_eq(&self.broken, cluster.all_broken()) {
+            self.broken = Arc::clone(cluster.all_broken());
+        }
         self.free = cluster.free();
-        self.free_before = self.free;
         let needs_bookings = cluster.has_named()
             || cluster.options_seen().exclusivity.user
             || self.topology.needs_bookings(cluster);
@@ -287,7 +292,23 @@ impl FreeCapacity {
     }
 
     /// The first node from `from` on that has room for a part of a job, and what it may use there.
-    pub(crate) fn next_for(&self, job: &Pending, mut from: NodeId) -> Option<(NodeId, Resources, GpuSet)> {
+    #[inline]
+    pub(crate) fn next_for(&self, job: &Pending, from: NodeId) -> Option<(NodeId, Resources, GpuSet)> {
+        if !job.is_plain() || !self.kept.is_empty() || self.bookings.is_some() {
+            return self.next_under_rules(job, from);
+        }
+        let (_, need) = job.request.shape.parts();
+        let mut index = from.index();
+        loop {
+            let state = self.nodes.get(index)?;
+            if state.available && state.free.covers(need) {
+                return Some((NodeId(index as u32), state.free, state.free_gpus));
+            }
+            index = self.tree.next(index + 1, need)?;
+        }
+    }
+
+    fn next_under_rules(&self, job: &Pending, mut from: NodeId) -> Option<(NodeId, Resources, GpuSet)> {
         let (_, need) = job.request.shape.parts();
         loop {
             // In leaps: from the next node that the job may use to the next that has room, until that is the same.
@@ -312,23 +333,12 @@ impl FreeCapacity {
     pub(crate) fn take(&mut self, placement: &Placement) {
         for share in &placement.0 {
             let Some(state) = self.nodes.get_mut(share.node.index()) else { continue };
-            self.taken.push((share.node, *state));
+            self.taken.push(share.node);
             state.free = state.free.minus(&share.resources());
             state.free_gpus = state.free_gpus.minus(share.gpus);
             self.free = self.free.minus(&share.resources());
             self.tree.set(share.node.index(), usable(state));
         }
-    }
-
-    /// The pass is over: all is as it was when it began.
-    pub(crate) fn give_back(&mut self) {
-        while let Some((node, before)) = self.taken.pop() {
-            if let Some(state) = self.nodes.get_mut(node.index()) {
-                *state = before;
-                self.tree.set(node.index(), usable(&before));
-            }
-        }
-        self.free = self.free_before;
     }
 }
 

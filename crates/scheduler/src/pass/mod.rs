@@ -288,8 +288,17 @@ impl<'a> Pass<'a> {
         })
     }
 
-    /// The plan, and the numbers of the jobs that it starts.
-    pub(crate) fn into_plan(mut self) -> (Plan, Vec<JobId>) {
+    /// The plan. `started` is replaced by the jobs that it starts.
+    pub(crate) fn into_plan(mut self, started: &mut Vec<JobId>) -> Plan {
+        let waiting = if self.outcomes.is_empty() { Vec::new() } else { self.explain_outcomes() };
+        started.clear();
+        started.extend(self.starts.iter().map(|(_, start)| start.job));
+        let mut starts = Vec::with_capacity(self.starts.len());
+        starts.extend(self.starts.into_iter().map(|(_, start)| start));
+        Plan { starts, preemptions: self.preemptions, reservations: self.reservations, waiting }
+    }
+
+    fn explain_outcomes(&mut self) -> Vec<Waiting> {
         let outcomes = std::mem::take(&mut self.outcomes).into_iter();
         let outcomes: Vec<_> = outcomes.map(|(job, outcome)| (job, self.at_the_end(job, outcome))).collect();
         let passing = match self.policy.discipline.slurm_params() {
@@ -297,8 +306,9 @@ impl<'a> Pass<'a> {
             _ if self.policy.has_backfill() => PassingBy::MovingUp,
             _ => PassingBy::Nobody,
         };
-        let mut explainer = Explainer::new(self.cluster, self.room, self.taken, self.now, passing);
-        let (expected, mut given) = (self.expected, self.given.into_iter());
+        let taken = std::mem::take(&mut self.taken);
+        let mut explainer = Explainer::new(self.cluster, self.room, taken, self.now, passing);
+        let (expected, mut given) = (&self.expected, self.given.drain(..));
         let waiting = outcomes.into_iter().map(|(job, outcome)| Waiting {
             job: job.spec.id,
             reason: matches!(outcome, PassOutcome::Given)
@@ -307,11 +317,6 @@ impl<'a> Pass<'a> {
                 .unwrap_or_else(|| explainer.reason(job, outcome)),
             expected: expected.get(&job.spec.id).copied(),
         });
-        let waiting = waiting.collect();
-        let starts: Vec<Start> = self.starts.into_iter().map(|(_, start)| start).collect();
-        self.room.give_back();
-        let started = starts.iter().map(|start| start.job).collect();
-        let plan = Plan { starts, preemptions: self.preemptions, reservations: self.reservations, waiting };
-        (plan, started)
+        waiting.collect()
     }
 }

@@ -47,6 +47,21 @@ pub(crate) struct Changes {
 }
 
 impl Changes {
+    /// Returns to the default, but keeps the memory of the lists.
+    fn clear(&mut self) {
+        self.arrived.clear();
+        self.started.clear();
+        self.ended.clear();
+        self.withdrawn.clear();
+        *self = Changes {
+            arrived: std::mem::take(&mut self.arrived),
+            started: std::mem::take(&mut self.started),
+            ended: std::mem::take(&mut self.ended),
+            withdrawn: std::mem::take(&mut self.withdrawn),
+            ..Changes::default()
+        };
+    }
+
     /// Whether more happened than arrivals and new ranks.
     pub(crate) const fn concern_capacity(&self) -> bool {
         let same_jobs = self.started.is_empty() && self.ended.is_empty() && self.withdrawn.is_empty();
@@ -70,7 +85,9 @@ pub(crate) struct QueueTracker {
     keys: Vec<Key>,
     /// The moment of the last pass.
     looked: SimTime,
-    calm_passes: u64,
+    changes: Changes,
+    /// The jobs that have changed, each with the position of its change. It is a field only to reuse its memory.
+    touched: Vec<(JobId, usize)>,
     /// Ranks were due to be taken anew while timers were paused.
     has_stale_ranks: bool,
 }
@@ -79,6 +96,11 @@ impl QueueTracker {
     /// The queue in order.
     pub(crate) const fn ranking(&self) -> &Ranking {
         &self.ranking
+    }
+
+    /// What the last [`sync`](Self::sync) found.
+    pub(crate) const fn changes(&self) -> &Changes {
+        &self.changes
     }
 
     /// The copy of a cluster for a copy of this, which goes on from where this one stands. What it would look at anew in another
@@ -106,115 +128,92 @@ impl QueueTracker {
         room: &mut FreeCapacity,
         now: SimTime,
         timers_resume: SimTime,
-    ) -> Changes {
-        let mut changes = Changes::default();
-        let mut touched: Vec<JobId> = Vec::new();
-        match self.bookmark.as_ref().and_then(|bookmark| cluster.changes_since(bookmark)) {
+    ) {
+        let calm_passes = self.changes.calm_passes;
+        self.changes.clear();
+        self.touched.clear();
+        match self.bookmark.as_mut().and_then(|bookmark| cluster.read_changes(bookmark)) {
             Some(read) => {
-                for change in read {
-                    match change {
-                        Change::Job(job) => touched.push(job),
-                        Change::Node(node) => room.refresh(cluster, node),
-                        Change::Service(node) => {
-                            changes.service = true;
-                            changes.nodes = true;
-                            room.topology.service_changed();
-                            room.refresh(cluster, node);
-                        }
+                read.for_each(|change| match change {
+                    Change::Job(job) => self.touched.push((job, self.touched.len())),
+                    Change::Node(node) => room.refresh(cluster, node),
+                    Change::Service(node) => {
+                        self.changes.service = true;
+                        self.changes.nodes = true;
+                        room.topology.service_changed();
+                        room.refresh(cluster, node);
                     }
-                }
+                });
                 room.begin(cluster, now);
             }
             None => {
-                *self = QueueTracker::default();
+                *self = QueueTracker { bookmark: Some(cluster.bookmark()), ..QueueTracker::default() };
                 ranker.forget();
                 room.rebuild(cluster, now);
-                changes.anew = true;
-                touched.extend(cluster.running().map(|job| job.spec.id));
-                touched.extend(cluster.pending().map(|job| job.spec.id));
+                self.changes.anew = true;
+                let running = cluster.running().map(|job| job.spec.id);
+                self.touched.extend(running.chain(cluster.pending().map(|job| job.spec.id)).zip(0..));
             }
         }
-        self.bookmark = Some(cluster.bookmark());
-        room.jobs_changed(cluster, &touched);
+        room.jobs_changed(cluster, self.touched.iter().map(|(job, _)| *job));
         let came = cluster.next_opening(self.looked).is_some_and(|opening| opening <= now);
-        changes.switch_timeout =
-            room.topology.next_switch_timeout(cluster, self.looked).is_some_and(|at| at <= now);
+        let switch_timeout = room.topology.next_switch_timeout(cluster, self.looked);
         self.looked = now;
-        self.jobs_changed(touched, cluster, ranker, now, &mut changes);
+        self.jobs_changed(cluster, ranker, now);
+        self.has_stale_ranks |= ranker.begin_pass(cluster, now);
+        self.changes.reordered = now >= timers_resume && std::mem::take(&mut self.has_stale_ranks);
+        self.changes.overtaken = self.changes.reordered && self.rank_all(cluster, ranker, now);
+
+        let changes = &mut self.changes;
+        changes.switch_timeout = switch_timeout.is_some_and(|at| at <= now);
         changes.released =
             came || changes.switch_timeout || changes.started.iter().any(|&job| cluster.is_awaited(job));
-        self.has_stale_ranks |= ranker.begin_pass(cluster, now);
-        changes.reordered = now >= timers_resume && std::mem::take(&mut self.has_stale_ranks);
-        if changes.reordered {
-            changes.overtaken = self.rank_all(cluster, ranker, now);
-        }
         let is_calm = !changes.concern_capacity() && changes.arrived.is_empty();
-        self.calm_passes = if is_calm { self.calm_passes + 1 } else { 0 };
-        changes.calm_passes = self.calm_passes;
-        changes
+        changes.calm_passes = if is_calm { calm_passes + 1 } else { 0 };
     }
 
-    fn jobs_changed(
-        &mut self,
-        touched: Vec<JobId>,
-        cluster: &Cluster,
-        ranker: &mut Ranker,
-        now: SimTime,
-        changes: &mut Changes,
-    ) {
-        // Each job once, with the place of its first change.
-        let mut touched: Vec<(JobId, usize)> = touched.into_iter().zip(0..).collect();
+    fn jobs_changed(&mut self, cluster: &Cluster, ranker: &mut Ranker, now: SimTime) {
+        let QueueTracker { known, ranking, keys, changes, touched, .. } = self;
+        // Each job once, with the position of its first change.
         touched.sort_unstable();
         touched.dedup_by_key(|(job, _)| *job);
-        let mut arrived = Vec::new();
-        for &(job, _) in &touched {
+        for &(job, _) in touched.iter() {
             let running = cluster.running_job(job);
-            match self.known.remove(&job) {
-                Some(Known::Pending(handle)) => {
-                    self.keys.get(handle.index()).into_iter().for_each(|&key| self.ranking.remove(key));
-                    match (running, cluster.pending_job(job)) {
-                        (Some(_), _) => changes.started.push(job),
-                        // Or it started and came back, or left and was submitted again.
-                        (None, _) => changes.withdrawn.push(job),
-                    }
-                }
-                Some(Known::Running) if running.is_some() => {
-                    changes.service = true;
-                    self.known.insert(job, Known::Running);
-                    continue;
-                }
-                Some(Known::Running) => changes.ended.push(job),
-                None if running.is_some() => changes.started.push(job),
-                None => {}
+            let before = match running {
+                Some(_) => known.insert(job, Known::Running),
+                None => known.remove(&job),
+            };
+            if let Some(Known::Pending(handle)) = before {
+                keys.get(handle.index()).into_iter().for_each(|&key| ranking.remove(key));
             }
-            if let Some(running) = running {
-                ranker.started(cluster, running);
-                self.known.insert(job, Known::Running);
-            } else if cluster.pending_job(job).is_some() {
-                arrived.push(job);
+            match (before, running) {
+                (Some(Known::Running), Some(_)) => changes.service = true,
+                (_, Some(running)) => {
+                    changes.started.push(job);
+                    ranker.started(cluster, running);
+                }
+                // Or it started and came back, or left and was submitted again.
+                (Some(Known::Pending(_)), None) => changes.withdrawn.push(job),
+                (Some(Known::Running), None) => changes.ended.push(job),
+                (None, None) => {}
             }
         }
         // In the order in which it happened: an earlier start may be what a later one was charged against.
-        let place = |job: &JobId| {
-            touched
-                .binary_search_by_key(job, |(job, _)| *job)
-                .ok()
-                .and_then(|at| touched.get(at))
-                .map(|(_, place)| *place)
-        };
-        changes.started.sort_by_cached_key(place);
-        changes.ended.sort_by_cached_key(place);
+        let position = |job: &JobId| touched[touched.partition_point(|(other, _)| other < job)].1;
+        for jobs in [&mut changes.started, &mut changes.ended].into_iter().filter(|jobs| jobs.len() > 1) {
+            jobs.sort_by_cached_key(position);
+        }
         ranker.settle(cluster, now);
         for &job in &changes.ended {
             ranker.ended(job, now);
         }
-        // Only now: a newcomer may have the handle of someone who left.
-        for pending in arrived.into_iter().filter_map(|job| cluster.pending_job(job)) {
+        // Only now, because a new job may have the handle of one that has left.
+        for pending in touched.iter().filter_map(|&(job, _)| cluster.pending_job(job)) {
             let key = Key::new(ranker.arrived(cluster, pending, now), pending);
-            self.known.insert(pending.spec.id, Known::Pending(pending.handle));
-            self.keys.resize(self.keys.len().max(pending.handle.index() + 1), key);
-            self.note(pending.handle, key);
-            self.ranking.insert(Entry::new(key, pending, cluster));
+            known.insert(pending.spec.id, Known::Pending(pending.handle));
+            keys.resize(keys.len().max(pending.handle.index() + 1), key);
+            keys[pending.handle.index()] = key;
+            ranking.insert(Entry::new(key, pending, cluster));
             changes.arrived.push(key);
         }
         changes.arrived.sort_unstable();

@@ -16,6 +16,9 @@ const BLOCK_MAX: usize = 128;
 const CLASSES: usize = 12;
 /// A whole fleet, in the unit of [`part`].
 const WHOLE: u32 = 1 << 24;
+/// The shortest limit of no jobs. Real limits count as at most [`LONGEST`], which only lets more blocks pass.
+const NO_JOB: SimDuration = SimDuration::from_micros(u64::MAX);
+const LONGEST: SimDuration = SimDuration::from_micros(u64::MAX - 1);
 
 /// The part of the fleet's `whole` that `amount` is, in 2^-24, rounded down: if one amount fits into another, its part is no
 /// larger.
@@ -161,45 +164,42 @@ impl StartFilter {
     }
 }
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 struct Block {
     entries: Vec<Entry>,
-    /// By unit: the shortest limit among the jobs of each class and those below.
-    shortest: [[Option<SimDuration>; CLASSES]; 2],
+    /// By unit: the shortest limit among the jobs of each class and those below, or [`NO_JOB`].
+    shortest: [[SimDuration; CLASSES]; 2],
 }
 
 impl Block {
     fn of(entries: Vec<Entry>) -> Block {
-        let mut block = Block { entries, ..Block::default() };
+        let mut block = Block { entries, shortest: [[NO_JOB; CLASSES]; 2] };
         block.survey();
         block
     }
 
     fn survey(&mut self) {
-        self.shortest = Default::default();
+        self.shortest = [[NO_JOB; CLASSES]; 2];
         for entry in &self.entries {
-            let of_unit = self.shortest.get_mut(Unit::of(&entry.total) as usize);
-            if let Some(shortest) = of_unit.and_then(|classes| classes.get_mut(usize::from(entry.class))) {
-                *shortest = Some(shortest.map_or(entry.limit, |least| least.min(entry.limit)));
-            }
+            let shortest = &mut self.shortest[Unit::of(&entry.total) as usize][usize::from(entry.class)];
+            *shortest = entry.limit.min(LONGEST).min(*shortest);
         }
         for classes in &mut self.shortest {
-            let mut least: Option<SimDuration> = None;
-            for shortest in classes {
-                least = match (least, *shortest) {
-                    (Some(a), Some(b)) => Some(a.min(b)),
-                    (a, b) => a.or(b),
-                };
-                *shortest = least;
-            }
+            (1..CLASSES).for_each(|class| classes[class] = classes[class].min(classes[class - 1]));
+        }
+    }
+
+    /// Updates `shortest` for an entry that has been added.
+    fn include(&mut self, entry: &Entry) {
+        for shortest in &mut self.shortest[Unit::of(&entry.total) as usize][usize::from(entry.class)..] {
+            *shortest = entry.limit.min(LONGEST).min(*shortest);
         }
     }
 
     fn may_pass(&self, left: SimDuration, classes: &[(usize, usize); 2]) -> bool {
-        self.shortest.iter().zip(classes).any(|(shortest, &(free, spare))| {
-            let among = |class: usize| shortest.get(class).copied().flatten();
-            among(free).is_some_and(|shortest| shortest <= left) || among(spare).is_some()
-        })
+        let mut units = self.shortest.iter().zip(classes);
+        units
+            .any(|(shortest, &(free, spare))| shortest[free] <= left.min(LONGEST) || shortest[spare] < NO_JOB)
     }
 
     fn last(&self) -> Option<Key> {
@@ -243,7 +243,7 @@ impl Ranking {
             block.survey();
             self.blocks.insert(place + 1, Block::of(tail));
         } else {
-            block.survey();
+            block.include(&entry);
         }
     }
 
@@ -251,11 +251,13 @@ impl Ranking {
         let place = self.blocks.partition_point(|block| block.last() < Some(key));
         let Some(block) = self.blocks.get_mut(place) else { return };
         let Ok(at) = block.entries.binary_search_by_key(&key, |entry| entry.key) else { return };
-        block.entries.remove(at);
+        let entry = block.entries.remove(at);
         self.len -= 1;
         if block.entries.is_empty() {
             self.blocks.remove(place);
-        } else {
+        } else if block.shortest[Unit::of(&entry.total) as usize][usize::from(entry.class)]
+            == entry.limit.min(LONGEST)
+        {
             block.survey();
         }
     }

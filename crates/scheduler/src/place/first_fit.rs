@@ -16,7 +16,9 @@ pub(super) fn first_fit_in(
     cap: Option<&[Resources]>,
 ) -> Option<Placement> {
     let (mut left, each) = job.request.shape.parts();
-    let mut chosen = Vec::new();
+    // A job that fits in sum usually fits. Tasks share nodes, so their number of shares is only a guess.
+    let most_on_a_node = parts_on(&job.request.shape, &room.tree().most()).max(1);
+    let mut chosen = Vec::with_capacity((left.div_ceil(most_on_a_node) as usize).min(room.nodes().len()));
     let mut from = NodeId(0);
     while left > 0 {
         let (node, mut free, gpus) = room.next_for(job, from)?;

@@ -66,7 +66,7 @@ impl Yard {
         room.rebuild(&self.cluster, SimTime::ZERO);
         let jobs = self.cluster.running().map(|job| job.spec.id);
         let jobs: Vec<_> = jobs.chain(self.cluster.pending().map(|job| job.spec.id)).collect();
-        room.jobs_changed(&self.cluster, &jobs);
+        room.jobs_changed(&self.cluster, jobs.into_iter());
         room
     }
 

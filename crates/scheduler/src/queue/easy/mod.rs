@@ -284,14 +284,15 @@ impl EasyBackfill {
     /// Writes the heads' reservations into the plan, once it is known who starts: for onlookers with the nodes that are kept for
     /// them, or that will be free for them then.
     fn promise(&self, pass: &mut Pass<'_>) {
-        let promises: Vec<Reservation> = match pass.explains {
-            true => self.heads.iter().filter_map(|head| in_nodes_and_jobs(head, pass)).collect(),
-            false => self
-                .constraints()
-                .map(|(job, constraint)| Reservation::bare(job, constraint.shadow()))
-                .collect(),
-        };
-        pass.reservations.extend(promises);
+        if pass.explains {
+            let promises: Vec<_> =
+                self.heads.iter().filter_map(|head| in_nodes_and_jobs(head, pass)).collect();
+            pass.reservations.extend(promises);
+        } else {
+            let bare =
+                |(job, constraint): (_, &BackfillConstraint)| Reservation::bare(job, constraint.shadow());
+            pass.reservations.extend(self.constraints().map(bare));
+        }
     }
 }
 
