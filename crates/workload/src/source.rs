@@ -53,7 +53,7 @@ impl<'a> Source<'a> {
         } else {
             (head, complete, input)
         };
-        if let Some(offset) = head.iter().position(|&byte| byte == 0) {
+        if let Some(offset) = memchr(0, &head) {
             return Err(ReadError::Binary { file: file.to_owned(), offset: offset as u64 });
         }
         let marked = head.starts_with(b"\xef\xbb\xbf");

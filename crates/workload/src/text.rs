@@ -26,6 +26,9 @@ pub(crate) fn with_line_feeds(text: String) -> String {
 
 /// UTF-8, and Windows-1252 for the bytes that are none: unlike a mark, that keeps different names apart.
 pub(crate) fn decoded(bytes: &[u8]) -> String {
+    if let Ok(text) = std::str::from_utf8(bytes) {
+        return text.to_owned();
+    }
     let letter = |&byte: &u8| WINDOWS_1252.chars().nth(usize::from(byte & 0x7f)).unwrap_or(char::from(byte));
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {

@@ -267,6 +267,8 @@ pub(crate) struct Names {
     all: BTreeMap<String, Arc<str>>,
     /// Names that were asked for lately, by a sum over their bytes: most rows repeat them.
     recent: Vec<Option<Arc<str>>>,
+    /// The same for [`numbered`](Self::numbered), by letter and number.
+    recent_numbers: Vec<Option<(char, u64, Arc<str>)>>,
 }
 
 /// A power of two.
@@ -274,11 +276,27 @@ const RECENT: usize = 1 << 10;
 
 impl Default for Names {
     fn default() -> Self {
-        Names { all: BTreeMap::new(), recent: vec![None; RECENT] }
+        Names { all: BTreeMap::new(), recent: vec![None; RECENT], recent_numbers: Vec::new() }
     }
 }
 
 impl Names {
+    /// The shared copy of a name such as `u12`.
+    pub(crate) fn numbered(&mut self, letter: char, number: u64) -> Arc<str> {
+        if self.recent_numbers.is_empty() {
+            self.recent_numbers = vec![None; RECENT];
+        }
+        let slot = (number as usize).wrapping_add(letter as usize * 37) % RECENT;
+        match &self.recent_numbers[slot] {
+            Some((first, rest, name)) if (*first, *rest) == (letter, number) => Arc::clone(name),
+            _ => {
+                let name = self.get(&format!("{letter}{number}"));
+                self.recent_numbers[slot] = Some((letter, number, Arc::clone(&name)));
+                name
+            }
+        }
+    }
+
     /// The shared copy of `name`.
     pub(crate) fn get(&mut self, name: &str) -> Arc<str> {
         let sum = name.bytes().fold(0u32, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));

@@ -36,9 +36,14 @@ pub(super) struct Downtime {
 /// The steps in order of time. Nothing is in use or pending in the last one.
 pub(super) fn steps(runs: &[PastRun], downtime: &[Downtime]) -> Vec<Step> {
     // An event is a time and a number: three for each run, followed by two for each downtime.
-    let of_runs = runs.iter().flat_map(|run| [run.eligible, run.start, run.end]);
-    let times = of_runs.chain(downtime.iter().flat_map(|down| [down.from, down.until]));
-    let mut events: Vec<(u64, usize)> = times.map(SimTime::as_micros).zip(0..).collect();
+    let mut events: Vec<(u64, usize)> = Vec::with_capacity(3 * runs.len() + 2 * downtime.len());
+    // The eligible times are usually in order already, which saves the sort a third of its work if they stay together.
+    for kind in 0..3 {
+        let times = runs.iter().map(|run| [run.eligible, run.start, run.end][kind].as_micros());
+        events.extend(times.zip((kind..).step_by(3)));
+    }
+    let of_downtime = downtime.iter().flat_map(|down| [down.from, down.until]);
+    events.extend(of_downtime.map(SimTime::as_micros).zip(3 * runs.len()..));
     events.sort();
 
     let (mut steps, mut now) = (Vec::<Step>::new(), Step::default());

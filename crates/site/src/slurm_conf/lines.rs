@@ -7,31 +7,23 @@ pub(super) struct Line {
 }
 
 /// The lines of `text` that say something.
-pub(super) fn lines(text: &str) -> Vec<Line> {
-    let mut lines = Vec::new();
-    let mut open: Option<Line> = None;
-    for (number, raw) in (1..).zip(text.lines().flat_map(|line| line.trim_end_matches('\r').split('\r'))) {
-        let said = without_comment(raw);
-        let (said, goes_on) = match said.trim_end().strip_suffix('\\') {
-            Some(said) => (said, true),
-            None => (said.as_str(), false),
-        };
-        let line = match open.take() {
-            Some(mut line) => {
-                line.text.push_str(said);
-                line
+pub(super) fn lines(text: &str) -> impl Iterator<Item = Line> {
+    let mut raw_lines = (1..).zip(text.lines().flat_map(|line| line.trim_end_matches('\r').split('\r')));
+    let joined = std::iter::from_fn(move || {
+        let mut open: Option<Line> = None;
+        for (number, raw) in raw_lines.by_ref() {
+            let said = without_comment(raw);
+            let continued = said.trim_end().strip_suffix('\\');
+            open.get_or_insert(Line { number, text: String::new() })
+                .text
+                .push_str(continued.unwrap_or(&said));
+            if continued.is_none() {
+                break;
             }
-            None => Line { number, text: said.to_owned() },
-        };
-        if goes_on {
-            open = Some(line);
-        } else {
-            lines.push(line);
         }
-    }
-    lines.extend(open);
-    lines.retain(|line| !line.text.trim().is_empty() && !line.text.trim_start().starts_with("```"));
-    lines
+        open
+    });
+    joined.filter(|line| !line.text.trim().is_empty() && !line.text.trim_start().starts_with("```"))
 }
 
 /// Up to the first `#` that has no backslash before it, and without what word processors make of plain text.
@@ -60,7 +52,7 @@ mod tests {
     fn comments_go_and_continued_lines_are_joined() {
         let text = "# head\nA=1 # one\n\nB=\\\n  2 \\\n  C=3\nD=a\\#b\nE=5 \\";
         let read: Vec<(u64, String)> =
-            lines(text).into_iter().map(|line| (line.number, line.text.trim().to_owned())).collect();
+            lines(text).map(|line| (line.number, line.text.trim().to_owned())).collect();
         let expected = [(2, "A=1"), (4, "B=  2   C=3"), (7, "D=a#b"), (8, "E=5")];
         assert_eq!(read, expected.map(|(number, text)| (number, text.to_owned())));
     }

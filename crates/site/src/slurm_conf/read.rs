@@ -320,5 +320,5 @@ impl Reader {
 pub fn is_slurm_conf(head: &str) -> bool {
     let is_setting =
         |line: &lines::Line| line.text.split_once('=').is_some_and(|(key, _)| keys::is_known(key.trim()));
-    printed::is_printed(head) || lines::lines(head).first().is_some_and(is_setting)
+    printed::is_printed(head) || lines::lines(head).next().as_ref().is_some_and(is_setting)
 }

@@ -13,7 +13,7 @@ pub(crate) mod write;
 
 use std::sync::Arc;
 
-use switchyard_model::{JobConstraints, JobId, JobSpec, Resources, Shape, SimDuration, SimTime};
+use switchyard_model::{JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime};
 
 use crate::ReadOptions;
 use crate::error::{ReadError, wrong_field};
@@ -90,10 +90,15 @@ pub(crate) fn read(
             let line = if number > above { line.trim() } else { "" };
             if let Some(comment) = line.strip_prefix([';', '#']) {
                 reader.header.take(comment);
-            } else if !is_no_data(line, "", number, &mut notes)
-                && let Err(error) = reader.row(&file, number, &mut line.split_whitespace(), report)
-            {
-                report.damaged(error, options.skip_damaged)?;
+            } else if !is_no_data(line, "", number, &mut notes) {
+                let read = match integers(line) {
+                    Some(numbers) => {
+                        report.rows += 1;
+                        reader.add(&Values { file: &file, line: number, numbers }, None, report)
+                    }
+                    None => reader.row(&file, number, &mut line.split_whitespace(), report),
+                };
+                read.or_else(|error| report.damaged(error, options.skip_damaged))?;
             }
         }
     }
@@ -133,6 +138,16 @@ impl Reader {
         if extra.is_some() && queue.is_none() {
             report.change(ChangeKind::ExtraFields, line);
         }
+        self.add(&values, queue, report)
+    }
+
+    fn add(
+        &mut self,
+        values: &Values<'_>,
+        queue: Option<&str>,
+        report: &mut Report,
+    ) -> Result<(), ReadError> {
+        let Values { file, line, .. } = *values;
         for index in field::UNMODELLED {
             if let (Some(count), Some(value)) = (self.filled.get_mut(index), values.numbers.get(index)) {
                 *count += u64::from(*value >= 0.0);
@@ -201,6 +216,30 @@ fn in_order_of_submission(rows: &[Row], rest: Vec<SwfFields>) -> Vec<SwfFields> 
     pairs.into_iter().map(|(_, fields)| fields).collect()
 }
 
+/// The numbers of a row that has exactly 18 integers of up to nine digits, separated by spaces. Nearly all rows do, and
+/// this reads them several times faster than [`Values::parse`].
+fn integers(line: &str) -> Option<[f64; FIELDS.len()]> {
+    let mut numbers = [0.0; FIELDS.len()];
+    let mut rest = line.as_bytes();
+    for number in &mut numbers {
+        while let [b' ', tail @ ..] = rest {
+            rest = tail;
+        }
+        let digits = rest.strip_prefix(b"-");
+        rest = digits.unwrap_or(rest);
+        let (mut value, length) = (0i32, rest.len());
+        while let [digit @ b'0'..=b'9', tail @ ..] = rest {
+            value = value.wrapping_mul(10).wrapping_add(i32::from(digit - b'0'));
+            rest = tail;
+        }
+        if !(1..=9).contains(&(length - rest.len())) || !matches!(rest, [] | [b' ', ..]) {
+            return None;
+        }
+        *number = f64::from(if digits.is_some() { -value } else { value });
+    }
+    rest.is_empty().then_some(numbers)
+}
+
 /// The 18 numbers of a row, and where it stands.
 struct Values<'a> {
     file: &'a str,
@@ -262,13 +301,12 @@ impl<'a> Values<'a> {
         let spec = JobSpec {
             user: self.name(field::USER, 'u', &header.users, names)?,
             account: self.name(field::GROUP, 'g', &header.groups, names)?,
+            id: JobId(self.whole(field::ID)?),
+            submit,
+            limit,
+            shape: Shape::Tasks { tasks: procs, per_task: Resources::cpus(1) },
+            qos: PerMille(0),
             terms,
-            ..JobSpec::new(
-                JobId(self.whole(field::ID)?),
-                submit,
-                limit,
-                Shape::Tasks { tasks: procs, per_task: Resources::cpus(1) },
-            )
         };
         Ok(Some(Row { place: Place::Line(line), start, runtime, status, limit_given, spec: Arc::new(spec) }))
     }
@@ -348,7 +386,7 @@ impl<'a> Values<'a> {
             return Ok(names.get("unknown"));
         }
         let number = self.whole(index)?;
-        Ok(named.get(number).unwrap_or_else(|| names.get(&format!("{letter}{number}"))))
+        Ok(named.get(number).unwrap_or_else(|| names.numbered(letter, number)))
     }
 
     fn wrong(&self, index: usize) -> ReadError {
@@ -389,4 +427,21 @@ fn expected(index: usize) -> &'static str {
 
 fn bad(file: &str, line: u64, index: usize, found: &str) -> ReadError {
     wrong_field(file, line, index + 1, FIELDS[index], expected(index), found)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn plain_rows_are_read_as_the_general_parser_reads_them() {
+        let row = |last: &str| format!("1  -1 007 999999999 -0{} {last}", " 5".repeat(12));
+        let general = Values::parse("f", 1, row("-42").split_whitespace()).ok();
+        let bits = |numbers: [f64; 18]| numbers.map(f64::to_bits);
+        assert!(general.is_some());
+        assert_eq!(integers(&row("-42")).map(bits), general.map(|values| bits(values.numbers)));
+        for other in ["", "-", "--1", "+1", "1.5", "1e3", "1-1", "4294967297", "1 2", "\t1"] {
+            assert_eq!(integers(&row(other)), None, "{other:?}");
+        }
+    }
 }
