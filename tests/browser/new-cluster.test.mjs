@@ -154,3 +154,17 @@ test('a price can be entered without restarting the run, and goes into its link'
   await visited.untilText(/Where 32\.0 GPU-hours went/);
   assertNoErrors(visited);
 });
+
+test('a service can be added, compared with a fixed split, and scaled up early', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&hardware=pcie&nodes=8&workload=training&run_nodes=2&run_days=2&load=90&price=2&what_if=nodes:9' });
+  await visited.press('Inference: Service');
+  assert.match((await answerTo(visited, 'split=fixed')).words, /^Sharing lets training use [\d,.]+ GPU-hours \(\$/);
+  await visited.shot('what-if-fixed-split');
+  await visited.fill('Service', 'chat:gpus=8,max=3,load=20min,demand=0h:1/8h:3/20h:1');
+  await visited.press('Scale up early');
+  assert.match((await answerTo(visited, 'early=best')).words, /^Scale up \d+ min early to serve 99\.9% of demand\./);
+  await visited.shot('what-if-scale-up');
+  await visited.press(/^Use \d+ min$/);
+  assert.match((await answerTo(visited, 'early=best')).command, /--service \S*,early=\d+min,/);
+  assertNoErrors(visited);
+});

@@ -154,6 +154,7 @@ pub struct MainMetrics {
     /// `gpu_effective_share` and `gpu_fragmented_share`.
     #[serde(flatten)]
     by_id: BTreeMap<Metric, f64>,
+    /// With a price: `price_usd`, and the costs, whose keys end in `_usd`.
     #[serde(flatten)]
     costs: BTreeMap<String, f64>,
 }

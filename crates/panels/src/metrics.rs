@@ -8,7 +8,7 @@ use switchyard_view::metrics::{Metric, MetricsView, Sparkline};
 
 use crate::access::Accessible;
 use crate::action_bar::grid;
-use crate::control::{Control, Look, wrapped};
+use crate::control::{Control, Look, text_width, wrapped};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
@@ -136,13 +136,11 @@ fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
     let color = colors.tone(cost.tone);
     let value = paint_number(ui, rect, cost.label, &cost.value, size, color);
     let at = value.right_bottom() + vec2(8.0, -0.17 * size);
-    ui.painter().text(
-        at,
-        Align2::LEFT_BOTTOM,
-        &cost.unit,
-        medium_font(if size >= 40.0 { 16.0 } else { 13.0 }),
-        color,
-    );
+    let font = medium_font(if size >= 40.0 { 16.0 } else { 13.0 });
+    // Dollars that don't fit after the unit go on a second line.
+    let fits = at.x + text_width(ui, &cost.unit, font.clone()) <= rect.right() + 8.0;
+    let unit = if fits { cost.unit.clone() } else { cost.unit.replace(" (", "\n(") };
+    ui.painter().text(at, Align2::LEFT_BOTTOM, unit, font, color);
     if value.bottom() + 15.0 <= rect.bottom() {
         let font = FontId::proportional(if size >= 40.0 { 13.0 } else { 12.0 });
         let detail =

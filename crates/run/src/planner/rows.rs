@@ -55,7 +55,16 @@ pub(super) fn all(
         vec![form.price_row(), form.speedup_row(), form.other_row()],
     ]
     .concat();
-    (vec![form.hardware_rows(), form.scheduler_rows(), form.workload_rows(), form.failure_rows()], more)
+    (
+        vec![
+            form.hardware_rows(),
+            form.scheduler_rows(),
+            form.workload_rows(),
+            form.failure_rows(),
+            form.service_rows(),
+        ],
+        more,
+    )
 }
 
 /// The settings whose own rows can be edited now.
@@ -222,7 +231,7 @@ impl Form<'_> {
         };
         let workload =
             self.row(&table::MIX, "Workload", "The jobs that are submitted", menu, workload.to_owned());
-        [workload, load].into_iter().chain(self.planner.calibrate_row()).chain(self.service_rows()).collect()
+        [workload, load].into_iter().chain(self.planner.calibrate_row()).collect()
     }
 
     fn failure_rows(&self) -> Vec<Row> {
