@@ -7,6 +7,7 @@ use switchyard_actions::resolve::{Action, Situation, known, resolve};
 use switchyard_actions::selection;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_run::baseline::act_name;
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 
@@ -34,6 +35,11 @@ pub(super) fn decide(
         if *intent == Intent::SameStartAgain && opener.restart_figure() {
             continue;
         }
+        // A lab decides how far its run goes.
+        let intent = match *intent {
+            Intent::GoTo { secs } if lesson.is_active() => &Intent::Seek { secs },
+            _ => intent,
+        };
         if *intent == Intent::Undo && lesson.is_active() {
             notices.write(Notice("Undo isn't available in a lab. Use Back or Restart instead.".to_owned()));
             continue;
@@ -56,8 +62,8 @@ fn carry_out(
 ) -> Result<(), IntentError> {
     if let Some(next) = new_run::requested(intent, simulation)? {
         new_run::replace(simulation, next, selected);
-        if *intent == Intent::Llama3Cluster {
-            // At this speed, a node fails about every 20 seconds.
+        if matches!(intent, Intent::Llama3Cluster | Intent::InferenceExample) {
+            // At this speed, one of Llama 3's nodes fails about every 20 seconds, and a morning takes half a minute.
             simulation.playback.set_speed(600.0);
             look.write(LookAt::Home);
         }
@@ -129,6 +135,9 @@ fn carry_out(
                 Start::Files { to_end: true, skips_ahead: false },
                 selected,
             )?;
+        }
+        Intent::GoTo { secs } => {
+            simulation.go_to(SimTime::ZERO + SimDuration::from_secs_f64(*secs).unwrap_or_default());
         }
         Intent::GoToBusiest => simulation.go_to_busiest(),
         Intent::Import(intent) => simulation.intake.apply(browser, intent),

@@ -227,7 +227,9 @@ pub(crate) fn take_files(
         if let Some(answer) = intake.read(&out.browser, deadline) {
             return hand_on(intake, answer, &mut out);
         }
-        announce(intake, &mut out);
+        if let Some(file) = announce(intake, &mut out) {
+            return set_demand(&mut simulation, &file, &mut out);
+        }
     }
     if can_build(intake)
         && let Some(world) = intake.build(&mut late.0, deadline).transpose()
@@ -272,16 +274,31 @@ fn refuse(intake: &mut Intake, why: String, out: &mut Outputs) {
     out.tell(words);
 }
 
-/// Once all new files are read: tells of them, and plays a scenario or a lab among them.
-fn announce(intake: &mut Intake, out: &mut Outputs) {
-    let Some((news, play)) = intake.import.finish() else { return };
+/// Once all new files are read: tells of them, and plays a scenario or a lab among them. Returns a demand curve.
+fn announce(intake: &mut Intake, out: &mut Outputs) -> Option<InputFile> {
+    let (news, play) = intake.import.finish()?;
     if !news.is_empty() {
         out.tell(news);
     }
-    match play {
-        Some(Play::Lab(file)) => drop(out.labs.write(DroppedLab(file))),
-        Some(Play::Scenario(source)) => intake.request(*source, Purpose::Run(Start::Scenario)),
-        None => {}
+    match play? {
+        Play::Lab(file) => drop(out.labs.write(DroppedLab(file))),
+        Play::Scenario(source) => intake.request(*source, Purpose::Run(Start::Scenario)),
+        Play::Demand(file) => return Some(file),
+    }
+    None
+}
+
+fn set_demand(simulation: &mut Simulation, file: &InputFile, out: &mut Outputs) {
+    let changed = simulation.source.with_demand(file).and_then(|(source, news)| {
+        Ok((new_run::rerun(simulation, source).map_err(|error| error.to_string())?, news))
+    });
+    match changed {
+        Ok((next, news)) => {
+            new_run::replace(simulation, Simulation { has_dropped_demand: true, ..next }, &mut out.selected);
+            out.intents.write(IntentMessage(Intent::OpenTab(Tab::Inference)));
+            out.tell(news);
+        }
+        Err(why) => out.tell(why),
     }
 }
 

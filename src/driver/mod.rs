@@ -64,6 +64,8 @@ pub(crate) struct Simulation {
     pub(crate) source: RunSource,
     /// Whether that is a scenario file that was dropped.
     pub(crate) is_scenario_file: bool,
+    /// Whether a service's demand comes from a file that was dropped.
+    pub(crate) has_dropped_demand: bool,
     /// Whether it only stands in, unseen and unsimulated, while the page's first link opens.
     pub(crate) is_placeholder: bool,
     /// Whether a link described it.
@@ -93,10 +95,11 @@ impl Simulation {
     }
 
     fn of(source: RunSource, time: Timeline) -> Self {
-        let scene_builder = SceneBuilder::new(time.history().at(SimTime::ZERO).jobs());
+        let scene_builder = SceneBuilder::for_world(&time.history().at(SimTime::ZERO));
         Simulation {
             opened_at: time.world().now(),
             time,
+            has_dropped_demand: false,
             is_placeholder: false,
             is_linked: false,
             intake: default(),

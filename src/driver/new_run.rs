@@ -13,7 +13,7 @@ use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::moment;
 use switchyard_lessons::lab::Session;
 use switchyard_link::Opening;
-use switchyard_model::SimTime;
+use switchyard_model::{Service, SimTime};
 use switchyard_run::import::Moments;
 use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_run::scenario_file;
@@ -23,6 +23,9 @@ use switchyard_view::summary::RunSummary;
 use super::{Notice, Purpose, Simulation, StartRun};
 use crate::panels::Page;
 use crate::scene::Selected;
+
+/// The inference example opens shortly before its demand begins to rise.
+const DAWN: SimTime = SimTime::from_secs(5 * 3_600);
 
 /// The run that a visitor arrives at: its first picture already has a queue.
 pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
@@ -160,6 +163,13 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
             Simulation::new(source.map_err(|(_, why)| IntentError::CannotRun(why))?)?
                 .opening_at(FIRST_MOMENT, false)
         }
+        Intent::InferenceExample => {
+            let source = RunSource::planned(&ClusterPlan::inference(), &default());
+            Simulation::new(source.map_err(|(_, why)| IntentError::CannotRun(why))?)?.opening_at(DAWN, false)
+        }
+        Intent::EditService(edit) => {
+            rerun(current, current.source.with_service_edit(edit).map_err(IntentError::CannotRun)?)?
+        }
         Intent::TakeUp(run) => kept(run)?,
         Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?,
         Intent::SameStartAgain if current.is_scenario_file => {
@@ -193,10 +203,29 @@ pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: 
     next.is_linked |= current.is_linked
         && !matches!(next.source.jobs, JobSource::Yard { .. })
         && next.source.scenario.name == current.source.scenario.name;
+    let keeps_demand =
+        |new: &Service| current.source.scenario.services().iter().any(|old| old.demand == new.demand);
+    next.has_dropped_demand |=
+        current.has_dropped_demand && next.source.scenario.services().iter().any(keeps_demand);
     next.scene_builder.colour_by(current.scene_builder.job_colours().by);
     next.time.set_bound(current.time.bound());
     *current = next;
     selected.0.clear();
+}
+
+/// Runs a changed source with the visitor's actions, and heads for the moment that is shown.
+pub(super) fn rerun(current: &Simulation, mut source: RunSource) -> Result<Simulation, IntentError> {
+    let (world, playback) = (current.world(), &current.playback);
+    let all = world.interventions().iter().chain(world.planned()).cloned().collect();
+    let planned = std::mem::replace(&mut source.scenario.interventions, all);
+    let mut next = Simulation::new(source)?;
+    // The world has the visitor's actions in its plan, but they don't become part of the scenario.
+    next.source.scenario.interventions = planned;
+    (next.opened_at, next.is_scenario_file) = (current.opened_at, current.is_scenario_file);
+    next.playback.end = playback.end;
+    next.playback.playing = playback.playing && playback.stop_at.is_none();
+    next.go_to(playback.goal.or(playback.seek).unwrap_or(world.now()));
+    Ok(next)
 }
 
 fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {

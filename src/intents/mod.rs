@@ -8,7 +8,7 @@ pub(crate) mod reactions;
 use bevy::prelude::*;
 use switchyard_actions::intent::{
     CheckIntent, CompareIntent, ExportIntent, Intent, LabIntent, NowIntent, PlannerIntent, PresentIntent,
-    ScriptIntent, TeachIntent,
+    ScriptIntent, Tab, TeachIntent,
 };
 
 use crate::app::AppSystems;
@@ -104,6 +104,10 @@ fn route(world: &mut World, intent: Intent) {
             route(world, Intent::Export(ExportIntent::Close));
             send(world, PageMessage::Dismiss);
         }
+        Intent::InferenceExample => {
+            send(world, DriverMessage(intent));
+            route(world, Intent::OpenTab(Tab::Inference));
+        }
         Intent::OpenTab(_)
         | Intent::ToggleDock
         | Intent::CloseDetails
@@ -131,6 +135,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::Slower
         | Intent::RunTo(_)
         | Intent::Seek { .. }
+        | Intent::GoTo { .. }
         | Intent::GoToBusiest
         | Intent::GoLive
         | Intent::SwitchBranch(_)
@@ -160,6 +165,7 @@ fn route(world: &mut World, intent: Intent) {
         | Intent::ShowPod(_)
         | Intent::ShowNextDown
         | Intent::Llama3Cluster
+        | Intent::EditService(_)
         | Intent::Show(_)
         | Intent::ColourBy(_)
         | Intent::SetPrice(_)

@@ -77,7 +77,7 @@ pub(super) fn notify(world: &mut World, intent: &Intent) {
         send(world, confirmation);
     }
     match intent {
-        Intent::Seek { .. } | Intent::GoLive => send(world, TimeJump::Seek),
+        Intent::Seek { .. } | Intent::GoTo { .. } | Intent::GoLive => send(world, TimeJump::Seek),
         Intent::RunTo(_) => send(world, TimeJump::RunTo),
         Intent::SwitchBranch(_) => send(world, TimeJump::SwitchBranch),
         Intent::Undo => send(world, TimeJump::Undo),

@@ -31,6 +31,7 @@ thread_local! {
     /// Of `SHOWN`, once somebody has asked.
     static TEXT: RefCell<Option<Result<String, String>>> = const { RefCell::new(None) };
     static PRIVATE: Cell<bool> = const { Cell::new(false) };
+    static HAS_DROPPED_DEMAND: Cell<bool> = const { Cell::new(false) };
 }
 
 fn written() -> Result<String, String> {
@@ -55,7 +56,7 @@ pub(crate) fn is_private() -> bool {
 /// Browsers store and sync addresses, so a visitor's file gets into a link by Share alone.
 pub(super) fn for_address() -> String {
     let has_file = SHOWN.with_borrow(|link| link.as_ref().is_some_and(|link| link.origin.base.is_file()));
-    if has_file && is_private() { String::new() } else { fragment() }
+    if (has_file || HAS_DROPPED_DEMAND.get()) && is_private() { String::new() } else { fragment() }
 }
 
 /// Opens the Share dialog with a link to a cluster that hasn't been started.
@@ -113,7 +114,9 @@ pub(super) fn follow(
     let run = (simulation.run, source.scenario.price());
     if cache.run.replace(run) != Some(run) {
         let origin = Origin::of(source, Files::of(&simulation.intake.import, labs.last()));
+        HAS_DROPPED_DEMAND.set(simulation.has_dropped_demand);
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
+            _ if simulation.has_dropped_demand => true,
             Some(Base::Yard(_) | Base::Lab(_) | Base::Incident(_)) => false,
             Some(base @ Base::Plan(_)) => base.needs_files(),
             Some(Base::Trace(..)) | None => true,

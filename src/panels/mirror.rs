@@ -12,6 +12,7 @@ use switchyard_view::automation::AutomationView;
 use switchyard_view::cards::Cards;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::diagram::DiagramView;
+use switchyard_view::inference::InferenceView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::{LegendView, marks_of};
@@ -22,6 +23,7 @@ use switchyard_view::scene_builder::Subject;
 use switchyard_view::tape::TapeView;
 
 use super::forecast::ForecastSteps;
+use super::inference::DayOutlook;
 use super::{Page, Terminal};
 use crate::baseline::Baseline;
 use crate::browser::Browser;
@@ -72,7 +74,7 @@ pub(super) fn refresh(
     (time, browser): (Res<Time<Real>>, Res<Browser>),
     (cost, scene, forecast): (Res<CheckCost>, Res<CurrentScene>, Res<ForecastSteps>),
     (baseline, labs, comparison): (Res<Baseline>, Res<Labs>, Res<Comparison>),
-    (now_tab, captions): (Res<crate::now::Now>, Res<Captions>),
+    (now_tab, captions, outlook): (Res<crate::now::Now>, Res<Captions>, NonSend<DayOutlook>),
     mut shown: ResMut<Shown>,
 ) {
     let world = simulation.world();
@@ -137,6 +139,11 @@ pub(super) fn refresh(
                 tab: open.map(|tab| {
                     if let Some(baseline) = baseline.view().filter(|_| tab == Tab::Charts) {
                         return TabView::Charts(ChartsView::with_baseline(world, baseline));
+                    }
+                    if tab == Tab::Inference {
+                        let (newest, outlook) =
+                            (simulation.time().history().world(), outlook.0.as_ref().map(|(_, it)| it));
+                        return TabView::Inference(InferenceView::of(world, newest, outlook).map(Box::new));
                     }
                     if tab == Tab::Automation {
                         return TabView::Automation(AutomationView::of(world, baseline.view()));

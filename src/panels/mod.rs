@@ -5,6 +5,7 @@
 //! perhaps twice, and what is left to the scene is told to the camera.
 
 mod forecast;
+mod inference;
 mod mirror;
 
 use std::collections::BTreeSet;
@@ -88,6 +89,7 @@ struct Terminal(Session);
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<forecast::ForecastSteps>().add_message::<PageMessage>();
+    app.init_non_send::<inference::DayOutlook>();
     app.add_plugins(crate::gui::plugin);
     app.init_resource::<Page>()
         .init_resource::<PanelIntents>()
@@ -96,7 +98,9 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, send_intents.in_set(InputSource::Panels));
     app.add_systems(
         Update,
-        (carry_out, forecast::advance, mirror::refresh).chain().in_set(AppSystems::Mirror),
+        (carry_out, forecast::advance, inference::advance, mirror::refresh)
+            .chain()
+            .in_set(AppSystems::Mirror),
     );
     app.add_systems(Update, capture_input.before(AppSystems::Input));
     app.add_systems(EguiPrimaryContextPass, draw.in_set(Drawing));

@@ -3,6 +3,7 @@
 //! The shaders look the colour up in a table, so a change of theme rewrites that and nothing else.
 
 use bevy::prelude::*;
+use switchyard_actions::accounts::INFERENCE;
 use switchyard_actions::intent::Palette;
 use switchyard_panels::Theme;
 use switchyard_panels::colours::{self, ACCOUNTS, TERMS};
@@ -33,6 +34,7 @@ macro_rules! materials {
                 let account = |account: u8| usize::from(account) % ACCOUNTS;
                 match self {
                     $(Self::$name => Place::$name as usize,)*
+                    Self::Run(INFERENCE) | Self::Block(INFERENCE) | Self::Reserved(INFERENCE) => Place::Serving as usize,
                     Self::Run(a) => PLAIN + account(a),
                     Self::Block(a) => PLAIN + ACCOUNTS + account(a),
                     Self::Reserved(a) => PLAIN + 2 * ACCOUNTS + account(a),
@@ -133,12 +135,14 @@ materials! {
     Traffic: (0x7D_BBFF, 0.0, 1.0, 1.0), (0x1F_62C8, 0.0, 1.0, 1.0);
     /// The same at its bottleneck. The shader for lines expects it right after `Traffic`.
     Bottleneck: (0xFF_6A55, 0.0, 1.0, 1.0), (0xCF_3A24, 0.0, 1.0, 1.0);
+    /// A model replica.
+    Serving: (0xE9_EEF6, 0.25, 0.8, 1.0), (0x1A_2230, 0.6, 0.4, 1.0);
     /// The circuit board of an open node.
     Board: (0x16_2131, 1.0, 0.0, 1.0), (0xF1_F0EB, 1.0, 0.0, 1.0);
 }
 
 /// Materials that are neither of a job nor of a term.
-const PLAIN: usize = 50;
+const PLAIN: usize = 51;
 /// Length of the table.
 pub(crate) const MATERIAL_COUNT: usize = PLAIN + 3 * ACCOUNTS + TERMS;
 

@@ -1,19 +1,29 @@
 //! The accounts of a run by name, each with the number that gives its colour.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::sync::Arc;
 
-use switchyard_model::Job;
+use switchyard_model::{Job, JobSpec, ServicePlan};
 
 /// Accounts with a colour of their own; the ninth and later ones share them.
 pub const COLOURS: usize = 8;
 /// The colours of a run with this few accounts. Neighbours in the palette are too alike to be the only ones.
 const FAR_APART: [u8; 5] = [0, 5, 7, 2, 6];
+/// The color number of model replicas, which are white (or ink on paper) in every palette.
+pub const INFERENCE: u8 = u8::MAX;
+/// The color of the first team that shares a cluster with a service, and of training as a whole.
+pub const TRAINING: u8 = 3;
 
 /// All accounts of a workload, by name. The order never changes in a run, so a colour stays with its account.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Accounts {
+    /// Those with training jobs in alphabetical order, followed by those that only have services.
     names: Arc<[Arc<str>]>,
+    /// How many have training jobs.
+    training: usize,
+    /// The IDs of all model replicas.
+    model_replicas: Range<u64>,
 }
 
 impl Accounts {
@@ -22,19 +32,49 @@ impl Accounts {
         // Collecting would sort one name for each job first.
         let mut names = BTreeSet::new();
         names.extend(jobs.iter().map(|job| &job.spec.account));
-        Accounts { names: names.into_iter().cloned().collect() }
+        Accounts { training: names.len(), names: names.into_iter().cloned().collect(), model_replicas: 0..0 }
+    }
+
+    /// Adds the accounts of these services.
+    #[must_use]
+    pub fn with_services(self, plan: &ServicePlan) -> Self {
+        let mut names = self.names.to_vec();
+        for planned in plan.services() {
+            if !names.contains(planned.service.account()) {
+                names.push(Arc::clone(planned.service.account()));
+            }
+        }
+        let first = plan.replicas().first().map_or(0, |replica| replica.job.spec.id.0);
+        let model_replicas = first..first.saturating_add(plan.replicas().len() as u64);
+        Accounts { names: names.into(), model_replicas, ..self }
     }
 
     /// Where the account's name stands among all.
     pub fn place(&self, account: &str) -> Option<usize> {
-        self.names.binary_search_by(|name| (**name).cmp(account)).ok()
+        let (training, services) = self.names.split_at(self.training);
+        let of_service = || Some(self.training + services.iter().position(|name| **name == *account)?);
+        training.binary_search_by(|name| (**name).cmp(account)).ok().or_else(of_service)
     }
 
-    /// The number of the account's colour. Numbers start again at 0 after 255; an account that is not of this run has 0.
+    /// The number of the account's colour. Numbers start again at 0 after 247; an account that is not of this run has 0.
     pub fn number(&self, account: &str) -> u8 {
-        let place = self.place(account).unwrap_or(0);
-        let spread = FAR_APART.get(place).filter(|_| self.names.len() <= FAR_APART.len());
-        spread.copied().unwrap_or((place % 256) as u8)
+        match self.place(account) {
+            None => 0,
+            Some(place) if place >= self.training => INFERENCE,
+            Some(place) if self.training > FAR_APART.len() => (place % (256 - COLOURS)) as u8,
+            Some(0) if !self.model_replicas.is_empty() => TRAINING,
+            Some(place) => FAR_APART[place],
+        }
+    }
+
+    /// Whether a job is a model replica.
+    pub fn is_model_replica(&self, job: &JobSpec) -> bool {
+        self.model_replicas.contains(&job.id.0)
+    }
+
+    /// The number of a job's color: that of its account, unless it is a model replica.
+    pub fn color_of(&self, job: &JobSpec) -> u8 {
+        if self.is_model_replica(job) { INFERENCE } else { self.number(&job.account) }
     }
 
     /// All names, by place.

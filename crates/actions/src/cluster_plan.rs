@@ -80,6 +80,24 @@ impl ClusterPlan {
         plan
     }
 
+    /// A service that needs most of the cluster by day, and lends it to training at night.
+    pub fn inference() -> Self {
+        let mut plan = Self::first();
+        for (setting, text) in [
+            (&table::POLICY, "volcano"),
+            (&table::TEAM, "chat=160,training=96"),
+            (&table::RECLAIM, "on"),
+            (&table::GRACE, "20min"),
+            (&table::CHECKPOINT, "30min"),
+            (&table::SERVICE, "chat:gpus=8,min=4,max=20,load=25min,demand=day"),
+            (&table::PRICE, "3"),
+        ] {
+            let result = plan.set(setting, text);
+            debug_assert!(result.is_ok(), "{result:?}");
+        }
+        plan
+    }
+
     /// Without it, a job runs at the same speed wherever it is placed.
     pub fn hardware(&self) -> Option<&Hardware> {
         self.spec.hardware()

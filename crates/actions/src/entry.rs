@@ -1,13 +1,18 @@
 //! Entries of the replicated log in words.
 
-use switchyard_model::Outcome;
+use switchyard_model::{JobId, Outcome};
 use switchyard_raft::Payload;
-use switchyard_sim::{Entry, NodeState, Op, World};
+use switchyard_sim::{Entry, NodeState, Op, Order, World};
 
+use crate::inference::{is_scaled_down, name_model_replicas};
 use crate::words::{counted, node_name, node_names};
 
 /// An entry in a sentence.
 pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
+    name_model_replicas(world, told_about_jobs(world, entry))
+}
+
+fn told_about_jobs(world: &World, entry: &switchyard_raft::Entry) -> String {
     let fleet = world.fleet();
     let data = match &entry.payload {
         Payload::Membership(_) => return "The membership of the Raft group changes.".to_owned(),
@@ -22,6 +27,9 @@ pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
             Op::Submit(spec) => format!("Job {} is accepted.", world.job_name(spec.id)),
             Op::SetBackfill(on) => format!("Backfill is turned {}.", if on { "on" } else { "off" }),
             Op::SetPolicy(name) => format!("The scheduling policy changes to {name}."),
+            Op::Order { order: Order::Cancel(job), .. } if is_scaled_down(world, job) => {
+                format!("The autoscaler removes job {}.", world.job_name(job))
+            }
             Op::Order { .. } | Op::Drain { .. } => {
                 "An operator command for a job, node or replica.".to_owned()
             }
@@ -40,7 +48,7 @@ pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
                 node_names(fleet, &nodes)
             )
         }
-        Some(Entry::Finish { job, outcome, .. }) => finished(&world.job_name(job), outcome),
+        Some(Entry::Finish { job, outcome, .. }) => finished(world, job, outcome),
         Some(Entry::Preempt { job, .. }) => format!("Job {} is being preempted.", world.job_name(job)),
         Some(Entry::Bind { job, pods, .. }) if pods.is_empty() => {
             format!("Job {} no longer has any bound pods.", world.job_name(job))
@@ -75,16 +83,17 @@ pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
 }
 
 /// How a job ended, in a sentence.
-pub(crate) fn finished(name: &str, outcome: Outcome) -> String {
+pub(crate) fn finished(world: &World, job: JobId, outcome: Outcome) -> String {
     let how = match outcome {
         Outcome::Completed => "completed",
         Outcome::TimeLimit => "timed out",
         Outcome::Failed => "failed",
         Outcome::NodeFail => "failed because it lost a node",
         Outcome::Preempted => "was preempted",
+        Outcome::Cancelled if is_scaled_down(world, job) => "was removed, because its service scaled down",
         Outcome::Cancelled => "was canceled",
     };
-    format!("Job {name} {how}.")
+    format!("Job {} {how}.", world.job_name(job))
 }
 
 /// An entry in a word.

@@ -9,12 +9,15 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, JobId, Names, NodeId, ReplicaId};
 use switchyard_scheduler::EvictionLoop;
 use switchyard_sim::operations::Finding;
-use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Preempted, Record, World};
+use switchyard_sim::{
+    Cause, Command, Event, Evidence, Invariant, Order, OvertakenJob, Preempted, Record, World,
+};
 
 use self::evictions::evicted;
 use self::gpus::gpus_changed;
 use crate::commands::{describe_command, describe_order};
 use crate::entry::finished;
+use crate::inference::{is_scaled_down, name_model_replicas};
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
@@ -154,6 +157,7 @@ fn line(world: &World, record: &Record) -> EventLine {
 pub fn mark(world: &World, event: &Event) -> Mark {
     match event {
         Event::Intervened(command) => describe_command(world.fleet(), world.names(), command).mark,
+        Event::Ordered(Order::Cancel(job)) if is_scaled_down(world, *job) => Mark::Job,
         Event::LeaderElected { .. } => Mark::Crown,
         Event::LeaderStoodDown { .. } => Mark::Election,
         Event::JobAccepted(_) | Event::JobAdmitted(_) | Event::JobFinished { .. } => Mark::Job,
@@ -252,6 +256,16 @@ fn about(world: &World, event: &Event) -> Option<Thing> {
 
 /// An event as a sentence.
 pub fn sentence(world: &World, event: &Event) -> String {
+    let text = match *event {
+        Event::Ordered(Order::Cancel(job)) if is_scaled_down(world, job) => {
+            format!("The autoscaler no longer needs job {}.", world.job_name(job))
+        }
+        _ => sentence_about_jobs(world, event),
+    };
+    name_model_replicas(world, text)
+}
+
+fn sentence_about_jobs(world: &World, event: &Event) -> String {
     let fleet = world.fleet();
     match event {
         Event::Intervened(command) => describe_command(fleet, world.names(), command).sentence,
@@ -304,7 +318,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
             };
             format!("Job {} {how}{again}.", world.job_name(*job))
         }
-        Event::JobFinished { job, outcome } => finished(&world.job_name(*job), *outcome),
+        Event::JobFinished { job, outcome } => finished(world, *job, *outcome),
         Event::JobRequeued { job, cause: Cause::Lost { node, evidence }, .. } => {
             let why = lost_because(world, &node_name(fleet, *node), *evidence);
             format!("Job {} was requeued because {why}.", world.job_name(*job))
@@ -335,9 +349,10 @@ pub fn sentence(world: &World, event: &Event) -> String {
         }
         Event::Ordered(order) => describe_order(fleet, world.names(), *order).committed,
         Event::NodeFencedItself { node, stopped } => format!(
-            "Node {} lost its lease and fenced itself, stopping {}.",
+            "Node {} lost its lease and fenced itself, stopping {}.{}",
             node_name(fleet, *node),
-            counted((*stopped).into(), "job")
+            counted((*stopped).into(), "job"),
+            if world.services().is_some() { " Any model replicas on it keep serving." } else { "" }
         ),
         Event::NodeUp(node) => format!("Node {} is up and accepting jobs.", node_name(fleet, *node)),
         Event::NodeSuspect(node) => {

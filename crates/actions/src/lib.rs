@@ -12,6 +12,7 @@ pub mod daemons;
 pub mod entry;
 pub mod events;
 pub mod fault_display;
+pub mod inference;
 pub mod intent;
 pub mod intent_error;
 pub mod kept_run;

@@ -41,6 +41,12 @@ pub enum Mark {
     OffBus,
     /// Pods that hold GPUs and wait for the rest of their job: the two bars of a pause.
     HalfStarted,
+    /// A model replica that is ready: a disk.
+    Serving,
+    /// A model replica that is loading its model: a disk that is half full.
+    Loading,
+    /// A job in its grace period: a dim block in a dashed outline.
+    Evicting,
 }
 
 impl Mark {

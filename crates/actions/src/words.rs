@@ -240,6 +240,7 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
             format!("{} {slot} on {}", unit_on(fleet, node), node_name(fleet, node))
         }
         Thing::Replica(replica) => format!("Replica {}", replica.letter()),
+        Thing::Job(job) if world.is_model_replica(job) => format!("Model replica {}", world.job_name(job)),
         Thing::Job(job) => format!("Job {}", world.job_name(job)),
         Thing::Rack(rack) => format!("Rack {}", rack_name(rack)),
         // With a hardware preset, "leaf" and "spine" are the switches of the compute network.

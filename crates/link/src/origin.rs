@@ -66,10 +66,15 @@ impl Base {
         }
     }
 
-    /// Whether it is `other` but for what `seed`, `policy`, `lease` and `price` change.
+    /// Whether it is `other` but for what `seed`, `policy`, `lease`, `price` and the Inference view change.
     pub fn is_variant_of(&self, other: &Base) -> bool {
         let (Base::Scenario(own), Base::Scenario(other)) = (self, other) else { return self == other };
         let mut plain = Scenario::clone(own).with_price(other.price());
+        if own.services().len() == other.services().len() {
+            let mut services = own.services().to_vec();
+            services.iter_mut().zip(other.services()).for_each(|(own, other)| own.early = other.early);
+            plain = plain.with_services(services);
+        }
         (plain.seed, plain.policy) = (other.seed, Arc::clone(&other.policy));
         plain.timing.lease_micros = other.timing.lease_micros;
         plain == **other

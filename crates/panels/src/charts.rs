@@ -221,7 +221,7 @@ pub(super) fn time_step(last: f64, labels: f64) -> f64 {
 }
 
 /// 1, 2 or 5 times a power of ten, at least `least` and at least 1.
-fn round_step(least: f64) -> f64 {
+pub(super) fn round_step(least: f64) -> f64 {
     let mut step = 1.0;
     loop {
         for factor in [1.0, 2.0, 5.0] {

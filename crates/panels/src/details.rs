@@ -72,7 +72,8 @@ pub(crate) fn details_ui(
         ui.painter().hline(panel.x_range(), tabs.bottom(), Stroke::new(1.0, UiColours::of(ui).line));
         tabs_ui(ui, tabs, view.tab(), page.selected.is_some(), out);
         rest.min.y += 8.0;
-        let mut row = views_ui(ui, &mut rest, view.tab(), row_height, out);
+        let mut row =
+            views_ui(ui, &mut rest, (view.tab(), page.metrics.model_replicas.is_some()), row_height, out);
         if tools_width(view) > 0.0 {
             if row.is_none_or(|row| row.width() < tools_width(view)) {
                 row = Some(take_top(&mut rest, row_height));
@@ -123,6 +124,11 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
         TabView::Queues { view, has_leader } => {
             crate::queues::tab_ui(ui, view.as_ref(), *has_leader, page.selected, out);
         }
+        TabView::Inference(view) => {
+            // A lab and an embed without controls keep their run.
+            let can_restart = page.lab.is_none() && controls != Controls::None;
+            crate::inference::inference_ui(ui, view.as_deref(), can_restart, out);
+        }
         TabView::Raft(view) => raft_ui(ui, view, out),
         TabView::Terminal(view) => {
             terminal_ui(ui, view, page.lab.as_ref().map_or(&[], |lab| &lab.highlight), out);
@@ -152,7 +158,7 @@ fn numbers_ui(ui: &Ui, view: &MetricsView, mut row: Rect) {
     };
     let (failed, invariants) = (view.failed.to_string(), format!("{holding}/{all}"));
     let [pending, utilization] = [&view.pending, &view.utilization];
-    let numbers = [
+    let mut numbers = [
         (0.24, &*pending.label, &pending.value, pending.baseline.as_ref(), &*pending.about, None),
         (
             0.29,
@@ -166,7 +172,15 @@ fn numbers_ui(ui: &Ui, view: &MetricsView, mut row: Rect) {
         (0.14, "Failed", &failed, None, "Jobs that failed or reached their time limit.", None),
         (0.18, "Invariants", &invariants, None, about_invariants, Some(mark)),
     ];
+    // The model replicas come first, in place of the running jobs.
+    let replicas = view.model_replicas.as_ref();
+    if let Some(replicas) = replicas {
+        numbers[..3].rotate_right(1);
+        numbers[0] = (0.27, replicas.label, &replicas.value, None, replicas.about, None);
+        (numbers[1].0, numbers[2].0, numbers[3].0, numbers[4].0) = (0.2, 0.23, 0.13, 0.17);
+    }
     for (share, label, value, baseline, about, mark) in numbers {
+        let replicas = replicas.filter(|replicas| replicas.label == label);
         let cell = take_left(&mut row, width * share);
         painter.text(cell.min + vec2(0.0, 13.0), Align2::LEFT_TOP, label, medium_font(13.0), colors.muted);
         let mut at = cell.min + vec2(0.0, 47.0);
@@ -179,16 +193,17 @@ fn numbers_ui(ui: &Ui, view: &MetricsView, mut row: Rect) {
             Align2::LEFT_CENTER,
             value,
             medium_font(if value.len() > 5 { 18.0 } else { 24.0 }),
-            colors.text,
+            replicas.map_or(colors.text, |replicas| colors.tone(replicas.tone)),
         );
-        let baseline = baseline.map(|baseline| format!("{} {baseline}", view.other)).unwrap_or_default();
+        let baseline = baseline.map(|baseline| format!("{} {baseline}", view.other));
+        let baseline = baseline.or_else(|| Some(replicas?.unit.clone())).unwrap_or_default();
         if shown.right() + 8.0 + text_width(ui, &baseline, FontId::proportional(13.0)) <= cell.right() {
             painter.text(
                 pos2(shown.right() + 6.0, at.y + 4.0),
                 Align2::LEFT_CENTER,
                 &baseline,
                 FontId::proportional(13.0),
-                colors.info,
+                if replicas.is_some() { colors.muted } else { colors.info },
             );
         }
         ui.interact(cell, ui.id().with(label), Sense::hover())
@@ -222,16 +237,31 @@ fn tabs_ui(ui: &Ui, row: Rect, open: Tab, has_selection: bool, out: &mut Outbox)
 }
 
 /// The switch between the views of the open tab, if it has several. Returns what is left of its row.
-fn views_ui(ui: &Ui, rest: &mut Rect, open: Tab, height: f32, out: &mut Outbox) -> Option<Rect> {
+fn views_ui(
+    ui: &Ui,
+    rest: &mut Rect,
+    (open, has_services): (Tab, bool),
+    height: f32,
+    out: &mut Outbox,
+) -> Option<Rect> {
     let (_, views) = Tab::GROUPS.into_iter().find(|(_, views)| views.len() > 1 && views.contains(&open))?;
     let (colors, mut row) = (UiColours::of(ui), take_top(rest, height));
     rest.min.y += 2.0;
+    let views = views.iter().filter(|view| **view != Tab::Inference || has_services || **view == open);
+    let count = views.clone().count();
+    let is_tight = count > 5 && row.width() < 400.0;
     let control = |view: &Tab| {
-        Control::new(view.name(), if *view == open { Look::Raised } else { Look::Quiet }).size(14.0)
+        let look = if *view == open { Look::Raised } else { Look::Quiet };
+        Control::new(view.name(), look).size(if is_tight { 12.0 } else { 14.0 })
     };
-    // Five views need less padding, so that their tools still fit beside them.
-    let width = |view: &Tab| control(view).width(ui) - if views.len() > 4 { 10.0 } else { 0.0 };
-    let whole = row.with_max_x(row.left() + views.iter().map(width).sum::<f32>());
+    // Five views need less padding, so that their tools still fit beside them. Six need even less to fit on a phone.
+    let saved = match count {
+        _ if is_tight => 15.0,
+        5.. => 10.0,
+        _ => 0.0,
+    };
+    let width = |view: &Tab| control(view).width(ui) - saved;
+    let whole = row.with_max_x(row.left() + views.clone().map(width).sum::<f32>());
     ui.painter().rect_filled(whole, 6.0, colors.backdrop);
     for view in views {
         let (intent, cell) = (Intent::OpenTab(*view), take_left(&mut row, width(view)));

@@ -14,6 +14,7 @@ const fn color(fate: Fate, colors: &UiColours) -> Color32 {
     match fate {
         Fate::Completed => colors.ok,
         Fate::Running => colors.info,
+        Fate::Inference => colors.text,
         Fate::Lost => colors.bad,
         Fate::Held => colors.warn,
         Fate::Unused => colors.line_strong,

@@ -28,6 +28,7 @@ mod header;
 mod help;
 mod hover_tag;
 mod import;
+mod inference;
 mod inspector;
 mod invariants;
 pub mod lab;

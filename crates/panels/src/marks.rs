@@ -1,9 +1,11 @@
 //! Flat marks and icons, painted: the fonts have none, and a mark must look the same everywhere.
 
 use egui::{Color32, Painter, Pos2, Rect, Response, Sense, Shape, Stroke, Ui, Vec2, pos2};
+use switchyard_actions::accounts::TRAINING;
 use switchyard_actions::mark::Mark;
 
 use crate::ui_colours::UiColours;
+use crate::widgets::paint_dashed_rect;
 
 /// What buttons wear.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,9 +44,15 @@ pub(crate) fn mark_colour(mark: Mark, colours: &UiColours) -> Color32 {
         Mark::Cross | Mark::Fence | Mark::Cut | Mark::Broken | Mark::MemoryError | Mark::OffBus => {
             colours.bad
         }
-        Mark::Suspect | Mark::Draining | Mark::Drained | Mark::Requeued | Mark::HalfStarted => colours.warn,
+        Mark::Suspect
+        | Mark::Draining
+        | Mark::Drained
+        | Mark::Requeued
+        | Mark::HalfStarted
+        | Mark::Evicting => colours.warn,
         Mark::Check | Mark::Mended => colours.ok,
         Mark::Switch => colours.info,
+        Mark::Serving | Mark::Loading => colours.text,
         Mark::Job | Mark::Backfilled => colours.muted,
     }
 }
@@ -121,6 +129,19 @@ pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &Ui
             for x in [0.18, 0.6] {
                 pen.closed(&[(x, 0.1), (x + 0.22, 0.1), (x + 0.22, 0.9), (x, 0.9)]);
             }
+        }
+        Mark::Serving => drop(painter.circle_filled(rect.center(), 0.44 * rect.width(), colour)),
+        Mark::Loading => {
+            painter.circle_stroke(rect.center(), 0.4 * rect.width(), Stroke::new(1.2, colour));
+            painter.with_clip_rect(rect.with_min_x(rect.center().x)).circle_filled(
+                rect.center(),
+                0.4 * rect.width(),
+                colour,
+            );
+        }
+        Mark::Evicting => {
+            painter.rect_filled(rect.shrink(3.0), 0.0, colours.account(TRAINING).gamma_multiply(0.5));
+            paint_dashed_rect(painter, rect.shrink(1.0), Stroke::new(1.2, colour), 3.0, 2.0);
         }
         Mark::OffBus => {
             for (near, far) in [(0.08, 0.3), (0.7, 0.92)] {

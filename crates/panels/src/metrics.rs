@@ -20,16 +20,21 @@ const AXIS: f32 = 38.0;
 pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView, out: &mut Outbox) {
     let room = ui.max_rect();
     let metrics = [&view.pending, &view.utilization];
+    let third = view.cost.as_ref().or(view.model_replicas.as_ref());
     if room.width() > 1.5 * room.height() {
         // A phone has room for two, and its caption states the cost.
-        let cost = view.cost.as_ref().filter(|_| room.width() >= 600.0);
+        let cost = third.filter(|_| room.width() >= 600.0);
         let columns = if room.width() >= 600.0 { 3 } else { 2 };
         // Except on a phone, the timeline reaches into the bottom of the room.
         let bottom = room.bottom() - if room.width() >= 600.0 { 8.0 } else { 3.0 };
         let cells = grid(room.shrink2(vec2(16.0, 3.0)).with_max_y(bottom), columns, columns);
         let gap = if room.width() >= 600.0 { 24.0 } else { 10.0 };
         let size = if room.height() < 60.0 { 18.0 } else { 26.0 };
-        for (metric, cell) in metrics.into_iter().zip(&cells) {
+        for (place, (metric, cell)) in metrics.into_iter().zip(&cells).enumerate() {
+            if let Some(replicas) = view.model_replicas.as_ref().filter(|_| place + 1 == columns) {
+                cost_ui(ui, replicas, *cell, size);
+                continue;
+            }
             metric_ui(ui, metric, view.other, cell.with_max_x(cell.right() - gap), size);
         }
         if let Some((cost, cell)) = cost.zip(cells.get(2)) {
@@ -50,7 +55,7 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView, out: &mut Outbox) {
         metric_ui(ui, metric, view.other, rest.with_max_y(rest.top() + height - gap), size);
         rest.min.y += height;
     }
-    if let Some(cost) = view.cost.as_ref().filter(|_| cost_height > 0.0) {
+    if let Some(cost) = third.filter(|_| cost_height > 0.0) {
         cost_ui(ui, cost, rest.with_max_y(rest.top() + 92.0_f32.min(rest.height())), size);
     } else if let Some(down) = view.down.filter(|_| cost_height > 0.0) {
         down_ui(ui, down, rest.with_max_y(rest.top() + 92.0_f32.min(rest.height())), size, out);

@@ -20,7 +20,7 @@ use crate::widgets::{medium_font, muted, rule, show_scroll_bars, strong_font};
 /// Width of the list, and its greatest height, where the page has room for them.
 const LIST: Vec2 = vec2(344.0, 420.0);
 /// The height of everything in the menu but the list, with a margin.
-const OTHER_ROWS: f32 = 290.0;
+const OTHER_ROWS: f32 = 324.0;
 
 /// The menu, next to the `button` that opens it.
 pub(crate) fn cluster_menu(ui: &Ui, button: &Response, bar: &ActionBarView, open: bool, out: &mut Outbox) {
@@ -60,6 +60,7 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, bar: &ActionBarView, open
                     "Start a cluster of that size, whose nodes fail as often as they did in Llama 3's training",
                     Intent::Llama3Cluster,
                 ),
+                (crate::inference::EXAMPLE.0, crate::inference::EXAMPLE.1, Intent::InferenceExample),
                 ("Submit a job", "Add your own job to the queue", Intent::ShowSubmitJob(true)),
                 (
                     "Reserve nodes",

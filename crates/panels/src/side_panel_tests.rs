@@ -5,17 +5,19 @@ use egui::{Context, Pos2, RawInput, Rect, Shape, Theme, Ui, UiBuilder, pos2, vec
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::events::{EventFilter, EventsView};
 use switchyard_actions::intent::LaneOf;
+use switchyard_actions::testing::scenario;
 use switchyard_actions::thing::Thing;
-use switchyard_model::{JobId, NodeId, SimDuration};
+use switchyard_model::{FleetSpec, JobId, NodeId, SimDuration};
 use switchyard_sim::{Command, Sabotage, Scenario, World};
 use switchyard_terminal::Session;
 use switchyard_view::gantt::GanttView;
+use switchyard_view::inference::{InferenceView, Outlook};
 use switchyard_view::invariants::InvariantsView;
 use switchyard_view::queues::QueuesView;
 use switchyard_view::raft::RaftView;
 
 use crate::outbox::Outbox;
-use crate::{events, fonts, gantt, invariants, queues, raft, style, terminal};
+use crate::{events, fonts, gantt, inference, invariants, queues, raft, style, terminal};
 
 fn pass(world: &mut World, secs: u64) {
     world.run_until(world.now() + SimDuration::from_secs(secs), u64::MAX);
@@ -110,6 +112,22 @@ fn the_views_fit_the_side_panel() {
     }
     let view = RaftView::of(&world, Some(world.raft_flights()[0].0.number));
     has(&check("message", |ui, out| raft::raft_ui(ui, &view, out)), "Arrives");
+}
+
+#[test]
+fn the_inference_view_fits_the_side_panel() {
+    let services = ["chat:gpus=8,max=4,load=25min,demand=0h:1/8h:4/20h:1", "search:gpus=1,max=2,demand=0h:1"];
+    let scenario = scenario().with_price("3".parse().ok());
+    let scenario = scenario.with_services(services.map(|text| text.parse().unwrap()).into());
+    let mut world = World::new(&scenario, FleetSpec::yard().build().unwrap(), Vec::new()).unwrap();
+    pass(&mut world, 10);
+    let mut outlook = Outlook::new(&scenario, &world);
+    while outlook.advance(&world) {}
+    let view = InferenceView::of(&world, &world, Some(&outlook));
+    let seen = check("inference", |ui, out| inference::inference_ui(ui, view.as_ref(), true, out));
+    for part in ["search", "Scale up early by", "Short by up to 3", "08:00 to 08:25", "now 00:00", "25 min"] {
+        assert!(seen.iter().any(|words| words == part), "{part}: {seen:?}");
+    }
 }
 
 #[test]

@@ -12,6 +12,7 @@ use switchyard_terminal::{Session, TerminalView};
 use switchyard_view::automation::AutomationView;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::gantt::GanttView;
+use switchyard_view::inference::InferenceView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::invariants::InvariantsView;
 use switchyard_view::now::NowView;
@@ -30,6 +31,8 @@ pub enum TabView {
     Queue(QueueView),
     /// The queues, if the scheduler has any.
     Queues { view: Option<QueuesView>, has_leader: bool },
+    /// One day of the services, if the run has any.
+    Inference(Option<Box<InferenceView>>),
     /// Logs.
     Raft(RaftView),
     /// What the operator typed.
@@ -77,6 +80,9 @@ impl TabView {
                 view: QueuesView::of(world, accounts),
                 has_leader: world.leader().is_some(),
             },
+            Tab::Inference => {
+                TabView::Inference(InferenceView::of(world, time.history().world(), None).map(Box::new))
+            }
             Tab::Raft => TabView::Raft(RaftView::of(world, page.message)),
             Tab::Terminal => TabView::Terminal(terminal.view()),
             Tab::Events => TabView::Events(EventsView::of(world, page.filter)),
@@ -95,6 +101,7 @@ impl TabView {
             TabView::Gantt(_) => Tab::Gantt,
             TabView::Queue(_) => Tab::Queue,
             TabView::Queues { .. } => Tab::Queues,
+            TabView::Inference(_) => Tab::Inference,
             TabView::Raft(_) => Tab::Raft,
             TabView::Terminal(_) => Tab::Terminal,
             TabView::Events(_) => Tab::Events,

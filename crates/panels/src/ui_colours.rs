@@ -1,6 +1,7 @@
 //! Colours of panels, text and marks. Those of jobs and terms are in `colours.rs`.
 
 use egui::{Color32, Theme};
+use switchyard_actions::accounts::INFERENCE;
 use switchyard_actions::intent::Palette;
 use switchyard_view::captions::Tone;
 
@@ -132,11 +133,14 @@ impl UiColours {
     }
 
     pub fn account(&self, number: u8) -> Color32 {
-        rgb(colours::accounts(self.theme)[usize::from(number) % colours::ACCOUNTS])
+        self.job(Palette::Kinds, number)
     }
 
     /// The colour of a job in the picture, by its number.
     pub fn job(&self, palette: Palette, number: u8) -> Color32 {
+        if number == INFERENCE {
+            return self.text;
+        }
         rgb(colours::jobs(self.theme, palette)[usize::from(number) % colours::ACCOUNTS])
     }
 

@@ -11,6 +11,7 @@ pub mod planner;
 pub mod prepared;
 pub mod run_source;
 pub mod scenario_file;
+mod services;
 pub mod slurm_conf;
 
 pub use switchyard_experiment::VERSION;

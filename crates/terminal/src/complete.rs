@@ -51,8 +51,8 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
         "NODES" => world.fleet().nodes().iter().for_each(|node| offer(&node.name)),
         "PARTITIONS" => context.partitions().iter().for_each(|partition| offer(&partition.name)),
         "QOS" => world.site().named_qos().for_each(|qos| offer(&qos.name)),
-        "USERS" => world.jobs().iter().for_each(|job| offer(user_name(&job.spec.user))),
-        "ACCOUNTS" => world.jobs().iter().for_each(|job| offer(&job.spec.account)),
+        "USERS" => crate::context::all_jobs(world).for_each(|job| offer(user_name(&job.spec.user))),
+        "ACCOUNTS" => crate::context::all_jobs(world).for_each(|job| offer(&job.spec.account)),
         kind @ ("JOBS" | "PODS") => {
             for row in named(context, &[]).0.iter().filter(|row| row.end.is_none()) {
                 offer(&if kind == "JOBS" {

@@ -132,7 +132,7 @@ impl<'a> Context<'a> {
     pub(super) fn has_user(&self, name: &str) -> bool {
         name == "root"
             || self.world.site().reservations.iter().any(|one| one.users.iter().any(|user| **user == *name))
-            || self.world.jobs().iter().any(|job| user_name(&job.spec.user) == name)
+            || all_jobs(self.world).any(|job| user_name(&job.spec.user) == name)
             || self.world.site().associations.iter().any(|one| one.user.as_deref() == Some(name))
     }
 
@@ -251,4 +251,10 @@ impl<'a> Context<'a> {
 /// Some traces name no users; a blank would shift the columns behind it.
 pub(super) const fn user_name(name: &str) -> &str {
     if name.is_empty() { "nobody" } else { name }
+}
+
+/// The jobs of the workload, and the model replicas of the services.
+pub(super) fn all_jobs(world: &World) -> impl Iterator<Item = &switchyard_model::Job> {
+    let replicas = world.services().map_or(&[][..], |plan| plan.replicas());
+    world.jobs().iter().chain(replicas.iter().map(|replica| &replica.job))
 }

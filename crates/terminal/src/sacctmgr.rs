@@ -44,15 +44,17 @@ pub(super) fn sacctmgr(context: &Context<'_>, options: &Options<'_>) -> Printed 
         .iter()
         .map(|one| (&*one.account, one.user.as_deref(), one.shares, one.limits))
         .collect();
-    for account in world.jobs().iter().map(|job| &*job.spec.account) {
+    for account in crate::context::all_jobs(world).map(|job| &*job.spec.account) {
         if !rows.iter().any(|row| row.0 == account) {
             rows.insert(rows.partition_point(|row| row.0 < account), (account, None, 1, Limits::default()));
         }
     }
     if let Some(user) = of_user {
         // An account's limit binds its users, whether or not they have a row of their own.
-        let uses =
-            |account| world.jobs().iter().any(|job| (&*job.spec.user, &*job.spec.account) == (user, account));
+        let uses = |account| {
+            crate::context::all_jobs(world)
+                .any(|job| (&*job.spec.user, &*job.spec.account) == (user, account))
+        };
         rows.retain(|row| row.1.map_or_else(|| uses(row.0), |own| own == user));
     }
     rows.retain(|row| only.is_none_or(|only| only == row.0));

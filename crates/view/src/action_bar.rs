@@ -38,7 +38,8 @@ impl ActionBarView {
             clock: String::new(),
             day: None,
             actual_speed: None,
-            is_untouched: world.interventions().is_empty(),
+            // With a service, the caption suggests the next step.
+            is_untouched: world.interventions().is_empty() && world.services().is_none(),
             switch: SwitchView::of(world),
             policy: PolicyView::of(world),
             cluster: format!("{}, {scheduler}", counted(nodes, "node")),

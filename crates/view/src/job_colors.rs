@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::accounts::{Accounts, COLOURS};
+use switchyard_actions::accounts::{Accounts, COLOURS, INFERENCE};
 use switchyard_actions::intent::Colouring;
 use switchyard_model::{Job, JobId, SimTime};
 use switchyard_sim::{Event, JobRecord, JobState, Record, World};
@@ -41,9 +41,20 @@ impl JobColours {
 
     /// For a run with these jobs.
     pub fn for_jobs(jobs: &[Job]) -> Self {
-        let accounts = Accounts::of(jobs);
-        let mut colors: Vec<_> =
-            jobs.iter().map(|job| (job.spec.id, accounts.number(&job.spec.account))).collect();
+        Self::with_accounts(jobs, Accounts::of(jobs))
+    }
+
+    /// For a world's jobs and services.
+    pub fn for_world(world: &World) -> Self {
+        let accounts = world
+            .services()
+            .into_iter()
+            .fold(Accounts::of(world.jobs()), |all, plan| all.with_services(plan));
+        Self::with_accounts(world.jobs(), accounts)
+    }
+
+    fn with_accounts(jobs: &[Job], accounts: Accounts) -> Self {
+        let mut colors: Vec<_> = jobs.iter().map(|job| (job.spec.id, accounts.color_of(&job.spec))).collect();
         colors.sort_unstable();
         JobColours { account_colors: colors.into(), ..JobColours::new(accounts) }
     }
@@ -79,7 +90,8 @@ impl JobColours {
     pub fn of(&self, record: &JobRecord, now: SimTime) -> u8 {
         let waits = record.state == JobState::Pending;
         let place = match self.by {
-            Colouring::Account => return self.accounts.number(&record.spec.account),
+            _ if self.accounts.is_model_replica(&record.spec) => return INFERENCE,
+            Colouring::Account => return self.accounts.color_of(&record.spec),
             Colouring::Job => record.spec.id.0 % COLOURS as u64,
             Colouring::Utilisation => 0,
             Colouring::State => {

@@ -2,13 +2,16 @@
 
 use switchyard_actions::words::{counted, grouped, unit};
 use switchyard_model::{Price, with_cost};
-use switchyard_sim::World;
+use switchyard_sim::{ResourceTime, World};
+
+use crate::inference::running_jobs;
 
 /// The kinds of entries, which decide their colors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     Completed,
     Running,
+    Inference,
     Lost,
     Held,
     Unused,
@@ -42,9 +45,17 @@ impl LedgerView {
         let jobs = |name: &str, count: u64| {
             if count > 0 { format!(", {} {name}", grouped(count)) } else { String::new() }
         };
+        // The ledger counts model replicas as running or completed jobs.
+        let replicas = running_jobs(world).filter(|record| world.is_model_replica(record.spec.id));
+        let serving: ResourceTime = replicas
+            .map(|record| {
+                ResourceTime::of(record.placement.total().gpus.into(), world.now().since(record.started_at))
+            })
+            .sum();
         let entries = [
-            ("Completed jobs", Fate::Completed, ledger.completed),
-            ("Running jobs", Fate::Running, ledger.running),
+            ("Completed jobs", Fate::Completed, ledger.completed + serving - ledger.inference),
+            ("Running jobs", Fate::Running, ledger.running - serving),
+            ("Model replicas", Fate::Inference, ledger.inference),
             ("Failed jobs", Fate::Lost, ledger.failed),
             ("Lost to node failures or preemption", Fate::Lost, ledger.interrupted),
             ("Canceled jobs", Fate::Lost, ledger.canceled),

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::accounts::INFERENCE;
 use switchyard_actions::intent::Colouring;
 use switchyard_actions::mark::Mark;
 use switchyard_model::GpuFault;
 
-use crate::scene_state::{Health, Kind, SceneState};
+use crate::scene_state::{Health, Kind, Phase, Run, SceneState};
 
 /// The legend of the jobs' colours.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,7 +27,16 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
     let nodes = || scene.racks.iter().flat_map(|rack| &rack.nodes);
     let is = |health| nodes().any(|node| node.health == health);
     let has = |fault| nodes().flat_map(|node| &node.slots).any(|slot| slot.fault == Some(fault));
+    let runs =
+        |is: fn(Run) -> bool| nodes().flat_map(|node| &node.slots).any(|slot| slot.run.is_some_and(is));
     let all = [
+        (
+            runs(|run| run.colour == INFERENCE && run.phase == Phase::Working),
+            Mark::Serving,
+            "model replica, serving",
+        ),
+        (runs(|run| matches!(run.phase, Phase::Loading(_))), Mark::Loading, "model replica, loading"),
+        (runs(|run| run.phase == Phase::Evicting), Mark::Evicting, "evicted, in its grace period"),
         (
             nodes().flat_map(|node| &node.slots).any(|slot| slot.held.is_some()),
             Mark::HalfStarted,

@@ -45,6 +45,8 @@ pub struct MetricsView {
     pub utilization: Metric,
     /// What the last action cost. The page fills it in from the caption.
     pub cost: Option<Cost>,
+    /// In a run with services, how many model replicas are ready, and how many are needed.
+    pub model_replicas: Option<Cost>,
     /// In a data hall, how many nodes are down, and how many there are.
     pub down: Option<(u64, u64)>,
     /// What the dashed line is.
@@ -129,6 +131,7 @@ impl MetricsView {
                 ),
             ),
             cost: None,
+            model_replicas: crate::inference::headline_number(world),
             down: Hall::of(world.fleet().racks().len())
                 .map(|_| (nodes_down(world).count() as u64, world.fleet().nodes().len() as u64)),
             legend: baseline.map(|view| {

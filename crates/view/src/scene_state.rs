@@ -15,6 +15,8 @@ use crate::scene_hardware::HardwareState;
 
 /// Log entries drawn under a replica's head.
 pub const SLABS_SHOWN: usize = 11;
+/// A model replica's GPUs fill in this many steps while it loads.
+pub const LOADING_STEPS: u8 = 12;
 
 /// Everything that the picture shows at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -200,6 +202,24 @@ pub struct Run {
     pub job: JobId,
     /// The number of its colour.
     pub colour: u8,
+    pub phase: Phase,
+}
+
+impl Run {
+    /// A job that is at work.
+    pub const fn new(job: JobId, colour: u8) -> Self {
+        Run { job, colour, phase: Phase::Working }
+    }
+}
+
+/// What a job is doing with its GPUs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    Working,
+    /// A model replica has loaded this many of the [`LOADING_STEPS`].
+    Loading(u8),
+    /// It was preempted, and is in its grace period.
+    Evicting,
 }
 
 /// A replica of the control plane, standing on its log.

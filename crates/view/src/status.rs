@@ -5,6 +5,8 @@ use switchyard_actions::words::{counted, moment, span};
 use switchyard_model::{ReplicaId, SimTime};
 use switchyard_sim::{Endpoint, Sabotage, World};
 
+pub(crate) const KEEP_SERVING: &str = "Model replicas keep serving.";
+
 /// What becomes of waiting and of running jobs as things stand.
 pub(crate) fn status(world: &World) -> String {
     let quorum = Quorum::of(world);
@@ -21,6 +23,7 @@ pub(crate) fn status(world: &World) -> String {
             counted(nodes.fenced, "node")
         ));
     }
+    sentences.extend(nodes.has_model_replicas.then(|| KEEP_SERVING.to_owned()));
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
         sentences.push("The login host is cut off, so no jobs can be submitted.".to_owned());
     } else if switchyard_actions::fault_display::storage_looks_read_only(world) {
@@ -35,7 +38,12 @@ pub(crate) fn running_jobs_now(world: &World) -> Option<String> {
     let lease = span(world.timing().lease());
     let stopped =
         || (nodes.fenced > 0).then(|| format!("Nodes stop their jobs after {lease} without a leader."));
-    running_jobs(world, &nodes).or_else(stopped)
+    let jobs = running_jobs(world, &nodes).or_else(stopped);
+    match jobs {
+        _ if !nodes.has_model_replicas => jobs,
+        Some(jobs) => Some(format!("{jobs} {KEEP_SERVING}")),
+        None => Some(KEEP_SERVING.to_owned()),
+    }
 }
 
 /// While there is no quorum: whether leases have expired, and no node runs a job anymore.
@@ -56,6 +64,8 @@ struct Nodes {
     last_lease: Option<SimTime>,
     /// Disconnected nodes whose lease has ended.
     fenced: u64,
+    /// Whether any disconnected node runs a model replica.
+    has_model_replicas: bool,
 }
 
 impl Nodes {
@@ -72,7 +82,8 @@ impl Nodes {
                 continue;
             }
             nodes.disconnected += 1;
-            if agent.running().next().is_some() {
+            nodes.has_model_replicas |= agent.running().any(|part| world.is_model_replica(part.job));
+            if agent.running().any(|part| !world.is_model_replica(part.job)) {
                 nodes.expiring += 1;
                 nodes.last_lease = nodes.last_lease.max(agent.lease_until());
             } else if agent.is_fenced() {

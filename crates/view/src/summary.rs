@@ -8,6 +8,7 @@ use switchyard_run::scenario_file::attribute;
 use switchyard_sim::{Event, ResourceTime, Scenario, World};
 
 use crate::captions::{Caption, Offer, Topic, hours_unit};
+use crate::inference::served;
 
 /// How many interventions are spelled out.
 const INTERVENTIONS_SHOWN: usize = 2;
@@ -36,7 +37,7 @@ impl RunSummary {
     pub fn of(world: &World, scenario: &Scenario) -> Option<Self> {
         let (jobs, ended) = (world.jobs().len() as u64, u64::from(world.counts().finished));
         // An unanswered order keeps a world from being done.
-        if jobs == 0 || (ended < jobs && !world.is_done()) {
+        if jobs == 0 || ((ended < jobs || world.services().is_some()) && !world.is_done()) {
             return None;
         }
         // What came before a snapshot is known only in part.
@@ -90,6 +91,9 @@ impl RunSummary {
 fn caveats(world: &World) -> String {
     let ledger = world.ledger();
     let mut sentences = Vec::new();
+    if let Some(serving) = world.serving() {
+        sentences.push(format!("Inference served {} of its demand.", served(serving.served_share())));
+    }
     if ledger.jobs.failed > 0 {
         sentences.push(format!("{} failed.", counted(ledger.jobs.failed, "job")));
     }

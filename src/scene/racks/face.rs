@@ -1,11 +1,12 @@
 //! A node as seen from the front. A busy GPU is solid, an idle one has a gray outline, and a reserved one a colored outline.
 
 use bevy::prelude::*;
+use switchyard_actions::accounts::INFERENCE;
 use switchyard_fabric::Part;
 use switchyard_model::GpuFault;
 use switchyard_view::layout::face::{Face, Patch, RELIEF};
 use switchyard_view::scene_hardware::{Condition, Instance};
-use switchyard_view::scene_state::{Health, Node, Run, Slot};
+use switchyard_view::scene_state::{Health, Node, Phase, Run, Slot};
 
 use super::{Drawn, NodeView, SlotView, marks, part_material};
 use crate::scene::draw_list::{DrawList, Frame, Pen};
@@ -48,7 +49,26 @@ impl NodeFace<'_> {
             let frame = self.face.0.shrunk(Vec2::new(0.012, 0.03 * self.face.0.size.y));
             draw_list.border(&self.frame, &frame, RELIEF, Pen::new(MaterialId::Reserved(color), 2.4));
         }
+        if let Some(area) = self.evicting_area() {
+            draw_list.border(
+                &self.frame,
+                &area,
+                RELIEF + 0.004,
+                Pen::new(MaterialId::Warn, 1.8).dashed(0.06),
+            );
+        }
         marks::draw(draw_list, self);
+    }
+
+    /// The rectangle around the GPUs of jobs that are in their grace period.
+    fn evicting_area(&self) -> Option<Patch> {
+        let slots = self.node.slots.iter().enumerate();
+        let evicting = slots.filter(|(_, slot)| slot.run.is_some_and(|run| run.phase == Phase::Evicting));
+        let tiles = evicting.map(|(index, _)| self.face.tile(index, self.node.slots.len()));
+        let all = tiles
+            .map(|tile| Rect::from_center_size(tile.middle, tile.size))
+            .reduce(|all, one| all.union(one))?;
+        Some(Patch { middle: all.center(), size: all.size() + 0.03 })
     }
 
     fn instances(&self, slot: usize) -> impl Iterator<Item = &Instance> {
@@ -116,6 +136,15 @@ impl NodeFace<'_> {
                 0.38,
             );
             draw_list.border(frame, tile, depth, Pen::new(MaterialId::Reserved(run.colour), 1.2).alpha(0.9));
+        } else if run.colour == INFERENCE {
+            marks::model_replica(draw_list, frame, tile, depth, run.phase);
+        } else if run.phase == Phase::Evicting {
+            draw_list.ghost(
+                &frame.out_of(tile, 0.0),
+                Vec3::new(tile.size.x, depth, tile.size.y),
+                material,
+                0.45,
+            );
         } else if self.rack.is_close && !self.face.is_slim() {
             draw_list.fin_plate(frame, &tile.shrunk(Vec2::splat(0.003)), depth - 0.012, material);
             for fin in 0..fins {

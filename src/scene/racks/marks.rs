@@ -4,7 +4,7 @@ use std::f32::consts::{PI, TAU};
 
 use bevy::prelude::*;
 use switchyard_view::layout::face::{Patch, RELIEF};
-use switchyard_view::scene_state::Health;
+use switchyard_view::scene_state::{Health, LOADING_STEPS, Phase};
 
 use super::face::NodeFace;
 use crate::scene::draw_list::{DrawList, Frame, Pen};
@@ -44,6 +44,28 @@ pub(super) fn held(draw_list: &mut DrawList, frame: &Frame, tile: &Patch, color:
     for side in [-1.0, 1.0] {
         let bar = tile.part(Vec2::X * side * 0.17, Vec2::new(0.18, 0.66));
         draw_list.plate(frame, &bar, RELIEF, 0.003, MaterialId::Warn);
+    }
+}
+
+/// A GPU of a model replica is a disk, which fills clockwise while the model loads.
+pub(super) fn model_replica(draw_list: &mut DrawList, frame: &Frame, tile: &Patch, depth: f32, phase: Phase) {
+    let radius = (0.54 * tile.size.x).min(0.62 * tile.size.y);
+    let middle = tile.point(depth);
+    let rim = |step: u8| {
+        let (sin, cos) = (f32::from(step) / f32::from(LOADING_STEPS) * TAU).sin_cos();
+        frame.point(middle + radius * Vec3::new(sin, cos, 0.0))
+    };
+    let filled = if let Phase::Loading(steps) = phase { steps } else { LOADING_STEPS };
+    for step in 0..filled {
+        draw_list.face(
+            &[frame.point(middle), rim(step), rim(step + 1)],
+            frame.point(tile.point(0.0)),
+            MaterialId::Serving,
+        );
+    }
+    if filled < LOADING_STEPS {
+        let outline: Vec<Vec3> = (0..=LOADING_STEPS).map(rim).collect();
+        draw_list.path(&outline, Pen::new(MaterialId::Serving, 1.1).alpha(0.7));
     }
 }
 

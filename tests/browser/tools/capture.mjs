@@ -126,6 +126,12 @@ const PICTURES = {
     await openLink(visited, 'v=1&hardware=dgx-h100&nodes=64&load=90&workload=training&failure_rate=6.5&checkpoint=4h&what_if=checkpoint:best');
     await visited.until('the answer', ({ planner }) => planner?.stage === 'done', 600_000);
   },
+  'inference.webp': async (visited) => {
+    await visited.act('inference_example');
+    await visited.untilText(/24 hours/, 'Inference panel');
+    await visited.runTo(29_400);
+    await visited.untilCaption(/^Inference needs/);
+  },
   'incident.webp': async (visited) => {
     await openLink(visited, 'v=1&incident=4711&paused=1');
     await visited.until('the report', ({ incident }) => incident?.ready === true);

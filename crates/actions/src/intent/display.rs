@@ -134,6 +134,8 @@ pub enum Tab {
     Queues,
     /// The editor for a scheduler script, and its scores.
     Script,
+    /// One day of the inference services.
+    Inference,
 }
 
 impl Tab {
@@ -153,12 +155,13 @@ impl Tab {
             Tab::Compare => "Compare",
             Tab::Now => "Forecast",
             Tab::Script => "Scheduler",
+            Tab::Inference => "Inference",
         }
     }
 
     /// The five tabs of Details, each with its views.
     pub const GROUPS: [(&'static str, &'static [Tab]); 5] = [
-        ("Jobs", &[Tab::Queue, Tab::Queues, Tab::Gantt, Tab::Now, Tab::Script]),
+        ("Jobs", &[Tab::Queue, Tab::Queues, Tab::Inference, Tab::Gantt, Tab::Now, Tab::Script]),
         ("Metrics", &[Tab::Charts, Tab::Compare]),
         ("Raft", &[Tab::Raft, Tab::Invariants]),
         ("Operations", &[Tab::Events, Tab::Automation]),

@@ -38,6 +38,10 @@ pub enum Intent {
         /// In seconds since the start.
         secs: f64,
     },
+    /// Like `Seek`, but a moment that has not come yet is simulated, over as many frames as that takes.
+    GoTo {
+        secs: f64,
+    },
     /// Go to the time at which the jobs ask for the most.
     GoToBusiest,
     /// Show the newest moment.
@@ -81,6 +85,10 @@ pub enum Intent {
     },
     /// A new run on the 16,384 GPUs that trained Llama 3.
     Llama3Cluster,
+    /// A new run in which an inference service shares the cluster with training.
+    InferenceExample,
+    /// The same run with a changed service, as in `chat:early=45min`, at the same moment.
+    EditService(Arc<str>),
     /// The camera zooms in on this pod of a data hall, counted from 0.
     ShowPod(u32),
     /// Selects the next node that is down, and zooms in on it.

@@ -16,7 +16,7 @@ use std::sync::Arc;
 use switchyard_model::{JobSpec, SimDuration, SimTime};
 use switchyard_sim::World;
 
-use crate::accounts::Accounts;
+use crate::accounts::{Accounts, INFERENCE};
 use crate::policy::{Expected, start_label};
 use crate::words::{counted, span, unit};
 
@@ -57,6 +57,11 @@ impl QueueRow {
     pub fn start_on(&self, now: SimTime, axis: SimDuration) -> Option<f32> {
         let Expected::At(at) = self.waiter.expected() else { return None };
         Some(at.since(now).as_secs_f64() as f32 / axis.as_secs_f64() as f32)
+    }
+
+    /// Its time limit. A model replica runs until its service scales down.
+    pub fn limit(&self) -> String {
+        if self.account == INFERENCE { "none".to_owned() } else { span(self.spec.limit) }
     }
 
     /// How long it has been pending, to the minute.
@@ -173,7 +178,7 @@ impl QueueView {
         Some(QueueRow {
             place: place + 1,
             spec: Arc::clone(&record.spec),
-            account: self.accounts.number(&record.spec.account),
+            account: self.accounts.color_of(&record.spec),
             units: if self.has_gpus { total.gpus } else { total.cpus },
             queued_at: record.queued_at(),
             waiter,

@@ -11,7 +11,7 @@ use switchyard_actions::intent::Intent;
 use switchyard_actions::policy::{EXPECTED, Expected};
 use switchyard_actions::queue::{Column as By, QueueRow, QueueView, Sort, score_text};
 use switchyard_actions::thing::Thing;
-use switchyard_actions::words::{grouped, shape_short, span};
+use switchyard_actions::words::{grouped, shape_short};
 
 use switchyard_view::now::LIMIT_BASED_START;
 
@@ -224,7 +224,7 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
             ui.add(Label::new(&units).truncate()).named(|| format!("{units} {}", view.units_heading()));
         }
     });
-    let limit = has_requests.then(|| ("time limit", span(job.spec.limit)));
+    let limit = has_requests.then(|| ("time limit", job.limit()));
     for (column, value) in limit.into_iter().chain([("pending", job.waits(view.now))]) {
         row.col(|ui| drop(ui.add(Label::new(&value).truncate()).named(|| format!("{column} {value}"))));
     }
@@ -306,10 +306,7 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                 ui.horizontal(|ui| {
                     swatch(ui, UiColours::of(ui).account(job.account), 9.0);
                     ui.label(strong(job.waiter.name(), 13.0));
-                    ui.label(muted(
-                        ui,
-                        format!("{}, {}", shape_short(&job.spec.shape), span(job.spec.limit)),
-                    ));
+                    ui.label(muted(ui, format!("{}, {}", shape_short(&job.spec.shape), job.limit())));
                     ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
                         let starts = match job.waiter.expected() {
                             expected @ Expected::At(_) => {

@@ -167,6 +167,7 @@ impl Import {
             },
             Some(Kind::Lab) if Incident::is_incident(&file.bytes) => unused("An incident.", Some("Play")),
             Some(Kind::Lab) => unused("A lab.", Some("Play")),
+            Some(Kind::Demand) => unused("The demand curve of an inference service.", Some("Play")),
             Some(Kind::Queues) => match &self.queues {
                 Some(Ok(queues)) => (Standing::Used, format!("{}.", queues.summary()), None),
                 Some(Err(why)) => (Standing::Refused, for_page(why), None),

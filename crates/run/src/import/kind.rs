@@ -37,6 +37,8 @@ pub enum Kind {
     Scenario,
     /// Or an incident, which is played on the same card.
     Lab,
+    /// The demand curve of an inference service.
+    Demand,
     /// With the reason.
     Refused(String),
 }
@@ -69,6 +71,15 @@ fn is_hardware(text: &str) -> bool {
     keys.is_ok_and(|keys| keys.contains_key("base") || keys.contains_key("interconnect"))
 }
 
+/// A job trace may have one of these columns too, but it has more besides.
+fn is_demand(text: &str) -> bool {
+    let header = text.lines().find(|line| !line.trim().is_empty() && !line.starts_with('#'));
+    let mut columns =
+        header.unwrap_or_default().split([',', ';', '\t']).map(|name| name.trim().trim_matches('"'));
+    (2..=3).contains(&columns.clone().count())
+        && columns.any(|name| name.eq_ignore_ascii_case("replicas") || name.eq_ignore_ascii_case("requests"))
+}
+
 pub(super) fn hardware_of(file: &InputFile) -> Result<Hardware, String> {
     let text = file.text()?;
     Hardware::from_json(&switchyard_workload::plain_json(&text))
@@ -88,6 +99,9 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String>
     let Ok(head) = text_of(name, &head) else { return Ok(None) };
     if bytes.len() <= MOST_IN_PAGE && (is_lab(bytes) || Incident::is_incident(bytes)) {
         return Ok(Some(Kind::Lab));
+    }
+    if bytes.len() <= MOST_IN_PAGE && is_demand(&head) {
+        return Ok(Some(Kind::Demand));
     }
     if is_hardware(&head) {
         return hardware_of(file).map(|hardware| Some(Kind::Hardware(hardware.title.to_string())));

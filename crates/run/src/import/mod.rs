@@ -45,6 +45,7 @@ const MOST_FILES: usize = 200;
 #[derive(Debug)]
 pub enum Play {
     Lab(InputFile),
+    Demand(InputFile),
     Scenario(Box<RunSource>),
 }
 
@@ -291,7 +292,7 @@ impl Import {
         let play = self.play();
         if let Some(play) = &play {
             let is_played = |entry: &&Entry| match play {
-                Play::Lab(file) => entry.file == *file,
+                Play::Lab(file) | Play::Demand(file) => entry.file == *file,
                 Play::Scenario(source) => {
                     let own = self.scenario.iter().map(|(file, _)| file);
                     source.files().chain(own).any(|file| file.checksums == entry.file.checksums)
@@ -322,9 +323,11 @@ impl Import {
     }
 
     fn play(&mut self) -> Option<Play> {
-        let newest = self.fresh().rfind(|entry| matches!(entry.kind, Some(Kind::Lab | Kind::Scenario)));
+        let newest =
+            self.fresh().rfind(|entry| matches!(entry.kind, Some(Kind::Lab | Kind::Scenario | Kind::Demand)));
         match newest {
             Some(Entry { kind: Some(Kind::Lab), file, .. }) => return Some(Play::Lab(file.clone())),
+            Some(Entry { kind: Some(Kind::Demand), file, .. }) => return Some(Play::Demand(file.clone())),
             None if !self.scenario_waits => return None,
             _ => {}
         }

@@ -197,6 +197,32 @@ impl Serving {
         }
     }
 
+    /// Joins these results with those of the period that comes right after.
+    #[must_use]
+    pub fn followed_by(mut self, later: Serving) -> Serving {
+        self.period.to = later.period.to;
+        for (own, later) in self.services.iter_mut().zip(later.services) {
+            own.demand += later.demand;
+            own.unserved += later.unserved;
+            own.ready.extend(later.ready);
+            for shortfall in later.shortfalls {
+                add_shortfall(&mut own.shortfalls, shortfall);
+            }
+        }
+        self.time_short += later.time_short;
+        self.gpu_time.training += later.gpu_time.training;
+        self.gpu_time.serving += later.gpu_time.serving;
+        self.gpu_time.loading += later.gpu_time.loading;
+        self.gpu_time.evicting += later.gpu_time.evicting;
+        self.gpu_time.unused += later.gpu_time.unused;
+        self.training_gained += later.training_gained;
+        self.training_lost += later.training_lost;
+        self.evictions += later.evictions;
+        self.has_waited |= later.has_waited;
+        self.training_gpus.extend(later.training_gpus);
+        self
+    }
+
     /// The share of all demand that was served, with each service weighted by its GPUs. It is 1 if there was none.
     pub fn served_share(&self) -> f64 {
         let unserved: ResourceTime = self.services.iter().map(|service| service.unserved).sum();
@@ -218,13 +244,11 @@ impl ServiceResult {
             let missing = needed.saturating_sub(ready * WHOLE_REPLICA);
             total += ResourceTime::of(needed * u64::from(gpus), during.length());
             unserved += ResourceTime::of(missing * u64::from(gpus), during.length());
-            let replicas = missing.div_ceil(WHOLE_REPLICA);
-            match shortfalls.last_mut() {
-                _ if missing == 0 => {}
-                Some(last) if last.during.to == during.from => {
-                    (last.during.to, last.replicas) = (during.to, last.replicas.max(replicas));
-                }
-                _ => shortfalls.push(Shortfall { during, replicas }),
+            if missing > 0 {
+                add_shortfall(
+                    &mut shortfalls,
+                    Shortfall { during, replicas: missing.div_ceil(WHOLE_REPLICA) },
+                );
             }
         }
         ServiceResult { name: Arc::clone(name), demand: total, unserved, shortfalls, ready }
@@ -242,6 +266,16 @@ fn has_waited(plan: &ServicePlan, attempts: &[GpuHold], period: Window) -> bool 
             .is_some_and(|replica| attempt.during.from <= deadline(replica))
     };
     attempts.iter().filter(is_prompt).count() < plan.replicas().iter().filter(is_due).count()
+}
+
+/// Extends the last shortfall if the next one begins where it ends.
+fn add_shortfall(shortfalls: &mut Vec<Shortfall>, next: Shortfall) {
+    match shortfalls.last_mut() {
+        Some(last) if last.during.to == next.during.from => {
+            (last.during.to, last.replicas) = (next.during.to, last.replicas.max(next.replicas));
+        }
+        _ => shortfalls.push(next),
+    }
 }
 
 /// A sum of amounts that each count for a while.

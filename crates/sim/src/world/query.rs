@@ -360,6 +360,7 @@ impl World {
 
     /// The job's description, if the workload has such a job. Once it is accepted, the cluster state has the time limit in force.
     pub fn job(&self, id: JobId) -> Option<&Job> {
-        self.jobs.iter().find(|job| job.spec.id == id)
+        let replica = self.services().and_then(|plan| plan.replica(id));
+        replica.map(|replica| &replica.job).or_else(|| self.jobs.iter().find(|job| job.spec.id == id))
     }
 }

@@ -20,6 +20,11 @@ impl World {
     /// How well the services have been served, from time zero until they ended or until now. The cost is one pass over all
     /// attempts.
     pub fn serving(&self) -> Option<Serving> {
+        self.serving_in(Window { from: SimTime::ZERO, to: self.services()?.end().min(self.now()) })
+    }
+
+    /// The same within a period that has passed.
+    pub fn serving_in(&self, period: Window) -> Option<Serving> {
         let (plan, now) = (self.services()?, self.now());
         let hold = |attempt: &Attempt| {
             let record = self.cluster_state().job(attempt.job)?;
@@ -31,10 +36,14 @@ impl World {
         };
         let attempts = self.attempts();
         let holds: Vec<GpuHold> =
-            (0..attempts.len()).filter_map(|index| hold(attempts.get(index)?)).collect();
+            attempts.since(period.from).into_iter().filter_map(|index| hold(attempts.get(index)?)).collect();
         let evictions: Vec<_> = self.context.services.as_ref()?.evictions.iter().copied().collect();
-        let period = Window { from: SimTime::ZERO, to: plan.end().min(now) };
         Some(Serving::of(plan, &holds, &evictions, self.fleet().capacity().gpus, period))
+    }
+
+    /// Whether a job is a model replica of a service.
+    pub fn is_model_replica(&self, job: JobId) -> bool {
+        self.context.is_model_replica(job)
     }
 
     /// When a running model replica has loaded its model, or will have. `None` for any other job, and for a replica that has

@@ -1,7 +1,8 @@
 //! Finds what is worth announcing in a running world.
 
 use switchyard_actions::events::{is_news, sentence};
-use switchyard_sim::{Event, World};
+use switchyard_actions::inference::is_scaled_down;
+use switchyard_sim::{Event, Order, World};
 
 use super::Topic;
 use crate::captions::covers;
@@ -36,6 +37,7 @@ impl Seen {
         let fresh = usize::try_from(now.events.saturating_sub(self.events)).unwrap_or(usize::MAX);
         for record in world.events().iter().rev().take(fresh) {
             if let Some(topic) = topic(&record.event)
+                && !matches!(record.event, Event::Ordered(Order::Cancel(job)) if is_scaled_down(world, job))
                 && !(captions && covers(&record.event))
                 && news.iter().all(|(other, _)| *other != topic)
             {

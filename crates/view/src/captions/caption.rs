@@ -39,6 +39,8 @@ pub enum Topic {
     Change,
     /// What the visitor's scheduler script does, or why it failed.
     Script,
+    /// A service has fewer model replicas ready than it needs.
+    Inference,
 }
 
 /// A place in the scene.

@@ -227,7 +227,10 @@ pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
     let body = format!("{why} {}", crate::status::running_jobs_now(world).unwrap_or_default());
     let focus = Focus { secs: Some(RESULT_SECS), shot: Shot::Cluster, ..control_plane(world, Vec::new()) };
     let title = if crate::status::have_all_jobs_stopped(world) {
-        "There is no quorum, so all jobs have stopped."
+        match world.services() {
+            Some(_) => "There is no quorum, so all training has stopped.",
+            None => "There is no quorum, so all jobs have stopped.",
+        }
     } else {
         "There is no quorum, so no new job can start."
     };

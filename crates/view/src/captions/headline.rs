@@ -44,6 +44,11 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     if let Some(caption) = llama3(world) {
         return caption;
     }
+    if world.services().is_some() {
+        let body =
+            "Round GPUs serve a model. Training jobs, in color, use the GPUs that inference doesn't need.";
+        return Caption::new(Topic::Headline, "Inference and training share this cluster.", body);
+    }
     let title = format!("Break this simulated {unit} cluster and watch it recover.");
     let body = if world.fleet().racks().len() > RACKS_PER_POD {
         format!("Each colored tile is a node running a job. {click} a group of racks to zoom in.")

@@ -53,6 +53,10 @@ pub(super) fn victims_of_each(world: &World, faults: &BTreeMap<NodeId, SimTime>)
             debug_assert!(false, "job {} has an attempt but no record", attempt.job);
             continue;
         };
+        if world.is_model_replica(attempt.job) {
+            // It has no work to lose.
+            continue;
+        }
         let placement = attempt.lost.as_deref().unwrap_or(&record.placement);
         let was_running =
             |at: &SimTime| attempt.from <= *at && attempt.until.is_none_or(|until| until >= *at);

@@ -8,6 +8,7 @@ mod caption;
 mod election;
 pub mod glossary;
 mod headline;
+mod inference;
 mod losses;
 mod narrator;
 mod nodes;

@@ -10,7 +10,9 @@ use switchyard_model::{NodeId, ReplicaId, SimTime};
 use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic};
+use super::inference;
 use super::losses::{Victim, cost, has_checkpoints, lost_work, victims, victims_of_each, whole_minutes};
+use crate::status::KEEP_SERVING;
 
 /// Some nodes as the subject of a sentence, with the words that agree with it.
 struct Subject {
@@ -88,7 +90,7 @@ fn shot(world: &World, nodes: &BTreeSet<NodeId>) -> Shot {
 }
 
 /// The node nearest to the top of its rack, whose label can go above the racks.
-fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<NodeId> {
+pub(super) fn highest(world: &World, nodes: impl Iterator<Item = NodeId>) -> Option<NodeId> {
     let fleet = world.fleet();
     nodes.max_by_key(|node| {
         let rack = fleet.racks().get(fleet.node(*node)?.rack.0 as usize)?;
@@ -110,8 +112,18 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
     let (victims, ended) = victims_of_each(world, kills);
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     if victims.is_empty() {
-        let body = format!("The cluster has less capacity until {it} {is} restarted.");
+        let replicas = inference::replicas_on(world, kills);
+        let body = match replicas {
+            0 => format!("The cluster has less capacity until {it} {is} restarted."),
+            _ => format!(
+                "The scheduler waits {} for the lease to expire, and then a replacement has to load the model.",
+                span(world.timing().lease())
+            ),
+        };
         let title = match ended {
+            0 if replicas > 0 => {
+                format!("{name} {is} down, so inference lost {}.", counted(replicas, "model replica"))
+            }
             0 => format!("{name} {is} down, but no job lost any work."),
             _ => format!("{name} {is} down, and {} ended without being requeued.", counted(ended, "job")),
         };
@@ -164,6 +176,12 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
     let Subject { name, is, it, its, .. } = &subject;
     let note = Note::at(subject.thing, Tone::Bad, format!("{} cut off", subject.short));
     let (victims, _) = victims(world, nodes, at);
+    let runs = |is_replica: bool| {
+        let mut parts =
+            agents(world).filter(|(node, _)| nodes.contains(node)).flat_map(|(_, agent)| agent.running());
+        parts.any(|part| world.is_model_replica(part.job) == is_replica)
+    };
+    let serving = if runs(true) { format!(" {KEEP_SERVING}") } else { String::new() };
     let lit: Vec<Thing> = match subject.thing {
         Thing::Rack(_) => vec![subject.thing],
         _ => nodes.iter().copied().map(Thing::Node).collect(),
@@ -172,7 +190,7 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
         let caption = Caption::new(
             Topic::Change,
             format!("{name} {is} cut off from the leader."),
-            "No job can start there until the network heals.",
+            format!("No job can start there until the network heals.{serving}"),
         );
         return Some(caption.pointing(Focus::briefly(lit, vec![note])));
     }
@@ -180,14 +198,14 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
         "{name} lost {its} {} and stopped {its} jobs.",
         if nodes.len() == 1 { "lease" } else { "leases" }
     );
-    let is_running = nodes.iter().any(|node| is_busy(world, *node));
+    let is_running = runs(false);
     if is_running || victims.iter().all(|victim| victim.requeued.is_none()) {
         let body = if is_broken(world, Sabotage::AgentsFenceThemselves) {
             "Self-fencing is turned off, so a node doesn't stop its jobs when its lease expires.".to_owned()
         } else {
             let lease = span(world.timing().lease());
             format!(
-                "If {it} can't reach the leader for {lease}, {it} must stop {its} jobs, so that no job runs twice."
+                "If {it} can't reach the leader for {lease}, {it} must stop {its} jobs, so that no job runs twice.{serving}"
             )
         };
         let focus = Focus { lit, notes: vec![note], shot: shot(world, nodes), ..Focus::default() };
@@ -291,7 +309,8 @@ pub(super) fn runs_twice(world: &World) -> Option<Caption> {
     let (job, old, new) = parts.find_map(|(node, part)| {
         let this = (part.attempt, node);
         let other = *seen.entry(part.job).or_insert(this);
-        (other.0 != this.0).then(|| (part.job, this.min(other).1, this.max(other).1))
+        (other.0 != this.0 && !world.is_model_replica(part.job))
+            .then(|| (part.job, this.min(other).1, this.max(other).1))
     })?;
     let name = |node| node_name(world.fleet(), node);
     let body = format!("It never stopped on {}, and it was started again on {}.", name(old), name(new));

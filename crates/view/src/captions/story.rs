@@ -4,19 +4,23 @@ use std::collections::BTreeMap;
 
 use switchyard_actions::events::sentence;
 use switchyard_actions::fault_display;
+use switchyard_actions::inference::name_model_replicas;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::words::{capitalised, counted};
-use switchyard_model::{NodeId, ReplicaId, SimTime};
+use switchyard_model::{NodeId, ReplicaId, SimDuration, SimTime};
 use switchyard_run::baseline::{BaselineView, split_last_act, visitor_acts};
 use switchyard_run::scenario_file::attribute;
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 
 use super::caption::{Caption, Focus, Offer, Topic};
-use super::{election, nodes, offers, parts, queues, repairs, scheduling};
+use super::{election, inference, nodes, offers, parts, queues, repairs, scheduling};
 use crate::status::status;
 use crate::summary::RunSummary;
+
+/// For this long after an action, its consequences matter more than a service that is short of model replicas.
+const ACTION_LASTS: SimDuration = SimDuration::from_secs(1_800);
 
 /// What a caption needs to know besides the world.
 #[derive(Clone, Copy, Debug)]
@@ -42,7 +46,7 @@ pub const fn covers(event: &Event) -> bool {
     )
 }
 
-/// The caption for the world as it is now. There is none until something has been done or jobs evict each other in a loop, nor while an incident hides its fault.
+/// The caption for the world as it is now. There is none until something has been done, a service is short or jobs evict each other in a loop, nor while an incident hides its fault.
 pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
     if world.has_hidden_faults() {
         return None;
@@ -68,10 +72,23 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
     if let Some(summary) = RunSummary::of(world, context.scenario).filter(is_latest) {
         return Some(summary.caption(context.previous));
     }
-    let mut caption =
-        violation.or_else(|| queues::looping(world)).or_else(|| consequence(world, action, context))?;
+    let is_settled = action.last().is_none_or(|last| world.now().since(last.at) >= ACTION_LASTS);
+    let shortfall = || {
+        (is_settled && matches!(Quorum::of(world), Quorum::Led(_)))
+            .then(|| inference::shortfall(world))
+            .flatten()
+    };
+    let mut caption = violation
+        .or_else(|| queues::looping(world))
+        .or_else(shortfall)
+        .or_else(|| consequence(world, action, context))?;
+    for text in [&mut caption.title, &mut caption.body] {
+        *text = name_model_replicas(world, std::mem::take(text));
+    }
     caption.cost = caption.cost.or_else(|| scheduling::stranded(world));
-    caption.offers.extend(offers::repair(world, action));
+    let has_main = caption.offers.iter().any(|offer| offer.is_main);
+    let repair = offers::repair(world, action);
+    caption.offers.extend(repair.map(|offer| Offer { is_main: offer.is_main && !has_main, ..offer }));
     if is_visitors {
         caption.offers.push(Offer::new("Undo", Intent::Undo));
     }

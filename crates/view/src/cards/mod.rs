@@ -43,6 +43,7 @@ impl Cards {
         let step = job.and_then(|job| StepCard::of(world, job, color(job)));
         let strip = job
             .or(in_caption.filter(|_| open.is_some()))
+            .filter(|job| !world.is_model_replica(*job))
             .and_then(|job| StripCard::of(world, job, color(job)));
         let crumb = |label: String, intents| Crumb { label, intents };
         let cluster = crumb("Cluster".to_owned(), vec![Intent::Select(None), Intent::Home]);

@@ -1,7 +1,8 @@
 //! Which job has which GPUs of an open node.
 
 use switchyard_actions::slots::Slots;
-use switchyard_actions::words::{counted, shows_gpus};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, shows_gpus, thing_name};
 use switchyard_model::{JobId, NodeId};
 use switchyard_sim::World;
 
@@ -49,7 +50,7 @@ impl NodeCard {
             free.retain(|unit| !units.contains(unit));
             tenants.push(Tenant {
                 job: Some((part.job, colors.of_job(world, part.job).unwrap_or(0))),
-                label: format!("Job {}", world.job_name(part.job)),
+                label: thing_name(world, Thing::Job(part.job)),
                 share: if units.is_empty() {
                     counted(part.share.cpus.into(), "CPU")
                 } else {

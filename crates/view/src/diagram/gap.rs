@@ -151,13 +151,8 @@ impl GapView {
         view.gap = view.reserved.iter().copied().filter(|node| held_until[*node] + 1.0 < deadline).collect();
         for job in small {
             let (nodes, limit) = (job.spec.shape.parts().0 as usize, limit_of(job));
-            let candidate = Candidate {
-                job: job.spec.id,
-                color: accounts.number(&job.spec.account),
-                nodes,
-                start: now,
-                limit,
-            };
+            let candidate =
+                Candidate { job: job.spec.id, color: accounts.color_of(&job.spec), nodes, start: now, limit };
             let place = gap.resize.filter(|_| view.resize.is_none()).and_then(|_| earliest(&free_at, nodes));
             match place {
                 Some((start, nodes)) if gap.resize == Some(job.spec.id) => {
@@ -181,7 +176,7 @@ impl GapView {
         nodes: &[usize],
         minutes: Range<f32>,
     ) {
-        let color = accounts.number(&job.spec.account);
+        let color = accounts.color_of(&job.spec);
         let block = |nodes| Block { job: job.spec.id, color, kind, nodes, minutes: minutes.clone() };
         self.blocks.extend(adjacent(nodes).map(block));
     }

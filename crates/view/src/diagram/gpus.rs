@@ -45,7 +45,7 @@ impl GpusView {
         };
         let mut nodes: Vec<NodeRow> = world.fleet().nodes().iter().map(row).collect();
         let mut occupy = |job: JobId, share: &NodeShare| {
-            let color = world.cluster_state().job(job).map_or(0, |job| accounts.number(&job.spec.account));
+            let color = world.cluster_state().job(job).map_or(0, |job| accounts.color_of(&job.spec));
             for (gpu, index) in nodes[share.node.index()].gpus.iter_mut().zip(0..) {
                 if share.gpus.contains(index) {
                     *gpu = Some((job, color));
@@ -69,7 +69,7 @@ impl GpusView {
         };
         let pods = super::pending(world).into_iter().map(|job| Pod {
             job: job.spec.id,
-            color: accounts.number(&job.spec.account),
+            color: accounts.color_of(&job.spec),
             gpus: job.spec.shape.parts().1.gpus,
         });
         GpusView { nodes, measures: definitions.iter().map(measure).collect(), pending: pods.collect() }

@@ -30,7 +30,7 @@ impl SharesView {
         let (state, fleet) = (world.cluster_state(), world.fleet());
         let block = |job: &JobRecord| Pod {
             job: job.spec.id,
-            color: accounts.number(&job.spec.account),
+            color: accounts.color_of(&job.spec),
             gpus: units_of(fleet, &job.spec.shape.total()),
         };
         let mut hours = vec![0.0; accounts.names().len()];

@@ -1,5 +1,6 @@
 //! A world's schedule and figures as CSV, by the writers of the command line.
 
+use switchyard_actions::inference::is_scaled_down;
 use switchyard_experiment::cost::PRICE_KEY;
 use switchyard_experiment::csv;
 use switchyard_experiment::figure::usual_slowdown;
@@ -105,6 +106,12 @@ fn schedule(world: &World, open_end: SimTime) -> Run {
             placement: attempt.lost.as_deref().unwrap_or(&record.placement).into(),
             backfilled: attempt.backfilled,
             outcome: match record.state {
+                // As in a replay, a model replica that is no longer needed has done its work.
+                JobState::Finished(Outcome::Cancelled)
+                    if attempt.lost.is_none() && is_scaled_down(world, attempt.job) =>
+                {
+                    Outcome::Completed
+                }
                 JobState::Finished(outcome) if attempt.lost.is_none() => outcome,
                 _ if preempted.is_some() && attempt.until.is_some() => Outcome::Preempted,
                 // To the figures this means: not finished, and not preempted.

@@ -89,7 +89,7 @@ impl JobLanes {
         let limit = attempt.from + spec.limit;
         let stretches = match attempt.until {
             Some(until) => vec![stretch(Kind::Ran, attempt.from, until)],
-            None if limit > self.now => {
+            None if limit > self.now && !self.accounts.is_model_replica(spec) => {
                 vec![stretch(Kind::Runs, attempt.from, self.now), stretch(Kind::UntilLimit, self.now, limit)]
             }
             None => vec![stretch(Kind::Runs, attempt.from, self.now)],
@@ -97,7 +97,7 @@ impl JobLanes {
         Some(JobLane {
             job: attempt.job,
             name: self.waiters.names().job(attempt.job),
-            account: self.accounts.number(&spec.account),
+            account: self.accounts.color_of(spec),
             backfilled: attempt.backfilled,
             attempt: attempt.number,
             stretches,
@@ -120,7 +120,7 @@ impl JobLanes {
         Some(JobLane {
             job,
             name: waiter.name(),
-            account: self.accounts.number(&spec.account),
+            account: self.accounts.color_of(spec),
             backfilled: false,
             attempt: 0,
             stretches: stretch.into_iter().collect(),

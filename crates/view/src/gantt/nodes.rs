@@ -68,7 +68,7 @@ impl NodeLanes {
             let Some(record) = world.cluster_state().job(attempt.job) else { continue };
             let bar = |kind, from, to| Bar {
                 job: attempt.job,
-                account: accounts.number(&record.spec.account),
+                account: accounts.color_of(&record.spec),
                 kind,
                 backfilled: attempt.backfilled,
                 hours: (hours(from), hours(to)),
@@ -79,7 +79,7 @@ impl NodeLanes {
             let lanes = stacks.place(&placement.0, attempt.from, attempt.until.unwrap_or(limit));
             let kind = if attempt.until.is_some() { Kind::Ran } else { Kind::Runs };
             view.add(&bar(kind, attempt.from, attempt.until.unwrap_or(now)), &lanes);
-            if attempt.until.is_none() && limit > now {
+            if attempt.until.is_none() && limit > now && !world.is_model_replica(attempt.job) {
                 view.add(&bar(Kind::UntilLimit, now, limit), &lanes);
             }
         }
@@ -87,7 +87,7 @@ impl NodeLanes {
             let Some(record) = world.cluster_state().job(kept.job) else { continue };
             let bar = Bar {
                 job: kept.job,
-                account: accounts.number(&record.spec.account),
+                account: accounts.color_of(&record.spec),
                 kind: if place == 0 { Kind::Reserved } else { Kind::Planned },
                 backfilled: false,
                 hours: (hours(kept.at), hours(kept.at + record.spec.limit)),

@@ -1,6 +1,7 @@
 //! A job, explained.
 
 use switchyard_actions::accounts::Accounts;
+use switchyard_actions::inference::is_scaled_down;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::kubernetes;
 use switchyard_actions::mark::Mark;
@@ -11,13 +12,13 @@ use switchyard_actions::words::{
     counted, counted_are, deadline, grouped, listed, minute, moment, node_name, node_names, ordinal,
     relative, shape, span, unit, units_of,
 };
-use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimDuration, SimTime};
+use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimDuration};
 use switchyard_scheduler::Reason;
 use switchyard_scheduler::queues::StepKind;
 use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, StretchKind, World};
 
 use super::caption::{DETAIL_CHARS, HEADLINE_CHARS, fits};
-use super::{FreeBars, InspectorView, Tone, act, command_act};
+use super::{FreeBars, InspectorView, Tone, act, command_act, model_replica};
 use crate::captions::hours_unit;
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
@@ -25,14 +26,18 @@ pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<Ins
     let Some(record) = world.cluster_state().job(job) else {
         return not_accepted_yet(world, accounts, job, view);
     };
-    view.account = Some(accounts.number(&record.spec.account));
+    view.account = Some(accounts.color_of(&record.spec));
     match record.state {
         JobState::Pending => pending(world, record, job, &mut view),
+        JobState::Running if world.is_model_replica(job) => model_replica::running(world, record, &mut view),
+        JobState::Finished(Outcome::Cancelled) if is_scaled_down(world, job) => {
+            model_replica::removed(world, record, &mut view);
+        }
         JobState::Running => running(world, record, &mut view),
         JobState::Finished(outcome) => finished(world, record, outcome, &mut view),
     }
     lost_work(world, job, &mut view);
-    about(&record.spec, world.now(), &mut view);
+    about(world, &record.spec, &mut view);
     if record.attempt > 1 || (record.attempt == 1 && record.state == JobState::Pending) {
         view.fact("Attempts", record.attempt.to_string());
     }
@@ -64,14 +69,18 @@ fn lost_work(world: &World, job: JobId, view: &mut InspectorView) {
     view.about("The time used by attempts that were requeued or preempted before they finished.");
 }
 
-fn about(spec: &JobSpec, now: SimTime, view: &mut InspectorView) {
-    view.fact("Request", format!("{} for {}", shape(&spec.shape), span(spec.limit)));
-    for (label, name) in [("Team", &spec.account), ("User", &spec.user)] {
+fn about(world: &World, spec: &JobSpec, view: &mut InspectorView) {
+    let (request, owner) = match world.is_model_replica(spec.id) {
+        true => (shape(&spec.shape), "Service"),
+        false => (format!("{} for {}", shape(&spec.shape), span(spec.limit)), "User"),
+    };
+    view.fact("Request", request);
+    for (label, name) in [("Team", &spec.account), (owner, &spec.user)] {
         if !name.is_empty() {
             view.fact(label, &**name);
         }
     }
-    view.fact("Submitted", moment(spec.submit, now));
+    view.fact("Submitted", moment(spec.submit, world.now()));
 }
 
 /// The job is in the workload, but not in the cluster state.
@@ -82,7 +91,7 @@ fn not_accepted_yet(
     mut view: InspectorView,
 ) -> Option<InspectorView> {
     let spec = &world.job(job)?.spec;
-    view.account = Some(accounts.number(&spec.account));
+    view.account = Some(accounts.color_of(spec));
     match world.login().reply_to(job).map(|(reply, _)| reply) {
         Some(Reply::Accepted) => {
             view.chip("not recorded", Tone::Bad, None);
@@ -107,7 +116,7 @@ fn not_accepted_yet(
                 "It joins the queue once the leader commits it. The login host retries until then.".into();
         }
     }
-    about(spec, world.now(), &mut view);
+    about(world, spec, &mut view);
     Some(view)
 }
 

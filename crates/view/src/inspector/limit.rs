@@ -24,7 +24,7 @@ impl LimitView {
     /// Of a job that waits or runs.
     pub fn of(world: &World, thing: Thing) -> Option<Self> {
         let Thing::Job(job) = thing else { return None };
-        let record = world.cluster_state().job(job)?;
+        let record = world.cluster_state().job(job).filter(|_| !world.is_model_replica(job))?;
         let elapsed = match record.state {
             JobState::Pending => SimDuration::ZERO,
             JobState::Running => world.now().since(record.started_at),

@@ -44,8 +44,7 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
         view.link("Failed", words, Thing::Slot(id, Slots::of(world, id).of_unit(gpu)));
     }
     if let [only] = agent.running().collect::<Vec<_>>().as_slice() {
-        view.account =
-            world.cluster_state().job(only.job).map(|record| accounts.number(&record.spec.account));
+        view.account = world.cluster_state().job(only.job).map(|record| accounts.color_of(&record.spec));
     }
     let lease = |until| format!("until {}, {}", moment(until, world.now()), relative(world.now(), until));
     view.fact(
@@ -244,8 +243,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     if let Some(part) = &part {
         view.chip("busy", Tone::Plain, None);
         view.link("Job", format!("job {}", world.job_name(part.job)), Thing::Job(part.job));
-        view.account =
-            world.cluster_state().job(part.job).map(|record| accounts.number(&record.spec.account));
+        view.account = world.cluster_state().job(part.job).map(|record| accounts.color_of(&record.spec));
     }
     let held =
         kubernetes::held_on(world, id).find(|(_, share)| range.iter().any(|gpu| share.gpus.contains(*gpu)));

@@ -5,6 +5,7 @@ mod control;
 mod job;
 pub mod limit;
 mod machine;
+mod model_replica;
 pub(crate) mod part;
 pub mod priority;
 mod service;
@@ -15,6 +16,7 @@ mod tests;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::fault_display;
+use switchyard_actions::inference::name_model_replicas;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap::key_for;
 use switchyard_actions::mark::Mark;
@@ -137,6 +139,7 @@ impl InspectorView {
         }?;
         if let Thing::Job(job) = thing
             && !world.has_hidden_faults()
+            && !world.is_model_replica(job)
         {
             speed::complete(world, job, &mut view);
         }
@@ -169,6 +172,10 @@ impl InspectorView {
             view.facts.truncate(2);
             let tools = incident::tools::of_thing(world, thing).into_iter();
             (view.acts, view.limit) = (tools.map(|(words, intent)| act(intent, words)).collect(), None);
+        }
+        let facts = view.facts.iter_mut().map(|fact| &mut fact.value);
+        for text in facts.chain([&mut view.headline, &mut view.detail, &mut view.evidence]) {
+            *text = name_model_replicas(world, std::mem::take(text));
         }
         view.fit_caption();
         Some(view)

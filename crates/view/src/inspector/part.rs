@@ -209,7 +209,7 @@ pub(super) fn instance(world: &World, accounts: &Accounts, node: NodeId, unit: u
             view.chip("busy", Tone::Plain, None);
             view.say(format!("is running job {}", world.job_name(job)));
             view.link("Job", format!("job {}", world.job_name(job)), Thing::Job(job));
-            view.account = world.cluster_state().job(job).map(|record| accounts.number(&record.spec.account));
+            view.account = world.cluster_state().job(job).map(|record| accounts.color_of(&record.spec));
         }
         (None, None) => {
             view.chip("idle", Tone::Plain, None);

@@ -161,7 +161,7 @@ mod tests {
     }
 
     fn scene() -> SceneState {
-        let run = Some(Run { job: JobId(7), colour: 0 });
+        let run = Some(Run::new(JobId(7), 0));
         SceneState {
             racks: vec![Rack {
                 id: RackId(0),

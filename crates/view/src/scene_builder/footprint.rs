@@ -31,7 +31,11 @@ pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {
 /// A job as it stands in the lane.
 pub(super) fn waiting(world: &World, spec: &JobSpec, colour: u8) -> Waiting {
     let (nodes, slots_per_node) = footprint(world, spec);
-    let limit_min = u32::try_from(spec.limit.as_micros() / 60_000_000).unwrap_or(u32::MAX);
+    let limit_min = match world.is_model_replica(spec.id) {
+        // Its time limit means nothing, and would make it tower over the queue.
+        true => 30,
+        false => u32::try_from(spec.limit.as_micros() / 60_000_000).unwrap_or(u32::MAX),
+    };
     let nodes_per_slice = if world.fleet().racks().len() > RACKS_PER_POD { 8 } else { 1 };
     Waiting { job: spec.id, colour, nodes, nodes_per_slice, slots_per_node, limit_min }
 }

@@ -68,7 +68,7 @@ fn build(hardware: &Hardware) -> Build {
 }
 
 fn run_of(world: &World, colors: &JobColours, job: JobId) -> Option<Run> {
-    Some(Run { job, colour: colors.of_job(world, job)? })
+    Some(Run::new(job, colors.of_job(world, job)?))
 }
 
 fn instances(world: &World, fabric: &Fabric, colors: &JobColours) -> Vec<Instance> {

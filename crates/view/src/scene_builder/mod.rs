@@ -7,7 +7,7 @@ mod traffic;
 
 use std::sync::Arc;
 
-use switchyard_actions::accounts::Accounts;
+use switchyard_actions::accounts::{Accounts, INFERENCE};
 use switchyard_actions::intent::Colouring;
 use switchyard_actions::kubernetes::held_on;
 use switchyard_actions::slots::Slots;
@@ -23,8 +23,8 @@ use switchyard_sim::{
 use crate::glow::Glow;
 use crate::job_colors::JobColours;
 use crate::scene_state::{
-    Animation, Feed, HeadReservation, Health, Kind, Message, Node, Rack, Replica, Role, Run, SLABS_SHOWN,
-    SceneState, Signal, Slab, Slot, Tint, Waiting,
+    Animation, Feed, HeadReservation, Health, Kind, LOADING_STEPS, Message, Node, Phase, Rack, Replica, Role,
+    Run, SLABS_SHOWN, SceneState, Signal, Slab, Slot, Tint, Waiting,
 };
 use crate::services::services;
 use footprint::{footprint, slots_of};
@@ -56,6 +56,11 @@ impl SceneBuilder {
     /// For a new run.
     pub fn new(jobs: &[Job]) -> Self {
         SceneBuilder { job_colours: JobColours::for_jobs(jobs), ..SceneBuilder::default() }
+    }
+
+    /// For a new run, with its services if it has any.
+    pub fn for_world(world: &World) -> Self {
+        SceneBuilder { job_colours: JobColours::for_world(world), ..SceneBuilder::default() }
     }
 
     /// The accounts of the run.
@@ -173,7 +178,8 @@ impl SceneBuilder {
             let known = last.filter(|run| run.job == part.job);
             let look = || {
                 let by_record = || self.job_colours.of_job(world, part.job);
-                Some(Run { job: part.job, colour: self.job_colours.known(part.job).or_else(by_record)? })
+                let colour = self.job_colours.known(part.job).or_else(by_record)?;
+                Some(Run { job: part.job, colour, phase: phase(world, part.job, part.attempt) })
             };
             let Some(run) = known.or_else(look) else { continue };
             *last = Some(run);
@@ -190,10 +196,8 @@ impl SceneBuilder {
             }
         }
         for (job, pod) in held_on(world, id).filter(|_| agent.is_up()) {
-            let run = world
-                .cluster_state()
-                .job(job)
-                .map(|record| Run { job, colour: self.colour_of(world, record) });
+            let run =
+                world.cluster_state().job(job).map(|record| Run::new(job, self.colour_of(world, record)));
             let cpus = if gpus { 0..0 } else { next_cpu..next_cpu + pod.cpus };
             next_cpu = cpus.end;
             for unit in pod.gpus.slots().chain(cpus) {
@@ -204,7 +208,8 @@ impl SceneBuilder {
         }
         let busy = slots.iter().filter(|slot| slot.run.is_some()).count();
         if let Some(colour) = self.job_colours.of_fill(busy, shown) {
-            slots.iter_mut().filter_map(|slot| slot.run.as_mut()).for_each(|run| run.colour = colour);
+            let runs = slots.iter_mut().filter_map(|slot| slot.run.as_mut());
+            runs.filter(|run| run.colour != INFERENCE).for_each(|run| run.colour = colour);
         }
         slots
     }
@@ -216,7 +221,8 @@ impl SceneBuilder {
         let fill = self
             .job_colours
             .of_fill(wants(), if node == 0 { SLOTS_PER_NODE } else { node.min(SLOTS_PER_NODE) });
-        fill.unwrap_or_else(|| self.job_colours.of(record, world.now()))
+        fill.filter(|_| !world.is_model_replica(record.spec.id))
+            .unwrap_or_else(|| self.job_colours.of(record, world.now()))
     }
 
     fn queue(&self, world: &World) -> Vec<Waiting> {
@@ -244,7 +250,7 @@ impl SceneBuilder {
             {
                 return None;
             }
-            Some(footprint::waiting(world, spec, self.accounts().number(&spec.account)))
+            Some(footprint::waiting(world, spec, self.accounts().color_of(spec)))
         };
         world.login().asked().take(QUEUE_SHOWN).filter_map(waiting).collect()
     }
@@ -302,6 +308,22 @@ impl SceneBuilder {
         };
         placed.iter().map(started).collect()
     }
+}
+
+fn phase(world: &World, job: JobId, attempt: u32) -> Phase {
+    let (state, now) = (world.cluster_state(), world.now());
+    if state.preemption(job, attempt).is_some_and(|terms| now < terms.until) {
+        return Phase::Evicting;
+    }
+    let loading = || {
+        let load = world.services()?.service_of(job)?.load;
+        // An older attempt may still be serving on a node that is cut off.
+        state.job(job).filter(|record| record.attempt == attempt)?;
+        let left = world.replica_ready_at(job).filter(|ready| *ready > now)?.since(now);
+        let steps = ((load - left).as_micros() * u64::from(LOADING_STEPS)).checked_div(load.as_micros())?;
+        Some(Phase::Loading(steps as u8))
+    };
+    loading().unwrap_or(Phase::Working)
 }
 
 /// Keeps so many slots for a job, free ones first. If those are all, the whole node wears its colour.

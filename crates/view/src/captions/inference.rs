@@ -1,0 +1,135 @@
+//! The caption while a service has fewer model replicas ready than it needs.
+
+use std::collections::BTreeMap;
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::switch::SwitchView;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, counted_are, grouped, span};
+use switchyard_model::{NodeId, SimDuration, SimTime, with_cost};
+use switchyard_queues::Kind;
+use switchyard_sim::World;
+
+use super::caption::{Caption, Focus, Note, Offer, Tone, Topic};
+use super::nodes::highest;
+use crate::inference::{Status, day_of, scale_up_early};
+
+/// The first model replicas need a leader and a scheduling pass, which is not worth a caption.
+const BOOT: SimTime = SimTime::from_secs(60);
+
+/// About the service that is missing the most GPUs.
+pub(super) fn shortfall(world: &World) -> Option<Caption> {
+    let all = Status::of_all(world);
+    let short = all.iter().filter(|status| status.ready < status.needed && world.now() >= BOOT);
+    let status =
+        short.max_by_key(|status| (status.needed - status.ready) * u64::from(status.service.gpus))?;
+    let subject =
+        if all.len() > 1 { format!("The service {}", status.service.name) } else { "Inference".to_owned() };
+    let ready = match status.ready {
+        0 => "none are".to_owned(),
+        1 => "only 1 is".to_owned(),
+        ready => format!("only {} are", grouped(ready)),
+    };
+    let title = format!("{subject} needs {}, but {ready} ready.", counted(status.needed, "model replica"));
+    let (body, offer) = why(world, status);
+    let caption =
+        Caption { offers: offer.into_iter().collect(), ..Caption::new(Topic::Inference, title, body) };
+    Some(caption.pointing(Focus { notes: notes(world, status), ..Focus::default() }))
+}
+
+fn why(world: &World, status: &Status<'_>) -> (String, Option<Offer>) {
+    let service = status.service;
+    if status.ready >= service.max.into() {
+        return (
+            format!("The service is limited to {}.", counted(service.max.into(), "model replica")),
+            None,
+        );
+    }
+    if status.stopped > 0 {
+        let body = "stopped. A replacement starts once the node's lease has expired.";
+        return (format!("{} {body}", counted(status.stopped, "model replica")), None);
+    }
+    let is_blocked = status.pending > 0 && status.evicting_nodes.is_empty();
+    if let Some(advice) = is_blocked.then(|| advice(world)).flatten() {
+        return advice;
+    }
+    if is_blocked && status.loading_nodes.is_empty() {
+        let pending = counted_are(status.pending, "model replica");
+        return (format!("{pending} pending, and no training job is being evicted to make room."), None);
+    }
+    let lead = status.grace + service.load;
+    let steps = match (status.grace.is_zero(), service.load.is_zero()) {
+        (true, true) => return ("The scheduler is starting more.".to_owned(), None),
+        (true, false) => "Loading the model",
+        (false, true) => "Evicting training",
+        (false, false) => "Evicting training and loading the model",
+    };
+    let takes = format!("{steps} takes {}.", span(lead));
+    let cost = extra_gpu_hours(world, status, lead - service.early);
+    if cost <= 0.0 {
+        return (takes, None);
+    }
+    let cost = with_cost(&counted(cost.ceil() as u64, "GPU-hour"), cost.ceil(), world.price());
+    let offer = Offer::main("Scale up early", scale_up_early(service, lead));
+    (format!("{takes} Starting that early costs up to {cost} a day."), Some(offer))
+}
+
+/// What it costs to submit each of today's new model replicas this much earlier.
+fn extra_gpu_hours(world: &World, status: &Status<'_>, earlier: SimDuration) -> f64 {
+    let (day, replicas) = (day_of(world), world.services().map_or(&[][..], |plan| plan.replicas()));
+    let of_service = replicas.iter().filter(|replica| replica.service == status.index);
+    let submits =
+        of_service.map(|replica| replica.job.spec.submit).filter(|at| (day.from..day.to).contains(at));
+    let secs: f64 = submits.map(|at| earlier.min(at.since(SimTime::ZERO)).as_secs_f64()).sum();
+    secs / 3_600.0 * f64::from(status.service.gpus)
+}
+
+/// How to make the scheduler evict training, if it can't. Unlike the command's advice, it names the page's controls.
+fn advice(world: &World) -> Option<(String, Option<Offer>)> {
+    let (policy, switch) = (world.policy(), SwitchView::of(world));
+    match policy.discipline.queue_kind() {
+        Some(_) if switch.name == "Reclaim" && !switch.on => {
+            let body = "Reclaim is off, so the service waits for training jobs to finish.";
+            Some((body.to_owned(), switch.asked.is_none().then(|| Offer::main(switch.act, switch.intent))))
+        }
+        Some(_) if switch.name == "Reclaim" => None,
+        Some(Kind::Kai) => None,
+        None if policy.preempt.is_some() => None,
+        _ => {
+            let body = "This scheduler doesn't evict training, so the service waits for jobs to finish. KAI evicts by priority.";
+            Some((
+                body.to_owned(),
+                Some(Offer::main("Switch to KAI", Intent::SetPolicy(Kind::Kai.policy_name().into()))),
+            ))
+        }
+    }
+}
+
+fn notes(world: &World, status: &Status<'_>) -> Vec<Note> {
+    let groups = [
+        (&status.serving_nodes, "serving"),
+        (&status.loading_nodes, "loading"),
+        (&status.evicting_nodes, "evicting"),
+    ];
+    let mut notes = Vec::new();
+    for (nodes, doing) in groups {
+        let text = format!("{} {doing}", counted(nodes.len() as u64, "node"));
+        notes.extend(
+            highest(world, nodes.iter().copied()).map(|node| Note::at(Thing::Node(node), Tone::Plain, text)),
+        );
+    }
+    notes
+}
+
+/// How many model replicas were running on these nodes when each was killed.
+pub(super) fn replicas_on(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> u64 {
+    let (attempts, first) = (world.attempts(), kills.values().min().copied().unwrap_or_default());
+    let was_hit = |place: &usize| {
+        let attempt = attempts.get(*place).filter(|attempt| world.is_model_replica(attempt.job))?;
+        let placement = attempt.lost.as_deref().unwrap_or(&world.cluster_state().job(attempt.job)?.placement);
+        let was_running =
+            |at: &&SimTime| attempt.from <= **at && attempt.until.is_none_or(|until| until >= **at);
+        placement.nodes().filter_map(|node| kills.get(&node)).find(was_running)
+    };
+    attempts.since(first).iter().filter_map(was_hit).count() as u64
+}

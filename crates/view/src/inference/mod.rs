@@ -1,0 +1,244 @@
+//! The Inference view: one day of the run's services, and where that day's GPU-hours go.
+
+mod outlook;
+mod status;
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+
+use switchyard_actions::intent::Intent;
+use switchyard_actions::words::{counted, day, grouped, minute, span};
+use switchyard_model::{
+    Price, Service, ServicePlan, SimDuration, SimTime, WHOLE_REPLICA, dollars, duration, with_cost,
+};
+use switchyard_scheduler::metrics::{Serving, Window};
+use switchyard_sim::World;
+
+pub use self::outlook::Outlook;
+pub(crate) use self::status::{Status, headline_number, running_jobs};
+
+const DAY: SimDuration = SimDuration::from_secs(86_400);
+
+#[derive(Clone, Debug)]
+pub struct InferenceView {
+    /// From midnight to midnight.
+    pub day: Window,
+    pub now: SimTime,
+    /// From here on, the day comes from the [`Outlook`].
+    pub simulated_until: SimTime,
+    /// Says why, if a part of the day is missing.
+    pub missing: Option<&'static str>,
+    /// What the part after `simulated_until` is called.
+    pub forecast: &'static str,
+    pub price: Option<Price>,
+    /// The five uses of GPU time, and then their total.
+    pub rows: Vec<Row>,
+    plan: Arc<ServicePlan>,
+    serving: Serving,
+    gpus: u32,
+}
+
+/// The numbers are rounded so that each column adds up to its total.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub label: String,
+    pub gpu_hours: String,
+    /// Empty without a price.
+    pub cost: String,
+    pub share: String,
+}
+
+/// The day of one service. Heights are in model replicas of that service.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DayChart {
+    pub title: String,
+    /// The height of the whole cluster, from which training hangs down.
+    pub capacity: f32,
+    /// The top of the axis. It is below `capacity` if the service is small.
+    pub top: f32,
+    pub stretches: Vec<Stretch>,
+    pub worst: Option<Worst>,
+    /// The label, value and definition of each result.
+    pub results: [(&'static str, String, String); 4],
+}
+
+/// A time in which nothing changes.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Stretch {
+    pub during: Window,
+    pub needed: f32,
+    pub ready: f32,
+    pub training: f32,
+}
+
+/// The label of the largest shortfall, and the point where it is deepest.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Worst {
+    pub title: String,
+    pub when: String,
+    pub at: (SimTime, f32),
+}
+
+impl InferenceView {
+    /// The day that `shown` is in. `newest` is the same run as far as it has been simulated. `None` in a run without services.
+    pub fn of(shown: &World, newest: &World, outlook: Option<&Outlook>) -> Option<Self> {
+        let (plan, day) = (Arc::clone(shown.services()?), day_of(shown));
+        let simulated_until = newest.now().clamp(day.from, day.to);
+        let mut serving = newest.serving_in(Window { to: simulated_until, ..day })?;
+        if let Some(rest) =
+            outlook.and_then(|outlook| outlook.serving_in(Window { from: simulated_until, ..day }))
+        {
+            serving = serving.followed_by(rest);
+        }
+        let missing = (serving.period.to < day.to).then(|| match outlook {
+            Some(outlook) if !outlook.is_available() => "This run can't be forecast.",
+            _ => "Computing the rest of the day…",
+        });
+        let (gpus, price) = (shown.fleet().capacity().gpus, shown.price());
+        let rows = rows(&serving, gpus, price);
+        Some(InferenceView {
+            day,
+            now: shown.now(),
+            simulated_until,
+            missing,
+            forecast: if newest.interventions().is_empty() {
+                "Forecast"
+            } else {
+                "Forecast, without your faults"
+            },
+            price,
+            rows,
+            plan,
+            serving,
+            gpus,
+        })
+    }
+
+    pub fn services(&self) -> impl ExactSizeIterator<Item = &Service> {
+        self.plan.services().iter().map(|planned| &planned.service)
+    }
+
+    /// The chart of the service with this index.
+    pub fn chart(&self, index: usize) -> Option<DayChart> {
+        let (planned, result) = (self.plan.services().get(index)?, self.serving.services.get(index)?);
+        let (serving, size) = (&self.serving, planned.service.gpus.max(1) as f32);
+        let (mut stretches, mut from, mut highest) = (Vec::new(), self.day.from, planned.service.max as f32);
+        while from < serving.period.to {
+            let [needed, ready, training] =
+                [&planned.demand, &result.ready, &serving.training_gpus].map(|steps| value_at(steps, from));
+            let to = needed.1.min(ready.1).min(training.1).min(serving.period.to);
+            let needed = needed.0 as f32 / WHOLE_REPLICA as f32;
+            let during = Window { from, to };
+            stretches.push(Stretch {
+                during,
+                needed,
+                ready: ready.0 as f32,
+                training: training.0 as f32 / size,
+            });
+            (from, highest) = (to, highest.max(needed));
+        }
+        // Booting takes a few seconds, in which nothing is ready.
+        let shortfalls = result.shortfalls.iter().filter(|short| short.during.length().as_secs_f64() >= 60.0);
+        let worst =
+            shortfalls.max_by_key(|short| (short.replicas, short.during.length())).and_then(|short| {
+                let Window { from, to } = short.during;
+                let mut within = stretches.iter().filter(|stretch| stretch.during.from >= from);
+                let deepest =
+                    within.find(|stretch| stretch.needed - stretch.ready > short.replicas as f32 - 1.0)?;
+                Some(Worst {
+                    title: format!("Short by up to {}", grouped(short.replicas)),
+                    when: format!("{} to {}", minute(from, from), minute(to, to)),
+                    at: (deepest.during.from, deepest.needed.midpoint(deepest.ready)),
+                })
+            });
+        let gpu_hours = |hours: f64| {
+            with_cost(&format!("{} GPU-h", grouped(hours.round() as u64)), hours.round(), self.price)
+        };
+        let minutes_short = (result.time_short().as_secs_f64() / 60.0).round() as u64;
+        let results = [
+            ("Demand served", served(result.served_share()), "The share of the day's demand for which a model replica is ready.".to_owned()),
+            ("Time short", format!("{} min", grouped(minutes_short)), "How long fewer model replicas are ready than needed.".to_owned()),
+            (
+                "Training gained",
+                gpu_hours(serving.training_gained.as_hours_f64()),
+                "The GPU-hours that training uses beyond a fixed split, in which every service keeps its maximum all day.".to_owned(),
+            ),
+            (
+                "Training lost",
+                gpu_hours(serving.training_lost.as_hours_f64()),
+                format!(
+                    "The unsaved work that training loses in {} for model replicas.",
+                    counted(serving.evictions, "eviction")
+                ),
+            ),
+        ];
+        let title = match day(self.day.from) {
+            1 => "Model replicas over one day".to_owned(),
+            day => format!("Model replicas on day {day}"),
+        };
+        let capacity = self.gpus as f32 / size;
+        let top = capacity.min(2.0 * highest).max(highest);
+        Some(DayChart { title, capacity, top, stretches, worst, results })
+    }
+}
+
+/// Restarts the run with a service that scales up this long before it needs to.
+pub fn scale_up_early(service: &Service, early: SimDuration) -> Intent {
+    Intent::EditService(format!("{}:early={}", service.name, duration::print(early)).into())
+}
+
+/// A share of demand. It only says 100% if less than a few seconds' worth is missing.
+pub(crate) fn served(share: f64) -> String {
+    if share >= 0.9999 { "100%".to_owned() } else { format!("{:.1}%", (100.0 * share).min(99.9)) }
+}
+
+/// The day that the world is in, or the last one on which a service ran.
+pub(crate) fn day_of(world: &World) -> Window {
+    let last = world.services().map_or(SimTime::MAX, |plan| plan.end() - SimDuration::from_micros(1));
+    let from = SimTime::ZERO + DAY.saturating_mul(day(world.now().min(last)) - 1);
+    Window { from, to: from + DAY }
+}
+
+/// The value of a step function, and when it next changes.
+fn value_at(steps: &[(SimTime, u64)], at: SimTime) -> (u64, SimTime) {
+    let (past, future) = steps.split_at(steps.partition_point(|(from, _)| *from <= at));
+    (past.last().map_or(0, |(_, value)| *value), future.first().map_or(SimTime::MAX, |(from, _)| *from))
+}
+
+/// Each row is the difference between two rounded running totals, so the rows add up.
+fn rows(serving: &Serving, gpus: u32, price: Option<Price>) -> Vec<Row> {
+    let total = serving.gpu_time.total().as_hours_f64();
+    let cost = |hours: f64| price.map_or(0.0, |price| price.cost(hours.round()));
+    let has_cents = cost(total) < 100.0;
+    let rounded = |hours: f64| {
+        let per_mille = if total > 0.0 { 1_000.0 * hours / total } else { 0.0 };
+        [hours, cost(hours) * if has_cents { 100.0 } else { 1.0 }, per_mille]
+            .map(|value| value.round() as u64)
+    };
+    let row = |label: String, from: f64, to: f64| {
+        let (from, to) = (rounded(from), rounded(to));
+        let [hours, cost, per_mille] = [0, 1, 2].map(|column| to[column] - from[column]);
+        let cost = match price {
+            None => String::new(),
+            Some(_) if has_cents => dollars(cost as f64 / 100.0),
+            Some(_) => format!("${}", grouped(cost)),
+        };
+        Row {
+            label,
+            gpu_hours: grouped(hours),
+            cost,
+            share: format!("{}.{}%", per_mille / 10, per_mille % 10),
+        }
+    };
+    let (mut rows, mut sum) = (Vec::new(), 0.0);
+    for (_, label, time) in serving.gpu_time.parts() {
+        let before = sum;
+        sum += time.as_hours_f64();
+        rows.push(row(label.to_owned(), before, sum));
+    }
+    let length = serving.period.length();
+    let length = if length == DAY { "24 hours".to_owned() } else { span(length) };
+    rows.push(row(format!("Total: {} for {length}", counted(gpus.into(), "GPU")), 0.0, sum));
+    rows
+}
