@@ -76,7 +76,9 @@ pub(super) fn answer_ui(ui: &mut Ui, answer: &Answer, adopt: Option<&str>, out: 
     if !answer.teams.is_empty() && answer.curve.is_none() {
         let rows = [TeamChange::HEADINGS.map(str::to_owned)].into_iter();
         let rows: Vec<_> = rows.chain(answer.teams.iter().map(TeamChange::cells)).map(Vec::from).collect();
-        table_ui(ui, &rows, &[0.2, 0.32, 0.22, 0.26]);
+        let shares =
+            if answer.price_usd.is_some() { [0.14, 0.27, 0.2, 0.39] } else { [0.2, 0.32, 0.22, 0.26] };
+        table_ui(ui, &rows, &shares);
     }
     for note in &answer.notes {
         ui.label(RichText::new(note).color(colors.warn));
@@ -212,9 +214,11 @@ fn curve_ui(ui: &mut Ui, curve: &Curve) {
     if let Some(target) = curve.target {
         let ends = [pos2(plot.left() - 10.0, y(target)), pos2(plot.right() + 10.0, y(target))];
         ui.painter().extend(Shape::dashed_line(&ends, Stroke::new(1.0, colors.info), 4.0, 3.0));
+        // A rising curve meets its target on the right, so the label goes on the left.
+        let is_rising = last.value > first.value;
         ui.painter().text(
-            ends[1],
-            Align2::RIGHT_BOTTOM,
+            if is_rising { ends[0] } else { ends[1] },
+            if is_rising { Align2::LEFT_TOP } else { Align2::RIGHT_BOTTOM },
             format!("Target: {}", metric.text(target)),
             medium_font(12.0),
             colors.info,
