@@ -14,6 +14,7 @@ pub mod form;
 pub mod html;
 pub mod legacy;
 pub mod metric;
+mod overload;
 pub mod pods;
 pub mod quotas;
 pub mod recorded;

@@ -17,6 +17,7 @@ use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
 
 use crate::attempts;
+use crate::overload::OverloadWatch;
 use crate::pods::{self, PodResults};
 use crate::teams::TeamResult;
 use crate::trial::{PodHours, QueueNotes, Trial};
@@ -89,7 +90,7 @@ pub fn replay_on_queues(
     queues: &Arc<Queues>,
     seed: u64,
 ) -> Result<Replayed, Error> {
-    replay_unless(fleet, workload, source, policy, options, Under::Queues(queues, seed), &|| false)
+    replay_unless(fleet, workload, source, policy, options, Under::Queues(queues, seed), Observer::NONE)
 }
 
 /// Like [`replay`], with the failures, checkpoints and speeds of `conditions`.
@@ -101,7 +102,7 @@ pub fn replay_under(
     options: ReplayOptions<'_>,
     conditions: &Conditions,
 ) -> Result<Replayed, Error> {
-    replay_unless(fleet, workload, source, policy, options, Under::Conditions(conditions), &|| false)
+    replay_unless(fleet, workload, source, policy, options, Under::Conditions(conditions), Observer::NONE)
 }
 
 /// What a replay runs under.
@@ -113,7 +114,20 @@ pub enum Under<'a> {
     Conditions(&'a Conditions),
 }
 
-/// Like [`replay`], but asks `should_stop` after each instant, and fails with [`Error::Interrupted`] if it returns true.
+/// The caller's part in a replay that is under way.
+#[derive(Clone, Copy)]
+pub struct Observer<'a> {
+    /// Asked after each instant. If it returns true, the replay fails with [`Error::Interrupted`].
+    pub should_stop: &'a dyn Fn() -> bool,
+    /// Receives a warning if evictions overload the cluster.
+    pub warn: Option<fn(&str)>,
+}
+
+impl Observer<'_> {
+    const NONE: Observer<'static> = Observer { should_stop: &|| false, warn: None };
+}
+
+/// Like [`replay`], with an observer that can stop it.
 pub fn replay_unless(
     fleet: &Arc<Fleet>,
     workload: &Workload,
@@ -121,7 +135,7 @@ pub fn replay_unless(
     policy: &Policy,
     options: ReplayOptions<'_>,
     under: Under<'_>,
-    should_stop: &dyn Fn() -> bool,
+    Observer { should_stop, warn }: Observer<'_>,
 ) -> Result<Replayed, Error> {
     let conditions = match under {
         Under::Queues(..) => None,
@@ -147,7 +161,13 @@ pub fn replay_unless(
                     StepwiseReplay::under(fleet, jobs, policy, options, conditions)?
                 }
             };
+            let mut overload = OverloadWatch::new();
             while replay.advance(SimTime::MAX)? {
+                if let Some(warn) = warn
+                    && let Some(warning) = overload.check(&replay, jobs)
+                {
+                    warn(&warning);
+                }
                 if should_stop() {
                     return Err(Error::Interrupted);
                 }

@@ -58,6 +58,11 @@ impl Session {
         Arc::clone(&self.should_stop)
     }
 
+    /// For warnings that are only of use while a long run is under way, and so aren't recorded.
+    pub(crate) const fn listener(&self) -> fn(&str) {
+        self.listener
+    }
+
     /// Records a note, unless it has come up before: many runs have the same to say.
     pub fn say(&mut self, note: String) {
         if !self.notes.contains(&note) {

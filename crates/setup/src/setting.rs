@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_experiment::form::Form;
 use switchyard_experiment::recorded::{self, Calibration, Check, History, Waits};
-use switchyard_experiment::replay::{Replayed, Under, has_teams, jobs_of, replay_unless};
+use switchyard_experiment::replay::{Observer, Replayed, Under, has_teams, jobs_of, replay_unless};
 use switchyard_experiment::settings::{Group, RunSpec, Unused};
 use switchyard_experiment::site_files::{Fitted, OF_CONF, fit, give_rights};
 use switchyard_experiment::what_if::Pool;
@@ -45,6 +45,7 @@ pub struct Setting {
     pub unused: Vec<Unused>,
     history: Option<History>,
     should_stop: StopCheck,
+    listener: fn(&str),
 }
 
 impl Setting {
@@ -83,7 +84,8 @@ impl Setting {
         }
         let options = ReplayOptions { site, ..self.options(input, tell) };
         let under = self.conditions.as_ref().map_or(Under::Queues(queues, *seed), Under::Conditions);
-        Ok(replay_unless(fleet, &workload, pods.as_ref(), policy, options, under, &*self.should_stop)?)
+        let observer = Observer { should_stop: &*self.should_stop, warn: Some(self.listener) };
+        Ok(replay_unless(fleet, &workload, pods.as_ref(), policy, options, under, observer)?)
     }
 
     /// The options for a replay that reports its progress to `tell`.
@@ -162,6 +164,7 @@ pub fn prepare(
         unused,
         history,
         should_stop: session.stop_check(),
+        listener: session.listener(),
     })
 }
 

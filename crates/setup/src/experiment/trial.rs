@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_experiment::recorded::{Calibration, Waits};
-use switchyard_experiment::replay::{Replayed, Under, replay_unless};
+use switchyard_experiment::replay::{Observer, Replayed, Under, replay_unless};
 use switchyard_experiment::replicate::{Replicate, reseeded};
 use switchyard_experiment::settings::Variant;
 use switchyard_experiment::site_files::dated;
@@ -109,8 +109,15 @@ impl Experiment<'_> {
             conditions
         });
         let under = conditions.as_ref().map_or(Under::Queues(queues, own), Under::Conditions);
-        let replayed =
-            replay_unless(&self.fleet, &workload, pods, &policy, options, under, &*self.should_stop)?;
+        let replayed = replay_unless(
+            &self.fleet,
+            &workload,
+            pods,
+            &policy,
+            options,
+            under,
+            Observer { should_stop: &*self.should_stop, warn: None },
+        )?;
         let options =
             MetricsOptions { slowdown: self.slowdown, size: Some(self.size), ..MetricsOptions::default() };
         let first_never = replayed.run.never_started.first();
