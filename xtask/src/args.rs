@@ -18,7 +18,8 @@ Tasks:
   check-package                 Package the crates, then install and run the command-line tool
   check-python                  Lint the Python package, then build, install and test its wheel
   check-trunk [--release]       Check that Trunk builds the same site
-  measure                       Benchmark WebAssembly against native code (needs Node.js)
+  bench [SECTION]... [--print]  Run the benchmarks and update the performance page (see `bench --help`)
+  measure                       Same as `bench wasm --print`
   size [--crates]               Report the download size of a first visit
   tidy                          Check the repository's conventions
   help                          Print this help
@@ -63,6 +64,11 @@ pub(crate) enum Task {
     },
     /// Build the manual.
     Docs,
+    /// Run the benchmarks.
+    Bench {
+        /// The sections and options, which the suite checks.
+        arguments: Vec<String>,
+    },
     /// Time scheduler and world in WebAssembly beside native.
     Measure,
     /// Weigh the built site.
@@ -88,6 +94,9 @@ pub(crate) enum Task {
 /// Reads the arguments after `cargo xtask`.
 pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task> {
     let task = arguments.next().unwrap_or_else(|| "help".to_owned());
+    if task == "bench" {
+        return Ok(Task::Bench { arguments: arguments.collect() });
+    }
     let mut release = false;
     let mut crates = false;
     let mut port = PORT;
@@ -160,6 +169,8 @@ mod tests {
         assert_eq!(parsed("build --release").unwrap(), Task::Build { release: true });
         let url = Some("https://example.org/a".to_owned());
         assert_eq!(parsed("dist --url https://example.org/a").unwrap(), Task::Dist { url });
+        let arguments = vec!["replay".to_owned(), "--print".to_owned()];
+        assert_eq!(parsed("bench replay --print").unwrap(), Task::Bench { arguments });
         let serve = Task::Serve { port: 9000, release: false };
         assert_eq!(parsed("serve --port 9000").unwrap(), serve);
     }

@@ -7,12 +7,12 @@
 
 mod apt;
 mod args;
+mod bench;
 mod browsers;
 mod build;
 mod dist;
 mod docs;
 mod engine;
-mod measure;
 mod node;
 mod package;
 mod page;
@@ -63,7 +63,8 @@ fn perform(task: &Task) -> Outcome {
         Task::Dist { ref url } => dist::dist(url.as_deref()),
         Task::Engine { release } => engine::build(release),
         Task::Docs => docs::docs(),
-        Task::Measure => measure::measure(),
+        Task::Bench { ref arguments } => bench::bench(arguments),
+        Task::Measure => bench::measure(),
         Task::Size { crates: false } => size::size(),
         Task::Size { crates: true } => size::crates(),
         Task::CheckPackage => package::check(),

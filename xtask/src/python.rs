@@ -8,7 +8,7 @@ use crate::problem::{Outcome, Problem};
 use crate::run::{answer, command, run, step};
 use crate::{apt, package, paths};
 
-const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
+pub(crate) const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 const REQUIREMENTS: &str = "crates/python/requirements-check.txt";
 
 pub(crate) fn lint() -> Outcome {
@@ -74,7 +74,7 @@ fn ensure_tools() -> Outcome {
         .map_err(|error| Problem::new(format!("Failed to write {}: {error}.", stamp.display())))
 }
 
-fn ensure_python() -> Outcome {
+pub(crate) fn ensure_python() -> Outcome {
     let is_ready =
         || answer(PYTHON, &["-c", "import ensurepip, sys; assert sys.version_info >= (3, 10)"]).is_some();
     if !is_ready() && apt::may_be_used() {

@@ -62,8 +62,9 @@ async function twentyFigures(name, viewport, columns) {
   const perFrame = ((await threadTime(session)) - start) / FRAMES;
   const used = await rendererMemory(browser);
   await session.send('HeapProfiler.collectGarbage');
-  const memory = `${(used - before).toFixed(0)} MB more than a plain page, or ${((await rendererMemory(browser)) - before).toFixed(0)} MB after garbage collection`;
-  console.log(`Twenty figures, ${name}: ${perFrame.toFixed(2)} ms per frame, ${memory}`);
+  const memory = `${(used - before).toFixed(0)} MB (${((await rendererMemory(browser)) - before).toFixed(0)} MB)`;
+  console.log(`| Twenty figures ${name}: main thread time per frame | ${perFrame.toFixed(1)} ms |`);
+  console.log(`| The same: private memory beyond a plain page (after garbage collection) | ${memory} |`);
   await browser.close();
 }
 
@@ -72,7 +73,10 @@ const times = [];
 for (let visit = 0; visit < VISITS; visit++) times.push(await firstMove(browser));
 await browser.close();
 const kilobytes = Math.round(requests.reduce((sum, { bytes = 0 }) => sum + bytes, 0) / 1000);
-console.log(`The first figure moves after ${times.sort((a, b) => a - b).join(', ')} ms at 10 Mbit/s. The essay downloads ${kilobytes} KB.`);
+const median = times.sort((a, b) => a - b)[VISITS >> 1];
+console.log('| measure | result |\n|---|--:|');
+console.log(`| A visit to the essay downloads | ${(kilobytes / 1000).toFixed(2)} MB |`);
+console.log(`| Its first figure moves, at 10 Mbit/s with 40 ms latency (median of ${VISITS}) | ${(median / 1000).toFixed(1)} s |`);
 await twentyFigures('in a column at 1920 by 1080', { width: 1920, height: 1080 }, 1);
 await twentyFigures('all visible at 3840 by 2160', { width: 3840, height: 2160 }, 5);
 stop();

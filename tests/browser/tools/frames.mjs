@@ -1,5 +1,6 @@
 // How soon the page is there, and what a frame costs the processor without the graphics card: for docs/evidence/performance.md.
-// cargo xtask dist && node tests/browser/tools/frames.mjs [TEXT]     TEXT selects the runs whose names contain it
+// cargo xtask dist && node tests/browser/tools/frames.mjs [TEXT | --start]
+// TEXT selects the runs whose names contain it, and --start times the first picture instead.
 
 import { launch } from '../harness/browser.mjs';
 import { timeFrames } from '../harness/clock.mjs';
@@ -47,12 +48,17 @@ const PACES = [['paused', 'pause'], ['60×', { set_speed: 60 }], ['600×', { set
 const site = await serveSite({ brotli: true });
 const browser = await launch();
 const wanted = process.argv[2];
-for (const link of wanted ? [] : ['', '#v=1&lab=backfill']) {
-  const times = [];
-  for (let visit = 0; visit < 5; visit += 1) times.push((await start(link)).toFixed(2));
-  console.log(`First picture of /${link} after the last byte: ${times.join(', ')} s.\n`);
+if (wanted === '--start') {
+  console.log('| measure | result |\n|---|--:|');
+  for (const [name, link] of [['The first screen', ''], ['A lab', '#v=1&lab=backfill']]) {
+    const times = [];
+    for (let visit = 0; visit < 5; visit += 1) times.push(await start(link));
+    const [least, , median, , most] = times.sort((a, b) => a - b).map((time) => time.toFixed(1));
+    console.log(`| ${name} | ${median} s (${least} to ${most}) |`);
+  }
+} else {
+  console.log('| run | time | median ms | 95 of 100 frames within | draw calls | reached |\n|---|---|---|---|---|---|');
 }
-console.log('| run | time | median ms | 95 of 100 frames within | draw calls | reached |\n|---|---|---|---|---|---|');
 for (const [run, begin, look] of RUNS.filter(([name]) => name.includes(wanted ?? ''))) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
   const page = await context.newPage();

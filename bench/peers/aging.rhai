@@ -1,0 +1,1 @@
+fn priority(job) { job.pending_minutes / job.limit_minutes }

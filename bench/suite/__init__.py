@@ -1,0 +1,1 @@
+"""The benchmarks behind `cargo xtask bench`, which write the tables of the performance page."""

@@ -1,0 +1,102 @@
+"""Runs the chosen sections, and writes each table to the page as soon as it is complete."""
+
+import argparse
+import sys
+import traceback
+from collections.abc import Callable
+from functools import partial
+
+from . import builds, cases, inputs, native, page, peers, table, web
+from .process import ROOT, Failed, Missing
+
+# Each section fills the part of the page that has its name.
+SECTIONS: dict[str, Callable[[], table.Table]] = {
+    "replay": partial(native.timed, cases.REPLAY),
+    "growth": native.growth,
+    "instructions": native.instruction_counts,
+    "hardware": partial(native.timed, cases.HARDWARE),
+    "kubernetes": partial(native.timed, cases.KUBERNETES),
+    "queues": partial(native.with_evictions, cases.QUEUES),
+    "reclaim": partial(native.with_evictions, cases.RECLAIM),
+    "forecasts": partial(native.timed, cases.FORECASTS),
+    "forecast-errors": native.forecast_errors,
+    "files": partial(native.timed, cases.FILES),
+    "simulators": peers.simulators,
+    "libraries": peers.libraries,
+    "consensus": peers.consensus,
+    "etcd": peers.etcd,
+    "wasm": web.wasm,
+    "copies": native.copies,
+    "sizes": web.sizes,
+    "start": partial(web.results_of, "frames", "--start"),
+    "frames": web.frames,
+    "what-if": web.what_if,
+    "figures": partial(web.results_of, "figures"),
+    "builds": builds.cold_builds,
+}
+# These take minutes each, so they only run on request.
+SLOW = ["reclaim", "forecast-errors", "frames", "builds"]
+USUAL = [name for name in SECTIONS if name not in SLOW]
+
+
+def parse_arguments() -> tuple[list[str], bool]:
+    """The sections to run, and whether to write their tables to the page."""
+    parser = argparse.ArgumentParser(
+        prog="cargo xtask bench",
+        description=f"Run the benchmarks, and update {page.PAGE.relative_to(ROOT)}.",
+        epilog=f"Default sections: {', '.join(USUAL)}. Slow sections: {', '.join(SLOW)}.",
+    )
+    parser.add_argument("sections", nargs="*", metavar="SECTION", help="a section to run, or all")
+    parser.add_argument("--print", action="store_true", help="don't change the page")
+    arguments = parser.parse_args()
+    for name in arguments.sections:
+        if name not in [*SECTIONS, "all"]:
+            parser.error(f"unknown section {name!r}; choose from {', '.join(SECTIONS)}, or all")
+    chosen = list(SECTIONS) if "all" in arguments.sections else arguments.sections or USUAL
+    return chosen, not arguments.print
+
+
+def main() -> int:
+    chosen, writes = parse_arguments()
+    if sys.platform not in ("linux", "darwin"):
+        sys.exit("error: the benchmarks need Linux or macOS")
+    if absent := [name for name in chosen if name not in page.parts(page.PAGE.read_text())]:
+        sys.exit(f"error: {page.PAGE} has no `<!-- bench {absent[0]} -->` part")
+    stamp, skipped, failed = page.stamp(), [], []
+    for name in chosen:
+        print(f"\n== {name}", flush=True)
+        try:
+            result = SECTIONS[name]()
+        except Missing as problem:
+            table.missing.add(str(problem))
+            skipped.append(name)
+            print(f"Skipped: {problem}")
+        except Failed as problem:
+            failed.append(name)
+            print(f"error: {problem}", file=sys.stderr)
+        except (LookupError, ValueError):
+            # A program's output wasn't as expected, which shouldn't stop the other sections.
+            failed.append(name)
+            traceback.print_exc()
+        else:
+            if not result.has_results:
+                skipped.append(name)
+            elif writes:
+                text = page.with_table(page.PAGE.read_text(), name, result.lines, stamp)
+                page.PAGE.write_text(text)
+
+    if table.missing:
+        print("\nMissing:", *sorted(table.missing), sep="\n  ")
+    for outcome, names in [("Skipped", skipped), ("Failed", failed)]:
+        if names:
+            print(f"\n{outcome}, so the page keeps the earlier tables: {', '.join(names)}")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main())
+    except KeyboardInterrupt:
+        sys.exit(130)
+    finally:
+        inputs.remove_generated()

@@ -1,0 +1,106 @@
+"""Runs programs, and measures their CPU time, memory and instructions."""
+
+import os
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import IO
+
+ROOT = Path(__file__).resolve().parents[2]
+TARGET = ROOT / os.environ.get("CARGO_TARGET_DIR", "target")
+# A short case is repeated until it has used this much CPU time, but at most MAX_RUNS times.
+REPEAT_SECS = 1.5
+MAX_RUNS = 5
+
+Words = Sequence[str | Path]
+
+
+class Missing(Exception):
+    """A program or an input isn't there. The message says how to get it."""
+
+
+class Failed(Exception):
+    """A program ended with an error."""
+
+
+@dataclass(frozen=True)
+class Usage:
+    """What one run used, including the child processes that it waited for."""
+
+    cpu_secs: float
+    wall_secs: float
+    megabytes: float
+    output: str
+
+
+def run(
+    words: Words,
+    folder: Path = ROOT,
+    variables: Mapping[str, str] | None = None,
+    into: IO[bytes] | None = None,
+) -> Usage:
+    """Runs a program to its end. Its output is returned, unless it goes `into` a file."""
+    with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
+        began = time.perf_counter()
+        process = subprocess.Popen(
+            words,
+            cwd=folder,
+            env={**os.environ, **(variables or {})},
+            stdin=subprocess.DEVNULL,
+            stdout=into or output,
+            stderr=errors,
+        )
+        _, status, usage = os.wait4(process.pid, 0)
+        wall_secs = time.perf_counter() - began
+        process.returncode = os.waitstatus_to_exitcode(status)
+        text = read_back(output)
+        if process.returncode != 0:
+            last_lines = (text + read_back(errors)).splitlines()[-20:]
+            problem = f"`{shlex.join(map(str, words))}` exited with {process.returncode}."
+            raise Failed("\n".join([problem, *last_lines]))
+    # macOS reports bytes, and Linux KiB.
+    size = usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
+    return Usage(usage.ru_utime + usage.ru_stime, wall_secs, size / 1e6, text)
+
+
+def read_back(file: IO[bytes]) -> str:
+    file.seek(0)
+    return file.read().decode(errors="replace")
+
+
+def median_run(words: Words) -> Usage:
+    """The run with the median CPU time. A long case runs only once."""
+    runs = [run(words)]
+    while len(runs) < MAX_RUNS and sum(one.cpu_secs for one in runs) < REPEAT_SECS:
+        runs.append(run(words))
+    return sorted(runs, key=lambda one: one.cpu_secs)[(len(runs) - 1) // 2]
+
+
+def instructions(words: Words) -> int:
+    valgrind = program("valgrind", "Install it with your package manager.")
+    with tempfile.TemporaryDirectory() as folder:
+        profile = Path(folder, "profile")
+        run([valgrind, "--tool=callgrind", f"--callgrind-out-file={profile}", *words])
+        with profile.open() as lines:
+            return next(int(line.split()[1]) for line in lines if line.startswith("summary:"))
+
+
+def program(name: str, how_to_get: str) -> str:
+    """A program on the search path, or the one that the variable of the same name points to."""
+    found = shutil.which(os.environ.get(name.upper(), name))
+    if found is None:
+        raise Missing(f"{name} wasn't found in PATH or in {name.upper()}. {how_to_get}")
+    return os.path.abspath(found)
+
+
+def build(*arguments: str, folder: Path = ROOT) -> None:
+    """Makes a release build, and shows its progress."""
+    words = ["cargo", "build", "--release", "--target-dir", str(TARGET), *arguments]
+    if subprocess.run(words, cwd=folder).returncode != 0:
+        raise Failed(f"`{shlex.join(words)}` failed. See its output above.")

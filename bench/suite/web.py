@@ -1,0 +1,90 @@
+"""The sections that measure WebAssembly in Node.js, and the published site in Chromium."""
+
+import json
+import os
+import re
+import shutil
+from pathlib import Path
+
+from .inputs import examples
+from .process import ROOT, TARGET, Failed, Missing, build, program, run
+from .table import Table, parse
+
+SITE = ROOT / os.environ.get("SITE", "dist")
+WASM = "wasm32-unknown-unknown"
+BROWSERS = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]
+
+
+def node() -> str:
+    return program("node", "Install Node.js from https://nodejs.org.")
+
+
+def manifest() -> Path:
+    if not (SITE / "manifest.json").exists():
+        raise Missing(f"{SITE} isn't a published site. Run `cargo xtask dist`.")
+    return SITE / "manifest.json"
+
+
+def in_browser(tool: str, *arguments: str) -> str:
+    """The output of a script in tests/browser/tools."""
+    manifest()
+    if "CHROMIUM" not in os.environ and not any(map(shutil.which, BROWSERS)):
+        raise Missing("Chromium wasn't found. Install it, or set CHROMIUM to its path.")
+    if not (ROOT / "node_modules/playwright-core").exists():
+        raise Missing("The npm packages aren't installed. Run `npm ci`.")
+    return run([node(), f"tests/browser/tools/{tool}.mjs", *arguments]).output
+
+
+def wasm() -> Table:
+    script = [node(), "crates/sim/benches/wasm.mjs"]
+    native = examples() / "measure"
+    build("-p", "switchyard-sim", "--example", "measure_wasm", "--target", WASM)
+    module = TARGET / WASM / "release/examples/measure_wasm.wasm"
+    table = Table("Case", "Native, ms", "WebAssembly, ms", "Ratio")
+    for what, workload, *cells in parse(run([*script, module, native, "3"]).output):
+        table.add(f"{what}: {workload}", cells)
+    return table
+
+
+def sizes() -> Table:
+    site = json.loads(manifest().read_text())
+    rows = {"A first visit": site["first_visit"]}
+    for name, file in site["files"].items():
+        if name.endswith(".wasm"):
+            rows["`" + re.sub(r"[-.][0-9a-f]{8,}", "", name) + "`"] = file
+    table = Table("Download", "Uncompressed, MB", "gzip, MB", "brotli, MB")
+    for name, file in rows.items():
+        table.add(name, [f"{file[key] / 1e6:.2f}" for key in ("bytes", "gzip", "brotli")])
+    return table
+
+
+def results_of(tool: str, *arguments: str) -> Table:
+    """The table of a tool that prints one row for each measure."""
+    rows = parse(in_browser(tool, *arguments))
+    if not rows:
+        raise Failed(f"tests/browser/tools/{tool}.mjs printed no table.")
+    table = Table("Measure", "Result")
+    for name, *cells in rows:
+        table.add(name, cells)
+    return table
+
+
+def what_if() -> Table:
+    result = json.loads(in_browser("what-if"))
+    table = Table("Measure", "Seconds")
+    for name, key in [("First answer", "first_answer_s"), ("Final answer", "final_answer_s")]:
+        table.add(name, [f"{result[key]:.1f}"])
+    return table
+
+
+def frames() -> Table:
+    runs: dict[str, dict[str, str]] = {}
+    for name, pace, median, high, _, reached in parse(in_browser("frames")):
+        speed = (
+            "" if pace == "paused" else f" ({int(reached.rstrip('x')):,}\N{MULTIPLICATION SIGN})"
+        )
+        runs.setdefault(name, {})[pace.capitalize()] = f"{median}, {high}{speed}"
+    table = Table("Run", *next(iter(runs.values())))
+    for name, cells in runs.items():
+        table.add(name[0].upper() + name[1:], list(cells.values()))
+    return table
