@@ -30,5 +30,5 @@ pub mod trial;
 pub mod waits;
 pub mod what_if;
 
-/// The version of this build with its commit, as in `0.2.0+1a2b3c4`. The commit is left out if it isn't known.
+/// The version of this build with its commit, as in `0.3.0+1a2b3c4`. The commit is left out if it isn't known.
 pub const VERSION: &str = env!("SWITCHYARD_VERSION");

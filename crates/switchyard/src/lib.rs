@@ -66,5 +66,5 @@ pub use switchyard_model::{JobId, NodeId};
 pub use switchyard_scheduler::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
 pub use table::Table;
 
-/// The version of this build with its commit, as in `0.2.0+1a2b3c4`.
+/// The version of this build with its commit, as in `0.3.0+1a2b3c4`.
 pub const VERSION: &str = switchyard_experiment::VERSION;
