@@ -242,7 +242,7 @@ fn take_news(news: News, has_answer: bool, planner: &mut Planner, out: &mut Outp
                 .as_ref()
                 .map_or_else(String::clone, |answer| format!("{} {}", answer.headline, answer.detail));
             out.announcements.write(Announce(Topic::Answer, words));
-            planner.receive(reply);
+            planner.receive(reply.map(|answer| *answer));
         }
     }
 }

@@ -52,7 +52,7 @@ impl Cluster {
                 self.conditions.services.iter_mut().for_each(|service| service.min = service.max);
             }
             Change::Early(early) => {
-                self.conditions.services.iter_mut().for_each(|service| service.early = early)
+                self.conditions.services.iter_mut().for_each(|service| service.early = early);
             }
             _ => {}
         }

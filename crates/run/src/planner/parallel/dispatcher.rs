@@ -30,7 +30,7 @@ pub fn worker_count(source: &RunSource, cores: usize) -> usize {
 #[derive(Debug)]
 pub enum News {
     Preliminary(Box<Preliminary>),
-    Done(Result<Answer, String>),
+    Done(Result<Box<Answer>, String>),
 }
 
 /// Answers one question. Worker 0 puts the answers together, and only runs replays if it is alone.
@@ -108,7 +108,7 @@ impl Dispatcher {
                 self.next_batch = (batch == self.batches).then_some((batch, size));
                 preliminary.map(News::Preliminary)
             }
-            Ok(Reply::Done(answer)) => Some(News::Done(Ok(*answer))),
+            Ok(Reply::Done(answer)) => Some(News::Done(Ok(answer))),
             Err(problem) => Some(News::Done(Err(problem))),
         }
     }

@@ -41,7 +41,7 @@ fn in_parallel(
         let (answerer, queue) = &mut busy[next];
         match dispatcher.receive(answerer.handle(serde_json::from_str(&queue.pop_front().unwrap()).unwrap()))
         {
-            Some(News::Done(answer)) => return (preliminaries, answer),
+            Some(News::Done(answer)) => return (preliminaries, answer.map(|answer| *answer)),
             Some(News::Preliminary(preliminary)) => preliminaries.push(*preliminary),
             None => assert!(dispatcher.progress() < 1.0),
         }
