@@ -15,6 +15,7 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "growth": native.growth,
     "instructions": native.instruction_counts,
     "hardware": partial(native.timed, cases.HARDWARE),
+    "inference": partial(native.timed, cases.INFERENCE),
     "kubernetes": partial(native.timed, cases.KUBERNETES),
     "queues": partial(native.with_evictions, cases.QUEUES),
     "reclaim": partial(native.with_evictions, cases.RECLAIM),

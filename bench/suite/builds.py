@@ -14,7 +14,7 @@ BUILDS = [
 
 
 def cold_builds() -> Table:
-    table = Table("Build", "CPU time, min", "Wall time, min", "Largest process, MB")
+    table = Table("Build", "CPU time, min", "Largest process, MB")
     for name, arguments in BUILDS:
         with tempfile.TemporaryDirectory() as folder:
             clone = Path(folder, "switchyard")
@@ -23,6 +23,5 @@ def cold_builds() -> Table:
             # An empty wrapper turns off compiler caches such as sccache.
             cold = {"CARGO_TARGET_DIR": str(clone / "target"), "RUSTC_WRAPPER": ""}
             usage = run(["cargo", *arguments.split()], clone, cold)
-        minutes = [f"{secs / 60:.1f}" for secs in (usage.cpu_secs, usage.wall_secs)]
-        table.add(name, [*minutes, f"{usage.megabytes:,.0f}"])
+        table.add(name, [f"{usage.cpu_secs / 60:.1f}", f"{usage.megabytes:,.0f}"])
     return table

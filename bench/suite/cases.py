@@ -53,6 +53,15 @@ HARDWARE: Cases = [
     ),
 ]
 
+SERVICES = " ".join(
+    f"--service s{service}:gpus=4,min=2,max=8,load=10min,until=30d" for service in range(20)
+)
+SHARED = f"replay --generate yard:60000:1 --load 55%gpu --nodes 128 --cpus 112 --gpus 8 {SERVICES}"
+INFERENCE: Cases = [
+    ("`kai`", f"{SHARED} --policy kai"),
+    ("`slurm` with preemption", f"{SHARED} --policy slurm --preempt qos"),
+]
+
 SMALL = "replay --generate k8s-lab:800:0"
 KUBERNETES: Cases = [
     ("800 jobs with 1,201 pods", f"{SMALL} --policy kube-scheduler"),
