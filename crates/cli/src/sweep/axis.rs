@@ -1,6 +1,7 @@
 //! What is varied: a parameter or a part, and its values.
 
-use switchyard_experiment::settings::{FrontEnd, Setting};
+use switchyard_experiment::settings::values::split_items;
+use switchyard_experiment::settings::{FrontEnd, Setting, table};
 use switchyard_setup::list;
 
 /// A parameter and the values that are tried.
@@ -25,12 +26,13 @@ impl Axis {
         }
         let (setting, item) = Setting::resolve(if key.eq_ignore_ascii_case("seeds") { "seed" } else { key })?;
         setting.check_support(FrontEnd::Vary)?;
-        Ok(Axis {
-            key: key.to_owned(),
-            setting,
-            item: item.map(str::to_owned),
-            values: list::values(values)?,
-        })
+        let values = if *setting == table::SERVICE && item.is_none() {
+            // Commas also separate the fields of a service, so only `NAME:` begins the next one.
+            split_items(values, ',', |part| part.split('=').next().is_some_and(|key| key.contains(':')))
+        } else {
+            list::values(values)?
+        };
+        Ok(Axis { key: key.to_owned(), setting, item: item.map(str::to_owned), values })
     }
 }
 
@@ -61,6 +63,12 @@ mod tests {
         let all: Vec<String> = combinations(&axes).map(|values| values.concat()).collect();
         assert_eq!(all, ["1x", "1y", "1z", "2x", "2y", "2z"]);
         assert_eq!(combinations(&[]).count(), 1);
+    }
+
+    #[test]
+    fn a_service_keeps_its_commas() {
+        let axis = Axis::parse("service=a:gpus=1,demand=0h:4,b:gpus=2").unwrap();
+        assert_eq!(axis.values, ["a:gpus=1,demand=0h:4", "b:gpus=2"]);
     }
 
     #[test]
