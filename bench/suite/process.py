@@ -6,7 +6,6 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -34,7 +33,6 @@ class Usage:
     """What one run used, including the child processes that it waited for."""
 
     cpu_secs: float
-    wall_secs: float
     megabytes: float
     output: str
 
@@ -47,7 +45,6 @@ def run(
 ) -> Usage:
     """Runs a program to its end. Its output is returned, unless it goes `into` a file."""
     with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
-        began = time.perf_counter()
         process = subprocess.Popen(
             words,
             cwd=folder,
@@ -57,7 +54,6 @@ def run(
             stderr=errors,
         )
         _, status, usage = os.wait4(process.pid, 0)
-        wall_secs = time.perf_counter() - began
         process.returncode = os.waitstatus_to_exitcode(status)
         text = read_back(output)
         if process.returncode != 0:
@@ -66,7 +62,7 @@ def run(
             raise Failed("\n".join([problem, *last_lines]))
     # macOS reports bytes, and Linux KiB.
     size = usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
-    return Usage(usage.ru_utime + usage.ru_stime, wall_secs, size / 1e6, text)
+    return Usage(usage.ru_utime + usage.ru_stime, size / 1e6, text)
 
 
 def read_back(file: IO[bytes]) -> str:
