@@ -1,4 +1,4 @@
-"""Runs the Python examples of docs/reference/library.md and the README, and the notebook's cells."""
+"""Runs the Python examples of the manual and the README, and the notebook's cells."""
 
 import contextlib
 import io
@@ -20,7 +20,9 @@ def output_of(code, names):
     return printed.getvalue()
 
 
-@pytest.mark.parametrize("page", ["docs/reference/library.md", "README.md", "crates/python/README.md"])
+@pytest.mark.parametrize(
+    "page", ["docs/reference/library.md", "README.md", "crates/python/README.md"]
+)
 def test_documented_examples(page, monkeypatch):
     monkeypatch.chdir(CHECKOUT)
     examples, names = EXAMPLE.findall((CHECKOUT / page).read_text()), {}
