@@ -158,7 +158,8 @@ impl Serving {
         let (mut training_lost, mut count) = (ResourceTime::default(), 0);
         for &ServiceEviction { grace: GpuHold { gpus, during, .. }, lost } in evictions {
             time.evicting += within(gpus, during.from, during.to);
-            if (period.from..period.to).contains(&during.from) {
+            // An eviction counts when it ends, because its lost work isn't known before then.
+            if period.from < during.to && during.to <= period.to {
                 (training_lost, count) = (training_lost + lost, count + 1);
             }
         }
