@@ -188,9 +188,13 @@ pub fn scale_up_early(service: &Service, early: SimDuration) -> Intent {
     Intent::EditService(format!("{}:early={}", service.name, duration::print(early)).into())
 }
 
-/// A share of demand. It only says 100% if less than a few seconds' worth is missing.
+/// A share of demand. It is rounded down, so that a miss never reads as 99.9%, unless only a few seconds' worth is missing.
 pub(crate) fn served(share: f64) -> String {
-    if share >= 0.9999 { "100%".to_owned() } else { format!("{:.1}%", (100.0 * share).min(99.9)) }
+    if share >= 0.9999 {
+        "100%".to_owned()
+    } else {
+        format!("{:.1}%", (1_000.0 * share + 1e-6).floor() / 10.0)
+    }
 }
 
 /// The day that the world is in, or the last one on which a service ran.
