@@ -61,6 +61,8 @@ pub struct Planner {
     uses_queue_files: bool,
     /// The Calibrate switch, with the outages that the replay check has excluded.
     calibration: Option<CalibrationChoice>,
+    /// The plan right before and after the Inference switch made room for a service.
+    around_service: Option<Box<[ClusterPlan; 2]>>,
     /// As it was entered.
     question: String,
     stage: Stage,
@@ -92,6 +94,7 @@ impl Planner {
             uses_trace: files.trace.is_some(),
             uses_queue_files: files.queues.is_some(),
             calibration: None,
+            around_service: None,
             question: FIRST_QUESTION.to_owned(),
             stage: Stage::Working(0.0),
             preliminary: None,

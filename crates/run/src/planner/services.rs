@@ -21,7 +21,7 @@ impl Planner {
     /// So that there is something to see right away, it also makes room for the service: it lowers the load by the service's
     /// mean demand, and lets it evict training.
     pub(super) fn add_service(&mut self) {
-        let cluster = self.cluster().ok();
+        let (before, cluster) = (self.plan.clone(), self.cluster().ok());
         let pool = cluster.as_ref().and_then(|cluster| cluster.pool().ok());
         let mut service = Service::new(NAME);
         service.load = SimDuration::from_secs(600);
@@ -37,6 +37,7 @@ impl Planner {
             self.allow_evictions(&cluster, service.gpus * service.max, pool.units);
         }
         self.plan.spec.services = Some(vec![service.to_string()]);
+        self.around_service = Some(Box::new([before, self.plan.clone()]));
         SPLIT_QUESTION.clone_into(&mut self.question);
     }
 
@@ -61,9 +62,21 @@ impl Planner {
         }
     }
 
-    /// The team that came with the service goes too, or the workload would start to use it.
+    /// Undoes the room that was made for the service, except in settings that the visitor has changed since. The team that came
+    /// with the service always goes, or the workload would start to use it.
     pub(super) fn remove_services(&mut self) {
         let spec = &mut self.plan.spec;
+        if let Some([before, after]) = self.around_service.take().map(|plans| plans.map(|plan| plan.spec)) {
+            if spec.load == after.load {
+                spec.load = before.load;
+            }
+            if spec.policy == after.policy {
+                spec.policy = before.policy;
+            }
+            if (&spec.teams, spec.reclaim) == (&after.teams, after.reclaim) {
+                (spec.teams, spec.reclaim) = (before.teams, before.reclaim);
+            }
+        }
         spec.services = None;
         if !self.files.accounts.iter().any(|account| **account == *NAME) {
             spec.teams.iter_mut().for_each(|teams| teams.retain(|team| team.name != NAME));

@@ -53,6 +53,7 @@ fn adding_a_service_makes_room_for_it() {
     assert!(planner.source().is_err() && planner.plan.spec.services.is_some());
 
     planner.set("inference", "off").unwrap();
+    assert_eq!((planner.plan.get(&table::LOAD).as_str(), &planner.plan.spec.policy), ("90", &None));
     assert_eq!(planner.work().unwrap().1.to_string(), FIRST_QUESTION);
     for (key, text) in [("policy", "kueue"), ("teams", "a=192,b=64"), ("inference", "on")] {
         planner.set(key, text).unwrap();
