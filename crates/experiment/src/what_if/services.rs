@@ -63,8 +63,9 @@ impl Cluster {
     fn too_few_gpus(&self) -> Result<Option<String>, String> {
         let (needed, all) = (reserved_gpus(&self.conditions.services), self.build()?.capacity().gpus);
         let [needed_text, all_text] = [needed, all].map(|gpus| count(gpus, "GPU"));
-        Ok((needed > all)
-            .then(|| format!("the most replicas take {needed_text}, but the cluster has {all_text}")))
+        Ok((needed > all).then(|| {
+            format!("the services need {needed_text} at their maximum, but the cluster has {all_text}")
+        }))
     }
 
     /// How early all services scale up, if they agree.
@@ -98,7 +99,7 @@ pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Measures]; 2]) -> (
         [own, other] => format!("{gained}, but {own} of demand is served instead of {other}."),
     };
     let mut detail = vec![format!(
-        "The change is a fixed split, which reserves {}.",
+        "A fixed split reserves {}.",
         count(reserved_gpus(&cluster.conditions.services), "GPU")
     )];
     let (short, evictions) =
@@ -115,7 +116,9 @@ pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Measures]; 2]) -> (
         detail.push(format!("Training loses {lost} of work in {evictions}."));
     }
     let wait = Bar::of(Metric::MeanWait, fixed, shared);
-    detail.extend(wait.matters().then(|| format!("By sharing, {}.", wait.movement())));
+    detail.extend(
+        wait.matters().then(|| format!("With sharing instead of a fixed split, {}.", wait.movement())),
+    );
     (finding, detail.join(" "))
 }
 

@@ -74,7 +74,10 @@ fn a_search_that_finds_nothing_says_why() {
         "At its peak, chat needs 2 replicas, but its max is 1. Raise max."
     );
     let too_large = shared("kai", "max=3,peak=3");
-    assert_eq!(why(&too_large), "The most replicas take 24 GPUs, but the cluster has 16 GPUs. Add nodes.");
+    assert_eq!(
+        why(&too_large),
+        "The services need 24 GPUs at their maximum, but the cluster has 16 GPUs. Add nodes."
+    );
     assert!(try_to_ask(&too_large, "split=fixed").unwrap_err().starts_with("a fixed split is impossible"));
     let mut failing = shared("kai", "min=2,demand=0h:2");
     let reliability = &mut failing.cluster.conditions.reliability;
