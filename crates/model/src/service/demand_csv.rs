@@ -52,6 +52,9 @@ impl Service {
         if points.is_empty() {
             return Err("the file has no rows below its header".to_owned());
         }
+        if points.len() > 1 && points.last().is_some_and(|(at, _)| *at <= SimDuration::from_secs(24)) {
+            return Err("the times are read as seconds; write hours as 7h or 07:00".to_owned());
+        }
         self.demand = DemandCurve::Points(points.into());
         Ok(())
     }

@@ -75,6 +75,10 @@ fn whole(text: &str, least: u32, most: u32) -> Result<u32, String> {
 }
 
 fn days_at_most(text: &str, days: u64) -> Result<SimDuration, String> {
+    // Elsewhere a bare number means seconds, but `load=25` is far more likely to mean minutes.
+    if text.parse::<f64>().is_ok_and(|number| number > 0.0) {
+        return Err(format!("add a unit, as in {text}min or {text}s"));
+    }
     let (length, most) = (duration::parse(text)?, SimDuration::from_secs(days * 86_400));
     if length > most { Err(format!("must be at most {}", duration::print(most))) } else { Ok(length) }
 }
