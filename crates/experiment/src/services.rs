@@ -1,6 +1,7 @@
 //! The results of inference services as values, tables and sentences, for every front end.
 
 use serde_json::{Map, Value, json};
+use switchyard_model::Service;
 use switchyard_scheduler::metrics::{ServiceResult, Serving};
 use switchyard_scheduler::{Discipline, Policy};
 
@@ -53,6 +54,19 @@ pub fn details(serving: &Serving) -> Value {
 /// The most replicas that a service was missing at once.
 pub fn most_short(result: &ServiceResult) -> u64 {
     result.shortfalls.iter().map(|shortfall| shortfall.replicas).max().unwrap_or(0)
+}
+
+/// Says so if a service's demand exceeds its maximum, or the `gpus` of the whole cluster.
+pub fn size_warning(service: &Service, result: &ServiceResult, gpus: u32) -> Option<String> {
+    let (needed, room) = (result.most_needed, gpus / service.gpus.max(1));
+    let limit = if room < service.max {
+        format!("the cluster only has room for {room}")
+    } else {
+        format!("its max is {}", service.max)
+    };
+    (needed > room.min(service.max).into()).then(|| {
+        format!("The service \"{}\" needs up to {needed} model replicas, but {limit}.", service.name)
+    })
 }
 
 /// If demand went unserved while model replicas waited for GPUs and nothing was evicted for them, says how to make the scheduler evict.

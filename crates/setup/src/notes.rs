@@ -1,7 +1,7 @@
 //! Sentences that go with a result: which jobs never started, what the numbers leave out, and what would help.
 
 use switchyard_experiment::replay::{Replayed, caveat, reservations_caveat};
-use switchyard_experiment::services::eviction_advice;
+use switchyard_experiment::services::{eviction_advice, size_warning};
 use switchyard_experiment::text::{counted, quoted};
 use switchyard_experiment::trial::Trial;
 use switchyard_model::{Fleet, Names};
@@ -95,10 +95,11 @@ pub fn after_replay(setting: &Setting, replayed: &Replayed, session: &mut Sessio
         }
     }
     say_faults_ran_out(setting, run, session);
-    if let Some(advice) =
-        replayed.serving.as_ref().and_then(|serving| eviction_advice(serving, &setting.policy))
-    {
-        session.say(advice);
+    if let Some((serving, conditions)) = replayed.serving.as_ref().zip(setting.conditions.as_ref()) {
+        let services = conditions.services.iter().zip(&serving.services);
+        let warnings =
+            services.filter_map(|(service, result)| size_warning(service, result, fleet.capacity().gpus));
+        warnings.chain(eviction_advice(serving, &setting.policy)).for_each(|note| session.say(note));
     }
     if let Some(warning) = cut_off(&workload.name, &replayed.ledger.cut_off, fleet) {
         session.say(warning);

@@ -99,7 +99,7 @@ pub(super) fn sharing(cluster: &Cluster, [shared, fixed]: [&[Measures]; 2]) -> (
         [own, other] => format!("{gained}, but {own} of demand is served instead of {other}."),
     };
     let mut detail = vec![format!(
-        "A fixed split reserves {}.",
+        "The change is a fixed split, which reserves {}.",
         count(reserved_gpus(&cluster.conditions.services), "GPU")
     )];
     let (short, evictions) =

@@ -81,6 +81,8 @@ pub struct ServiceResult {
     demand: ResourceTime,
     /// The part of `demand` for which no replica was ready.
     unserved: ResourceTime,
+    /// The most replicas that it needed at once.
+    pub most_needed: u64,
     /// When it was short of replicas, in order.
     pub shortfalls: Vec<Shortfall>,
     /// Every change in the number of replicas that are ready, from the start of the period.
@@ -240,8 +242,9 @@ impl ServiceResult {
         period: Window,
     ) -> ServiceResult {
         let (mut total, mut unserved) = (ResourceTime::default(), ResourceTime::default());
-        let mut shortfalls: Vec<Shortfall> = Vec::new();
+        let (mut shortfalls, mut most_needed) = (Vec::<Shortfall>::new(), 0);
         for (during, needed, ready) in overlay(demand, &ready, period) {
+            most_needed = needed.div_ceil(WHOLE_REPLICA).max(most_needed);
             let missing = needed.saturating_sub(ready * WHOLE_REPLICA);
             total += ResourceTime::of(needed * u64::from(gpus), during.length());
             unserved += ResourceTime::of(missing * u64::from(gpus), during.length());
@@ -252,7 +255,7 @@ impl ServiceResult {
                 );
             }
         }
-        ServiceResult { name: Arc::clone(name), demand: total, unserved, shortfalls, ready }
+        ServiceResult { name: Arc::clone(name), demand: total, unserved, most_needed, shortfalls, ready }
     }
 }
 
