@@ -92,7 +92,7 @@ fn step(policy: &str, early: &str) -> Scenario {
 /// The tolerance allows for the periods of the schedulers' cycles, which are a few seconds at most.
 #[test]
 fn the_shortfall_of_a_step_is_its_size_times_the_eviction_and_load_time() {
-    for policy in ["volcano", "kai", "slurm"] {
+    for policy in ["volcano", "kai"] {
         for serving in both(&step(policy, "0")) {
             let chat = &serving.services[0];
             assert_near(minutes(serving.time_short), 45.0, 0.05, policy);
@@ -115,8 +115,8 @@ fn the_shortfall_of_a_step_is_its_size_times_the_eviction_and_load_time() {
 
 /// The head of a queue stays there until its victims are gone, so the second eviction only begins after the first.
 #[test]
-fn kueue_evicts_for_one_replica_at_a_time() {
-    for serving in both(&step("kueue", "0")) {
+fn kueue_and_slurm_evict_for_one_replica_at_a_time() {
+    for serving in ["kueue", "slurm"].into_iter().flat_map(|policy| both(&step(policy, "0"))) {
         assert_near(minutes(serving.time_short), 65.0, 0.05, "time short");
         assert_near(serving.services[0].unserved_gpu_hours(), 8.0 * (45.0 + 65.0) / 60.0, 0.02, "shortfall");
     }

@@ -71,7 +71,7 @@ fn why(world: &World, status: &Status<'_>) -> (String, Option<Offer>) {
     }
     let cost = with_cost(&counted(cost.ceil() as u64, "GPU-hour"), cost.ceil(), world.price());
     let offer = Offer::main("Scale up early", scale_up_early(service, lead));
-    (format!("{takes} Starting that early costs up to {cost} a day."), Some(offer))
+    (format!("{takes} Starting that early costs about {cost} a day."), Some(offer))
 }
 
 /// What it costs to submit each of today's new model replicas this much earlier.

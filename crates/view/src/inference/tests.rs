@@ -106,7 +106,7 @@ fn the_caption_offers_to_scale_up_early_and_that_serves_all_demand() {
     // Two replicas of 8 GPUs, each a quarter of an hour earlier.
     assert_eq!(
         short.body,
-        "Evicting training and loading the model takes 15 min. Starting that early costs up to 4 GPU-hours ($10.00) a day."
+        "Evicting training and loading the model takes 15 min. Starting that early costs about 4 GPU-hours ($10.00) a day."
     );
     assert_eq!(short.offers[0].intent, Intent::EditService("chat:early=15min".into()));
     let notes: Vec<_> = short.focus.notes.iter().map(|note| &*note.text).collect();
