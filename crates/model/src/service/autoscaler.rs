@@ -35,6 +35,11 @@ impl Autoscaler {
         &self.plan
     }
 
+    /// Whether it has submitted this job and hasn't canceled it.
+    pub fn wants(&self, job: JobId) -> bool {
+        self.live.iter().any(|replicas| replicas.contains(&job))
+    }
+
     /// When it next acts. `None` once all services have ended.
     pub fn next_at(&self) -> Option<SimTime> {
         let up = self.plan.replicas().get(self.submitted).map(|replica| replica.job.spec.submit);

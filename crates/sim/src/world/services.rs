@@ -70,22 +70,26 @@ impl World {
     }
 
     pub(super) fn scale(&mut self) {
-        let context = &mut self.context;
-        while let (Some(services), state) = (&mut context.services, context.recorder.cluster_state())
-            && let Some(scaling) = services.autoscaler.pop(context.now, &|job| {
+        while let (Some(services), state) =
+            (&mut self.context.services, self.context.recorder.cluster_state())
+            && let Some(scaling) = services.autoscaler.pop(self.context.now, &|job| {
                 state
                     .job(job)
                     .filter(|record| record.state == JobState::Running)
                     .map(|record| record.started_at)
             })
         {
-            let op = match scaling {
-                Scaling::Up(spec) => Op::Submit(spec),
-                Scaling::Down(job) if state.has_ended(job) => continue,
-                Scaling::Down(job) => Op::Order { order: Order::Cancel(job), at: context.now },
-            };
-            self.login.ask(op, context);
+            match scaling {
+                Scaling::Up(spec) => self.login.ask(Op::Submit(spec), &mut self.context),
+                Scaling::Down(job) => self.cancel_replica(job),
+            }
         }
         self.schedule_scaling();
+    }
+
+    pub(super) fn cancel_replica(&mut self, job: JobId) {
+        if !self.cluster_state().has_ended(job) {
+            self.login.ask(Op::Order { order: Order::Cancel(job), at: self.now() }, &mut self.context);
+        }
     }
 }
