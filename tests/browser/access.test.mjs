@@ -91,7 +91,7 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   await visited.untilText(/./, 'Charts panel');
   await page.getByRole('button', { name: 'Compare' }).focus();
   await visited.frames(3);
-  for (const [key, next] of [['Tab', 'button Color by'], ['Shift+Tab', 'button Compare']]) {
+  for (const [key, next] of [['Tab', 'textbox Price'], ['Tab', 'button Color by'], ['Shift+Tab', 'textbox Price'], ['Shift+Tab', 'button Compare']]) {
     await page.keyboard.press(key);
     await visited.frames(20);
     assert.match(await focused(visited), new RegExp(`^${next}`), 'the axes of the charts are no stops');
