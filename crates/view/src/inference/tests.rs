@@ -65,7 +65,7 @@ fn a_step_in_demand_is_short_for_the_grace_period_and_the_load_time() {
     let worst = chart.worst.unwrap();
     assert_eq!((&*worst.title, &*worst.when), ("Short by up to 2", "00:10 to 00:25"));
     assert_eq!((&*chart.results[1].1, view.missing), ("15 min", None));
-    // Half a replica-hour of 25 is missing.
+    // Half a replica-hour of 25 is missing, plus the seconds before the first leader, and the share is rounded down.
     assert_eq!(chart.results[0].1, "97.9%");
     assert_eq!(chart.stretches.last().unwrap().during.to, view.day.to);
     assert!(chart.stretches.iter().all(|stretch| stretch.ready + stretch.training <= chart.capacity));
