@@ -56,7 +56,7 @@ impl Outlook {
         let Some(replay) = self.replay.as_mut().filter(|_| self.reached < until) else { return false };
         match replay.advance(until) {
             Ok(true) => {
-                self.reached = self.reached.max(replay.now().min(until - SimDuration::from_micros(1)))
+                self.reached = self.reached.max(replay.now().min(until - SimDuration::from_micros(1)));
             }
             Ok(false) => self.reached = until,
             Err(_) => self.replay = None,
