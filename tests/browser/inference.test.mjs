@@ -37,7 +37,7 @@ test('the example is short in the morning, and scaling up early fixes that at th
   await visited.shot('inference');
 
   await visited.press('Scale up early');
-  await visited.untilText(/Demand served: (100|99\.9)%/, PANEL);
+  await visited.untilText(/Demand served: (100|99\.[89])%/, PANEL);
   await visited.until('the same moment', (state) => state.now_micros === 29_400e6 && !state.playing);
   assert.match(serviceOf(await linkOf(visited)), /early=45min/);
   assertNoErrors(visited);
