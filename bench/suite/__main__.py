@@ -6,7 +6,7 @@ import traceback
 from collections.abc import Callable
 from functools import partial
 
-from . import builds, cases, inputs, native, page, peers, table, web
+from . import builds, cases, native, page, peers, table, web
 from .process import ROOT, Failed, Missing
 
 # Each section fills the part of the page that has its name.
@@ -22,8 +22,8 @@ SECTIONS: dict[str, Callable[[], table.Table]] = {
     "forecasts": partial(native.timed, cases.FORECASTS),
     "forecast-errors": native.forecast_errors,
     "files": partial(native.timed, cases.FILES),
-    "simulators": peers.simulators,
-    "libraries": peers.libraries,
+    "simulators": partial(peers.side_by_side, peers.SIMULATORS),
+    "libraries": partial(peers.side_by_side, peers.LIBRARIES),
     "consensus": peers.consensus,
     "etcd": peers.etcd,
     "wasm": web.wasm,
@@ -75,7 +75,7 @@ def main() -> int:
         except Failed as problem:
             failed.append(name)
             print(f"error: {problem}", file=sys.stderr)
-        except (LookupError, ValueError):
+        except Exception:
             # A program's output wasn't as expected, which shouldn't stop the other sections.
             failed.append(name)
             traceback.print_exc()
@@ -99,5 +99,3 @@ if __name__ == "__main__":
         sys.exit(main())
     except KeyboardInterrupt:
         sys.exit(130)
-    finally:
-        inputs.remove_generated()

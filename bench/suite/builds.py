@@ -1,6 +1,7 @@
 """Times the two builds that a new user starts with, each in a fresh clone."""
 
 import tempfile
+import time
 from pathlib import Path
 
 from .process import ROOT, run
@@ -14,7 +15,7 @@ BUILDS = [
 
 
 def cold_builds() -> Table:
-    table = Table("Build", "CPU time, min", "Largest process, MB")
+    table = Table("Build", "Elapsed, min", "CPU time, min", "Largest process, MB")
     for name, arguments in BUILDS:
         with tempfile.TemporaryDirectory() as folder:
             clone = Path(folder, "switchyard")
@@ -22,6 +23,8 @@ def cold_builds() -> Table:
             run(["cargo", "fetch", "--locked"], clone)
             # An empty wrapper turns off compiler caches such as sccache.
             cold = {"CARGO_TARGET_DIR": str(clone / "target"), "RUSTC_WRAPPER": ""}
+            start = time.monotonic()
             usage = run(["cargo", *arguments.split()], clone, cold)
-        table.add(name, [f"{usage.cpu_secs / 60:.1f}", f"{usage.megabytes:,.0f}"])
+            minutes = [f"{secs / 60:.1f}" for secs in (time.monotonic() - start, usage.cpu_secs)]
+        table.add(name, [*minutes, f"{usage.megabytes:,.0f}"])
     return table

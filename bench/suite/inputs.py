@@ -2,15 +2,14 @@
 
 import functools
 import os
-import shutil
 import sys
+import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
 from .process import ROOT, TARGET, Missing, build, program, run
 
 TRACES = ROOT / os.environ.get("SWITCHYARD_TRACES", "traces/external")
-GENERATED = TARGET / "bench-inputs"
 
 KTH = "KTH-SP2-1996-2.1-cln.swf"
 OPENB = ["openb_pod_list_default.csv", "openb_node_list_gpu_node.csv"]
@@ -62,12 +61,18 @@ GENERATORS: dict[str, Callable[[Path], object]] = {
 
 
 @functools.cache
+def generated() -> tempfile.TemporaryDirectory[str]:
+    """The folder of the generated inputs. Python removes it at exit."""
+    return tempfile.TemporaryDirectory(prefix="switchyard-bench-")
+
+
+@functools.cache
 def resolve(word: str) -> str:
     """The path of the trace or generated input with this name. Other words stay as they are."""
     if word in GENERATORS:
-        GENERATED.mkdir(parents=True, exist_ok=True)
-        GENERATORS[word](GENERATED / word)
-        return str(GENERATED / word)
+        path = Path(generated().name, word)
+        GENERATORS[word](path)
+        return str(path)
     if word not in [KTH, *OPENB]:
         return word
     if not (TRACES / word).exists():
@@ -81,7 +86,3 @@ def command(arguments: str) -> list[str]:
     """The command with these arguments, which are separated by spaces."""
     resolved = [resolve(word) for word in arguments.split()]
     return [switchyard(), *resolved]
-
-
-def remove_generated() -> None:
-    shutil.rmtree(GENERATED, ignore_errors=True)

@@ -8,13 +8,12 @@ from datetime import datetime
 from . import cases
 from .inputs import command, examples
 from .process import instructions, median_run, run
-from .table import Cells, Table, seconds
+from .table import Cells, Table, seconds, time_and_memory
 
 
 def timed(rows: cases.Cases) -> Table:
     def cells(arguments: str) -> Cells:
-        usage = median_run(command(arguments))
-        return [seconds(usage.cpu_secs), f"{usage.megabytes:,.0f}"]
+        return time_and_memory(median_run(command(arguments)))
 
     table = Table("Case", "CPU time, s", "Memory, MB")
     for name, arguments in rows:
@@ -26,7 +25,7 @@ def with_evictions(rows: cases.Cases) -> Table:
     def cells(arguments: str) -> Cells:
         usage = median_run(command(f"{arguments} --json"))
         evictions = json.loads(usage.output)["preemptions"]
-        return [seconds(usage.cpu_secs), f"{usage.megabytes:,.0f}", f"{evictions:,}"]
+        return [*time_and_memory(usage), f"{evictions:,}"]
 
     table = Table("Case", "CPU time, s", "Memory, MB", "Evictions")
     for name, arguments in rows:

@@ -4,6 +4,7 @@ import json
 import os
 import re
 import sys
+from collections.abc import Callable
 
 from .cases import ON_KTH
 from .inputs import KTH, command, resolve
@@ -18,7 +19,7 @@ from .process import (
     program,
     run,
 )
-from .table import Cells, Table, seconds
+from .table import Cells, Table, time_and_memory
 
 # What to install into the Python that runs each package.
 PACKAGES = {
@@ -31,7 +32,7 @@ PACKAGES = {
 def with_command(arguments: str) -> Cells:
     usage = median_run(command(f"{arguments} --json"))
     wait = json.loads(usage.output)["mean_to_last_start_s"]
-    return [seconds(usage.cpu_secs), f"{usage.megabytes:,.0f}", f"{wait:,.1f}"]
+    return [*time_and_memory(usage), f"{wait:,.1f}"]
 
 
 def with_python(arguments: str) -> Cells:
@@ -48,19 +49,22 @@ def with_python(arguments: str) -> Cells:
         ) from None
     usage = median_run([python, ROOT / f"bench/peers/run_{package}.py", *map(resolve, words)])
     wait = float(usage.output.split()[-1])
-    return [seconds(usage.cpu_secs), f"{usage.megabytes:,.0f}", f"{wait:,.1f}"]
+    return [*time_and_memory(usage), f"{wait:,.1f}"]
 
+
+# Each row has a name, the function that measures it, and the arguments.
+Rows = list[tuple[str, Callable[[str], Cells], str]]
 
 RHAI = f"{ON_KTH} --policy easy --script bench/peers"
 PYTHON = f"switchyard {KTH} 100"
-LIBRARIES = [
+LIBRARIES: Rows = [
     ("Command, built-in order", with_command, f"{ON_KTH} --policy easy+order=shortest"),
     ("Command, Rhai priority", with_command, f"{RHAI}/shortest.rhai"),
     ("Command, Rhai priority with aging", with_command, f"{RHAI}/aging.rhai"),
     ("Python, built-in order", with_python, f"{PYTHON} easy+order=shortest"),
     ("Python, Python priority", with_python, f"{PYTHON} easy shortest"),
 ]
-SIMULATORS = [
+SIMULATORS: Rows = [
     ("KTH-SP2: the command", with_command, f"{ON_KTH} --policy fcfs+order=shortest"),
     ("KTH-SP2: our Python package, Python priority", with_python, f"{PYTHON} fcfs shortest"),
     ("KTH-SP2: AccaSim", with_python, f"accasim {KTH} 100"),
@@ -73,16 +77,9 @@ SIMULATORS = [
 ]
 
 
-def libraries() -> Table:
+def side_by_side(rows: Rows) -> Table:
     table = Table("Case", "CPU time, s", "Memory, MB", "Mean wait, s")
-    for row in LIBRARIES:
-        table.measure(*row)
-    return table
-
-
-def simulators() -> Table:
-    table = Table("Case", "CPU time, s", "Memory, MB", "Mean wait, s")
-    for row in SIMULATORS:
+    for row in rows:
         table.measure(*row)
     return table
 
@@ -127,6 +124,9 @@ def etcd() -> Table:
         raise Missing("The comparison with etcd needs loop devices and mkfs.ext4 to time fsync.")
     table = Table("System", "Clients", "Writes per second", "Median, ms", "99th percentile, ms")
     pattern = r"^(\S.*?) +(\d+) +(\d+) +([\d.]+) +([\d.]+)$"
-    for name, clients, rate, median, high in re.findall(pattern, output, re.MULTILINE):
+    rows = re.findall(pattern, output, re.MULTILINE)
+    if not rows:
+        raise Failed(f"real-hosts printed no results:\n{output}")
+    for name, clients, rate, median, high in rows:
         table.add(name, [clients, f"{int(rate):,}", median, high])
     return table

@@ -71,11 +71,11 @@ def read_back(file: IO[bytes]) -> str:
 
 
 def median_run(words: Words) -> Usage:
-    """The run with the median CPU time. A long case runs only once."""
+    """The run with the median CPU time, of an odd number. A long case runs only once."""
     runs = [run(words)]
     while len(runs) < MAX_RUNS and sum(one.cpu_secs for one in runs) < REPEAT_SECS:
-        runs.append(run(words))
-    return sorted(runs, key=lambda one: one.cpu_secs)[(len(runs) - 1) // 2]
+        runs += [run(words), run(words)]
+    return sorted(runs, key=lambda one: one.cpu_secs)[len(runs) // 2]
 
 
 def instructions(words: Words) -> int:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 
-from .process import Missing
+from .process import Failed, Missing, Usage
 
 Cells = Sequence[str]
 NOT_MEASURED = "not measured"
@@ -42,8 +42,14 @@ def line(cells: Cells) -> str:
 def parse(text: str) -> list[list[str]]:
     """The rows of the Markdown table in a program's output, without its headings."""
     rows = [row.strip("| ").split(" | ") for row in text.splitlines() if row.startswith("| ")]
+    if len(rows) < 2:
+        raise Failed(f"Expected a table, but the output was:\n{text}")
     return rows[1:]
 
 
 def seconds(secs: float) -> str:
     return f"{secs:,.{3 if secs < 0.1 else 2 if secs < 10 else 1}f}"
+
+
+def time_and_memory(usage: Usage) -> Cells:
+    return [seconds(usage.cpu_secs), f"{usage.megabytes:,.0f}"]

@@ -7,7 +7,7 @@ import shutil
 from pathlib import Path
 
 from .inputs import examples
-from .process import ROOT, TARGET, Failed, Missing, build, program, run
+from .process import ROOT, TARGET, Missing, build, program, run
 from .table import Table, parse
 
 SITE = ROOT / os.environ.get("SITE", "dist")
@@ -61,8 +61,6 @@ def sizes() -> Table:
 def results_of(tool: str, *arguments: str) -> Table:
     """The table of a tool that prints one row for each measure."""
     rows = parse(in_browser(tool, *arguments))
-    if not rows:
-        raise Failed(f"tests/browser/tools/{tool}.mjs printed no table.")
     table = Table("Measure", "Result")
     for name, *cells in rows:
         table.add(name, cells)
