@@ -20,7 +20,7 @@ pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
     })?;
     let module = paths::target().join(tools::WASM).join(profile).join("switchyard-app.wasm");
     let app = App { folder: paths::target().join("bindgen").join(profile) };
-    step("Assembling the site", "a few seconds", || {
+    step("Assembling the site", "under half a minute", || {
         run(command(bindgen()).arg(format!("--out-dir={}", app.folder.display())).arg(&module))?;
         page::assemble(&paths::root(), &app, &paths::site())
     })?;
