@@ -60,8 +60,6 @@ pub(crate) enum ScheduledEvent {
     NodeFailures,
     /// Services scale up or down.
     Scale,
-    /// A model replica that was canceled is in the queue again.
-    CancelAgain { job: JobId },
 }
 
 /// A message that was lost.
@@ -245,7 +243,6 @@ impl SimContext {
                 }
             }
             self.count_attempt(entry);
-            self.cancel_unwanted_replica(entry);
             self.progress.follow(entry, self.recorder.cluster_state(), &self.truths);
             if let Some(hardware) = &mut self.hardware {
                 hardware.follow(entry, self.recorder.cluster_state(), &self.truths);
@@ -317,7 +314,6 @@ impl SimContext {
             | ScheduledEvent::Monitor
             | ScheduledEvent::NodeFailures
             | ScheduledEvent::Scale
-            | ScheduledEvent::CancelAgain { .. }
             | ScheduledEvent::Hidden { .. }
             | ScheduledEvent::Accounted { .. } => None,
         };

@@ -6,8 +6,7 @@ use imbl::Vector;
 use switchyard_model::{Autoscaler, JobId, Names, ServicePlan, SimTime};
 use switchyard_scheduler::metrics::{AttemptUsage, GpuHold, ServiceEviction, Window};
 
-use crate::cluster_state::Entry;
-use crate::context::{ScheduledEvent, SimContext};
+use crate::context::SimContext;
 use crate::wire::Part;
 
 /// The services of a world.
@@ -27,16 +26,6 @@ impl Services {
 impl SimContext {
     pub(crate) fn is_model_replica(&self, job: JobId) -> bool {
         self.services.as_ref().is_some_and(|services| services.autoscaler.plan().replica(job).is_some())
-    }
-
-    /// A requeue that was proposed before a cancellation was committed overrides it, so the autoscaler has to ask again.
-    pub(crate) fn cancel_unwanted_replica(&mut self, entry: &Entry) {
-        if let (&Entry::Requeue { job, .. }, Some(services)) = (entry, &self.services)
-            && self.is_model_replica(job)
-            && !services.autoscaler.wants(job)
-        {
-            self.queue.push(self.now, ScheduledEvent::CancelAgain { job });
-        }
     }
 
     /// Records an attempt of a training job that has ended at `end`, if it was evicted for a model replica.

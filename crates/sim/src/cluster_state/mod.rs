@@ -246,6 +246,12 @@ impl ClusterState {
                 self.leave(*job, *attempt, JobState::Finished(*outcome), *at, true)
             }
             Entry::Preempt { job, attempt, terms } => self.apply_preempt(*job, *attempt, *terms),
+            // The leader proposed this before the cancellation was applied, and must not undo it.
+            Entry::Requeue { job, .. }
+                if self.job(*job).is_some_and(|job| job.stop == Some(Stop::Cancel)) =>
+            {
+                Applied::Stale
+            }
             Entry::Requeue { job, attempt, at, cause } => {
                 let frees = !broken.has(Sabotage::RequeuedJobsHoldNothing);
                 let applied = self.leave(*job, *attempt, JobState::Pending, *at, frees);

@@ -34,7 +34,6 @@ pub(super) fn fingerprint(at: SimTime, scheduled: &ScheduledEvent, net: &Network
         ScheduledEvent::Hidden { place } => [13, (*place).into(), 0, 0],
         ScheduledEvent::NodeFailures => [14, 0, 0, 0],
         ScheduledEvent::Scale => [15, 0, 0, 0],
-        ScheduledEvent::CancelAgain { job } => [16, job.0, 0, 0],
     };
     let mut bytes = [0; 40];
     let words = [at.as_micros(), kind, a, b, c];

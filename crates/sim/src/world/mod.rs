@@ -394,7 +394,6 @@ impl World {
                 }
             }
             ScheduledEvent::Scale => self.scale(),
-            ScheduledEvent::CancelAgain { job } => self.cancel_replica(job),
             ScheduledEvent::Monitor => self.monitor(),
             ScheduledEvent::NodeFailures => self.fail_and_repair_nodes(),
             ScheduledEvent::Hidden { place } => self.carry_out_hidden(place),

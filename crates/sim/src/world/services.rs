@@ -87,7 +87,7 @@ impl World {
         self.schedule_scaling();
     }
 
-    pub(super) fn cancel_replica(&mut self, job: JobId) {
+    fn cancel_replica(&mut self, job: JobId) {
         if !self.cluster_state().has_ended(job) {
             self.login.ask(Op::Order { order: Order::Cancel(job), at: self.now() }, &mut self.context);
         }

@@ -105,6 +105,19 @@ fn a_requeued_job_runs_again() {
 }
 
 #[test]
+fn a_requeue_that_is_under_way_does_not_undo_a_cancellation() {
+    // The seed decides the network's latencies, and so which of the two reaches the log first.
+    for seed in 0..20 {
+        let mut world = world(seed, 3, 2, vec![job(1, 5, 600, 600, 2)]);
+        pass(&mut world, 15);
+        world.apply(Command::Order(Order::Requeue(JobId(1)))).unwrap();
+        order(&mut world, Order::Cancel(JobId(1)));
+        assert_eq!(state(&world, 1), JobState::Finished(Outcome::Cancelled), "seed {seed}");
+        assert_sound(&world);
+    }
+}
+
+#[test]
 fn an_order_that_makes_no_sense_is_refused_in_a_sentence() {
     let mut world = world(5, 3, 2, vec![job(1, 5, 10, 60, 1), job(2, 6, 100, 100, 1)]);
     pass(&mut world, 30);

@@ -31,11 +31,8 @@ impl LeaderController {
             Entry::Preempt { job, .. } if applied == Applied::Done => {
                 self.relaunch(*job, cluster_state, context);
             }
-            Entry::Finish { .. }
-            | Entry::Requeue { .. }
-            | Entry::Preempt { .. }
-            | Entry::Bind { .. }
-            | Entry::Revoke { .. } => {}
+            &Entry::Requeue { job, attempt, .. } => self.requeue_refused(Part { job, attempt }),
+            Entry::Finish { .. } | Entry::Preempt { .. } | Entry::Bind { .. } | Entry::Revoke { .. } => {}
             Entry::Admit { job, .. } => {
                 if applied != Applied::Done {
                     self.proposed_admissions.remove(job);
@@ -125,6 +122,14 @@ impl LeaderController {
             return;
         }
         self.launch(record, cluster_state, context);
+    }
+
+    /// A cancellation got ahead of the requeue, so the next tick has to propose the job's end again.
+    fn requeue_refused(&mut self, part: Part) {
+        self.finishing.remove(&part);
+        if let Some(stopping) = self.stopping.get_mut(&part) {
+            stopping.proposed = false;
+        }
     }
 
     fn job_left(
