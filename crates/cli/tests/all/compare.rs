@@ -183,3 +183,11 @@ fn the_object_has_the_documented_fields() {
     assert_eq!(count, [19, 6, 5, 7]);
     assert_eq!((&of["sd"], &of["difference"]["interval_95"]), (&Value::Null, &Value::Null));
 }
+
+#[test]
+fn pods_that_request_no_cpus_need_no_cpu_quota() {
+    let dump = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/snapshots/kueue.yaml");
+    let compared = figures(&["compare", dump, "--policies", "kueue,volcano,kai,slurm,kube-scheduler"]);
+    let started: Vec<_> = compared["runs"].as_array().unwrap().iter().map(|run| &run["jobs"]).collect();
+    assert_eq!(started, [5; 5]);
+}

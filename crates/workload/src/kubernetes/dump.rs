@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 
 use serde_json::Value;
 use switchyard_kube::{Node, Operator, Requirement};
-use switchyard_model::{JobId, NamedResources, Names, SimDuration, SimTime};
+use switchyard_model::{JobId, NamedResources, Names, Shape, SimDuration, SimTime};
 use switchyard_queues::Queues;
 use switchyard_site::kubernetes::{
     self as site, Caveat, History, PastJob, PastPod, PastQueues, Scarce, yaml,
@@ -185,7 +185,10 @@ impl Dump {
         let mut trace = PodTrace::of_groups(&name, groups, nodes, &label_keys)?;
         if let Some(queues) = &history.queues {
             notes.extend(queues.unmodeled.iter().map(|what| format!("{NOT_MODELED}{what}.")));
-            trace.jobs.iter_mut().for_each(|job| keep_priority_and_flavor(job, queues));
+            for job in &mut trace.jobs {
+                keep_priority_and_flavor(job, queues);
+                drop_unrequested_cpu(job);
+            }
         }
         Ok(PodTrace {
             notes: notes.iter().map(|note| format!("{name}: {note}")).collect(),
@@ -255,6 +258,16 @@ fn keep_priority_and_flavor(job: &mut PodJob, queues: &PastQueues) {
         if let (Operator::In, [value], true) = (operator, &values[..], queues.label_keys.contains(&**key)) {
             spec.terms.features.push(format!("{key}={value}").into());
         }
+    }
+}
+
+/// A task normally gets at least one CPU, but a queue that has quota only for GPUs would never admit it.
+fn drop_unrequested_cpu(job: &mut PodJob) {
+    if job.pods.iter().all(|pod| pod.requests.cpu_milli == 0)
+        && let Shape::Tasks { per_task, .. } = &mut Arc::make_mut(&mut job.job.spec).shape
+        && per_task.gpus > 0
+    {
+        per_task.cpus = 0;
     }
 }
 
