@@ -53,6 +53,18 @@ fn every_policy_gets_the_same_outage_or_none_does() {
 }
 
 #[test]
+fn slices_are_judged_by_the_whole_trace() {
+    let log = log_with_outage("recorded-slices.swf");
+    // Each slice has one job, which starts at once on its empty cluster.
+    for question in [&["easy,fcfs"][..], &["easy", "--what-if", "nodes=+1"]] {
+        let args = [&["compare", &log, "--nodes", "1", "--cpus", "64", "--policies"], question].concat();
+        let sliced = figures(&[&args[..], &["--slices", "20"]].concat());
+        assert_eq!(sliced["recorded"]["replayed_mean_wait_s"], 1_800.0, "{question:?}");
+        assert_eq!(sliced["recorded"], figures(&args)["recorded"], "{question:?}");
+    }
+}
+
+#[test]
 fn generated_jobs_have_no_record() {
     assert!(figures(&["replay", "--generate", "k8s-lab:20:1", "--policy", "easy"])["recorded"].is_null());
 }

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use switchyard_workload::Workload;
+
 use super::answer::Answer;
 use super::measure::Wanted;
 use super::words::rounded;
@@ -15,6 +17,9 @@ pub struct Recorded {
     pub history: History,
     /// The stops and holds to try. They are used only if they bring the baseline closer to the record.
     pub calibration: Option<Calibration>,
+    /// The whole trace, if the study's jobs are slices of it. Slices start on an empty cluster, so they can't be
+    /// compared with the record.
+    pub unsliced: Option<Arc<Workload>>,
 }
 
 impl Study {
@@ -30,11 +35,14 @@ impl Study {
             _ => self.cluster.policy.clone(),
         };
         let policies = [&self.cluster.policy, &other];
+        let jobs = recorded.unsliced.clone().map_or_else(|| self.jobs.clone(), Jobs::Trace);
+        let whole = Study { jobs, ..self.clone() };
         let verified =
             recorded.history.verify(recorded.calibration.as_ref(), &policies, &mut |calibration| {
                 let side = Cluster { calibration: Arc::new(calibration.clone()), ..self.cluster.clone() };
                 let wanted = Wanted { waits: true, teams: false };
-                let runs = executor(self.runs_of_whole_trace(), &|run| self.replay(&side, run, wanted))?;
+                // The first run of a trace has its jobs as they were recorded.
+                let runs = executor(1, &|run| whole.replay(&side, run, wanted))?;
                 let jobs = runs.into_iter().flat_map(|run| run.waits).collect();
                 Ok::<_, String>(((), vec![Waits { policy: Arc::clone(&side.policy.name), jobs }]))
             })?;
@@ -42,16 +50,9 @@ impl Study {
         Ok(Some(verified.check))
     }
 
-    /// The first run of a trace has its jobs as they were recorded, and its slices add up to them.
-    const fn runs_of_whole_trace(&self) -> usize {
-        if matches!(self.jobs, Jobs::Trace(_)) { 1 } else { self.seeds.len() }
-    }
-
     /// How many replays [`calibrate`](Self::calibrate) takes at most.
     pub(super) fn checking_replays(&self) -> usize {
-        let passes =
-            self.recorded.as_ref().map_or(0, |recorded| 1 + usize::from(recorded.calibration.is_some()));
-        passes * self.runs_of_whole_trace()
+        self.recorded.as_ref().map_or(0, |recorded| 1 + usize::from(recorded.calibration.is_some()))
     }
 }
 

@@ -32,7 +32,11 @@ impl Planned {
         let is_guess = self.plan.spec.nodes.is_none() && !is_listed && is_guess(trace);
         let fleet = cluster.build().ok().filter(|_| keeps_recorded_jobs(&self.plan))?;
         let history = History::of(trace, &fleet, &cluster.site, is_guess)?;
-        Some(Arc::new(Recorded { calibration: choice.map(|choice| choice.of(&history)), history }))
+        Some(Arc::new(Recorded {
+            calibration: choice.map(|choice| choice.of(&history)),
+            history,
+            unsliced: None,
+        }))
     }
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use switchyard_experiment::comparison::{Design, named_apart};
 use switchyard_experiment::recorded::{Calibration, Check, Waits};
 use switchyard_experiment::replay::{has_teams, reservations_caveat};
+use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::settings::{PolicySpec, RunSpec, Unused, Variant};
 use switchyard_experiment::text::counted;
 use switchyard_experiment::trial::Trial;
@@ -145,15 +146,21 @@ fn checked_trials(
     execute: Executor<'_>,
     session: &mut Session,
 ) -> Result<(Vec<Vec<Trial>>, Option<Check>), Error> {
-    let Some(history) = experiment.history(session) else {
-        return Ok((trials(request, experiment, variants, &Calibration::default(), execute)?, None));
+    let mut run = |replicates: &[Replicate], calibration: &Calibration| {
+        trials(request, experiment, variants, replicates, calibration, execute)
     };
+    let Some(history) = experiment.history(session) else {
+        return Ok((run(&experiment.replicates, &Calibration::default())?, None));
+    };
+    // Each slice starts on an empty cluster, so only the whole trace can be compared with its record.
+    let is_sliced = request.replicates.slices.is_some();
+    let checked = if is_sliced { &[Replicate::Whole][..] } else { &experiment.replicates };
     let policies: Vec<_> = variants.iter().map(|variant| &variant.policy).collect();
     let verified = history.verify(
         request.input.calibrate.then(|| history.calibration()),
         &policies,
         &mut |calibration| {
-            let mut trials = trials(request, experiment, variants, calibration, execute)?;
+            let mut trials = run(checked, calibration)?;
             let of_variant = |(variant, trials): (&Variant, &mut Vec<Trial>)| Waits {
                 policy: Arc::clone(&variant.policy.name),
                 jobs: trials.iter_mut().flat_map(|trial| std::mem::take(&mut trial.waits.jobs)).collect(),
@@ -162,18 +169,21 @@ fn checked_trials(
             Ok::<_, Error>((trials, waits))
         },
     )?;
-    Ok((verified.results, Some(verified.check)))
+    let trials =
+        if is_sliced { run(&experiment.replicates, &verified.calibration)? } else { verified.results };
+    Ok((trials, Some(verified.check)))
 }
 
-/// All policies on all workloads.
+/// All policies on all `replicates`.
 fn trials(
     request: &Request<'_>,
     experiment: &Experiment<'_>,
     variants: &[Variant],
+    replicates: &[Replicate],
     calibration: &Calibration,
     execute: Executor<'_>,
 ) -> Result<Vec<Vec<Trial>>, Error> {
-    let per_variant = experiment.replicates.len();
+    let per_variant = replicates.len();
     let count = variants.len() * per_variant;
     let work = |task: usize| {
         // A report shows the course of the first workload.
@@ -181,12 +191,10 @@ fn trials(
             curves: request.curves && task.is_multiple_of(per_variant),
             metrics: request.metrics,
             teams: experiment.machine_options.has_teams(),
-            // Slices add up to the whole trace, while repeats would only replace the first one's waits.
-            waits: experiment.trace.is_some()
-                && (request.replicates.slices.is_some() || task.is_multiple_of(per_variant)),
+            // Repeats would only replace the first one's waits.
+            waits: experiment.trace.is_some() && task.is_multiple_of(per_variant),
         };
-        let (variant, replicate) =
-            (&variants[task / per_variant], &experiment.replicates[task % per_variant]);
+        let (variant, replicate) = (&variants[task / per_variant], &replicates[task % per_variant]);
         experiment.run_with(calibration, variant, replicate, wanted)
     };
     let mut all = execute(count, &work)?.into_iter();

@@ -159,13 +159,22 @@ fn study(
         // The size is the user's now, and no longer a guess.
         options.fleet_spec = Some(cluster.fleet.clone());
     }
-    let recorded =
-        options.history(input, Some(&loaded), &fleet, &cluster.site, &mut session).map(|history| {
-            Arc::new(Recorded {
-                calibration: input.calibrate.then(|| history.calibration().clone()),
-                history,
-            })
-        });
+    let mut recorded = None;
+    if let Some(history) = options.history(input, Some(&loaded), &fleet, &cluster.site, &mut session) {
+        let fit_whole = |_| {
+            fit(loaded.clone(), &variant.form, options.conf(), &fleet, &cluster.site, variant.policy.clone())
+        };
+        recorded = Some(Arc::new(Recorded {
+            calibration: input.calibrate.then(|| history.calibration().clone()),
+            history,
+            unsliced: args
+                .replicates
+                .slices
+                .map(fit_whole)
+                .transpose()?
+                .map(|whole| Arc::new(whole.workload)),
+        }));
+    }
     if let Some(mix) = spec.mix() {
         let mix = mix.take_load(&mut variant.form).map_err(Failure::Question)?;
         cluster.form = variant.form;

@@ -14,7 +14,8 @@ fn study(outage_hours: u64, calibrates: bool) -> Study {
     let text = "; MaxProcs: 64\n".to_owned() + &(0..20).map(row).collect::<String>();
     let (trace, cluster) = (read("log.swf", text.as_bytes(), &ReadOptions::default()).unwrap().0, plain(1));
     let history = History::of(&trace, &cluster.build().unwrap(), &cluster.site, false).unwrap();
-    let recorded = Recorded { calibration: calibrates.then(|| history.calibration().clone()), history };
+    let recorded =
+        Recorded { calibration: calibrates.then(|| history.calibration().clone()), history, unsliced: None };
     Study { recorded: Some(Arc::new(recorded)), ..Study::new(cluster, Jobs::Trace(Arc::new(trace)), vec![0]) }
 }
 
