@@ -29,10 +29,10 @@ pub(crate) const CASES: [Case; 8] = [
     Case { what: WORLD, workload: FLOWING },
 ];
 
-const STEADY: &str = "28,000 jobs at a load of 0.75 on 128 processors";
-const LAB: &str = "the seed lab's 4,000 jobs with a gap of 11.25 s on 128 nodes";
-const WORLD: &str = "the world: 5 replicas, 64 nodes";
-const FLOWING: &str = "4 hours with 800 jobs, invariants watched";
+const STEADY: &str = "28,000 jobs on 128 processors at 75% load";
+const LAB: &str = "4,000 jobs on 128 nodes";
+const WORLD: &str = "5 replicas and 64 nodes";
+const FLOWING: &str = "4 hours with 800 jobs, checking invariants";
 
 /// What a case needs before the clock starts.
 pub(crate) enum Prepared {
