@@ -41,7 +41,7 @@ fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     step("Linting the app", "about two minutes the first time", lint_page)?;
     // Much of the app's build uses only one core, so it runs alongside. Its errors are shown when `build` repeats it.
     let app = Background::start(build::app_build(true).stderr(Stdio::null()))?;
-    step("Compiling the Rust tests", "up to twenty minutes the first time", || {
+    step("Compiling the Rust tests", "about twenty minutes the first time", || {
         run(&mut cargo(&["test", "--workspace", "--locked", HEADLESS, "--no-run"]))
     })?;
     // The same goes for the install, since cargo runs only one test executable at a time.
