@@ -20,12 +20,16 @@ impl Service {
         let is_row = |(_, line): &(u32, &str)| {
             !line.trim_start().starts_with('#') && line.contains(|letter: char| letter.is_alphanumeric())
         };
-        let mut rows = (1..).zip(csv.split(['\n', '\r'])).filter(is_row);
-        let (header_line, header) =
-            rows.next().ok_or("the file is empty; expected the header time,replicas")?;
+        let (numbers, lines): (Vec<u32>, Vec<&str>) =
+            (1..).zip(csv.split(['\n', '\r'])).filter(is_row).unzip();
+        let (header_line, header) = numbers
+            .first()
+            .zip(lines.first())
+            .ok_or("the file is empty; expected the header time,replicas")?;
         let separator = [',', ';', '\t'].into_iter().find(|separator| header.contains(*separator));
         let separator = separator.unwrap_or(',');
-        let header = cells(&header.to_lowercase(), separator);
+        let mut rows = numbers.iter().zip(records(&lines, separator));
+        let header: Vec<_> = rows.next().iter().flat_map(|(_, names)| names).map(str::to_lowercase).collect();
         let column = |names: &[&str]| header.iter().position(|name| names.contains(&name.as_str()));
         let (replicas, requests) = (column(&["replicas"]), column(&["requests"]));
         let Some((time, amount)) = column(&TIME_COLUMNS).zip(replicas.or(requests)) else {
@@ -35,8 +39,7 @@ impl Service {
             return Err("the file counts requests, so the service needs capacity=N (the requests that one replica serves) or peak=N (the replicas that the highest row needs)".to_owned());
         }
         let (mut points, mut first_day) = (Vec::new(), None);
-        for (number, line) in rows {
-            let cells = cells(line, separator);
+        for (number, cells) in rows {
             let mut push = || {
                 let (Some(time), Some(amount)) = (cells.get(time), cells.get(amount)) else {
                     return Err(format!("expected {} columns", header.len()));
@@ -60,13 +63,14 @@ impl Service {
     }
 }
 
-fn cells(line: &str, separator: char) -> Vec<String> {
-    let mut is_quoted = false;
-    let ends_cell = |letter: char| {
-        is_quoted ^= letter == '"';
-        letter == separator && !is_quoted
-    };
-    line.split(ends_cell).map(|cell| cell.trim().trim_matches('"').trim().to_owned()).collect()
+fn records(lines: &[&str], separator: char) -> impl Iterator<Item = csv::StringRecord> + use<> {
+    // The reader only recognizes a quote at the very start of a cell, but people type `0, "1,000"`.
+    let text =
+        lines.join("\n").split('"').map(|part| part.trim_end_matches(' ')).collect::<Vec<_>>().join("\"");
+    let mut reader = csv::ReaderBuilder::new();
+    reader.delimiter(separator as u8).has_headers(false).flexible(true).trim(csv::Trim::All);
+    // Reading valid UTF-8 from memory can't fail.
+    reader.from_reader(std::io::Cursor::new(text)).into_records().flatten()
 }
 
 /// Spreadsheets that separate columns with semicolons write a decimal comma. Elsewhere, commas can only separate thousands.

@@ -114,6 +114,7 @@ fn a_csv_file_gives_the_same_curve_however_it_was_saved() {
         ("", "\u{feff}\"Replicas\";\"Time\"\r\n2,5;00:00\r\n10;7:30\r\n;\r\n"),
         ("", "# exported\ntime\treplicas\n0h\t2.5\n\n7.5h\t10"),
         ("capacity=400", "timestamp,requests\n2025-03-01T00:00:00Z,\"1,000\"\n2025-03-01 07:30,4000\n"),
+        ("capacity=400", "time, \"requests\"\n0, \"1,000\" \n27000, 4000\n"),
         ("peak=10", "time,requests\n1740787200,50\n1740814200,200\n"),
     ] {
         assert_eq!(read(fields, csv).unwrap(), expected, "{csv}");
