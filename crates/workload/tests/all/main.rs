@@ -4,6 +4,7 @@
 mod batsim;
 mod collection;
 mod common;
+mod damaged_files;
 mod downtime;
 mod dumps;
 mod fleet;
@@ -14,6 +15,7 @@ mod sacct;
 mod sacct_arrays;
 mod sacct_terms;
 mod saved;
+mod snapshot;
 mod swf;
 mod table;
 mod traces;
