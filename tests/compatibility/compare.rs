@@ -2,8 +2,8 @@
 
 use serde_json::{Map, Value};
 
-/// The version in the recorded outputs.
-const RELEASE: &str = "0.1.0";
+/// The versions in the recorded outputs.
+const RELEASES: [&str; 2] = ["0.1.0", "0.3.0"];
 
 /// Whether this is the version of this build, which may end in a commit, as in `0.2.0+1a2b3c4`.
 fn is_this_version(version: &Value) -> bool {
@@ -62,7 +62,7 @@ fn json(path: &str, old: &Value, new: &Value) -> Option<String> {
         // Stands for a sentence or a list of sentences, whose wording may change.
         (_, Value::String(_)) if old == "<text>" => None,
         (_, Value::Array(texts)) if old == "<text>" && texts.iter().all(Value::is_string) => None,
-        _ if old == new || (old == RELEASE && is_this_version(new)) => None,
+        _ if old == new || (RELEASES.iter().any(|release| old == release) && is_this_version(new)) => None,
         _ => Some(format!("{path} was {old} and is {new}")),
     }
 }
@@ -97,9 +97,9 @@ fn additions_pass_and_changes_do_not() {
 fn a_sweep_gets_another_id_only_together_with_the_version() {
     let table =
         |id: &str, version: &str, wait: u32| format!("experiment,version,wait\n{id},{version},{wait}");
-    let (old, version) = (table("a", RELEASE, 1), concat!(env!("CARGO_PKG_VERSION"), "+1a2b3c4"));
+    let (old, version) = (table("a", RELEASES[0], 1), concat!(env!("CARGO_PKG_VERSION"), "+1a2b3c4"));
     assert_eq!(difference(&old, &table("b", version, 1)), None);
-    for changed in [table("b", RELEASE, 1), table("b", version, 2), table("a", "0.0.1", 1)] {
+    for changed in [table("b", RELEASES[0], 1), table("b", version, 2), table("a", "0.0.1", 1)] {
         assert!(difference(&old, &changed).is_some(), "{changed}");
     }
 }

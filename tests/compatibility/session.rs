@@ -82,3 +82,5 @@ sessions!(flags exit_codes replay formats experiments scenarios);
 sessions!(flags_0_2 replay_0_2 now lab_comparison lessons incidents);
 // Recorded from commit 082562b9.
 sessions!(flags_082562b9 failures queues what_if);
+// Recorded from commit b441148a.
+sessions!(settings_replay settings_compare settings_sweep settings_run settings_what_if);

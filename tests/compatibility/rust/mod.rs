@@ -15,6 +15,7 @@ mod traits {
 
 /// Compiles if each type has these fields, variants, methods and constants (`items`), and traits.
 /// `literal` lists all fields of a struct that users can build with a literal, so it must not get another one.
+/// `exhaustive` does the same for the variants of an enum. `{ a; .. }` marks a variant that may gain fields.
 macro_rules! types {
     ($($type:ty: $($kind:ident $names:tt)*;)*) => {$(
         const _: fn(&$type) = |_value| {
@@ -31,9 +32,15 @@ macro_rules! members {
         type Struct = $type;
         let Struct { $($name: _),* } = $value;
     };
-    ($type:ty, $value:ident, variants($($name:ident $(($($place:pat),*))? $({ $($field:ident),* })?),*)) => {
+    ($type:ty, $value:ident, variants($($name:ident $(($($place:pat),*))? $({ $($field:ident),* $(; $rest:tt)? })?),*)) => {
         type Enum = $type;
-        $(if let Enum::$name $(($($place),*))? $({ $($field: _),* })? = $value {})*
+        $(if let Enum::$name $(($($place),*))? $({ $($field: _,)* $($rest)? })? = $value {})*
+    };
+    ($type:ty, $value:ident, exhaustive($($name:ident $(($($place:pat),*))? $({ $($field:ident),* $(; $rest:tt)? })?),*)) => {
+        type Enum = $type;
+        match $value {
+            $(Enum::$name $(($($place),*))? $({ $($field: _,)* $($rest)? })? => {})*
+        }
     };
     ($type:ty, $value:ident, items($($name:ident)*)) => {
         $(let _ = <$type>::$name;)*
@@ -45,6 +52,8 @@ macro_rules! members {
 }
 
 mod at_082562b9;
+mod at_b441148a;
+mod enums;
 mod model;
 mod programs;
 mod raft;

@@ -1,0 +1,1 @@
+fn priority(job) { -job.limit_minutes }

@@ -1,0 +1,80 @@
+// Programs written against the JavaScript library of commit b441148a. They share library.json with the Python package.
+
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { SITE } from '../browser/harness/server.mjs';
+
+/** @import * as Api from '../../web/engine/api.js' */
+
+const HERE = fileURLToPath(new URL('.', import.meta.url));
+const RECORDED = JSON.parse(readFileSync(join(HERE, 'library.json'), 'utf8'));
+const ENTRY = join(SITE, 'engine/index.js');
+const BUILT = { skip: !existsSync(ENTRY) && 'needs the library of "cargo xtask engine"' };
+/** @returns {Promise<typeof Api>} */
+const library = () => import(pathToFileURL(ENTRY).href);
+
+/**
+ * Allows new keys. A recorded table has the first rows of each column, and `<text>` is any wording.
+ * @param {any} actual
+ * @param {unknown} old
+ * @param {string} path
+ */
+function assertContains(actual, old, path) {
+  if (old === '<text>') assert.equal(typeof actual, 'string', path);
+  else if (old === null || typeof old !== 'object') assert.equal(actual, old, path);
+  else {
+    assert.equal(typeof actual, 'object', path);
+    const isTable = Array.isArray(actual) && !Array.isArray(old);
+    for (const [key, value] of Object.entries(old)) {
+      const name = path === '' && key === 'never_started' ? 'neverStarted' : key;
+      const member = isTable ? actual.map((/** @type {any} */ row) => row[name]) : actual[name];
+      assertContains(typeof member === 'function' ? member.call(actual) : member, value, `${path}.${name}`);
+    }
+  }
+}
+
+for (const { call, files, settings, result } of RECORDED.calls) {
+  test(`${call} keeps its results for ${JSON.stringify({ ...files, ...settings })}`, BUILT, async () => {
+    /** @type {any} */
+    const api = await library();
+    const opened = Object.entries(files).map(([key, name]) => [key, api.file(join(HERE, 'files', String(name)))]);
+    let actual = await api[call]({ ...Object.fromEntries(opened), ...settings });
+    if (call === 'cluster') {
+      actual.advance('10min');
+      actual.inject({ crash_node: 'n1' });
+      actual.advance(120);
+      actual = actual.copy();
+    }
+    assertContains(actual, result, '');
+  });
+}
+
+test('a scheduler sees the same fields', BUILT, async () => {
+  const { replay } = await library();
+  /** @type {Api.Scheduler} */
+  const scheduler = {
+    name: 'last',
+    priority: (job) => job.gpus,
+    priorityIsFixed: true,
+    nodeScore: (_job, node) => node.id,
+    schedule(cluster) {
+      for (const job of cluster.pending) {
+        assertContains({ job, node: cluster.nodes[0], cluster }, RECORDED.scheduler, '');
+        if (cluster.fits(job)) cluster.start(job);
+      }
+    },
+  };
+  const trace = [{ submit: 0, runtime: 60, limit: 120, gpus: 2, cpus: 1 }];
+  const { policy, jobs } = await replay({ trace, nodes: 2, cpus: 8, gpus: 4, scheduler });
+  assert.deepEqual([policy, jobs[0].node_list], ['easy+last', '1']);
+});
+
+test('errors keep their kinds', BUILT, async () => {
+  const { replay } = await library();
+  await assert.rejects(replay({ generate: 'yard:10:1', nodes: 4 }), { kind: 'setting' });
+  await assert.rejects(replay({ trace: { name: 'jobs.csv', contents: 'a,b\n1,2\n' } }), { kind: 'input' });
+  await assert.rejects(replay({ generate: 'yard:10:1', script: 'fn priority(job) { job.nothing }' }), { kind: 'scheduler' });
+});
