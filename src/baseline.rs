@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_actions::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
+use switchyard_engine::run_source::RunSource;
 use switchyard_model::Price;
-use switchyard_run::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
-use switchyard_run::run_source::RunSource;
 use switchyard_sim::Intervention;
 
 use crate::app::AppSystems;

@@ -8,7 +8,7 @@ use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::intent::{Intent, NowIntent, Tab};
 use switchyard_actions::thing::Thing;
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::run_source::RunSource;
 use switchyard_view::announce::Topic;
 use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, Question, SCRIPT, SCRIPT_NAME, Step};
 

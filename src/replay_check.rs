@@ -3,10 +3,10 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
+use switchyard_actions::compare::{Checked, Checker, Subject};
 use switchyard_actions::intent::{CheckIntent, Intent};
+use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_panels::replay_check_ui;
-use switchyard_run::compare::{Checked, Checker, Subject};
-use switchyard_run::run_source::{CalibrationChoice, RunSource};
 use switchyard_view::announce::Topic;
 use switchyard_view::replay_check::{CheckState, CheckView, Effect};
 

@@ -3,11 +3,11 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::{Value, json};
+use switchyard_actions::compare::Subject;
+use switchyard_actions::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
 use switchyard_actions::intent::{ScriptIntent, Tab};
+use switchyard_engine::run_source::RunSource;
 use switchyard_panels::EditorPlace;
-use switchyard_run::compare::Subject;
-use switchyard_run::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
-use switchyard_run::run_source::RunSource;
 use switchyard_view::script::{Effect, ScriptState, Setting, sample};
 
 use crate::app::AppSystems;

@@ -10,7 +10,7 @@ use std::any::Any;
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::run_source::RunSource;
 use switchyard_view::embed::Surroundings;
 
 /// A handle to the browser.

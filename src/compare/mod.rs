@@ -5,12 +5,12 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent};
-use switchyard_actions::thing::Thing;
-use switchyard_run::compare::{
+use switchyard_actions::compare::{
     CompareState, CompareView, Compared, Effect, Reply, Request, Runner, Stage, Subject,
 };
-use switchyard_run::run_source::RunSource;
+use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent};
+use switchyard_actions::thing::Thing;
+use switchyard_engine::run_source::RunSource;
 use switchyard_view::announce::Topic;
 
 use crate::access::Announce;

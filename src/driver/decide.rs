@@ -1,6 +1,7 @@
 //! Carries out the intents that concern world, playback, selection and camera.
 
 use bevy::prelude::*;
+use switchyard_actions::baseline::act_name;
 use switchyard_actions::intent::{ImportIntent, Intent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::resolve::{Action, Situation, known, resolve};
@@ -8,7 +9,6 @@ use switchyard_actions::selection;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::clock;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_run::baseline::act_name;
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 
 use super::new_run::{self, Start};

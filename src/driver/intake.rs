@@ -9,11 +9,11 @@ use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::intent::{CompareIntent, ImportIntent, Intent, Tab};
 use switchyard_actions::intent_error::IntentError;
-use switchyard_actions::sizes::FIRST_SEED;
-use switchyard_run::import::{Answer, Dialog, Import, Play, Request, Task};
-use switchyard_run::input_file::InputFile;
-use switchyard_run::run_source::RunSource;
-use switchyard_run::scenario_file;
+use switchyard_engine::import::{Answer, Dialog, Import, Play, Request, Task};
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::scenario_file;
+use switchyard_engine::sizes::FIRST_SEED;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_sim::{LateStart, World as SimWorld};
 
 use super::new_run::{self, Start};

@@ -11,13 +11,17 @@ mod reading;
 mod swap;
 
 use bevy::prelude::*;
+pub(crate) use check_cost::CheckCost;
+pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
+pub(crate) use memory::MemoryWatch;
+pub(crate) use playback::Playback;
+use switchyard_actions::baseline::{Swap, undo};
 use switchyard_actions::intent::{Colouring, Intent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::timeline::Timeline;
+use switchyard_engine::run_source::RunSource;
 use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
-use switchyard_run::baseline::{Swap, undo};
-use switchyard_run::run_source::RunSource;
 use switchyard_sim::World as SimWorld;
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::scene_builder::{SceneBuilder, Subject};
@@ -29,11 +33,6 @@ use crate::captions::Captions;
 use crate::modes::LinkState;
 use crate::panels::Page;
 use crate::scene::{CurrentScene, Selected};
-
-pub(crate) use check_cost::CheckCost;
-pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot};
-pub(crate) use memory::MemoryWatch;
-pub(crate) use playback::Playback;
 
 /// Starts another run, before this frame's intents are carried out.
 #[derive(Message, Clone, Debug)]

@@ -3,20 +3,20 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use switchyard_actions::cluster_plan::ClusterPlan;
 use switchyard_actions::intent::{FleetChoice, Intent};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_actions::kept_run::KeptRun;
 use switchyard_actions::kubernetes;
-use switchyard_actions::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::moment;
+use switchyard_engine::import::Moments;
+use switchyard_engine::run_source::{JobSource, RunSource};
+use switchyard_engine::scenario_file;
+use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
 use switchyard_lessons::lab::Session;
 use switchyard_link::Opening;
 use switchyard_model::{Service, SimTime};
-use switchyard_run::import::Moments;
-use switchyard_run::run_source::{JobSource, RunSource};
-use switchyard_run::scenario_file;
+use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Command, WorkloadSource, World as SimWorld};
 use switchyard_view::summary::RunSummary;
 

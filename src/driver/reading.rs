@@ -1,8 +1,8 @@
 //! Carries out one request to read files: at once if they are small, else in a worker, whose jobs are taken over a few in each frame.
 
 use bevy::platform::time::Instant;
-use switchyard_run::import::{Answer, Output, Reader, Receiver, Reply, Request};
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::import::{Answer, Output, Reader, Receiver, Reply, Request};
+use switchyard_engine::run_source::RunSource;
 
 use crate::browser::Browser;
 use crate::worker::{Interim, Post, Service, Worker};

@@ -1,8 +1,8 @@
 //! Which two courses are compared, and which of them the scene shows.
 
+use switchyard_actions::baseline::{Request, Swap, visitor_acts};
 use switchyard_actions::intent_error::IntentError;
 use switchyard_model::SimTime;
-use switchyard_run::baseline::{Request, Swap, visitor_acts};
 
 use super::Simulation;
 

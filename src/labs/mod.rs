@@ -7,14 +7,14 @@ use std::sync::Arc;
 use bevy::prelude::*;
 use serde_json::json;
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_actions::sizes::FIRST_MOMENT;
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::sizes::FIRST_MOMENT;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticket};
 use switchyard_lessons::lab::{Effect, Glossary, Lab, LabList, LabView, Session};
 use switchyard_link::Base;
 use switchyard_model::SimTime;
 use switchyard_panels::lab::{LearnView, learn_ui};
-use switchyard_run::input_file::InputFile;
-use switchyard_run::run_source::RunSource;
 use switchyard_view::announce::Topic;
 use switchyard_view::embed::Controls;
 

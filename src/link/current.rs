@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_actions::intent::Tab;
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::what_if::Question;
 use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
 use switchyard_model::Price;
-use switchyard_run::planner::Question;
-use switchyard_run::run_source::RunSource;
 
 use super::{Opener, Share, address};
 use crate::browser::{Browser, Command};

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use bevy::platform::time::Instant;
 use bevy::prelude::default;
+use switchyard_engine::import::ImportView;
+use switchyard_engine::run_source::RunSource;
 use switchyard_lessons::incident::Case;
 use switchyard_lessons::lab::Lab;
 use switchyard_link::{Base, Files, Link, LinkError, Opening};
-use switchyard_run::import::ImportView;
-use switchyard_run::run_source::RunSource;
 
 use super::address;
 use crate::browser::Browser;

@@ -17,9 +17,9 @@ use bevy_window::Window;
 use switchyard_actions::intent::{Intent, MenuPlace, Tab};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::side_name;
+use switchyard_engine::run_source::JobSource;
 use switchyard_model::NodeId;
 use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, Theme, draw_digits, pen_ui};
-use switchyard_run::run_source::JobSource;
 use switchyard_sim::Endpoint;
 use switchyard_terminal::Session;
 use switchyard_view::layout::hall::Hall;
@@ -27,6 +27,7 @@ use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
 use switchyard_view::page::PageState;
 
+pub(crate) use self::mirror::Shown;
 use crate::app::{AppSystems, InputSource};
 use crate::browser::Browser;
 use crate::camera::{FreeRect, InputCapture, Orbit, Sight};
@@ -40,8 +41,6 @@ use crate::scene::{CurrentScene, Selected};
 use crate::script::Scripting;
 use crate::theme::Look;
 use crate::web::guest::{CurrentSurroundings, enlarge};
-
-pub(crate) use self::mirror::Shown;
 
 /// Which parts of the page are open, and the number of the run that it was opened in.
 #[derive(Resource, Default)]

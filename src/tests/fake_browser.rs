@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
 
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::run_source::RunSource;
 use switchyard_view::embed::Surroundings;
 
 use crate::browser::{Command, Download, Platform, Timeout, WorkerPort};

@@ -4,8 +4,8 @@ use bevy::input::ButtonState;
 use bevy::input::keyboard::{self, KeyboardInput};
 use bevy::prelude::*;
 use switchyard_actions::intent::{ExportIntent, File, Intent, Tab};
-use switchyard_actions::sizes::FIRST_MOMENT;
 use switchyard_actions::thing::Thing;
+use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::NodeId;
 
 use super::TestApp;

@@ -8,11 +8,11 @@ use bevy::prelude::*;
 use serde::Serialize;
 use switchyard_actions::intent::{ImportIntent, Intent};
 use switchyard_actions::policy::policy_wanted;
-use switchyard_actions::sizes::FIRST_MOMENT;
 use switchyard_actions::thing::Thing;
+use switchyard_engine::import::{FileRow, ImportView};
+use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimTime;
 use switchyard_raft::Role;
-use switchyard_run::import::{FileRow, ImportView};
 use switchyard_sim::Agent;
 
 use crate::app::{AppSystems, InputSource};

@@ -3,8 +3,8 @@
 use bevy::prelude::*;
 use switchyard_actions::pace;
 use switchyard_actions::words::clock;
+use switchyard_engine::scenario_file::attribute;
 use switchyard_model::SimTime;
-use switchyard_run::scenario_file::attribute;
 use switchyard_view::announce::{Announcer, Seen, Topic};
 use switchyard_view::inspector::InspectorView;
 

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use bevy::prelude::*;
 use switchyard_actions::events::sentence;
 use switchyard_actions::kept_run::KeptRun;
-use switchyard_run::run_source::JobSource;
+use switchyard_engine::run_source::JobSource;
 
 use crate::app::AppSystems;
 use crate::driver::Simulation;
@@ -58,7 +58,7 @@ fn renew(
     }
     let mut report = format!(
         "version {}\nscenario {}\ninterventions {}\nat {} ({} µs)\n",
-        switchyard_run::VERSION,
+        switchyard_engine::VERSION,
         scenario.1,
         json(serde_json::to_string(world.interventions())),
         world.now(),

@@ -8,7 +8,7 @@ use std::marker::PhantomData;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::run_source::RunSource;
 
 pub(crate) use self::serve::Server;
 use crate::browser::{Browser, WorkerPort};

@@ -1,12 +1,12 @@
 //! The worker's end: starts a service by its name, and passes requests to it.
 
+use switchyard_actions::baseline::Replayer;
+use switchyard_actions::compare::scoreboard::Scorer;
+use switchyard_actions::compare::{Checker, Runner};
 use switchyard_classroom::Gradebook;
-use switchyard_run::baseline::Replayer;
-use switchyard_run::compare::scoreboard::Scorer;
-use switchyard_run::compare::{Checker, Runner};
-use switchyard_run::import::Reader;
-use switchyard_run::planner::parallel::Answerer;
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::import::Reader;
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::what_if::parallel::Answerer;
 use switchyard_view::now::Forecaster;
 
 use super::{Post, Service, json, parse};

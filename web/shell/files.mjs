@@ -8,7 +8,7 @@ import { store } from './stored.mjs';
 
 /** @typedef {{ name: string, file: File }} Named a file with its path from the folder that was chosen */
 
-// As in crates/run/src/input_file.rs and import/mod.rs.
+// As in crates/inputs/src/input_file.rs and crates/engine/src/import/mod.rs.
 const MOST_BYTES = 256 * 2 ** 20;
 const MOST_IN_PAGE = 8_000_000;
 const MOST_FILES = 200;

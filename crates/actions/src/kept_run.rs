@@ -3,11 +3,10 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_engine::sizes::yard_of;
+use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Intervention, Scenario, Timing, World};
 use switchyard_workload::Workload;
-
-use crate::cluster_plan::ClusterPlan;
-use crate::sizes::yard_of;
 
 /// The run of a yard. A run of somebody's trace is not kept: the trace is theirs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -59,9 +58,10 @@ impl KeptRun {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use super::*;
     use switchyard_model::SimTime;
     use switchyard_sim::Command;
+
+    use super::*;
 
     #[test]
     fn a_run_that_names_no_lease_has_that_of_scenario_files() {
@@ -71,7 +71,7 @@ mod tests {
 
     #[test]
     fn a_run_comes_back_to_the_digit() {
-        let (mut world, _) = World::from_scenario(&crate::sizes::page_scenario(7), None).unwrap();
+        let (mut world, _) = World::from_scenario(&switchyard_engine::sizes::page_scenario(7), None).unwrap();
         world.run_until(SimTime::from_secs(300), u64::MAX);
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::CrashReplica(leader)).unwrap();

@@ -5,9 +5,10 @@
 #![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
 
 pub mod accounts;
+pub mod baseline;
 pub mod camera;
-pub mod cluster_plan;
 pub mod commands;
+pub mod compare;
 pub mod daemons;
 pub mod entry;
 pub mod events;
@@ -28,7 +29,7 @@ pub mod quorum;
 pub mod requests;
 pub mod resolve;
 pub mod selection;
-pub mod sizes;
+
 pub mod slots;
 pub mod switch;
 #[cfg(any(test, feature = "testing"))]

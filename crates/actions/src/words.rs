@@ -1,6 +1,7 @@
 //! Formats names, numbers and times, so that every part of the page writes them the same way.
 
-pub use switchyard_experiment::text::{capital as capitalised, grouped};
+pub use switchyard_format::prose::{counted, listed, span, unit, units_of};
+pub use switchyard_format::{capital as capitalised, grouped};
 use switchyard_model::{Fleet, GpuFault, Names, NodeId, RackId, Resources, Shape, SimDuration, SimTime};
 use switchyard_sim::{Endpoint, World};
 
@@ -16,11 +17,6 @@ pub fn ordinal(n: u64) -> String {
         _ => "th",
     };
     format!("{n}{suffix}")
-}
-
-/// `1 node`, `3 nodes`, `2 entries`, `4 switches`. The noun must have a regular plural.
-pub fn counted(n: u64, noun: &str) -> String {
-    switchyard_experiment::text::counted(grouped(n), noun)
 }
 
 /// A count with its verb: `1 job is`, `3 jobs are`.
@@ -42,16 +38,6 @@ pub fn percent(part: u64, whole: u64) -> String {
         return "0%".to_owned();
     }
     format!("{:.1}%", part as f64 * 100.0 / whole as f64)
-}
-
-/// What is scarce in this fleet, in the singular: `GPU`, or `CPU` where there are no GPUs.
-pub fn unit(fleet: &Fleet) -> &'static str {
-    if fleet.has_gpus() { "GPU" } else { "CPU" }
-}
-
-/// How much of what is scarce these resources are.
-pub fn units_of(fleet: &Fleet, resources: &Resources) -> u32 {
-    if fleet.has_gpus() { resources.gpus } else { resources.cpus }
 }
 
 /// Whether a node's tray shows GPUs. One without any shows its CPUs.
@@ -105,16 +91,6 @@ pub fn clock_millis(at: SimTime) -> String {
 /// The day, counted from 1.
 pub fn day(at: SimTime) -> u64 {
     at.as_micros() / 86_400_000_000 + 1
-}
-
-/// A duration without the digits that don't matter: whole seconds, from a second on.
-pub fn span(duration: SimDuration) -> String {
-    let micros = duration.as_micros();
-    if micros == 0 {
-        return "0 s".to_owned();
-    }
-    let whole = if micros >= 1_000_000 { micros - micros % 1_000_000 } else { micros };
-    SimDuration::from_micros(whole).to_string()
 }
 
 /// How long ago something was, or how long it is until then: `in 55 min`, `3 s ago`.
@@ -195,16 +171,6 @@ pub fn side_name<'a>(fleet: &Fleet, side: impl IntoIterator<Item = &'a Endpoint>
     listed(&names)
 }
 
-/// `a`, `a and b`, `a, b and c`; after five, how many more.
-pub fn listed(names: &[String]) -> String {
-    match names {
-        [] => "none".to_owned(),
-        [one] => one.clone(),
-        [head @ .., last] if names.len() <= 6 => format!("{} and {last}", head.join(", ")),
-        head => format!("{} and {} more", head[..5].join(", "), head.len() - 5),
-    }
-}
-
 /// What a job asks for: `4 nodes × 8 GPUs`, `25 CPUs`, `3 tasks × 2 CPUs`.
 pub fn shape(shape: &Shape) -> String {
     let (parts, each) = shape.parts();
@@ -266,8 +232,9 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use super::*;
     use switchyard_model::{FleetSpec, ReplicaId};
+
+    use super::*;
 
     #[test]
     fn figures_are_grouped_and_carry_their_unit() {

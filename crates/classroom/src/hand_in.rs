@@ -1,7 +1,7 @@
 //! The submission format: a readable HTML page that ends with the data to replay it, and a checksum.
 
 use serde::{Deserialize, Serialize};
-use switchyard_run::input_file::checksum;
+use switchyard_inputs::input_file::checksum;
 use switchyard_workload::text_of;
 
 use crate::assignment::{MOST_LABS, check_name};

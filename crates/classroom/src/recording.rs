@@ -8,10 +8,10 @@ use switchyard_actions::events::sentence;
 use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_actions::pace;
 use switchyard_actions::words::{span, thing_name};
+use switchyard_engine::run_source::RunSource;
 use switchyard_lessons::lab::{Lab, Player};
 use switchyard_link::{Base, Files, Link};
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Event, Intervention, World};
 use switchyard_workload::{WriteFormat, write};
 

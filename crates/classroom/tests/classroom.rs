@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::LabIntent;
 use switchyard_classroom::{Assigned, Assignment, Gradebook, HandIn, Status, Stop, Work, lab_link, record};
+use switchyard_inputs::input_file::checksum;
 use switchyard_lessons::lab::{Lab, Transcript};
 use switchyard_lessons::testing::{Page, text_of};
 use switchyard_link::{Files, Link, read_moves, write_moves};
 use switchyard_model::SimTime;
-use switchyard_run::input_file::checksum;
 
 /// Two predictions, and between them a choice that changes the run.
 const LAB: &str = r#"{"lab": 1, "title": "Node <failure>",

@@ -3,8 +3,8 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use switchyard_inputs::{Cause, Error};
 use switchyard_model::JobId;
-use switchyard_setup::{Cause, Error};
 
 use crate::exit::Exit;
 use crate::sweep::error::TableError;
@@ -60,8 +60,8 @@ macro_rules! from_setup {
 }
 
 from_setup!(
-    switchyard_experiment::replay::Error,
-    switchyard_experiment::site_files::SiteError,
+    switchyard_engine::replay::Error,
+    switchyard_inputs::site_files::SiteError,
     switchyard_fabric::HardwareError,
     switchyard_forecast::NowError,
     switchyard_model::FleetError,

@@ -27,9 +27,8 @@ mod usage;
 
 use std::process::ExitCode;
 
-use switchyard_experiment::text::quoted;
-
 use commands::Command;
+use switchyard_format::quoted;
 
 fn main() -> ExitCode {
     let result = match usage::parse().command {

@@ -3,9 +3,8 @@
 use std::io::BufRead;
 use std::path::{Path, PathBuf};
 
-use switchyard_setup::Error;
-
-pub(crate) use switchyard_setup::open::{HEAD_BYTES, Opened, json_in, name_of, rest_of};
+use switchyard_inputs::Error;
+pub(crate) use switchyard_inputs::open::{HEAD_BYTES, Opened, json_in, name_of, rest_of};
 
 use crate::failure::Failure;
 use crate::session;

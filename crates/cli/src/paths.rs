@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use switchyard_setup::options::InputArgs;
+use switchyard_inputs::options::InputArgs;
 
 use crate::failure::{Failure, refuse};
 use crate::options::settings::SettingArgs;

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use switchyard_setup::{Error, Session};
+use switchyard_inputs::{Error, Session};
 
 use crate::{paths, show};
 

@@ -2,7 +2,7 @@
 
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
-use switchyard_setup::fleet;
+use switchyard_engine::fleet;
 use switchyard_workload::{Workload, WriteFormat, write};
 
 use crate::failure::Failure;

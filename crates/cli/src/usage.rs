@@ -2,7 +2,7 @@
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, FromArgMatches};
-use switchyard_experiment::text::quoted;
+use switchyard_format::quoted;
 
 use crate::commands::Args;
 use crate::help;

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::form::Form;
-use switchyard_experiment::settings::{FrontEnd, Group, PolicySpec, RunSpec, Setting, Source};
 use switchyard_model::{FleetSpec, NodeClass, Reliability, ReplicaId, Resources, SimTime};
 use switchyard_scheduler::Policy;
+use switchyard_settings::job_changes::JobChanges;
+use switchyard_settings::{FrontEnd, Group, PolicySpec, RunSpec, Setting, Source};
 use switchyard_sim::{Command, Environment, Intervention, Scenario, Timing, WorkloadSource};
 
 use crate::description::{Description, FigureError, JobLine, Kind};
@@ -51,9 +51,9 @@ pub(crate) fn build(description: &Description, until: SimTime) -> Result<Scenari
     scenario.replicas = description.replicas;
 
     let policy = spec.policy.clone().unwrap_or_else(|| PolicySpec::named(&scenario.policy));
-    let mut variant = policy.variant(None, Form::default()).map_err(refuse)?;
+    let mut variant = policy.variant(None, JobChanges::default()).map_err(refuse)?;
     variant.apply(&[&spec]).map_err(refuse)?;
-    if variant.form != Form::default() {
+    if variant.form != JobChanges::default() {
         return Err(refuse(
             "a figure lists its jobs, so its policy can't change their limits or load".to_owned(),
         ));

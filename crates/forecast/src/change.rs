@@ -5,13 +5,12 @@ use std::fmt;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_experiment::settings::duration::parse_time_limit;
-use switchyard_experiment::settings::modify_policy;
-use switchyard_experiment::site_files::OF_CONF;
 use switchyard_model::{
     DependencyKind, InitialState, Job, JobId, JobOption, JobSpec, NodeId, SimDuration, Truth, UnavailableNode,
 };
 use switchyard_scheduler::Policy;
+use switchyard_settings::duration::parse_time_limit;
+use switchyard_settings::{OF_CONF, modify_policy};
 use switchyard_workload::slurm_conf::expand_hosts;
 
 use super::kubernetes::QueuedCluster;

@@ -273,3 +273,9 @@ impl LiveCluster {
         StepwiseReplay::resume(Arc::clone(&self.fleet), jobs, &policy, options, initial).map_err(NowError::of)
     }
 }
+
+impl From<NowError> for switchyard_inputs::Error {
+    fn from(error: NowError) -> Self {
+        Self::Snapshot(error.0)
+    }
+}

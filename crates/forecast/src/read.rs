@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_experiment::form::Form;
-use switchyard_experiment::site_files::{OF_CONF, SiteFiles, fit};
+use switchyard_inputs::site_files::{SiteFiles, fit};
 use switchyard_model::{Job, JobId, JobSpec, LocalClock, Names, Oracle, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Discipline, PlacementRule, Policy, SlurmSettings};
+use switchyard_settings::OF_CONF;
+use switchyard_settings::job_changes::JobChanges;
 use switchyard_workload::slurm_conf::{NodeChoice, TopologyConf};
 use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Workload, kind_of, text_of};
@@ -114,7 +115,8 @@ impl LiveCluster {
         let workload =
             Workload { unix_start: Some(snapshot.unix_start), ..Workload::new(name, snapshot.jobs) };
         // The jobs have been through slurmctld, so the configuration's defaults are in them already.
-        let fitted = fit(workload, &Form::default(), None, &fleet, &site, policy).map_err(NowError::of)?;
+        let fitted =
+            fit(workload, &JobChanges::default(), None, &fleet, &site, policy).map_err(NowError::of)?;
         let mut live = LiveCluster {
             name: name.into(),
             files: Vec::new(),

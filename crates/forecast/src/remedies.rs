@@ -1,6 +1,6 @@
 //! What would help one job or the whole queue: changes worth trying, and what each gained when it was played forward.
 
-use switchyard_experiment::text::capital;
+use switchyard_format::capital;
 use switchyard_model::{Destination, JobOption, SimDuration, SimTime};
 use switchyard_scheduler::Reason;
 

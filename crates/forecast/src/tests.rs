@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::site_files::SiteFiles;
+use switchyard_inputs::site_files::SiteFiles;
 use switchyard_workload::snapshot::SnapshotOptions;
 
 use super::ChangeKind::{Cancel, Drain, Hold, Limit, Move, Policy, Resume};

@@ -1,6 +1,6 @@
 //! Counts, durations and pending reasons in the words of a forecast.
 
-use switchyard_experiment::text;
+use switchyard_format as text;
 use switchyard_model::{JobId, JobSpec, NamedResources, Shape, SimDuration};
 use switchyard_scheduler::{Reason, Wording};
 

@@ -2,9 +2,9 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::intent::FleetChoice;
+use switchyard_engine::import::Import;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
-use switchyard_run::import::Import;
-use switchyard_run::input_file::InputFile;
 
 use crate::{Files, Link, Origin, Writer};
 

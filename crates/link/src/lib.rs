@@ -24,25 +24,23 @@ mod write;
 
 use std::sync::Arc;
 
-use switchyard_actions::camera::View;
-use switchyard_actions::events::EventFilter;
-use switchyard_actions::intent::{Colouring, Intent, LaneOf, Tab};
-use switchyard_actions::thing::Thing;
-use switchyard_actions::timeline::Timeline;
-use switchyard_lessons::lab::{Move, Session};
-use switchyard_model::NodeId;
-use switchyard_model::SimTime;
-use switchyard_run::baseline::{Swap, visitor_acts};
-use switchyard_run::compare::Compared;
-use switchyard_run::planner::Question;
-use switchyard_sim::{Intervention, Scenario};
-
 pub use error::LinkError;
 pub use limits::{LAST_MOMENT, MOST_CHARS};
 pub use opening::Opening;
 pub use origin::{Base, Files, Machines, Origin};
 pub use parts::{pack, read_moves, unpack, write_moves};
 pub use share::report;
+use switchyard_actions::baseline::{Swap, visitor_acts};
+use switchyard_actions::camera::View;
+use switchyard_actions::compare::Compared;
+use switchyard_actions::events::EventFilter;
+use switchyard_actions::intent::{Colouring, Intent, LaneOf, Tab};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::timeline::Timeline;
+use switchyard_engine::what_if::Question;
+use switchyard_lessons::lab::{Move, Session};
+use switchyard_model::{NodeId, SimTime};
+use switchyard_sim::{Intervention, Scenario};
 pub use write::Writer;
 
 /// The speed of a link that names none. Like all defaults here it belongs to the format, whatever the page's own becomes.

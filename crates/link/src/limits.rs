@@ -2,10 +2,10 @@
 //!
 //! They bound the work that can't be split over frames. Links are kept for ever: a limit may be raised, and never lowered.
 
-use switchyard_actions::cluster_plan::DEFAULT_NODES;
 use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::{Lab, Move};
 use switchyard_model::SimTime;
+use switchyard_settings::cluster_plan::DEFAULT_NODES;
 use switchyard_sim::{Command, End, Environment, LinkParameter, Scenario, WorkloadSource};
 use switchyard_workload::{Recipe, fleet_for};
 

@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::compare::Subject;
 use switchyard_actions::intent::FleetChoice;
+use switchyard_engine::import::{Import, QueueFiles};
+use switchyard_engine::planned::Planned;
+use switchyard_engine::run_source::{BrowserClock, CalibrationChoice, JobSource, RunSource};
+use switchyard_inputs::input_file::{InputFile, joint_checksum};
+use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_lessons::incident::Ticket;
 use switchyard_lessons::lab::Lab;
 use switchyard_model::{Price, SimTime};
-use switchyard_run::compare::Subject;
-use switchyard_run::import::{Import, QueueFiles};
-use switchyard_run::input_file::{InputFile, joint_checksum};
-use switchyard_run::planner::Planned;
-use switchyard_run::run_source::{BrowserClock, CalibrationChoice, JobSource, RunSource};
-use switchyard_run::slurm_conf::SiteImport;
 use switchyard_sim::{Command, Scenario, WorkloadSource};
 use switchyard_workload::LimitModel;
 

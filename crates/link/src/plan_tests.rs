@@ -1,10 +1,10 @@
 //! Links to clusters that the New cluster form describes.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_run::import::Import;
-use switchyard_run::input_file::InputFile;
-use switchyard_run::planner::Planner;
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::import::Import;
+use switchyard_engine::run_source::RunSource;
+use switchyard_inputs::input_file::InputFile;
+use switchyard_view::planner::Planner;
 
 use super::tests::open;
 use super::*;

@@ -2,14 +2,16 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::cluster_plan::{ClusterPlan, stored_key};
+use switchyard_actions::compare::Plan;
 use switchyard_actions::pace;
-use switchyard_experiment::settings::{FrontEnd, Setting, table};
+use switchyard_engine::given::{FileChecksums, Given};
+use switchyard_engine::planned::Planned;
+use switchyard_engine::run_source::{CalibrationChoice, RunSource};
+use switchyard_engine::what_if::Question;
 use switchyard_lessons::lab::{Lab, LabList};
-use switchyard_run::compare::Plan;
-use switchyard_run::planner::{FileChecksums, Given, Planned, Question};
-use switchyard_run::run_source::{CalibrationChoice, RunSource};
 use switchyard_scheduler::Policy;
+use switchyard_settings::cluster_plan::{ClusterPlan, stored_key};
+use switchyard_settings::{FrontEnd, Setting, table};
 use switchyard_sim::Scenario;
 
 use super::origin::NODES;

@@ -64,7 +64,7 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
     let mut lines = vec![
         format!(
             "Switchyard {}: {name}, {}, seed {}",
-            switchyard_run::VERSION,
+            switchyard_engine::VERSION,
             counted(world.fleet().nodes().len() as u64, "node"),
             world.seed()
         ),

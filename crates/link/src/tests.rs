@@ -2,14 +2,14 @@
 #![allow(clippy::unwrap_used)]
 
 use proptest::prelude::*;
+use switchyard_actions::compare::Subject;
 use switchyard_actions::intent::FleetChoice;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
+use switchyard_engine::run_source::{JobSource, RunSource};
+use switchyard_inputs::input_file::{Checksums, InputFile, checksum};
+use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_lessons::lab::Lab;
 use switchyard_model::SimDuration;
-use switchyard_run::compare::Subject;
-use switchyard_run::input_file::{Checksums, InputFile, checksum};
-use switchyard_run::run_source::{JobSource, RunSource};
-use switchyard_run::slurm_conf::SiteImport;
 
 use super::*;
 

@@ -4,9 +4,9 @@ use glam::Vec3;
 use serde::de::DeserializeOwned;
 use switchyard_actions::camera::{DISTANCE, View};
 use switchyard_actions::intent::LabIntent;
-use switchyard_experiment::settings::duration;
 use switchyard_lessons::lab::Move;
 use switchyard_model::SimTime;
+use switchyard_settings::duration;
 use switchyard_sim::Intervention;
 
 use super::{Camera, LAST_MOMENT};

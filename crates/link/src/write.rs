@@ -1,6 +1,6 @@
 //! From a link to text: readable keys, and one compressed key for values that are long or not plain.
 
-use switchyard_run::planner::Question;
+use switchyard_engine::what_if::Question;
 
 use super::limits::{self, MOST_CHARS, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, TOO_LONG};
 use super::origin::NODES;

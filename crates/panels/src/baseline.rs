@@ -1,7 +1,7 @@
 //! The run on screen next to its baseline, as a table.
 
 use egui::{Align2, FontId, Sense, Stroke, Ui, vec2};
-use switchyard_run::baseline::BaselineView;
+use switchyard_actions::baseline::BaselineView;
 
 use crate::access::Accessible;
 use crate::ui_colours::UiColours;

@@ -1,10 +1,10 @@
 //! The dialog of the visitor's files: what each is, what was left out, and what can be run.
 
 use egui::{Id, Label, Modal, ProgressBar, RichText, Ui, vec2};
+use switchyard_actions::compare::TO_END;
 use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent};
 use switchyard_actions::mark::Mark;
-use switchyard_run::compare::TO_END;
-use switchyard_run::import::{Dialog, FileRow, FilesView, FleetOffer, Section, Standing};
+use switchyard_engine::import::{Dialog, FileRow, FilesView, FleetOffer, Section, Standing};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

@@ -6,10 +6,10 @@ use egui::{
     Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect,
     ScrollArea, Sense, Stroke, Ui, pos2, vec2,
 };
+use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::thing::Thing;
+use switchyard_engine::import::Dialog;
 use switchyard_lessons::lab::LabView;
-use switchyard_run::baseline::BaselineView;
-use switchyard_run::import::Dialog;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::captions::Caption;
 use switchyard_view::cards::Cards;
@@ -36,7 +36,6 @@ use crate::import::import_ui;
 use crate::lab::{diagram_ui, has_many_buttons, has_worksheet, verdict_ui, worksheet_ui};
 use crate::menu::menu_ui;
 use crate::metrics::metrics_ui;
-
 use crate::outbox::Outbox;
 use crate::panel_layout::{Contents, DETAILS_WIDTH, Form, PanelLayout, places};
 use crate::policy::cluster_menu;

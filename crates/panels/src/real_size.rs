@@ -1,7 +1,7 @@
 //! The field that asks for the real size of a guessed cluster.
 
 use egui::{Align, Id, Label, RichText, TextEdit, Ui};
-use switchyard_run::import::SizeQuestion;
+use switchyard_engine::import::SizeQuestion;
 
 use crate::access::Accessible;
 use crate::focus::is_entered;

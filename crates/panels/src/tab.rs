@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use switchyard_actions::accounts::Accounts;
+use switchyard_actions::compare::CompareView;
 use switchyard_actions::events::EventsView;
 use switchyard_actions::intent::Tab;
 use switchyard_actions::queue::QueueView;
 use switchyard_actions::timeline::Timeline;
-use switchyard_run::compare::CompareView;
 use switchyard_terminal::{Session, TerminalView};
 use switchyard_view::automation::AutomationView;
 use switchyard_view::charts::ChartsView;

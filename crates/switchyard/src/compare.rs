@@ -2,13 +2,14 @@
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_experiment::comparison::{self, Row};
-use switchyard_experiment::settings::{FrontEnd, PolicySpec, Variant};
+use switchyard_engine::comparison;
+use switchyard_engine::comparison::Row;
+use switchyard_engine::experiment::compare;
+use switchyard_engine::experiment::compare::{Request, Runs, Task};
+use switchyard_engine::setting::MachineOptions;
+use switchyard_inputs::options::{InputArgs, ReplicateArgs};
 use switchyard_scheduler::metrics::Verdict;
-use switchyard_setup::experiment::compare::{self, Request, Runs, Task};
-use switchyard_setup::list;
-use switchyard_setup::options::{InputArgs, ReplicateArgs};
-use switchyard_setup::setting::MachineOptions;
+use switchyard_settings::{FrontEnd, PolicySpec, Variant, list};
 
 use crate::options::Options;
 use crate::replay::{metrics_of, say_recorded};

@@ -2,8 +2,8 @@
 
 use std::{fmt, io};
 
+use switchyard_inputs::{Cause, Error as SetupError};
 use switchyard_scheduler::ReplayError;
-use switchyard_setup::{Cause, Error as SetupError};
 
 /// An error with a message that names its cause.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,9 +5,10 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use serde_json::Value;
+use switchyard_engine::snapshot;
+use switchyard_engine::snapshot::WhatIfArgs;
 use switchyard_forecast::{Forecaster, Question, Step};
-use switchyard_setup::Error as SetupError;
-use switchyard_setup::snapshot::{self, WhatIfArgs};
+use switchyard_inputs::Error as SetupError;
 
 use crate::options::{Options, from_str};
 use crate::{Error, Simulation, Table};

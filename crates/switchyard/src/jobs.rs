@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_setup::setting::prepare;
+use switchyard_engine::setting::prepare;
 use switchyard_workload::{WriteFormat, write};
 
 use crate::options::Options;

@@ -67,4 +67,4 @@ pub use switchyard_scheduler::{ClusterView, CustomError, CustomScheduler, Hooks,
 pub use table::Table;
 
 /// The version of this build with its commit, as in `0.3.0+1a2b3c4`.
-pub const VERSION: &str = switchyard_experiment::VERSION;
+pub const VERSION: &str = switchyard_engine::VERSION;

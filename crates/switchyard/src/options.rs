@@ -6,12 +6,10 @@ use std::path::PathBuf;
 use std::str::FromStr;
 
 use serde_json::Value;
-use switchyard_experiment::settings::{
-    FrontEnd, PolicySpec, RunSpec, Setting, Source, duration, table, values,
-};
-use switchyard_setup::options::{InputArgs, OverrunArg, SlowdownArg, SlowdownArgs, SlurmArgs};
-use switchyard_setup::values::assign;
-use switchyard_setup::{Session, pod_input};
+use switchyard_inputs::options::{InputArgs, OverrunArg, SlowdownArg, SlowdownArgs, SlurmArgs};
+use switchyard_inputs::values::assign;
+use switchyard_inputs::{Session, pod_input};
+use switchyard_settings::{FrontEnd, PolicySpec, RunSpec, Setting, Source, duration, table, values};
 
 use crate::table::text;
 use crate::{Error, Simulation, Table};

@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use serde_json::{Map, Value};
-use switchyard_experiment::metric::Metric;
-use switchyard_experiment::recorded::Check;
-use switchyard_experiment::trial::Trial;
+use switchyard_engine::metric::Metric;
+use switchyard_engine::notes;
+use switchyard_engine::recorded::Check;
+use switchyard_engine::setting::prepare;
+use switchyard_engine::trial::Trial;
+use switchyard_inputs::Session;
 use switchyard_model::{Names, Outcome, SimTime};
 use switchyard_scheduler::{Run, Span};
-use switchyard_setup::setting::prepare;
-use switchyard_setup::{Session, notes};
 use switchyard_workload::Workload;
 
 use crate::options::Options;

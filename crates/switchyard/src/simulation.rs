@@ -5,8 +5,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use serde_json::Value;
+use switchyard_inputs::{Error as SetupError, Session};
 use switchyard_scheduler::{CustomScheduler, Policy};
-use switchyard_setup::{Error as SetupError, Session};
 
 use crate::Error;
 

@@ -6,11 +6,11 @@
 use std::hint::black_box;
 use std::time::Instant;
 
-use switchyard_actions::cluster_plan::ClusterPlan;
-use switchyard_actions::sizes::FIRST_MOMENT;
+use switchyard_engine::given::Given;
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimDuration;
-use switchyard_run::planner::Given;
-use switchyard_run::run_source::RunSource;
+use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_view::scene_builder::SceneBuilder;
 
 const SCENES: u32 = 1_000;

@@ -1,10 +1,10 @@
 //! The Automation tab: the daemons and their modes, trouble to try them on, and what they have cost and saved.
 
+use switchyard_actions::baseline::{BaselineView, Row, tally_hours_row, tally_row, tally_rows};
 use switchyard_actions::daemons::{daemon_name, sentence};
 use switchyard_actions::fault_display;
 use switchyard_actions::words::{capitalised, clock};
 use switchyard_model::{JobId, Price, SimDuration};
-use switchyard_run::baseline::{BaselineView, Row, tally_hours_row, tally_row, tally_rows};
 use switchyard_sim::operations::{Daemon, Fault, FaultKind, Mode, Tally};
 use switchyard_sim::{Agent, Command, Event, Order, RunningPart, World};
 
@@ -111,10 +111,10 @@ fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use switchyard_actions::testing::{job, pass, world};
     use switchyard_model::NodeId;
 
     use super::*;
-    use switchyard_actions::testing::{job, pass, world};
 
     #[test]
     fn the_validator_shows_fewer_failed_jobs_than_a_broken_gpu_left_in_service() {

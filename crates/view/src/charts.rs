@@ -1,12 +1,12 @@
 //! Figures over time, with marks for what was done and what it led to.
 
+use switchyard_actions::baseline::{BaselineView, Point};
 use switchyard_actions::events::{axis_mark, sentence};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, percent, span};
-use switchyard_experiment::metric::Metric;
+use switchyard_engine::metric::Metric;
+use switchyard_engine::run_source::axis_begin;
 use switchyard_model::SimTime;
-use switchyard_run::baseline::{BaselineView, Point};
-use switchyard_run::run_source::axis_begin;
 use switchyard_sim::{Sample, World};
 
 /// A curve has at most this many points, and one for now.
@@ -233,9 +233,10 @@ pub(crate) fn hours(at: SimTime) -> f64 {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use super::*;
     use switchyard_actions::testing::{job, pass, world};
     use switchyard_sim::Command;
+
+    use super::*;
 
     #[test]
     fn curves_end_now_with_the_current_metrics() {

@@ -32,6 +32,7 @@ pub mod metrics;
 pub mod now;
 pub mod page;
 pub mod page_scale;
+pub mod planner;
 pub mod present;
 pub mod queues;
 pub mod raft;

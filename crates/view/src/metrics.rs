@@ -1,14 +1,14 @@
 //! The metrics beside the scene: pending jobs and utilization, each with a sparkline and the baseline's value.
 
+use switchyard_actions::baseline::{BaselineView, Point};
+use switchyard_actions::selection::nodes_down;
 use switchyard_actions::words::{grouped, span, unit};
+use switchyard_engine::run_source::axis_begin;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_run::baseline::{BaselineView, Point};
-use switchyard_run::run_source::axis_begin;
 use switchyard_sim::World;
 
 use crate::captions::Cost;
 use crate::layout::hall::Hall;
-use switchyard_actions::selection::nodes_down;
 
 /// After an action, sparklines show this much of the past.
 const WINDOW: SimDuration = SimDuration::from_secs(300);
@@ -196,12 +196,12 @@ fn sparkline(shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use switchyard_actions::baseline::Difference;
+    use switchyard_actions::testing::{job, pass, world};
     use switchyard_model::NodeId;
     use switchyard_sim::Command;
 
     use super::*;
-    use switchyard_actions::testing::{job, pass, world};
-    use switchyard_run::baseline::Difference;
 
     #[test]
     fn a_comparison_fits_its_axis_to_both_runs() {

@@ -3,8 +3,8 @@
 use switchyard_actions::events::sentence;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::words::{counted, grouped, span, unit};
+use switchyard_engine::scenario_file::attribute;
 use switchyard_model::SimTime;
-use switchyard_run::scenario_file::attribute;
 use switchyard_sim::{Event, ResourceTime, Scenario, World};
 
 use crate::captions::{Caption, Offer, Topic, hours_unit};
@@ -134,7 +134,7 @@ pub(crate) fn share_of_capacity(world: &World, time: ResourceTime) -> f64 {
     let started = world.cluster_state().jobs().values().filter(|record| record.attempt > 0);
     let first = started.map(|record| record.spec.submit).min().unwrap_or(SimTime::ZERO);
     let period =
-        last_end(world).since(first.max(switchyard_run::run_source::axis_begin(world.environment())));
+        last_end(world).since(first.max(switchyard_engine::run_source::axis_begin(world.environment())));
     time.share_of(ResourceTime::of(world.units().into(), period))
 }
 
@@ -168,10 +168,10 @@ fn interventions(world: &World, scenario: &Scenario, end: SimTime) -> String {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use switchyard_actions::testing::{job, pass, world};
     use switchyard_sim::{Command, Environment};
 
     use super::*;
-    use switchyard_actions::testing::{job, pass, world};
 
     #[test]
     fn two_jobs_in_turn() {

@@ -5,8 +5,8 @@ use switchyard_actions::mark::Mark;
 use switchyard_actions::past::PastView;
 use switchyard_actions::timeline::Timeline;
 use switchyard_actions::words::{clock, day, span};
+use switchyard_engine::run_source::axis_begin;
 use switchyard_model::SimTime;
-use switchyard_run::run_source::axis_begin;
 use switchyard_sim::{Command, Event, World};
 
 /// Starts are counted in so many equal parts of the tape.
@@ -197,10 +197,10 @@ fn marks(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use switchyard_actions::testing::{job, world};
     use switchyard_model::ReplicaId;
 
     use super::*;
-    use switchyard_actions::testing::{job, world};
 
     fn timeline() -> Timeline {
         let mut time = Timeline::new(world(4, vec![job(1, "a", 100, 600, 3)], 0));

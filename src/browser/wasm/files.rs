@@ -1,7 +1,7 @@
 //! Receives the files that the visitor drops or picks.
 #![expect(unreachable_pub, reason = "wasm-bindgen exports public functions only")]
 
-use switchyard_run::input_file::{MOST_BYTES, MOST_IN_PAGE};
+use switchyard_inputs::input_file::{MOST_BYTES, MOST_IN_PAGE};
 use wasm_bindgen::prelude::*;
 
 use super::shell;

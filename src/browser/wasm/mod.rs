@@ -15,7 +15,7 @@ use bevy::prelude::*;
 use bevy::time::TimePlugin;
 use bevy::window::WindowResolution;
 use bevy::winit::{WinitPlugin, WinitSettings};
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::run_source::RunSource;
 use switchyard_view::embed::Surroundings;
 use tracing_wasm::WASMLayerConfigBuilder;
 

@@ -2,8 +2,8 @@
 #![expect(unreachable_pub, reason = "wasm-bindgen exports public functions only")]
 
 use js_sys::Uint8Array;
-use switchyard_run::input_file::InputFile;
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::run_source::RunSource;
+use switchyard_inputs::input_file::InputFile;
 use wasm_bindgen::prelude::*;
 
 use super::shell;

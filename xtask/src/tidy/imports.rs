@@ -1,41 +1,50 @@
-//! Who may import whom, read from the manifests of the crates.
+//! Checks the manifests against the three groups of crates in ARCHITECTURE.md.
 
 use super::Finding;
 use super::files::File;
 
-/// The crates from the bottom up. Each may depend on those before it, except as [`ONLY`] and [`NEVER`] say. Tests may reach wider.
-const LAYERS: &[&str] = &[
-    "model",
-    "fabric",
-    "kube",
-    "pods",
-    "queues",
-    "site",
-    "workload",
-    "scheduler",
-    "experiment",
-    "forecast",
-    "raft",
-    "sim",
-    "incident",
-    "actions",
-    "terminal",
-    "run",
-    "setup",
-    "switchyard",
-    "lessons",
-    "link",
-    "classroom",
-    "figure",
-    "cli",
-    "view",
-    "panels",
-    "js",
-    "python",
+/// The groups from the bottom up. A crate may depend on those that are listed before it, except as [`ONLY`] and [`NEVER`] say.
+/// Tests may depend on any crate.
+const GROUPS: [(&str, &[&str]); 3] = [
+    (
+        "simulation",
+        &[
+            "model",
+            "fabric",
+            "kube",
+            "pods",
+            "queues",
+            "site",
+            "workload",
+            "scheduler",
+            "raft",
+            "sim",
+            "incident",
+        ],
+    ),
+    ("engine", &["format", "drawing", "settings", "inputs", "forecast", "engine", "report"]),
+    (
+        "front ends",
+        &[
+            "actions",
+            "terminal",
+            "switchyard",
+            "lessons",
+            "link",
+            "classroom",
+            "figure",
+            "cli",
+            "view",
+            "panels",
+            "js",
+            "python",
+        ],
+    ),
 ];
 
 /// Crates that may depend on no others of ours than these.
-const ONLY: [(&str, &[&str]); 4] = [
+const ONLY: [(&str, &[&str]); 5] = [
+    ("drawing", &["model", "format"]),
     ("scheduler", &["model", "fabric", "kube", "pods", "queues"]),
     ("raft", &[]),
     ("sim", &["model", "fabric", "queues", "workload", "scheduler", "raft"]),
@@ -49,21 +58,26 @@ const NEVER: &str = "cli";
 const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"];
 
 /// The crates that may use one of those anyway.
-const EXEMPT: [(&str, &str); 3] = [("panels", "egui"), ("js", "wasm-bindgen"), ("js", "js-sys")];
+const EXEMPT: [(&str, &str); 4] =
+    [("drawing", "egui"), ("panels", "egui"), ("js", "wasm-bindgen"), ("js", "js-sys")];
 
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
+    if file.path == "ARCHITECTURE.md" {
+        check_diagram(file, findings);
+    }
     let Some(library) = file.library() else {
         return;
     };
     if !file.path.ends_with("/Cargo.toml") {
         return;
     }
-    let Some(layer) = LAYERS.iter().position(|name| *name == library) else {
-        let says = "unknown crate; add it to the layers in xtask/src/tidy/imports.rs";
+    let layers = GROUPS.map(|(_, crates)| crates).concat();
+    let Some(layer) = layers.iter().position(|name| *name == library) else {
+        let says = "unknown crate; add it to a group in xtask/src/tidy/imports.rs";
         findings.push(Finding::new(file, 0, says));
         return;
     };
-    let allowed = ONLY.iter().find(|(name, _)| *name == library).map_or(&LAYERS[..layer], |(_, only)| only);
+    let allowed = ONLY.iter().find(|(name, _)| *name == library).map_or(&layers[..layer], |(_, only)| only);
     for (line, dependency) in dependencies(&file.text) {
         let ours =
             dependency.strip_prefix("switchyard-").or((dependency == "switchyard").then_some(dependency));
@@ -75,6 +89,16 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
         if draws && !EXEMPT.iter().any(|(user, name)| library == *user && dependency.starts_with(name)) {
             let says = format!("only the app may use {dependency}");
             findings.push(Finding::new(file, line, says));
+        }
+    }
+}
+
+/// The diagram has one line for each group, which lists its crates in order.
+fn check_diagram(file: &File, findings: &mut Vec<Finding>) {
+    for (group, crates) in GROUPS {
+        let list = crates.join(" ");
+        if !file.text.lines().any(|line| line.strip_prefix(group).is_some_and(|rest| rest.trim() == list)) {
+            findings.push(Finding::new(file, 0, format!("the diagram needs the line \"{group}  {list}\"")));
         }
     }
 }
@@ -114,6 +138,21 @@ mod tests {
     #[test]
     fn the_command_does_not_depend_on_page_layout() {
         assert_eq!(found("crates/cli/Cargo.toml", "[dependencies]\nswitchyard-view.workspace = true\n"), [2]);
+    }
+
+    #[test]
+    fn the_engine_does_not_depend_on_a_front_end() {
+        assert_eq!(
+            found("crates/engine/Cargo.toml", "[dependencies]\nswitchyard-actions.workspace = true\n"),
+            [2]
+        );
+    }
+
+    #[test]
+    fn the_diagram_lists_every_crate() {
+        let diagram = GROUPS.map(|(group, crates)| format!("{group}   {}\n", crates.join(" "))).concat();
+        assert_eq!(found("ARCHITECTURE.md", &diagram), []);
+        assert_eq!(found("ARCHITECTURE.md", &diagram.replace(" inputs", "")), [0]);
     }
 
     #[test]

@@ -6,6 +6,7 @@ mod parts;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+pub use switchyard_engine::import::{FleetChoice, ImportIntent};
 use switchyard_model::{NodeId, Price};
 use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 
@@ -17,8 +18,8 @@ use crate::timeline::StopCondition;
 
 pub use display::{Colouring, LaneOf, MenuPlace, Palette, Tab};
 pub use parts::{
-    CheckIntent, CompareIntent, Download, ExportIntent, File, ImportIntent, LabIntent, NowIntent,
-    PlannerIntent, PresentIntent, ScriptIntent, TeachIntent,
+    CheckIntent, CompareIntent, Download, ExportIntent, File, LabIntent, NowIntent, PlannerIntent,
+    PresentIntent, ScriptIntent, TeachIntent,
 };
 
 /// An intent, in the visitor's terms. As JSON: `"kill_leader"`, `{"set_speed": 60.0}`, `{"kill": {"node": 5}}`.
@@ -234,20 +235,6 @@ pub enum CutDirection {
     Both,
     /// One way: those who are cut off hear the others, and nobody hears them.
     Out,
-}
-
-/// The machines for an imported trace.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum FleetChoice {
-    /// The machines of the `slurm.conf` that was dropped, with its scheduler.
-    Described,
-    /// The machine that the trace tells of.
-    Derived,
-    /// The yard of the first screen; the requests are scaled to it.
-    Yard,
-    /// The cluster of a snapshot, with its own jobs; a trace is only its history.
-    Now,
 }
 
 #[cfg(test)]

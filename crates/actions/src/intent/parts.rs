@@ -6,8 +6,6 @@ use serde::{Deserialize, Serialize};
 use switchyard_forecast::Change;
 use switchyard_model::JobId;
 
-use crate::intent::FleetChoice;
-
 /// What a presenter may ask for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -160,25 +158,6 @@ pub enum NowIntent {
     LookFurther,
     OpenExample,
     SaveScript,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ImportIntent {
-    /// Opens the dialog.
-    Show,
-    PickFolder,
-    /// The file of this name counts in place of others of its kind; a scenario or a lab is played.
-    Use(String),
-    Remove(String),
-    Clear,
-    /// The real number of nodes of a guessed cluster. Without one, the guess is used.
-    SetNodes(Option<u32>),
-    /// Stops reading.
-    Cancel,
-    Run(FleetChoice),
-    /// Also has the Compare tab schedule all jobs at once.
-    ToEnd(FleetChoice),
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

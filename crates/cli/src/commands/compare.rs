@@ -5,13 +5,13 @@ mod what_if_report;
 
 use std::path::PathBuf;
 
-use switchyard_experiment::comparison::Comparison;
-use switchyard_experiment::report;
-use switchyard_experiment::settings::PolicySpec;
-use switchyard_setup::experiment::compare;
-use switchyard_setup::experiment::compare::{Request, Task};
-use switchyard_setup::options::{InputArgs, ReplicateArgs, SlowdownArgs};
-use switchyard_setup::setting::MachineOptions;
+use switchyard_engine::comparison::Comparison;
+use switchyard_engine::experiment::compare;
+use switchyard_engine::experiment::compare::{Request, Task};
+use switchyard_engine::setting::MachineOptions;
+use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
+use switchyard_report::report;
+use switchyard_settings::PolicySpec;
 
 use crate::exit::Exit;
 use crate::failure::Failure;

@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use switchyard_setup::load;
-use switchyard_setup::options::FormatArgs;
+use switchyard_inputs::load;
+use switchyard_inputs::options::FormatArgs;
 
 use crate::exit::Exit;
 use crate::failure::Failure;

@@ -7,11 +7,11 @@ use std::path::Path;
 use std::sync::Arc;
 
 use clap::{Arg, ArgGroup};
-use switchyard_experiment::settings::duration;
+use switchyard_engine::setting::{Setting, prepare};
+use switchyard_inputs::options::InputArgs;
 use switchyard_model::{Job, JobId, SimTime};
 use switchyard_scheduler::{Snapshot, StepwiseReplay};
-use switchyard_setup::options::InputArgs;
-use switchyard_setup::setting::{Setting, prepare};
+use switchyard_settings::duration;
 use switchyard_workload::Workload;
 
 use crate::date;

@@ -4,9 +4,9 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 
 use clap::{Subcommand, ValueEnum};
-use switchyard_experiment::settings::duration;
 use switchyard_incident::{Answer, Component, Incident, baselines};
 use switchyard_model::{RunDigest, SimTime};
+use switchyard_settings::duration;
 
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
@@ -273,11 +273,8 @@ fn score(args: &ScoreArgs) -> Result<String, Failure> {
 fn check(args: &SetArgs) -> Result<Exit, Failure> {
     let (catalogue, mut exit) = (incident::catalogue(&args.folder)?, Exit::Ok);
     for incident in incident::chosen(&catalogue, args)? {
-        let mut line = format!(
-            "{}: passed with {}",
-            incident.id,
-            switchyard_experiment::text::counted(args.seeds, "seed")
-        );
+        let mut line =
+            format!("{}: passed with {}", incident.id, switchyard_format::counted(args.seeds, "seed"));
         for seed in 0..args.seeds {
             let problems =
                 evidence::problems(&incident::case_of((incident, seed))?).map_err(Failure::Incident)?;

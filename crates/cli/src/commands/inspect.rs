@@ -6,10 +6,11 @@ mod hardware;
 use std::io::{BufRead, Cursor, Read as _};
 use std::path::PathBuf;
 
+use switchyard_engine::fleet;
 use switchyard_fabric::HardwareError;
+use switchyard_inputs::options::{FormatArgs, SlurmArgs};
+use switchyard_inputs::{conf, load};
 use switchyard_model::{FleetSpec, PodNode, PodRecord};
-use switchyard_setup::options::{FormatArgs, SlurmArgs};
-use switchyard_setup::{conf, fleet, load};
 use switchyard_workload::downtime::{Downtime, Table};
 use switchyard_workload::openb::{self, TableReport};
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
@@ -65,7 +66,7 @@ pub(crate) fn run(args: &InspectArgs) -> Result<Exit, Failure> {
         return Err(Failure::Question(HardwareError::UnknownPreset(name).to_string()));
     }
     let mut input = open::reader_of(&args.file)?;
-    let failed = |source| switchyard_setup::Error::Open { path: args.file.clone(), source };
+    let failed = |source| switchyard_inputs::Error::Open { path: args.file.clone(), source };
     let mut head = Vec::new();
     (&mut input).take(open::HEAD_BYTES).read_to_end(&mut head).map_err(failed)?;
     let page = if args.hardware.is_given() || hardware::looks_like_hardware(&name, &head) {

@@ -45,7 +45,7 @@ struct Server {
 impl ServerHandler for Server {
     fn get_info(&self) -> ServerConfig {
         ServerConfig::new(ServerCapabilities::builder().enable_tools().build())
-            .with_server_info(Implementation::new("switchyard", switchyard_experiment::VERSION))
+            .with_server_info(Implementation::new("switchyard", switchyard_engine::VERSION))
             .with_instructions(INSTRUCTIONS)
     }
 

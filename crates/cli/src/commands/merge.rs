@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use switchyard_experiment::text::counted;
+use switchyard_format::counted;
 
 use crate::exit::Exit;
 use crate::failure::Failure;

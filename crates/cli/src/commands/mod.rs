@@ -24,7 +24,7 @@ pub(crate) mod sweep;
 
 /// Simulate a GPU cluster and its scheduler, Slurm or Kubernetes
 #[derive(Debug, Parser)]
-#[command(name = "switchyard", version = switchyard_experiment::VERSION)]
+#[command(name = "switchyard", version = switchyard_engine::VERSION)]
 pub(crate) struct Args {
     #[command(subcommand)]
     pub(crate) command: Command,

@@ -6,11 +6,11 @@ use std::io::IsTerminal;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use switchyard_engine::snapshot;
+use switchyard_engine::snapshot::{WhatIfArgs, find_job, offset};
 use switchyard_forecast::{Forecaster, LiveCluster, Question, Step};
+use switchyard_inputs::options::SlurmArgs;
 use switchyard_model::Price;
-use switchyard_setup::options::SlurmArgs;
-use switchyard_setup::snapshot;
-use switchyard_setup::snapshot::{WhatIfArgs, find_job, offset};
 use switchyard_workload::snapshot::SCRIPT;
 
 use crate::exit::Exit;

@@ -4,9 +4,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::ValueEnum;
+use switchyard_inputs::load;
 use switchyard_model::{PodNode, PodRecord};
 use switchyard_scheduler::{PodOptions, PodPolicy, PodRun, Ties, TypicalPods, run_pods};
-use switchyard_setup::load;
 use switchyard_workload::{inflate, openb, shuffled};
 
 use crate::exit::Exit;
@@ -33,7 +33,7 @@ pub(crate) struct PodsArgs {
     pub(crate) policy: PodPolicy,
 
     /// Resample the pods until they request FACTOR times the cluster's GPUs
-    #[arg(long, value_name = "FACTOR", value_parser = switchyard_setup::pod_input::demand)]
+    #[arg(long, value_name = "FACTOR", value_parser = switchyard_inputs::pod_input::demand)]
     pub(crate) demand: Option<f64>,
 
     /// Random seed for sampling, ordering, tie-breaking and the random policy

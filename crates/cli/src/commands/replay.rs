@@ -2,14 +2,14 @@
 
 use std::path::PathBuf;
 
-use switchyard_experiment::csv;
-use switchyard_experiment::recorded::Check;
-use switchyard_experiment::replay::{Replayed, has_teams};
-use switchyard_experiment::trial::Trial;
+use switchyard_engine::notes;
+use switchyard_engine::recorded::Check;
+use switchyard_engine::replay::{Replayed, has_teams};
+use switchyard_engine::setting::{Setting, prepare};
+use switchyard_engine::trial::Trial;
+use switchyard_inputs::options::InputArgs;
+use switchyard_report::csv;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
-use switchyard_setup::notes;
-use switchyard_setup::options::InputArgs;
-use switchyard_setup::setting::{Setting, prepare};
 
 use crate::exit::Exit;
 use crate::failure::Failure;

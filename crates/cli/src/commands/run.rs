@@ -2,14 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
-use switchyard_experiment::settings::duration;
+use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
+use switchyard_engine::fleet::described;
+use switchyard_engine::scenario;
+use switchyard_engine::scenario::Prepared;
+use switchyard_engine::scenario_file::node_name_warning;
 use switchyard_model::SimTime;
-use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_run::scenario_file::node_name_warning;
 use switchyard_scheduler::ReplayError;
-use switchyard_setup::fleet::described;
-use switchyard_setup::scenario;
-use switchyard_setup::scenario::Prepared;
+use switchyard_settings::duration;
 use switchyard_sim::{Op, Scenario, ScenarioError, WorkloadSource, World};
 
 use crate::exit::Exit;

@@ -4,29 +4,28 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use switchyard_experiment::replay::{caveat, reservations_caveat};
-use switchyard_experiment::settings::table;
-use switchyard_experiment::site_files::weighs_qos;
-use switchyard_experiment::text::counted;
-use switchyard_setup::experiment::Experiment;
-use switchyard_setup::experiment::trial::Wanted;
-use switchyard_setup::options::{InputArgs, ReplicateArgs, SlowdownArgs};
-use switchyard_setup::setting::MachineOptions;
-use switchyard_setup::values::file_named;
-use switchyard_setup::{Session, unused};
+use switchyard_engine::experiment::Experiment;
+use switchyard_engine::experiment::trial::Wanted;
+use switchyard_engine::replay::{caveat, reservations_caveat};
+use switchyard_engine::setting::MachineOptions;
+use switchyard_engine::unused;
+use switchyard_format::counted;
+use switchyard_inputs::Session;
+use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
+use switchyard_inputs::site_files::weighs_qos;
+use switchyard_inputs::values::file_named;
+use switchyard_settings::table;
 
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::options::settings::SettingArgs;
-use crate::paths;
-use crate::pool;
-use crate::show;
 use crate::sweep::axis::Axis;
 use crate::sweep::fill::Table;
 use crate::sweep::plan::Plan;
 use crate::sweep::points::Points;
 use crate::sweep::shard::Shard;
 use crate::sweep::submit;
+use crate::{paths, pool, show};
 
 const SAME_RUNTIMES: &str = "Varying the hardware has no effect on how fast jobs compute: they keep their runtimes, apart from \
     placement slowdowns. `compare --what-if hardware=...` scales them by peak TFLOP/s instead, so its results differ. To use \
@@ -124,7 +123,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     let mut session = crate::session::new();
     let Points { points, machines } = Points::of(args, &mut session)?;
     let policies = || points.iter().map(|point| &point.variant.policy);
-    switchyard_setup::policy::check_config_is_used(&args.input, policies())?;
+    switchyard_engine::policy::check_config_is_used(&args.input, policies())?;
     if let Some(note) = policies().find_map(caveat) {
         session.say(note);
     }
@@ -212,7 +211,7 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
         };
         let trial = experiment.run(&point.variant, replicate, wanted)?;
         let (row, given_up) =
-            (plan.row(run, &trial), switchyard_setup::notes::given_up(trial.stopped).map(|why| (run, why)));
+            (plan.row(run, &trial), switchyard_engine::notes::given_up(trial.stopped).map(|why| (run, why)));
         let notes = &trial.queue_notes;
         let looping = notes.loops().map(|_| LOOPS.to_owned());
         let notes = [notes.not_modeled(), notes.translation(&point.variant.policy.name), looping];

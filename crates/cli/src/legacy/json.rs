@@ -1,9 +1,9 @@
 //! A comparison of configurations as one JSON object; docs/models/kubernetes.md describes it.
 
 use serde_json::{Map, Value, json};
-use switchyard_experiment::legacy::configuration::Configuration;
-use switchyard_experiment::legacy::figures::figures;
-use switchyard_experiment::legacy::results::{Cell, RULES, Results};
+use switchyard_report::legacy::configuration::Configuration;
+use switchyard_report::legacy::figures::figures;
+use switchyard_report::legacy::results::{Cell, RULES, Results};
 use switchyard_scheduler::metrics::Better;
 
 pub(crate) fn page(results: &Results) -> String {
@@ -19,7 +19,7 @@ pub(crate) fn page(results: &Results) -> String {
     };
     let definitions = figures().map(|figure| json!({ "key": figure.key, "better": figure.better.map(Better::name), "definition": figure.definition }));
     crate::show::json(&json!({
-        "version": switchyard_experiment::VERSION,
+        "version": switchyard_engine::VERSION,
         "workload": results.workload,
         "fleet": results.fleet,
         "repeats": results.repeats,

@@ -7,24 +7,24 @@ mod table;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use switchyard_experiment::digest;
-use switchyard_experiment::legacy::configuration::{Configuration, OWN, USUAL};
-use switchyard_experiment::legacy::figures::{self, Values};
-use switchyard_experiment::text::counted;
-use switchyard_setup::options::FormatArgs;
-use switchyard_setup::pod_input::{PodArgs, Request};
-use switchyard_setup::{fleet, pod_input};
+use switchyard_engine::{digest, fleet};
+use switchyard_format::counted;
+use switchyard_inputs::options::FormatArgs;
+use switchyard_inputs::pod_input;
+use switchyard_inputs::pod_input::{PodArgs, Request};
+use switchyard_report::legacy::configuration::{Configuration, OWN, USUAL};
+use switchyard_report::legacy::figures;
+use switchyard_report::legacy::figures::Values;
 use switchyard_workload::kubernetes::{PodTrace, read_scheduler_configuration};
 use switchyard_workload::{Recipe, text_of};
 
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
 use crate::open::{self, Opened};
-use crate::pool;
 use crate::sweep::fill::Table;
 use crate::sweep::shard::Shard;
 use crate::sweep::table::Key;
-use crate::{output, paths, show};
+use crate::{output, paths, pool, show};
 
 /// docs/models/kubernetes.md describes them.
 #[derive(Debug, clap::Args)]

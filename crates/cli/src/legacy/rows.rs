@@ -1,7 +1,7 @@
 //! The runs of a comparison as a table in the form of a sweep's, so that it can be sharded, continued and merged.
 
-use switchyard_experiment::legacy::figures::{Values, figures};
-use switchyard_experiment::legacy::results::Results;
+use switchyard_report::legacy::figures::{Values, figures};
+use switchyard_report::legacy::results::Results;
 
 use crate::failure::Failure;
 use crate::sweep::table::{self, Key};

@@ -1,10 +1,10 @@
 //! A comparison of configurations as tables for a terminal.
 
-use switchyard_experiment::comparison::ENOUGH;
-use switchyard_experiment::legacy::configuration::Configuration;
-use switchyard_experiment::legacy::figures::{figures, notation};
-use switchyard_experiment::legacy::results::{Cell, RULES, Results};
-use switchyard_experiment::text::counted;
+use switchyard_engine::comparison::ENOUGH;
+use switchyard_format::counted;
+use switchyard_report::legacy::configuration::Configuration;
+use switchyard_report::legacy::figures::{figures, notation};
+use switchyard_report::legacy::results::{Cell, RULES, Results};
 use switchyard_scheduler::metrics::Verdict;
 
 use crate::show::{WIDTH, entries, visible, wrapped};

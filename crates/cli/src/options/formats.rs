@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use switchyard_setup::options::SelectionArgs;
+use switchyard_inputs::options::SelectionArgs;
 use switchyard_workload::WriteFormat;
 
 use crate::options::settings::{ForRewrite, SettingArgs};

@@ -1,8 +1,8 @@
 //! Options that choose which metrics are printed and how they are defined.
 
 use clap::ValueEnum;
+use switchyard_inputs::options::SlowdownArgs;
 use switchyard_scheduler::metrics::Horizon;
-use switchyard_setup::options::SlowdownArgs;
 
 /// Which metrics are printed, and how they are defined.
 #[derive(Debug, clap::Args)]

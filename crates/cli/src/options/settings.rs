@@ -4,8 +4,8 @@ use std::marker::PhantomData;
 use std::path::Path;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
-use switchyard_experiment::settings::{FrontEnd, RunSpec, Setting, table};
-use switchyard_setup::values::{assign, file_named};
+use switchyard_inputs::values::{assign, file_named};
+use switchyard_settings::{FrontEnd, RunSpec, Setting, table};
 
 use crate::failure::Failure;
 use crate::session;

@@ -8,10 +8,10 @@ mod json;
 use std::{env, fs};
 
 use switchyard_actions::keymap;
-use switchyard_experiment::metric::Metric;
-use switchyard_experiment::settings::{FrontEnd, Setting};
+use switchyard_engine::metric::Metric;
 use switchyard_queues::Kind;
 use switchyard_scheduler::metrics::{Better, Unit, definition};
+use switchyard_settings::{FrontEnd, Setting};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
 use switchyard_workload::kubernetes::{KNOWN_SETTINGS, KnownSettings};

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-use switchyard_experiment::comparison::{Compared, Comparison, Row};
-use switchyard_experiment::digest;
-use switchyard_experiment::metric::{Meaning, Metric};
-use switchyard_experiment::recorded::Check;
-use switchyard_experiment::replicate::Replicate;
-use switchyard_experiment::settings::Unused;
-use switchyard_experiment::trial::{MainMetrics, Trial};
+use switchyard_engine::comparison::{Compared, Comparison, Row};
+use switchyard_engine::digest;
+use switchyard_engine::metric::{Meaning, Metric};
+use switchyard_engine::recorded::Check;
+use switchyard_engine::replicate::Replicate;
+use switchyard_engine::trial::{MainMetrics, Trial};
 use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RULE};
+use switchyard_settings::Unused;
 
 /// Times are in seconds, utilisation is a fraction of 1.
 #[derive(Serialize)]
@@ -149,7 +149,7 @@ pub(crate) fn object<'a>(
         design.replicates.iter().zip(of_policy).map(|(replicate, trial)| run(name, replicate, trial))
     });
     Page {
-        version: switchyard_experiment::VERSION,
+        version: switchyard_engine::VERSION,
         workload: comparison.workloads(),
         input_digest: design.trace.as_deref().map(digest::of_jobs),
         replicates: design.replicates.iter().map(ToString::to_string).collect(),

@@ -1,11 +1,11 @@
 //! A comparison for people, in 80 columns where the names of the policies allow it.
 
-use switchyard_experiment::comparison::{Compared, Comparison, NOTHING, Row};
-use switchyard_experiment::figure::FigureUnit;
-use switchyard_experiment::metric::ReleasedKey;
-use switchyard_experiment::teams::{Headings, TeamTable};
-use switchyard_experiment::text::aligned;
-use switchyard_setup::fleet::described;
+use switchyard_engine::comparison::{Compared, Comparison, NOTHING, Row};
+use switchyard_engine::figure::FigureUnit;
+use switchyard_engine::fleet::described;
+use switchyard_engine::metric::ReleasedKey;
+use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_format::aligned;
 
 use super::{WIDTH, column_width, teams, wrapped};
 

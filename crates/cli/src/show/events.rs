@@ -3,7 +3,7 @@
 use serde::Serialize;
 use switchyard_actions::events::sentence;
 use switchyard_actions::words::clock_millis;
-use switchyard_setup::scenario::event_kind;
+use switchyard_engine::scenario::event_kind;
 use switchyard_sim::{Record, World};
 
 use crate::failure::Failure;

@@ -1,8 +1,8 @@
 //! What failures, checkpoints and placements cost, as text, JSON and CSV cells.
 
 use serde_json::{Map, Value, json};
-use switchyard_experiment::text::{aligned, counted, grouped};
-use switchyard_experiment::trial::Trial;
+use switchyard_engine::trial::Trial;
+use switchyard_format::{aligned, counted, grouped};
 use switchyard_model::{Fleet, Price, Reliability, Repair, SimDuration, Tier, with_cost};
 use switchyard_scheduler::metrics::{AttemptGroup, Goodput, Resource};
 use switchyard_scheduler::{Conditions, Stopped};

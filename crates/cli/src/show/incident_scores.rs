@@ -1,7 +1,7 @@
 //! The scores of an answerer, beside those of the answerers that never look.
 
 use serde_json::{Value, json};
-use switchyard_experiment::text::counted;
+use switchyard_format::counted;
 use switchyard_incident::{Answer, Baseline, DEGENERATE_ABOVE, Incident, Score, baselines, best_constant};
 
 use crate::incident::Task;

@@ -1,8 +1,8 @@
 //! What is in a file, for people.
 
-use switchyard_experiment::text::counted;
+use switchyard_engine::fleet::AMPLE_MEMORY_MIB;
+use switchyard_format::counted;
 use switchyard_model::{FleetSpec, NamedResources, PodNode, PodRecord, SimDuration};
-use switchyard_setup::fleet::AMPLE_MEMORY_MIB;
 use switchyard_workload::openb::TableReport;
 use switchyard_workload::{Groups, Profile, Report, SlurmConf, Spread, Status, Workload};
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
-use switchyard_experiment::site_files::policy_of;
-use switchyard_experiment::text::counted;
+use switchyard_format::counted;
+use switchyard_inputs::site_files::policy_of;
 use switchyard_model::{SimTime, calendar};
 use switchyard_workload::SlurmConf;
 use switchyard_workload::downtime::{Downtime, Period, Table};

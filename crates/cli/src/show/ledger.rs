@@ -1,9 +1,9 @@
 //! Where the GPU-hours of a run went, as table rows and as JSON. A cluster without GPUs counts CPU-hours instead.
 
 use serde_json::{Map, Value, json};
+pub(crate) use switchyard_engine::notes::{percent, unit};
 use switchyard_model::{Fleet, Price};
 use switchyard_scheduler::metrics::{ResourceTime, UsageLedger};
-pub(crate) use switchyard_setup::notes::{percent, unit};
 
 /// The capacity, followed by each of its parts that isn't zero.
 pub(crate) fn rows(ledger: &UsageLedger, fleet: &Fleet, price: Option<Price>) -> Vec<(&'static str, String)> {

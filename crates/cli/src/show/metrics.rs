@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-use switchyard_experiment::trial::Trial;
+use switchyard_engine::trial::Trial;
 use switchyard_model::{Job, dollars};
 use switchyard_scheduler::metrics::{Definition, Metrics, Resource, Row, Unit};
 

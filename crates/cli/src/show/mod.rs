@@ -28,8 +28,8 @@ pub(crate) mod teams;
 
 use std::io::{self, ErrorKind, IsTerminal, Write};
 
-use switchyard_experiment::metric::{Metric, ReleasedKey};
-pub(crate) use switchyard_experiment::text::seconds;
+use switchyard_engine::metric::{Metric, ReleasedKey};
+pub(crate) use switchyard_format::seconds;
 use switchyard_model::JobId;
 
 use crate::failure::Failure;

@@ -1,12 +1,12 @@
 //! The pictures of a replay.
 
-use switchyard_experiment::chart::{Chart, gantt, sheet};
-use switchyard_experiment::replay::Replayed;
+use switchyard_engine::fleet::described;
+use switchyard_engine::replay::Replayed;
+use switchyard_engine::setting::Setting;
 use switchyard_model::SimTime;
+use switchyard_report::chart::{Chart, gantt, sheet};
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Curves, Series};
-use switchyard_setup::fleet::described;
-use switchyard_setup::setting::Setting;
 
 use crate::commands::replay::ReplayArgs;
 use crate::failure::Failure;

@@ -1,6 +1,6 @@
 //! The figures of pods on GPU nodes for people.
 
-use switchyard_experiment::text::counted;
+use switchyard_format::counted;
 use switchyard_scheduler::{PodEnd, PodReason, PodRun};
 
 use crate::commands::pods::{OrderArg, PodsArgs, Setting};

@@ -1,7 +1,7 @@
 //! Recorded waits next to replayed ones, as text.
 
-use switchyard_experiment::recorded::{Check, Row};
-use switchyard_experiment::text::{aligned, capital};
+use switchyard_engine::recorded::{Check, Row};
+use switchyard_format::{aligned, capital};
 
 use super::{WIDTH, wrapped};
 

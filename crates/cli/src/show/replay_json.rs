@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-use switchyard_experiment::metric::Meaning;
-use switchyard_experiment::recorded::Check;
-use switchyard_experiment::services;
-use switchyard_experiment::settings::Unused;
-use switchyard_experiment::trial::{MainMetrics, Trial};
+use switchyard_engine::metric::Meaning;
+use switchyard_engine::recorded::Check;
+use switchyard_engine::services;
+use switchyard_engine::setting::Setting;
+use switchyard_engine::trial::{MainMetrics, Trial};
 use switchyard_model::JobId;
 use switchyard_scheduler::{P95_RULE, Reason};
-use switchyard_setup::setting::Setting;
+use switchyard_settings::Unused;
 
 use super::metrics::{self, Figure};
 use crate::commands::replay::{Figures as Computed, ReplayArgs};

@@ -1,10 +1,10 @@
 //! The figures of a replay for people.
 
-use switchyard_experiment::metric::{Metric, ReleasedKey};
-use switchyard_experiment::teams::{Headings, TeamTable};
+use switchyard_engine::fleet::described;
+use switchyard_engine::metric::{Metric, ReleasedKey};
+use switchyard_engine::setting::Setting;
+use switchyard_engine::teams::{Headings, TeamTable};
 use switchyard_model::{JobId, SimDuration};
-use switchyard_setup::fleet::described;
-use switchyard_setup::setting::Setting;
 
 use super::{goodput, ledger, metrics, services, teams};
 use crate::commands::replay::{Figures, ReplayArgs};

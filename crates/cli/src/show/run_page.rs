@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_experiment::metric::{Meaning, Metric, ReleasedKey};
-use switchyard_experiment::settings::Unused;
-use switchyard_experiment::text::counted;
+use switchyard_actions::baseline::BaselineView;
+use switchyard_engine::metric::{Meaning, Metric, ReleasedKey};
+use switchyard_engine::run_source::conditions_of;
+use switchyard_format::counted;
 use switchyard_model::{Price, SimDuration};
-use switchyard_run::baseline::BaselineView;
-use switchyard_run::run_source::conditions_of;
+use switchyard_settings::Unused;
 use switchyard_sim::{Expected, Scenario, Violation, World};
 
 use super::{goodput, ledger, services};
@@ -67,7 +67,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
     let (all, counts) = (world.fleet().capacity(), world.counts());
     Figures {
         scenario: &scenario.name,
-        version: switchyard_experiment::VERSION,
+        version: switchyard_engine::VERSION,
         seed: scenario.seed,
         policy: &scenario.policy,
         policy_in_force: world.policy().name.to_string(),
@@ -161,7 +161,7 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
     let usage = world.ledger();
     let mut rows = vec![
         ("scenario", format!("{} (seed {})", figures.scenario, figures.seed)),
-        ("fleet", switchyard_setup::fleet::described(world.fleet())),
+        ("fleet", switchyard_engine::fleet::described(world.fleet())),
         ("control plane", counted(figures.replicas, "replica")),
         ("leader", figures.leader),
         ("policy", figures.policy.to_owned()),

@@ -1,10 +1,10 @@
 //! The results of inference services, as text and JSON.
 
 use serde_json::Value;
-use switchyard_experiment::cost::Cost;
-use switchyard_experiment::metric::Metric;
-use switchyard_experiment::services::{details, metrics, most_short};
-use switchyard_experiment::text::{aligned, counted};
+use switchyard_engine::cost::Cost;
+use switchyard_engine::metric::Metric;
+use switchyard_engine::services::{details, metrics, most_short};
+use switchyard_format::{aligned, counted};
 use switchyard_model::{Price, SimDuration, with_cost};
 use switchyard_scheduler::metrics::{ResourceTime, ServiceResult, Serving};
 

@@ -1,9 +1,9 @@
 //! Results per team, as text and as JSON.
 
 use serde::Serialize;
-use switchyard_experiment::teams::{TeamResult, TeamTable};
-use switchyard_experiment::text::aligned;
-use switchyard_experiment::trial::Trial;
+use switchyard_engine::teams::{TeamResult, TeamTable};
+use switchyard_engine::trial::Trial;
+use switchyard_format::aligned;
 use switchyard_model::JobId;
 
 use super::{WIDTH, column_width};

@@ -1,8 +1,7 @@
 //! What is varied: a parameter or a part, and its values.
 
-use switchyard_experiment::settings::values::split_items;
-use switchyard_experiment::settings::{FrontEnd, Setting, table};
-use switchyard_setup::list;
+use switchyard_settings::values::split_items;
+use switchyard_settings::{FrontEnd, Setting, list, table};
 
 /// A parameter and the values that are tried.
 #[derive(Clone, Debug, PartialEq, Eq)]

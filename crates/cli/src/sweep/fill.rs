@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use switchyard_experiment::text::counted;
+use switchyard_format::counted;
 
 use super::shard::Shard;
 use super::store::Store;
 use super::table;
 use crate::failure::Failure;
-use crate::pool;
-use crate::show::{self, progress::Runs};
-use crate::{interrupt, output};
+use crate::show::progress::Runs;
+use crate::show::{self};
+use crate::{interrupt, output, pool};
 
 pub(crate) struct Table<'a> {
     pub(crate) header: String,

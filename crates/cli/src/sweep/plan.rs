@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_experiment::metric::Metric;
-use switchyard_experiment::quotas::team_names;
-use switchyard_experiment::replicate::Replicate;
-use switchyard_experiment::settings::{Setting, table as settings};
-use switchyard_experiment::teams::TeamMetric;
-use switchyard_experiment::trial::Trial;
-use switchyard_experiment::{cost, csv, digest};
+use switchyard_engine::experiment::Experiment;
+use switchyard_engine::metric::Metric;
+use switchyard_engine::replicate::Replicate;
+use switchyard_engine::teams::TeamMetric;
+use switchyard_engine::trial::Trial;
+use switchyard_engine::{cost, digest};
 use switchyard_model::RunDigest;
+use switchyard_report::csv;
 use switchyard_scheduler::Conditions;
-use switchyard_setup::experiment::Experiment;
+use switchyard_settings::quotas::team_names;
+use switchyard_settings::{Setting, table as settings};
 
 use super::points::Point;
 use super::table;
@@ -239,7 +240,7 @@ impl<'a> Plan<'a> {
             switchyard_scheduler::PreemptBy::PartitionPriority => "partition",
         });
         let mut fields = vec![
-            switchyard_experiment::VERSION.to_owned(),
+            switchyard_engine::VERSION.to_owned(),
             workload_name(experiment, replicate),
             self.input_digest.clone(),
             number(replicate.seed().map(|seed| seed.to_string())),
@@ -309,6 +310,6 @@ fn workload_name(experiment: &Experiment<'_>, replicate: &Replicate) -> String {
 
 /// Always "CPUs" and "GPUs": this is part of the digest by which a stored table is continued.
 fn machines(fleet: &switchyard_model::Fleet) -> String {
-    let (nodes, all) = (switchyard_experiment::text::counted(fleet.nodes().len(), "node"), fleet.capacity());
+    let (nodes, all) = (switchyard_format::counted(fleet.nodes().len(), "node"), fleet.capacity());
     format!("{nodes}, {} CPUs, {} GPUs", all.cpus, all.gpus)
 }

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::form::Form;
-use switchyard_experiment::replay::has_teams;
-use switchyard_experiment::settings::{FrontEnd, Group, RunSpec, Setting, Variant, table};
-use switchyard_setup::setting::MachineOptions;
-use switchyard_setup::values::assign;
-use switchyard_setup::{Session, conf, policy};
+use switchyard_engine::policy;
+use switchyard_engine::replay::has_teams;
+use switchyard_engine::setting::MachineOptions;
+use switchyard_inputs::values::assign;
+use switchyard_inputs::{Session, conf};
+use switchyard_settings::job_changes::JobChanges;
+use switchyard_settings::{FrontEnd, Group, RunSpec, Setting, Variant, table};
 use switchyard_workload::{LimitModel, SlurmConf};
 
 use crate::commands::sweep::SweepArgs;
@@ -141,7 +142,7 @@ fn variant(
         return refuse!("the parameter {setting} is set more than once");
     }
     let form = args.input.form(flags);
-    let form = Form {
+    let form = JobChanges {
         load: varied.load.or(form.load),
         shake: varied.shake.or(form.shake),
         limits: varied.limits.unwrap_or(form.limits),

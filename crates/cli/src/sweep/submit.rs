@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use switchyard_experiment::text::quoted;
+use switchyard_format::quoted;
 
 use super::plan::Plan;
 use crate::commands::sweep::{Submit, SweepArgs};

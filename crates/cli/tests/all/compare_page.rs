@@ -9,12 +9,12 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
+use switchyard_actions::compare::{CompareState, Effect, Finished, Request, Runner, Stage, Subject};
 use switchyard_actions::intent::CompareIntent;
-use switchyard_experiment::metric::{Metric, ReleasedKey};
+use switchyard_engine::metric::{Metric, ReleasedKey};
+use switchyard_engine::run_source::{JobSource, RunSource};
+use switchyard_inputs::input_file::InputFile;
 use switchyard_model::FleetSpec;
-use switchyard_run::compare::{CompareState, Effect, Finished, Request, Runner, Stage, Subject};
-use switchyard_run::input_file::InputFile;
-use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::LimitModel::AsGiven;
 

@@ -4,10 +4,10 @@ use std::path::PathBuf;
 
 use serde_json::{Value, json};
 use switchyard_actions::intent::FleetChoice;
+use switchyard_engine::import::Import;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
-use switchyard_run::import::Import;
-use switchyard_run::input_file::InputFile;
-use switchyard_run::planner::Planner;
+use switchyard_view::planner::Planner;
 
 use crate::common::{figures, file, scratch, switchyard};
 

@@ -5,11 +5,11 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use serde_json::Value;
-use switchyard_experiment::settings::{FrontEnd, Group, Setting, table};
+use switchyard_engine::import::Import;
+use switchyard_engine::run_source::RunSource;
 use switchyard_link::{Files, Link, Origin, Writer};
-use switchyard_run::import::Import;
-use switchyard_run::planner::Planner;
-use switchyard_run::run_source::RunSource;
+use switchyard_settings::{FrontEnd, Group, Setting, table};
+use switchyard_view::planner::Planner;
 
 use crate::common::{Said, scratch};
 

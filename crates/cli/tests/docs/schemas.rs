@@ -174,6 +174,6 @@ fn the_references_name_every_key_and_word() {
 #[test]
 fn a_lab_may_name_its_schema() {
     let text = text_of("traces/labs/backfill.json").replacen('{', r#"{"$schema": "lab.schema.json","#, 1);
-    assert!(switchyard_run::import::is_lab(text.as_bytes()));
+    assert!(switchyard_engine::import::is_lab(text.as_bytes()));
     Lab::read(text.as_bytes()).unwrap();
 }

@@ -1,8 +1,8 @@
 //! `switchyard now --backtest`.
 
-use switchyard_experiment::site_files::SiteFiles;
 use switchyard_forecast::Question;
 use switchyard_forecast::backtest::Backtest;
+use switchyard_inputs::site_files::SiteFiles;
 use switchyard_model::SimTime;
 use switchyard_test_data::trace_path;
 use switchyard_workload::{ReadOptions, read};

@@ -1,8 +1,9 @@
 //! The `controls` attribute: what the reader can change, one control on each line.
 
-use switchyard_experiment::settings::{Setting, duration as durations, values::switch};
-use switchyard_experiment::text::capital;
+use switchyard_format::capital;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_settings::values::switch;
+use switchyard_settings::{Setting, duration as durations};
 
 use super::fields::{self, Field, duration, place, quoted};
 use super::{Description, FigureError};

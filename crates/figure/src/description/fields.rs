@@ -1,7 +1,7 @@
 //! The syntax that `jobs`, `events`, `settings` and `controls` share: lines of words and `key=value` pairs.
 
-use switchyard_experiment::settings::duration;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_settings::duration;
 
 use super::{FigureError, LONGEST};
 

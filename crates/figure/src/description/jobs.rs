@@ -1,7 +1,7 @@
 //! The `jobs` attribute: one job on each line, as in `at=5min nodes=2 runs=20min limit=30min`.
 
-use switchyard_experiment::settings::values::whole;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_settings::values::whole;
 use switchyard_sim::DetailedJob;
 
 use super::fields::{self, duration, place, quoted};

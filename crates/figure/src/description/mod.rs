@@ -8,8 +8,8 @@ mod jobs;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use switchyard_experiment::settings::values::whole;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_settings::values::whole;
 use switchyard_sim::Intervention;
 
 pub(crate) use self::controls::Variable;

@@ -1,7 +1,7 @@
 //! One value over time, next to its baseline: pending jobs, utilization, or a job's place in the queue.
 
 use switchyard_actions::words::{counted, counted_are, ordinal};
-use switchyard_experiment::text::capital;
+use switchyard_format::capital;
 use switchyard_model::JobId;
 use switchyard_sim::JobState;
 

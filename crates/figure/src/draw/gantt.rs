@@ -326,7 +326,7 @@ impl Chart<'_> {
         let (id, (other, name)) = (job.spec.id, self.scene.outlook.baseline.as_ref()?);
         let later = other.start(id).filter(|later| *later > job.started_at)?;
         let ghost = self.outline("baseline", id, &job.placement, later, job.spec.limit)?;
-        self.outline_label("baseline", id, ghost, &[&switchyard_experiment::text::capital(name), "Without"]);
+        self.outline_label("baseline", id, ghost, &[&switchyard_format::capital(name), "Without"]);
         let end = if job.state == JobState::Running { job.started_at + job.spec.limit } else { job.ended_at };
         let (tip, y, tags) = (self.x(end) + 6.0, ghost.center().y, tags(Color::Yours, id));
         if tip + 20.0 < ghost.left {

@@ -1,6 +1,6 @@
 //! What a Gantt chart says: when the reader's job starts, and what backfill or a shorter time limit would change.
 
-use switchyard_experiment::text::capital;
+use switchyard_format::capital;
 use switchyard_model::{JobId, Outcome, SimTime};
 use switchyard_sim::{JobRecord, JobState};
 

@@ -2,7 +2,7 @@
 
 use switchyard_actions::entry::word;
 use switchyard_actions::quorum::{Quorum, are_connected};
-use switchyard_experiment::text::capital;
+use switchyard_format::capital;
 use switchyard_model::ReplicaId;
 use switchyard_raft::{Payload, Role};
 use switchyard_sim::{Command, Endpoint, Entry, Flight, MessageKind, NodeState, Replica, World};

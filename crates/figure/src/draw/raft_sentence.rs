@@ -2,7 +2,7 @@
 
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::words::listed;
-use switchyard_experiment::text::capital;
+use switchyard_format::capital;
 use switchyard_model::{JobSpec, ReplicaId};
 use switchyard_raft::Role;
 use switchyard_sim::{Event, Replica};

@@ -1,7 +1,7 @@
 //! What authors write, and what they are told when it is wrong.
 
-use switchyard_experiment::settings::Setting;
 use switchyard_figure::{ControlStyle, Figure, Theme, figures_in, still};
+use switchyard_settings::Setting;
 
 use crate::{attributes, figure, labels, minute};
 

@@ -13,19 +13,18 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_experiment::site_files::{SiteFiles, dated};
+pub use calibration::{CalibratedRange, REQUIRED_FORECASTS};
+pub(crate) use calibration::{Calibration, Calibrator, MOMENTS, Progress};
+pub(crate) use job_log::JobLog;
+use job_log::LoggedJob;
+pub use score::{Guess, Sample, Score};
+use switchyard_inputs::site_files::{SiteFiles, dated};
 use switchyard_model::{Fleet, JobId, LocalClock, SimDuration, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_workload::{Report, Workload, fit_terms, fleet_for};
 
 use super::read::usual_policy;
 use super::{Forecaster, NowError, Question};
-use job_log::LoggedJob;
-
-pub use calibration::{CalibratedRange, REQUIRED_FORECASTS};
-pub(crate) use calibration::{Calibration, Calibrator, MOMENTS, Progress};
-pub(crate) use job_log::JobLog;
-pub use score::{Guess, Sample, Score};
 
 /// The naive guess looks at the waits of this many jobs that started last.
 const RECENT_STARTS: usize = 100;

@@ -9,16 +9,15 @@ pub mod tools;
 
 use std::sync::Arc;
 
+pub use library::Library;
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
+use switchyard_engine::run_source::RunSource;
 use switchyard_incident::{Answer, Component, Score};
+pub use switchyard_incident::{Case, Incident, Ticket};
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_run::run_source::RunSource;
 use switchyard_sim::World;
 
 use crate::lab::Effect;
-
-pub use library::Library;
-pub use switchyard_incident::{Case, Incident, Ticket};
 
 /// The replay begins so long before the fault.
 const LEAD_IN: SimDuration = SimDuration::from_secs(3);

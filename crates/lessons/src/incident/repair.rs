@@ -1,9 +1,9 @@
 //! The end of an incident: the visitor picks a repair, the cluster runs with it, and the terminal shows whether it worked.
 
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
+use switchyard_engine::run_source::RunSource;
 use switchyard_incident::Repairs;
 use switchyard_model::SimTime;
-use switchyard_run::run_source::RunSource;
 use switchyard_sim::World;
 
 use super::{Investigation, Replay};

@@ -5,9 +5,9 @@
 use std::sync::Arc;
 
 use serde::Deserialize;
-use switchyard_run::compare::Subject;
-use switchyard_run::compare::scoreboard::{Entry, METRICS, RIVALS, Score, Scorer, Scores};
-use switchyard_run::run_source::RunSource;
+use switchyard_actions::compare::Subject;
+use switchyard_actions::compare::scoreboard::{Entry, METRICS, RIVALS, Score, Scorer, Scores};
+use switchyard_engine::run_source::RunSource;
 use switchyard_scheduler::{CustomError, CustomScheduler as _, Script};
 use switchyard_sim::{Policies, WorkloadSource};
 

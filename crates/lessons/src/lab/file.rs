@@ -4,10 +4,10 @@ use serde::Deserialize;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::pace::{FASTEST, SLOWEST};
 use switchyard_actions::thing::Thing;
+use switchyard_engine::run_source::{JobSource, RunSource};
+use switchyard_engine::scenario_file::decode;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{RackId, SimDuration, SimTime};
-use switchyard_run::input_file::InputFile;
-use switchyard_run::run_source::{JobSource, RunSource};
-use switchyard_run::scenario_file::decode;
 use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
 use switchyard_workload::{ReadOptions, read};
 

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
-use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, World};
 
 use super::figure::{Facts, Figure};

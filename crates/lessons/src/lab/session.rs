@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_engine::run_source::RunSource;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, Intervention, World};
 
 use super::challenge::Task;

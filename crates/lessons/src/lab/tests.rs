@@ -206,7 +206,7 @@ fn the_documentation_has_every_figure() {
 #[test]
 fn a_mistake_is_told_with_its_place_and_remedy() {
     let play = |text: &str| {
-        assert!(switchyard_run::import::is_lab(text.as_bytes()));
+        assert!(switchyard_engine::import::is_lab(text.as_bytes()));
         let mut player = Player::new(Arc::new(Lab::read(text.as_bytes())?), None)?;
         [LabIntent::Answer(0), LabIntent::Press(0), LabIntent::Next, LabIntent::Next, LabIntent::Answer(1)]
             .iter()
@@ -234,7 +234,7 @@ fn a_mistake_is_told_with_its_place_and_remedy() {
         let said = play(&documented_lab().replace(old, new)).unwrap_err();
         assert!(said.starts_with(place) && said.contains(remedy), "{new}: {said}");
     }
-    assert!(!switchyard_run::import::is_lab(text_of("traces/scenarios/leader-lost.json").as_bytes()));
+    assert!(!switchyard_engine::import::is_lab(text_of("traces/scenarios/leader-lost.json").as_bytes()));
     assert!(LabList::path_of("../index").is_err());
 }
 
@@ -243,7 +243,7 @@ fn a_button_that_the_visitor_made_impossible_leaves_a_free_step_as_it_is() {
     let free = r#""id": "act", "run": {"speed": 1, "for": "1 min", "free": true}"#;
     let text = format!("\u{feff}{}", documented_lab().replace(r#""id": "act""#, free));
     let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert!(switchyard_run::import::is_lab(&utf16));
+    assert!(switchyard_engine::import::is_lab(&utf16));
     let mut page = Page::of(Arc::new(Lab::read(&utf16).unwrap()));
     page.press("Immediately").act(r#"{"crash_node":"n0"}"#);
     page.session.press(&LabIntent::Press(0), page.time.world()).unwrap();

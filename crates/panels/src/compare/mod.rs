@@ -6,17 +6,17 @@ mod table;
 #[cfg(test)]
 pub(crate) mod tests;
 
+use controls::{choice, controls_ui, dropdown};
 use egui::{Color32, Id, Label, ProgressBar, RichText, ScrollArea, Ui};
+use plot::{plot_ui, variant_button};
+use switchyard_actions::compare::{CompareView, Finished, Stage, curve_colours};
 use switchyard_actions::intent::{CompareIntent, Intent};
-use switchyard_run::compare::{CompareView, Finished, Stage, curve_colours};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{copy_button, muted, rule, small, strong};
-use controls::{choice, controls_ui, dropdown};
-use plot::{plot_ui, variant_button};
 
 /// From this width on, the curves stand beside the table.
 const WIDE: f32 = 900.0;

@@ -2,15 +2,15 @@
 #![allow(clippy::unwrap_used)]
 
 use egui::{Shape, Ui, UiBuilder, vec2};
+use egui_kittest::Harness;
+use egui_kittest::kittest::Queryable;
+use switchyard_actions::compare::{CompareState, Effect, Request, Runner, Subject};
 use switchyard_actions::intent::CompareIntent;
-use switchyard_run::compare::{CompareState, Effect, Request, Runner, Subject};
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::run_source::RunSource;
 use switchyard_sim::WorkloadSource;
 use switchyard_view::embed::Surroundings;
 
 use crate::{Outbox, SetUp, Theme};
-use egui_kittest::Harness;
-use egui_kittest::kittest::Queryable;
 
 /// The side panel's contents on a desktop and on a phone, each with the width of its window.
 pub(crate) const WIDTHS: [(f32, f32); 2] = [(556.0, 1_280.0), (336.0, 360.0)];

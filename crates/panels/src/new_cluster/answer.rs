@@ -2,7 +2,8 @@
 
 use egui::{Align, Align2, Pos2, Rect, RichText, Sense, Shape, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::{Intent, PlannerIntent};
-use switchyard_run::planner::{Answer, Bar, Curve, TeamChange};
+use switchyard_engine::what_if::Answer;
+use switchyard_view::planner::{Bar, Curve, TeamChange};
 
 use super::line;
 use super::what_if::chip_height;

@@ -6,7 +6,7 @@ use egui::{
     Sense, Stroke, StrokeKind, TextEdit, TextFormat, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_actions::intent::{Intent, PlannerIntent};
-use switchyard_run::planner::{Choice, Input, PlannerView, Row};
+use switchyard_view::planner::{Choice, Input, PlannerView, Row};
 
 use super::line;
 use super::teams::teams_ui;

@@ -8,7 +8,7 @@ mod what_if;
 
 use egui::{Align, Color32, Context, FontId, Frame, Id, Modal, Rect, Stroke, Ui, UiBuilder, pos2, vec2};
 use switchyard_actions::intent::{Intent, PlannerIntent};
-use switchyard_run::planner::PlannerView;
+use switchyard_view::planner::PlannerView;
 
 use crate::access::{Accessible, group};
 use crate::control::{

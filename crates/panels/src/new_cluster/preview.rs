@@ -5,7 +5,7 @@ use egui::text::LayoutJob;
 use egui::{
     Align2, Color32, FontId, Mesh, Rect, Sense, Stroke, StrokeKind, TextFormat, Ui, Vec2, pos2, vec2,
 };
-use switchyard_run::planner::{PlannerView, Preview};
+use switchyard_view::planner::{PlannerView, Preview};
 
 use crate::access::Accessible;
 use crate::control::take_bottom;

@@ -1,7 +1,7 @@
 //! The table of teams: a name, a quota and a borrowing limit in each row.
 
 use egui::{Align, FontId, Id, Rect, Ui, vec2};
-use switchyard_run::planner::TeamTable;
+use switchyard_view::planner::TeamTable;
 
 use super::fields::{control_height, note_ui, text_ui};
 use super::line;

@@ -5,7 +5,7 @@ use egui::{
     WidgetType, vec2,
 };
 use switchyard_actions::intent::{Intent, PlannerIntent};
-use switchyard_run::planner::{PlannerView, Preliminary, QuestionsView, Stage};
+use switchyard_view::planner::{PlannerView, Preliminary, QuestionsView, Stage};
 
 use super::answer::{answer_ui, extra_height};
 use super::fields::{choices_ui, control_height, text_ui};

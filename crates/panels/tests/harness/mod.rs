@@ -1,7 +1,9 @@
 //! The whole page on a small world, drawn without a browser; what is pressed is answered with intents.
 #![allow(dead_code, clippy::unwrap_used)]
 
+use egui_kittest::Harness;
 use switchyard_actions::accounts::Accounts;
+use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::{Intent, LaneOf, Tab};
 use switchyard_actions::pace::Pace;
 use switchyard_actions::queue::QueueFilter;
@@ -9,7 +11,6 @@ use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
 use switchyard_model::SimDuration;
 use switchyard_panels::{Drawn, Outbox, PageUi, PageView, SetUp, Stage, TabView, Theme};
-use switchyard_run::baseline::BaselineView;
 use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_terminal::Session;
 use switchyard_view::action_bar::ActionBarView;
@@ -24,8 +25,6 @@ use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::tape::TapeView;
-
-use egui_kittest::Harness;
 
 /// A desktop, a low window and a phone.
 pub(crate) const SIZES: [(f32, f32); 3] = [(1_280.0, 720.0), (800.0, 450.0), (390.0, 844.0)];

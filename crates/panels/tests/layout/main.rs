@@ -11,19 +11,18 @@ mod replay_check;
 
 use std::sync::Arc;
 
+use check::assert_laid_out;
+use harness::{Open, finished, pass, screen, until_entries};
+use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_actions::intent::{Intent, LaneOf, Tab};
 use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::resolve::{Action, Situation, resolve};
-use switchyard_actions::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::Timeline;
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_model::{NodeId, RackId, ReplicaId};
-use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, Sabotage, World};
-
-use check::assert_laid_out;
-use harness::{Open, finished, pass, screen, until_entries};
 
 fn first_screen() -> World {
     let mut world = RunSource::yard(None, FIRST_SEED).world().unwrap();

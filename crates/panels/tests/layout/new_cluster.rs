@@ -1,10 +1,10 @@
 //! The New cluster form, with each kind of answer and with a problem.
 
 use egui_kittest::Harness;
+use switchyard_engine::import::Import;
+use switchyard_engine::run_source::RunSource;
 use switchyard_panels::{Outbox, SetUp, Theme, new_cluster_ui};
-use switchyard_run::import::Import;
-use switchyard_run::planner::{Planner, PlannerView, Preliminary, answer};
-use switchyard_run::run_source::RunSource;
+use switchyard_view::planner::{Planner, PlannerView, Preliminary, answer};
 
 use crate::check::{SIZES, text_defects};
 

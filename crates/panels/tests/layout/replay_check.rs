@@ -2,12 +2,12 @@
 
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
+use switchyard_actions::compare::{Checker, Subject};
 use switchyard_actions::intent::{CheckIntent, FleetChoice};
+use switchyard_engine::import::Import;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
 use switchyard_panels::{Outbox, SetUp, Theme, replay_check_ui};
-use switchyard_run::compare::{Checker, Subject};
-use switchyard_run::import::Import;
-use switchyard_run::input_file::InputFile;
 use switchyard_view::replay_check::{CheckState, CheckView};
 
 use crate::check::{SIZES, text_defects};

@@ -4,12 +4,13 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use serde_json::Value;
-use switchyard_experiment::settings::{FrontEnd, RunSpec, values};
+use switchyard_engine::scenario;
+use switchyard_engine::scenario::Prepared;
+use switchyard_engine::setting::{Customize, prepare};
+use switchyard_inputs::Error as SetupError;
+use switchyard_inputs::options::OverrunArg;
 use switchyard_model::{Fleet, SimTime};
-use switchyard_setup::Error as SetupError;
-use switchyard_setup::options::OverrunArg;
-use switchyard_setup::scenario::{self, Prepared};
-use switchyard_setup::setting::{Customize, prepare};
+use switchyard_settings::{FrontEnd, RunSpec, values};
 use switchyard_sim::{Environment, Scenario, WorkloadSource, World};
 
 use super::Cluster;

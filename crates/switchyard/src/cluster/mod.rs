@@ -7,10 +7,11 @@ use std::fmt;
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_experiment::settings::duration;
+use switchyard_engine::scenario;
+use switchyard_inputs::{Error as SetupError, StopCheck};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::{CustomError, ReplayError};
-use switchyard_setup::{Error as SetupError, StopCheck, scenario};
+use switchyard_settings::duration;
 use switchyard_sim::{Command, World};
 
 use crate::Error;

@@ -1,10 +1,10 @@
 //! The caption before anything has been done: it says what the page is.
 
-use switchyard_actions::cluster_plan::LLAMA3_NODES;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::RACKS_PER_POD;
 use switchyard_actions::words::{counted, counted_are, node_name, unit};
 use switchyard_model::{NodeId, Reliability};
+use switchyard_settings::cluster_plan::LLAMA3_NODES;
 use switchyard_sim::World;
 
 use super::caption::{Caption, Offer, Topic};

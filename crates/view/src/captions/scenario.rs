@@ -1,8 +1,8 @@
 //! The caption of a scenario file.
 
+use switchyard_actions::baseline::visitor_acts;
 use switchyard_actions::words::clock;
-use switchyard_run::baseline::visitor_acts;
-use switchyard_run::scenario_file::end;
+use switchyard_engine::scenario_file::end;
 use switchyard_sim::{Scenario, World};
 
 use crate::captions::{Caption, Topic};

@@ -1,11 +1,11 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
+use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::kubernetes;
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::words::{capitalised, counted, grouped, unit};
 use switchyard_model::{JobId, SimTime};
-use switchyard_run::baseline::BaselineView;
 use switchyard_sim::World;
 
 use super::caption::{Caption, Cost, Offer, Tone, Topic};

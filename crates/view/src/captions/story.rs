@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use switchyard_actions::baseline::{BaselineView, split_last_act, visitor_acts};
 use switchyard_actions::events::sentence;
 use switchyard_actions::fault_display;
 use switchyard_actions::inference::name_model_replicas;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::words::{capitalised, counted};
+use switchyard_engine::scenario_file::attribute;
 use switchyard_model::{NodeId, ReplicaId, SimDuration, SimTime};
-use switchyard_run::baseline::{BaselineView, split_last_act, visitor_acts};
-use switchyard_run::scenario_file::attribute;
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 

@@ -4,14 +4,14 @@
 use std::sync::Arc;
 
 use glam::Vec2;
+use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::resolve::{Action, Situation, resolve, usual_side};
-use switchyard_actions::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_actions::testing::{job, pass, scenario, world};
 use switchyard_actions::thing::Thing;
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
-use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, Endpoint, Sabotage, World};
 
 use super::glossary::{Tour, about_detail};

@@ -1,8 +1,8 @@
 //! The charts of the page as one SVG document, in colours for paper.
 
-use switchyard_experiment::chart::axis::{Clock, tick, ticks};
-use switchyard_experiment::chart::svg::{document, line, text};
-use switchyard_experiment::chart::theme::{FAINT, INK, LINE, curve};
+use switchyard_report::chart::axis::{Clock, tick, ticks};
+use switchyard_report::chart::svg::{document, line, text};
+use switchyard_report::chart::theme::{FAINT, INK, LINE, curve};
 
 use crate::charts::{Chart, ChartsView, Shows, TimeMark};
 

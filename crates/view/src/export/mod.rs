@@ -3,13 +3,13 @@
 mod charts;
 mod tables;
 
+use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::intent::File;
 use switchyard_actions::words::{clock, day};
-use switchyard_experiment::text::{quoted, seconds};
+use switchyard_engine::import::jobs_file;
+use switchyard_engine::run_source::{JobSource, RunSource};
+use switchyard_format::{quoted, seconds};
 use switchyard_model::SimTime;
-use switchyard_run::baseline::BaselineView;
-use switchyard_run::import::jobs_file;
-use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_sim::{Scenario, WorkloadSource, World};
 
 use crate::charts::ChartsView;

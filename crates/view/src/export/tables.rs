@@ -1,11 +1,11 @@
 //! A world's schedule and figures as CSV, by the writers of the command line.
 
 use switchyard_actions::inference::is_scaled_down;
-use switchyard_experiment::cost::PRICE_KEY;
-use switchyard_experiment::csv;
-use switchyard_experiment::figure::usual_slowdown;
-use switchyard_experiment::trial::Trial;
+use switchyard_engine::cost::PRICE_KEY;
+use switchyard_engine::trial::Trial;
+use switchyard_inputs::options::usual_slowdown;
 use switchyard_model::{Outcome, SimTime};
+use switchyard_report::csv;
 use switchyard_scheduler::metrics::{Resource, TimeStats, UsageLedger};
 use switchyard_scheduler::{Run, Span, Summary, SummaryOptions};
 use switchyard_sim::{JobState, WorkloadSource, World};

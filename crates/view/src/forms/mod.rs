@@ -3,13 +3,12 @@
 mod job;
 mod reservation;
 
-use switchyard_actions::intent::Intent;
-use switchyard_experiment::settings::duration::parse_time_limit;
-use switchyard_model::SimDuration;
-use switchyard_sim::World;
-
 pub use job::{JobDraft, JobForm, JobProblems, ProfileChoice, SizeUnit};
 pub use reservation::{ReservationDraft, ReservationForm, ReservationProblems};
+use switchyard_actions::intent::Intent;
+use switchyard_model::SimDuration;
+use switchyard_settings::duration::parse_time_limit;
+use switchyard_sim::World;
 
 /// Which form is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

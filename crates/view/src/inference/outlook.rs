@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use switchyard_engine::run_source::conditions_of;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_run::run_source::conditions_of;
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_scheduler::metrics::{Serving, Window};
 use switchyard_scheduler::queues::Queues;

@@ -2,15 +2,15 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::accounts::INFERENCE;
-use switchyard_actions::cluster_plan::ClusterPlan;
 use switchyard_actions::events::{EventFilter, EventsView};
 use switchyard_actions::testing::{job, pass, scenario};
 use switchyard_actions::thing::Thing;
+use switchyard_engine::given::Given;
+use switchyard_engine::run_source::RunSource;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{FleetSpec, JobId, NodeId, Resources};
 use switchyard_queues::Queues;
-use switchyard_run::input_file::InputFile;
-use switchyard_run::planner::Given;
-use switchyard_run::run_source::RunSource;
+use switchyard_settings::cluster_plan::ClusterPlan;
 use switchyard_sim::{Command, Endpoint, Scenario};
 
 use super::*;

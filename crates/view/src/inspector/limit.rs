@@ -2,8 +2,8 @@
 
 use switchyard_actions::intent::Intent;
 use switchyard_actions::thing::Thing;
-use switchyard_experiment::settings::duration::parse_time_limit;
 use switchyard_model::{JobId, SimDuration};
+use switchyard_settings::duration::parse_time_limit;
 use switchyard_sim::{JobState, Op, Order, World};
 
 /// The minutes that the buttons beside the field go through.
@@ -84,10 +84,10 @@ fn parse(text: &str) -> Option<SimDuration> {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use switchyard_actions::testing::{pass, world};
     use switchyard_sim::Command;
 
     use super::*;
-    use switchyard_actions::testing::{pass, world};
 
     #[test]
     fn the_field_takes_minutes_warns_before_a_stop_and_shows_what_was_asked() {

@@ -2,8 +2,8 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_actions::resolve::{Action, Situation, resolve};
-use switchyard_actions::sizes::FIRST_MOMENT;
-use switchyard_run::run_source::RunSource;
+use switchyard_engine::run_source::RunSource;
+use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_sim::JobState;
 
 use super::*;

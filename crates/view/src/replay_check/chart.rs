@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use switchyard_actions::words::counted;
-use switchyard_experiment::chart::axis::{Clock, tick, ticks};
-use switchyard_experiment::recorded::{Check, Row, Stop, TOLERANCE, signed_percent};
-use switchyard_experiment::text::rounded;
+use switchyard_engine::recorded::{Check, Row, Stop, TOLERANCE, signed_percent};
+use switchyard_format::rounded;
 use switchyard_model::{SimTime, calendar};
+use switchyard_report::chart::axis::{Clock, tick, ticks};
 
 const DAY_SECS: f64 = 86_400.0;
 

@@ -7,15 +7,14 @@ mod tests;
 
 use std::sync::Arc;
 
-use switchyard_actions::policy::policy_title;
-use switchyard_actions::words::counted;
-use switchyard_run::compare::Checked;
-use switchyard_run::import::SizeQuestion;
-use switchyard_run::run_source::RunSource;
-
 pub use chart::{Chart, Miss, Outage, Period};
 pub use state::{CheckState, Effect};
-pub use switchyard_experiment::recorded::{Calibrated, Fit, Gap, Missing, Row, Verdict};
+use switchyard_actions::compare::Checked;
+use switchyard_actions::policy::policy_title;
+use switchyard_actions::words::counted;
+use switchyard_engine::import::SizeQuestion;
+pub use switchyard_engine::recorded::{Calibrated, Fit, Gap, Missing, Row, Verdict};
+use switchyard_engine::run_source::RunSource;
 
 #[derive(Clone, Debug)]
 pub struct CheckView {
@@ -94,7 +93,7 @@ impl Results {
         let check = &checked.check;
         let guessed = if check.is_guess { "a guessed cluster of " } else { "" };
         let scheduler = match &*source.scenario.policy {
-            switchyard_experiment::site_files::OF_CONF => "your slurm.conf",
+            switchyard_settings::OF_CONF => "your slurm.conf",
             name => policy_title(name),
         };
         Results {

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::compare::{Checked, Subject};
 use switchyard_actions::intent::CheckIntent;
 use switchyard_actions::words::moment;
+use switchyard_engine::import::SizeQuestion;
+use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_model::SimTime;
-use switchyard_run::compare::{Checked, Subject};
-use switchyard_run::import::SizeQuestion;
-use switchyard_run::run_source::{CalibrationChoice, RunSource};
 use switchyard_workload::LimitModel;
 
 use super::{Calibrated, CheckView, Results};

@@ -1,11 +1,11 @@
 //! The replay check on a history whose waits can be worked out on paper.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+use switchyard_actions::compare::{Checker, Subject};
 use switchyard_actions::intent::{CheckIntent, FleetChoice};
+use switchyard_engine::import::Import;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_run::compare::{Checker, Subject};
-use switchyard_run::import::Import;
-use switchyard_run::input_file::InputFile;
 use switchyard_sim::JobState;
 
 use super::*;

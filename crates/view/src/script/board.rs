@@ -1,10 +1,10 @@
 //! What the Scheduler view shows, as the JSON that `web/shell/script/main.mjs` describes.
 
 use serde_json::{Value, json};
+use switchyard_actions::compare::scoreboard::{BASELINE, METRICS, RIVALS, Score};
 use switchyard_actions::words::counted;
-use switchyard_experiment::metric::Metric;
+use switchyard_engine::metric::Metric;
 use switchyard_lessons::lab::Challenge;
-use switchyard_run::compare::scoreboard::{BASELINE, METRICS, RIVALS, Score};
 use switchyard_scheduler::Script;
 use switchyard_scheduler::metrics::Better;
 

@@ -1,12 +1,12 @@
 //! The headline about a script: what it does to the waits, or why it didn't run.
 
+use switchyard_actions::compare::scoreboard::{BASELINE, RIVALS, Scores};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::policy::{policy_title, policy_wanted};
 use switchyard_actions::queue::score_text;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
-use switchyard_experiment::text::{amount, rounded};
-use switchyard_run::compare::scoreboard::{BASELINE, RIVALS, Scores};
+use switchyard_format::{amount, rounded};
 use switchyard_sim::{Command, World};
 
 use super::{Failure, Purpose, ScriptState, Stage};

@@ -1,11 +1,11 @@
 //! Drives the Scheduler view on a real world, with a worker that answers at once.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_actions::compare::Subject;
+use switchyard_actions::compare::scoreboard::Scorer;
 use switchyard_actions::testing::pass;
+use switchyard_engine::run_source::JobSource;
 use switchyard_model::JobId;
-use switchyard_run::compare::Subject;
-use switchyard_run::compare::scoreboard::Scorer;
-use switchyard_run::run_source::JobSource;
 
 use super::*;
 use crate::layout::labels::labels;

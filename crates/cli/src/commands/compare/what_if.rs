@@ -3,28 +3,27 @@
 use std::sync::Arc;
 
 use serde::Serialize;
-use switchyard_experiment::comparison::Comparison;
-use switchyard_experiment::replay::has_teams;
-use switchyard_experiment::report;
-use switchyard_experiment::settings::{Group, RunSpec, Setting, Unused};
-use switchyard_experiment::site_files::{fit, give_rights, policy_of, shift_downtime};
-use switchyard_experiment::what_if::{Answer, Change, Cluster, Jobs, Question, Recorded, Study};
+use switchyard_engine::comparison::Comparison;
+use switchyard_engine::experiment::replicate;
+use switchyard_engine::replay::has_teams;
+use switchyard_engine::setting::MachineOptions;
+use switchyard_engine::what_if::{Answer, Change, Cluster, Jobs, Question, Recorded, Study};
+use switchyard_engine::{conditions, policy, site, unused};
+use switchyard_inputs::Session;
+use switchyard_inputs::options::OverrunArg;
+use switchyard_inputs::site_files::{fit, give_rights, policy_of, shift_downtime};
+use switchyard_inputs::values::parse_value;
+use switchyard_report::report;
 use switchyard_scheduler::Policy;
-use switchyard_setup::experiment::replicate;
-use switchyard_setup::options::OverrunArg;
-use switchyard_setup::setting::MachineOptions;
-use switchyard_setup::values::parse_value;
-use switchyard_setup::{Session, conditions, policy, site, unused};
+use switchyard_settings::{Group, RunSpec, Setting, Unused};
 use switchyard_workload::{Recipe, Workload};
 
 use super::{CompareArgs, what_if_report};
 use crate::exit::Exit;
 use crate::failure::{Failure, refuse};
-use crate::output;
-use crate::pool;
-use crate::show;
 use crate::show::progress::Runs;
 use crate::show::{compare_json, compare_table};
+use crate::{output, pool, show};
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "What if")]

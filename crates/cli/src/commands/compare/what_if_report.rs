@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::comparison::Design;
-use switchyard_experiment::replay::{has_teams, replay_under};
-use switchyard_experiment::replicate::Replicate;
-use switchyard_experiment::trial::Trial;
-use switchyard_experiment::what_if::{Cluster, Jobs, Study};
+use switchyard_engine::comparison::Design;
+use switchyard_engine::experiment::replicate;
+use switchyard_engine::experiment::trial::Wanted;
+use switchyard_engine::replay::{has_teams, replay_under};
+use switchyard_engine::replicate::Replicate;
+use switchyard_engine::trial::Trial;
+use switchyard_engine::what_if::{Cluster, Jobs, Study};
 use switchyard_scheduler::metrics::{MetricsOptions, SizeOf};
 use switchyard_scheduler::{Policy, ReplayOptions};
-use switchyard_setup::experiment::replicate;
-use switchyard_setup::experiment::trial::Wanted;
 use switchyard_workload::{LimitModel, Recipe, Workload};
 
 use super::CompareArgs;

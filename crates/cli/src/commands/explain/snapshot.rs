@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use serde_json::json;
+use switchyard_engine::snapshot;
+use switchyard_engine::snapshot::json as now_json;
 use switchyard_forecast::{Answer, Forecaster, LIMIT_BASED_START, LiveCluster, NO_NEW_JOBS, Question, Row};
-use switchyard_setup::snapshot;
-use switchyard_setup::snapshot::json as now_json;
 
 use super::ExplainArgs;
 use crate::failure::{Failure, refuse};

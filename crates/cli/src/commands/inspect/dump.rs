@@ -31,7 +31,7 @@ pub(super) fn page(name: &str, input: Box<dyn BufRead + '_>, as_json: bool) -> R
         ("schedulers", if schedulers.is_empty() { "none".to_owned() } else { schedulers.join(", ") }),
     ]);
     let mut parts = vec![head, resources(&summary)];
-    parts.extend(notes.iter().map(|note| show::wrapped(&switchyard_experiment::text::capital(note))));
+    parts.extend(notes.iter().map(|note| show::wrapped(&switchyard_format::capital(note))));
     parts.push(show::wrapped("Pass this file to `switchyard now` for a forecast, or to `switchyard compare` to compare schedulers."));
     Ok(parts.join("\n\n"))
 }

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use clap::value_parser;
 use serde_json::{Value, json};
-use switchyard_experiment::text::{counted, grouped};
 use switchyard_fabric::{Collective, Hardware, Limit, LlmRun, Measurement, format_bytes, parse_bytes};
+use switchyard_format::{counted, grouped};
 
 use crate::failure::Failure;
 use crate::show;

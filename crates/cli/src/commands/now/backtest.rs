@@ -3,14 +3,14 @@
 use std::path::Path;
 
 use serde_json::json;
-use switchyard_experiment::site_files::SiteFiles;
-use switchyard_experiment::text::counted;
+use switchyard_engine::snapshot::given_conf;
+use switchyard_engine::snapshot::json::calibrated;
 use switchyard_forecast::backtest::{Backtest, Sample, Score};
 use switchyard_forecast::{NO_NEW_JOBS, Question, REQUIRED_FORECASTS};
+use switchyard_format::counted;
+use switchyard_inputs::load;
+use switchyard_inputs::site_files::SiteFiles;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_setup::load;
-use switchyard_setup::snapshot::given_conf;
-use switchyard_setup::snapshot::json::calibrated;
 use switchyard_workload::{ReadOptions, read_from, text_of};
 
 use super::NowArgs;
@@ -149,7 +149,7 @@ impl Results<'_> {
         };
         let scores = Score::of(&self.samples);
         show::json(&json!({
-            "version": switchyard_experiment::VERSION,
+            "version": switchyard_engine::VERSION,
             "history": self.backtest.history().name,
             "policy": self.backtest.policy().name,
             "moments": self.moments,

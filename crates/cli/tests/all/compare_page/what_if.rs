@@ -1,8 +1,9 @@
 //! The New cluster form and the command line that it offers give the same answer, to the last digit.
 
-use switchyard_experiment::recorded::{Check, Fit, Missing};
-use switchyard_run::import::Import;
-use switchyard_run::planner::{Answer, Planner, answer};
+use switchyard_engine::import::Import;
+use switchyard_engine::recorded::{Check, Fit, Missing};
+use switchyard_engine::what_if::Answer;
+use switchyard_view::planner::{Planner, answer};
 
 use super::*;
 

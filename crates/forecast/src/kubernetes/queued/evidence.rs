@@ -1,7 +1,7 @@
 //! Checks the model against what Kueue, Volcano or KAI reported about each job, and names what the model leaves out.
 
 use serde_json::Value;
-use switchyard_experiment::text::listed;
+use switchyard_format::listed;
 use switchyard_model::{JobId, SimTime};
 use switchyard_queues::{Kind, StepKind};
 use switchyard_workload::kubernetes::{QueuedJob, dump_command};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_experiment::text::listed;
+use switchyard_format::listed;
 use switchyard_kube::HOST_PORT_PREFIX;
 use switchyard_model::JobId;
 use switchyard_queues::{Kind, Step, StepKind};

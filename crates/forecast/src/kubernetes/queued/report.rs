@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_experiment::text::listed;
-use switchyard_experiment::trial::QueueNotes;
+use switchyard_format::listed;
 use switchyard_model::{JobId, Price, SimTime, dollars, with_cost};
 use switchyard_queues::{Cause, Kind, PodKey, QueueStatus, Step};
 use switchyard_workload::kubernetes::QueuedJob;
@@ -243,8 +242,8 @@ impl QueuedCluster<'_> {
                 summary += &now.why_nothing_is_reclaimed();
             }
             let translated_from = Some(self.kind()).filter(|own| *own != kind);
-            if let Some(note) =
-                (QueueNotes { translated_from, ..QueueNotes::default() }).translation(kind.project())
+            if let Some(note) = translated_from
+                .map(|original| switchyard_settings::quotas::translation_note(original, kind.project()))
             {
                 summary += &format!(" {note}");
             }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_experiment::text::{NAMED, listed};
+use switchyard_format::{NAMED, listed};
 use switchyard_model::{JobId, JobSpec, SimTime};
 use switchyard_queues::kai::Portion;
 use switchyard_queues::{StepKind, Verdict};
@@ -71,7 +71,7 @@ impl QueuedCluster<'_> {
                 }
                 (_, []) => {
                     let millicores: f64 = job.pods.iter().map(|pod| pod.spec.requests.cpu_milli as f64).sum();
-                    switchyard_experiment::text::counted(millicores / 1000.0, "CPU")
+                    switchyard_format::counted(millicores / 1000.0, "CPU")
                 }
             };
         Some(if *lacks_deadline || spec.limit >= UNLIMITED {
@@ -114,7 +114,7 @@ impl QueuedCluster<'_> {
         let at_once = self.loop_clause(&self.pods.assessment.eviction_loop);
         let later = || findings.runs.iter().find_map(|run| self.loop_clause(&run.eviction_loop));
         let looping = match at_once {
-            Some(clause) => Some(switchyard_experiment::text::capital(&clause) + "."),
+            Some(clause) => Some(switchyard_format::capital(&clause) + "."),
             None => {
                 later().map(|clause| format!("Later on, in at least one of the forecast's runs, {clause}."))
             }

@@ -1,0 +1,252 @@
+//! The difference between the two courses, in words.
+
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+use switchyard_model::{Fleet, JobId, Names, Price, SimDuration, SimTime};
+use switchyard_sim::{Command, Intervention};
+
+use super::{Course, Difference};
+use crate::baseline::tally_rows;
+use crate::commands::describe_command;
+use crate::mark::Mark;
+use crate::words::{capitalised, counted, counted_are, grouped, node_name, span, unit};
+
+/// A line of the table.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    pub name: String,
+    /// Its definition.
+    pub about: &'static str,
+    pub shown: String,
+    pub other: String,
+}
+
+/// The course that the scene shows beside the other one. Usually the other one is the baseline.
+#[derive(Clone, Debug, PartialEq)]
+pub struct BaselineView {
+    /// What the other course is called: "with backfill".
+    pub label: String,
+    /// Whether the scene shows the baseline.
+    pub swapped: bool,
+    /// The moment of the act.
+    pub since: SimTime,
+    pub headline: String,
+    /// Named as `switchyard run --baseline` prints them; the page uses [`BaselineView::page_rows`].
+    pub rows: Vec<Row>,
+    /// Who gains and who loses.
+    pub winners: String,
+    /// All in one sentence.
+    pub sentence: String,
+    /// Whether the mean waits are a minute or more apart.
+    pub telling: bool,
+    /// Jobs that wait in the scene and have started in the other course, with their starts.
+    pub started_there: Vec<(JobId, SimTime)>,
+    pub difference: Arc<Difference>,
+}
+
+impl BaselineView {
+    /// The same view with this price in its rows of GPU-hours.
+    #[must_use]
+    pub fn priced(mut self, price: Option<Price>) -> Self {
+        let [shown, other] = self.courses();
+        for priced in tally_rows(&shown.tally, Some(&other.tally), price) {
+            if let Some(row) = self.rows.iter_mut().find(|row| row.name == priced.name) {
+                *row = priced;
+            }
+        }
+        self
+    }
+
+    /// Words the difference that `act` has made.
+    pub fn of(
+        fleet: &Fleet,
+        job_names: &Names,
+        act: &[Intervention],
+        difference: Arc<Difference>,
+        swapped: bool,
+    ) -> Self {
+        let mut names = match [&difference.with, &difference.without].map(|course| &course.scheduler) {
+            [with, without] if with == without => act_name(fleet, act),
+            systems => systems.map(|scheduler| format!("with {scheduler}")),
+        };
+        names.rotate_left(swapped.into());
+        let [name, label] = names;
+        let [shown, other] = courses(&difference, swapped);
+        let row = |name: &str, about, value: fn(&Course) -> String| Row {
+            name: name.to_owned(),
+            about,
+            shown: value(shown),
+            other: value(other),
+        };
+        let mut rows = vec![
+            row("jobs wait", "Jobs that have been submitted and are not running.", |course| {
+                grouped(course.waiting.into())
+            }),
+            row("jobs run", "Jobs that have started and not yet ended.", |course| {
+                grouped(course.running.into())
+            }),
+            row(
+                &format!("mean idle {}s", unit(fleet)),
+                "The average since your last change, including nodes that are down.",
+                |course| grouped(course.idle.into()),
+            ),
+            row(
+                "mean wait",
+                "Time spent pending since your last change, averaged over the jobs that were pending then or arrived later. Earlier wait time is not counted.",
+                |course| rounded(course.mean_wait),
+            ),
+        ];
+        let mut sentence = if rows.iter().all(|row| row.shown == row.other) {
+            format!("{}, the queue would be the same so far.", capitalised(&label))
+        } else {
+            let instead = |row: &Row| match row.shown == row.other {
+                true => "either way".to_owned(),
+                false => format!("instead of {}", row.other),
+            };
+            format!(
+                "{}, {} {}. On average, {} sat idle {}, and the mean wait since the change is {} {}.",
+                capitalised(&name),
+                wait(shown.waiting),
+                instead(&rows[0]),
+                counted(shown.idle.into(), unit(fleet)),
+                instead(&rows[2]),
+                rows[3].shown,
+                instead(&rows[3]),
+            )
+        };
+        for (course, name) in
+            [(shown, &name), (other, &label)].into_iter().filter(|(course, _)| course.own_jobs > 0)
+        {
+            sentence += &format!(
+                " The mean excludes {} that the cluster accepted only in the run {name}.",
+                counted(course.own_jobs.into(), "job")
+            );
+        }
+        let tally = tally_rows(&shown.tally, Some(&other.tally), None);
+        rows.extend(tally.into_iter().take(3).filter(|row| row.shown != "0" || row.other != "0"));
+        if shown.failed + other.failed > 0 {
+            rows.push(row("failed jobs", "Jobs that have failed since the start of the run.", |course| {
+                grouped(course.failed)
+            }));
+        }
+        let headline = if shown.waiting == other.waiting {
+            format!("{}, the same as {label}.", wait(shown.waiting))
+        } else {
+            format!("{}. {}, it would be {}.", wait(shown.waiting), capitalised(&label), rows[0].other)
+        };
+        BaselineView {
+            headline,
+            winners: winners(shown, other, job_names),
+            telling: shown.mean_wait.as_micros().abs_diff(other.mean_wait.as_micros()) >= 60_000_000,
+            started_there: other.started.clone(),
+            since: difference.since,
+            label,
+            swapped,
+            rows,
+            sentence,
+            difference,
+        }
+    }
+
+    /// The table with the page's labels.
+    pub fn page_rows(&self) -> Vec<Row> {
+        let label = |name: &str| match name {
+            "jobs wait" => "Pending jobs".to_owned(),
+            "jobs run" => "Running jobs".to_owned(),
+            "mean wait" => "Mean wait since the change".to_owned(),
+            other => capitalised(other),
+        };
+        self.rows.iter().map(|row| Row { name: label(&row.name), ..row.clone() }).collect()
+    }
+
+    /// For `switchyard_state()` and `switchyard run --baseline --json`.
+    pub fn json(&self) -> Value {
+        let course = |course: &Course| {
+            json!({
+                "waiting": course.waiting,
+                "running": course.running,
+                "idle": course.idle,
+                "failed": course.failed,
+                "mean_wait_micros": course.mean_wait,
+                "wasted_gpu_s": course.tally.wasted,
+                "drained_gpu_s": course.tally.drained,
+                "healthy_jobs_hurt": course.tally.healthy_jobs_hurt.len(),
+                "digest": course.digest,
+            })
+        };
+        json!({
+            "since_micros": self.since,
+            "at_micros": self.difference.at,
+            "swapped": self.swapped,
+            "sentence": self.sentence,
+            "with": course(&self.difference.with),
+            "without": course(&self.difference.without),
+        })
+    }
+
+    /// The course in the scene, and the other one.
+    pub fn courses(&self) -> [&Course; 2] {
+        courses(&self.difference, self.swapped)
+    }
+}
+
+const fn courses(Difference { with, without, .. }: &Difference, swapped: bool) -> [&Course; 2] {
+    if swapped { [without, with] } else { [with, without] }
+}
+
+/// What the course with an act is called, and the one without it.
+pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
+    let with = |what: &str| [format!("with {what}"), format!("without {what}")];
+    let power = |host: String, states: [&str; 2]| states.map(|state| format!("with {host} {state}"));
+    let commands: Vec<_> = act.iter().map(|one| &one.command).collect();
+    let all = |mark| {
+        commands.iter().all(|command| describe_command(fleet, &Names::default(), command).mark == mark)
+    };
+    match commands[..] {
+        [Command::SetBackfill(true)] => with("backfill"),
+        [Command::SetBackfill(false)] => ["without backfill", "with backfill"].map(str::to_owned),
+        [Command::SetReclaim(true)] => with("reclaim"),
+        [Command::SetReclaim(false)] => ["without reclaim", "with reclaim"].map(str::to_owned),
+        [Command::SetQueues(_)] => ["with the new queues", "with the old queues"].map(str::to_owned),
+        [Command::SetPolicy(_)] => ["with the new policy", "with the old policy"].map(str::to_owned),
+        [Command::SetScript(_)] => ["with your new script", "with the old scheduler"].map(str::to_owned),
+        [Command::CrashReplica(id)] => power(id.letter().into(), ["down", "still up"]),
+        [Command::RestartReplica(id)] => power(id.letter().into(), ["restarted", "still down"]),
+        [Command::CrashNode(id)] => power(node_name(fleet, *id), ["down", "still up"]),
+        [Command::RestartNode(id)] => power(node_name(fleet, *id), ["restarted", "still down"]),
+        [Command::Heal, Command::Partition(_)] => {
+            ["with the new partition", "with the previous partition"].map(str::to_owned)
+        }
+        [Command::SetDaemon { .. }] => with("the automation change"),
+        [Command::Order(_)] => with("your command"),
+        [Command::Submit { .. } | Command::SubmitJob(_)] => with("your job"),
+        _ if all(Mark::Cut) => with("the partition"),
+        _ if all(Mark::Cross) => with("the fault"),
+        _ if all(Mark::Mended) => with("the repair"),
+        _ => with("the change"),
+    }
+}
+
+fn winners(shown: &Course, other: &Course, names: &Names) -> String {
+    let who = |course: &Course, how: &str| match (course.gainers, course.best_gain) {
+        (1, Some((job, gain))) => format!("job {} waited {} {how}", names.job(job), rounded(gain)),
+        (0, _) => format!("no job waited {how}"),
+        (jobs, _) => format!("{} waited {how}", counted(jobs.into(), "job")),
+    };
+    match shown.gainers + other.gainers {
+        0 => "So far, the change has made no difference to any job's wait.".to_owned(),
+        _ => format!("So far, {}, and {}.", who(other, "longer"), who(shown, "less")),
+    }
+}
+
+fn wait(jobs: u32) -> String {
+    format!("{} pending", counted_are(jobs.into(), "job"))
+}
+
+/// To the minute from a minute on, else to the second.
+fn rounded(duration: SimDuration) -> String {
+    let secs = duration.as_secs_f64();
+    let step = if secs < 60.0 { 1.0 } else { 60.0 };
+    span(SimDuration::from_secs(((secs / step).round() * step) as u64))
+}

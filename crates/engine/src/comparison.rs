@@ -1,0 +1,349 @@
+//! Policies side by side: each figure's spread over the workloads, and its paired differences to the first policy.
+
+use std::sync::Arc;
+
+use switchyard_format::counted;
+use switchyard_model::{Fleet, Price};
+use switchyard_scheduler::metrics::{Better, Interval, Paired, Sample, Verdict};
+use switchyard_scheduler::{Policy, SlowdownRule};
+use switchyard_workload::{LimitModel, Workload};
+
+use crate::figure::{self, Figure, FigureUnit};
+use crate::metric::{Metric, ReleasedKey};
+use crate::recorded::Check;
+use crate::replay::caveat;
+use crate::replicate::Replicate;
+use crate::trial::Trial;
+
+/// Stands in a table where there is no value.
+pub const NOTHING: &str = "-";
+/// Fewer workloads than this prove nothing.
+pub const ENOUGH: usize = 5;
+
+/// What is compared, and on what.
+pub struct Design {
+    /// The others are compared with the first.
+    pub policies: Vec<Policy>,
+    pub fleet: Arc<Fleet>,
+    /// None where workloads are generated.
+    pub trace: Option<Arc<Workload>>,
+    pub replicates: Vec<Replicate>,
+    /// Of the policies that have none of their own.
+    pub limits: LimitModel,
+    pub overrun: &'static str,
+    pub slowdown: SlowdownRule,
+    /// What the input has that the replays leave out, a sentence each.
+    pub not_modeled: Vec<String>,
+}
+
+/// The policies; one that runs under several limit models has the model in its name.
+pub fn named_apart(variants: &[(Policy, LimitModel)]) -> Vec<Policy> {
+    let named = |(policy, limits): &(Policy, LimitModel)| {
+        let mut policy = policy.clone();
+        if variants.iter().any(|(other, its)| other.name == policy.name && its != limits) {
+            policy.name = with_limits(&policy.name, *limits).into();
+        }
+        policy
+    };
+    variants.iter().map(named).collect()
+}
+
+/// `easy+limits=exact`.
+pub fn with_limits(policy: &str, limits: LimitModel) -> String {
+    format!("{policy}+limits={limits}")
+}
+
+/// What came of a design.
+pub struct Comparison<'a> {
+    pub design: &'a Design,
+    /// By policy, then by workload.
+    pub trials: &'a [Vec<Trial>],
+    /// The rows of released output, starting with the mean wait.
+    pub figures: Vec<Compared>,
+    /// The rows that have been added since.
+    pub additional: Vec<Compared>,
+    /// The rows of `--metrics`, if the trials have them.
+    pub metrics: Vec<Compared>,
+    /// How the closest policy compares with the trace's recorded waits.
+    pub recorded: Option<&'a Check>,
+}
+
+/// One figure under all policies.
+pub struct Compared {
+    pub figure: Figure,
+    /// What tables for people show it in.
+    pub unit: FigureUnit,
+    pub rows: Vec<Row>,
+}
+
+/// One figure under one policy.
+pub struct Row {
+    pub sample: Sample,
+    /// Against the first policy; none for itself.
+    pub paired: Option<Paired>,
+    /// `None` for the first policy, with fewer than [`ENOUGH`] runs, and where neither direction is better. [`Verdict::Equal`] means
+    /// that there is no clear difference.
+    pub verdict: Option<Verdict>,
+}
+
+impl Compared {
+    /// `values` has each policy's runs, paired by position.
+    pub fn new(figure: Figure, values: &[Vec<Option<f64>>]) -> Compared {
+        let mut rows: Vec<Row> = Vec::new();
+        for (index, own) in values.iter().enumerate() {
+            let pairs = values[0].iter().zip(own).filter_map(|(base, own)| base.zip(*own));
+            let (base, paired): (Vec<f64>, Vec<f64>) = pairs.unzip();
+            // Where neither direction is better, the signs are never shown.
+            let better = figure.better.unwrap_or(Better::Higher);
+            let paired = (index > 0).then(|| Paired::of(&base, &paired, better, ""));
+            let sample = Sample::of(&own.iter().copied().flatten().collect::<Vec<_>>());
+            let mut row = Row { sample, paired, verdict: None };
+            row.verdict = rows.first().and_then(|first| row.judged(first, &figure));
+            rows.push(row);
+        }
+        let largest = rows.iter().map(|row| row.sample.mean).fold(0.0, f64::max);
+        Compared { unit: figure.unit.for_people(largest), figure, rows }
+    }
+
+    /// Whether any policy has another value than the first on any workload.
+    pub fn differs(&self) -> bool {
+        let mut paired = self.rows.iter().filter_map(|row| row.paired.as_ref());
+        paired.any(|paired| paired.better + paired.worse > 0)
+    }
+}
+
+impl Row {
+    /// The rule for all verdicts: enough runs, an interval that excludes 0, and a difference that is large enough to matter.
+    fn judged(&self, first: &Row, figure: &Figure) -> Option<Verdict> {
+        let (better, difference) = (figure.better?, self.paired?.difference);
+        let matters = figure.floor <= 0.0 || (self.sample.mean - first.sample.mean).abs() > figure.floor;
+        let verdict = if self.is_clear() && matters { better.judge(difference.mean) } else { Verdict::Equal };
+        (difference.n >= ENOUGH as u64).then_some(verdict)
+    }
+
+    /// Its text under [`Comparison::columns`]; `several` tells whether there is more than one workload.
+    pub fn cells(&self, unit: FigureUnit, several: bool) -> Vec<String> {
+        let mut cells = vec![unit.shown(self.sample.mean)];
+        if several {
+            cells.push(self.sample.sd.map_or_else(|| NOTHING.to_owned(), |sd| unit.shown(sd)));
+        }
+        if let Some(paired) = &self.paired {
+            cells.push(unit.signed(paired.difference.mean));
+            if several {
+                cells.extend([interval(unit, paired.interval), signs(paired), probability(paired.sign_p)]);
+            }
+        }
+        cells
+    }
+
+    /// Whether the interval of its difference excludes 0.
+    pub fn is_clear(&self) -> bool {
+        let interval = self.paired.as_ref().and_then(|paired| paired.interval);
+        interval.is_some_and(|interval| interval.excludes(0.0))
+    }
+}
+
+/// The figure under all policies; none where it has no value in any run.
+fn compared(figure: Figure, trials: &[Vec<Trial>]) -> Option<Compared> {
+    let values: Vec<Vec<Option<f64>>> =
+        trials.iter().map(|of_policy| of_policy.iter().map(|trial| figure.of(trial)).collect()).collect();
+    values.iter().flatten().any(Option::is_some).then(|| Compared::new(figure, &values))
+}
+
+impl<'a> Comparison<'a> {
+    pub fn new(design: &'a Design, trials: &'a [Vec<Trial>]) -> Self {
+        let all = |figures: Vec<Figure>| {
+            figures.into_iter().filter_map(|figure| compared(figure, trials)).collect()
+        };
+        let runs: Vec<&Trial> = trials.iter().flatten().collect();
+        let released = figure::released(&runs, design.slowdown);
+        let mut additional = figure::additional(&released);
+        if let Some(price) = runs.iter().find_map(|trial| trial.price) {
+            let costs = figure::costs(released.iter().chain(&additional).filter_map(Figure::metric), price);
+            additional.extend(costs);
+        }
+        Comparison {
+            design,
+            trials,
+            additional: all(additional),
+            figures: all(released),
+            metrics: all(runs.first().map(|trial| figure::detailed(trial)).unwrap_or_default()),
+            recorded: None,
+        }
+    }
+
+    /// The [warning](Check::warning) about the fit to the recorded waits, if there is one. It belongs above everything else.
+    pub fn poor_fit(&self) -> Vec<String> {
+        self.recorded.and_then(Check::warning).into_iter().collect()
+    }
+
+    /// The rows for the page and the HTML report, in the order of the registry.
+    pub fn shown(&self) -> Vec<&Compared> {
+        let mut rows: Vec<&Compared> = self.figures.iter().chain(&self.additional).collect();
+        rows.sort_by_key(|compared| compared.figure.place());
+        rows
+    }
+
+    /// What a GPU-hour costs, if the runs have a price.
+    pub fn price(&self) -> Option<Price> {
+        self.trials.iter().flatten().find_map(|trial| trial.price)
+    }
+
+    /// The metric that stands for waiting in these results.
+    pub fn wait_metric(&self) -> Metric {
+        ReleasedKey::MEAN_WAIT.metric_of_all(self.trials.iter().flatten())
+    }
+
+    /// Of the policies.
+    pub fn names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
+        self.design.policies.iter().map(|policy| &*policy.name)
+    }
+
+    /// The heads of a figure's table.
+    pub fn columns(&self) -> &'static [&'static str] {
+        let several = self.design.replicates.len() > 1;
+        if several { &["mean", "sd", "change", "95 % interval", "b/w/e", "p"] } else { &["value", "change"] }
+    }
+
+    /// The same, spelled out for the page.
+    pub fn column_titles(&self) -> &'static [&'static str] {
+        let several = self.design.replicates.len() > 1;
+        if several {
+            &["mean", "SD", "change", "95% interval", "better / worse / equal", "p"]
+        } else {
+            &["value", "change"]
+        }
+    }
+
+    /// How to read the table, whose first policy is called `first`.
+    pub fn reading(&self, first: &str) -> String {
+        let n = self.design.replicates.len();
+        if n < 2 {
+            return format!("The change is the difference from {first} on the same jobs.");
+        }
+        format!(
+            "sd is the standard deviation across the {n} workloads. The change is the mean of the {n} differences from {first} on the \
+             same jobs. If its 95% confidence interval contains 0, there is no clear difference. b/w/e counts the workloads in which the \
+             policy did better, worse, or equally well, and p is the p-value of the sign test."
+        )
+    }
+
+    /// Whether any job had to wait under any policy.
+    pub fn any_waited(&self) -> bool {
+        self.trials.iter().flatten().any(|trial| trial.summary.jobs > 0 && trial.summary.max_wait_secs > 0.0)
+    }
+
+    /// What a reader has to know before believing anything.
+    pub fn caution(&self) -> Option<String> {
+        if !self.any_waited() {
+            return Some(
+                "No job had to wait under any policy, so this cluster is too large to show a difference. Add \
+                 --load 90% to keep it busy, or use a smaller cluster."
+                    .to_owned(),
+            );
+        }
+        let n = self.design.replicates.len();
+        let more = match self.design.replicates.first() {
+            Some(Replicate::Seed(_) | Replicate::Mix(..)) => {
+                "--seeds 0..9 for ten workloads of the same kind"
+            }
+            _ => "--slices 10 to compare on ten slices of the trace",
+        };
+        match (n, self.design.replicates.first()) {
+            (_, Some(Replicate::Repeat(_))) => Some(format!(
+                "The repeats differ only in the schedulers' random choices, so a different workload could change the \
+                 outcome. Instead of --repeats, try {more}."
+            )),
+            (1, Some(Replicate::Seed(_) | Replicate::Mix(..))) => {
+                Some(format!("This is only one seed, and another seed could change the outcome. Add {more}."))
+            }
+            (1, _) => Some(format!(
+                "This is only one trace, and jobs from a different week could change the \
+                 outcome. Add {more}."
+            )),
+            (2..=4, _) => Some(format!(
+                "With {n} workloads, the intervals are rough estimates, and a policy could win all {n} by chance. Use 5 or more, for example {more}."
+            )),
+            _ => None,
+        }
+    }
+
+    /// The settings of the queues that aren't modeled, a sentence for each scheduler. They belong above the results.
+    pub fn unmodeled_settings(&self) -> Vec<String> {
+        let mut sentences: Vec<String> = Vec::new();
+        for sentence in self.trials.iter().filter_map(|trials| trials.first()?.queue_notes.not_modeled()) {
+            if !sentences.contains(&sentence) {
+                sentences.push(sentence);
+            }
+        }
+        sentences
+    }
+
+    /// Which policies read another scheduler's queues, and under which ones jobs evicted each other in a loop.
+    pub fn queue_cautions(&self, titles: &[String]) -> Vec<String> {
+        let mut cautions = Vec::new();
+        for (title, trials) in titles.iter().zip(self.trials) {
+            cautions.extend(trials.first().and_then(|trial| trial.queue_notes.translation(title)));
+            let mut runs = self.design.replicates.iter().zip(trials);
+            let first = runs.find_map(|(replicate, trial)| Some((replicate, trial.queue_notes.loops()?)));
+            cautions.extend(first.map(|(replicate, loops)| format!("{title}, in {replicate}: {loops}")));
+        }
+        cautions
+    }
+
+    /// The names of the policies, where [`queue_cautions`](Self::queue_cautions) and tables need titles.
+    pub fn titles(&self) -> Vec<String> {
+        self.names().map(str::to_owned).collect()
+    }
+
+    /// What is not modeled, the [`caution`](Self::caution), and the [`caveat`] of the first policy that has one.
+    pub fn cautions(&self) -> Vec<String> {
+        let not_modeled = self.design.not_modeled.iter().cloned().chain(self.queue_cautions(&self.titles()));
+        not_modeled.chain(self.caution()).chain(self.design.policies.iter().find_map(caveat)).collect()
+    }
+
+    /// Which workloads, in words.
+    pub fn workloads(&self) -> String {
+        let replicates = &self.design.replicates;
+        let (first, last) = (replicates.first(), replicates.last());
+        match (first, last) {
+            (Some(Replicate::Seed(a)), Some(Replicate::Seed(b))) if replicates.len() > 1 => {
+                let kind = a.to_string().replacen(&format!(":{}", a.seed), ":SEED", 1);
+                format!("{kind} with {} seeds from {} to {}", replicates.len(), a.seed, b.seed)
+            }
+            (Some(Replicate::Seed(recipe)), _) => recipe.to_string(),
+            (Some(Replicate::Mix(kind, a)), Some(Replicate::Mix(_, b))) if replicates.len() > 1 => {
+                format!("the {kind} mix with {} seeds from {a} to {b}", replicates.len())
+            }
+            (Some(Replicate::Mix(kind, seed)), _) => format!("the {kind} mix with seed {seed}"),
+            (Some(Replicate::Slice { of, .. }), _) => format!("{}, {of} slices", self.trace_name()),
+            (Some(Replicate::Repeat(_)), _) => {
+                format!("{}, {}", self.trace_name(), counted(replicates.len(), "repeat"))
+            }
+            _ => self.trace_name(),
+        }
+    }
+
+    fn trace_name(&self) -> String {
+        self.design.trace.as_ref().map(|trace| trace.name.to_string()).unwrap_or_default()
+    }
+}
+
+pub fn interval(unit: FigureUnit, interval: Option<Interval>) -> String {
+    interval.map_or_else(
+        || NOTHING.to_owned(),
+        |interval| format!("{} to {}", unit.signed(interval.low), unit.signed(interval.high)),
+    )
+}
+
+pub fn signs(paired: &Paired) -> String {
+    format!("{}/{}/{}", paired.better, paired.worse, paired.equal)
+}
+
+pub fn probability(p: Option<f64>) -> String {
+    match p {
+        Some(p) if p < 0.001 => "<0.001".to_owned(),
+        Some(p) => format!("{p:.3}"),
+        None => NOTHING.to_owned(),
+    }
+}

@@ -1,0 +1,109 @@
+//! The fleet that the command line describes.
+
+use std::path::Path;
+
+use switchyard_fabric::Hardware;
+pub use switchyard_format::described;
+use switchyard_inputs::{Error, Session, open, refuse};
+use switchyard_model::{FleetSpec, Resources, Shape};
+use switchyard_settings::RunSpec;
+pub use switchyard_settings::job_changes::AMPLE_MEMORY_MIB;
+use switchyard_workload::{Workload, fleet_for, read_fleet_yaml};
+
+const SEVERAL: &str = "--fleet, --procs and --nodes each describe the whole cluster; use only one of them";
+
+/// The fleet of the options; `None` where they don't describe one.
+pub fn described_by(spec: &RunSpec, session: &Session) -> Result<Option<FleetSpec>, Error> {
+    let uniform = |name: String, count, cpus, gpus| {
+        Some(FleetSpec::uniform(&name, count, Resources { cpus, gpus, memory_mib: AMPLE_MEMORY_MIB }))
+    };
+    Ok(match (&spec.fleet, spec.procs, spec.nodes, spec.cpus, spec.gpus) {
+        (None, None, None, None, None) => None,
+        (Some(name), None, None, None, None) => Some(named(Path::new(name), session)?),
+        (None, Some(procs), None, None, None) => uniform(format!("{procs} processors"), procs, 1, 0),
+        (None, None, Some(nodes), Some(cpus), gpus) => {
+            uniform(format!("{nodes} nodes"), nodes, cpus, gpus.unwrap_or(0))
+        }
+        (None, None, Some(_), None, _) => {
+            return refuse!(
+                "--nodes requires --cpus, the number of CPUs per node, as in --nodes 16 --cpus 8, or a preset such as --hardware dgx-h100"
+            );
+        }
+        (None, None, None, _, _) => {
+            return refuse!("--cpus and --gpus are per node, so they require --nodes");
+        }
+        _ => return refuse!("{SEVERAL}"),
+    })
+}
+
+/// Like [`described_by`], for a cluster that is made of `hardware`.
+pub fn made_of(hardware: &Hardware, spec: &RunSpec, session: &Session) -> Result<Option<FleetSpec>, Error> {
+    if spec.cpus.is_some() || spec.gpus.is_some() || spec.procs.is_some() {
+        return refuse!(
+            "--hardware already describes each node; use --nodes without --cpus, --gpus or --procs"
+        );
+    }
+    Ok(match (&spec.fleet, spec.nodes) {
+        (None, None) => None,
+        (None, Some(nodes)) => Some(hardware.fleet(nodes)?),
+        (Some(name), None) => Some(named(Path::new(name), session)?),
+        (Some(_), Some(_)) => return refuse!("{SEVERAL}"),
+    })
+}
+
+/// The cluster that is sized to fit the workload, with `spares` more nodes.
+pub fn sized_for(workload: &Workload, hardware: Option<&Hardware>, spares: u32) -> Result<FleetSpec, Error> {
+    let Some(hardware) = hardware else {
+        let mut spec = fleet_for(workload);
+        if let Some(class) = spec.classes.last_mut() {
+            class.count = class.count.saturating_add(spares);
+        }
+        return Ok(spec);
+    };
+    let (gpus, cpus) = (hardware.node.gpus, hardware.node.cpus);
+    let nodes_of = |shape: Shape| match shape {
+        Shape::Nodes { nodes, .. } => nodes,
+        Shape::Tasks { .. } => shape.total().gpus.div_ceil(gpus).max(shape.total().cpus.div_ceil(cpus)),
+    };
+    let largest = workload.jobs.iter().map(|job| nodes_of(job.spec.shape)).max().unwrap_or(1);
+    // The usual size leaves room for other jobs, which would only count as idle next to a single one.
+    let nodes =
+        if workload.jobs.len() == 1 { largest } else { largest.max(gpus_of(workload).div_ceil(gpus)) };
+    Ok(hardware.fleet(nodes.saturating_add(spares))?)
+}
+
+/// A fleet that has a name, or one from a file.
+pub fn named(name: &Path, session: &Session) -> Result<FleetSpec, Error> {
+    if let Some(spec) = name.to_str().and_then(FleetSpec::named) {
+        return Ok(spec);
+    }
+    if name.as_os_str() != "-" && !session.exists(name) {
+        return refuse!(
+            "unknown cluster \"{}\"; use one of {}, or the path of a cluster description file",
+            name.display(),
+            FleetSpec::NAMES.join(", ")
+        );
+    }
+    let (file, text) = (open::name_of(name), session.text_of(name)?);
+    let ends_in = |ending| name.extension().is_some_and(|own| own.eq_ignore_ascii_case(ending));
+    if text.contains("nodeClasses") || ends_in("yaml") || ends_in("yml") {
+        return Ok(read_fleet_yaml(&file, &text)?);
+    }
+    open::json_in(&file, text.as_bytes())
+}
+
+/// How many processors the workload's machine has: those that it declares, else those that are derived from its jobs.
+pub fn procs_of(workload: &Workload) -> u32 {
+    workload.declared_procs.unwrap_or_else(|| processors(&fleet_for(workload)))
+}
+
+/// The number of GPUs in the cluster that is sized to fit the workload.
+pub fn gpus_of(workload: &Workload) -> u32 {
+    let classes = fleet_for(workload).classes;
+    classes.iter().fold(0, |all: u32, class| all.saturating_add(class.node.scaled(class.count).gpus))
+}
+
+/// How many processors it has.
+pub fn processors(spec: &FleetSpec) -> u32 {
+    spec.classes.iter().fold(0, |all: u32, class| all.saturating_add(class.node.scaled(class.count).cpus))
+}

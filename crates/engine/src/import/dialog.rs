@@ -1,0 +1,305 @@
+//! What is said of the visitor's files: in the dialog, in a notice, and to scripts.
+
+use std::sync::Arc;
+
+use serde::Serialize;
+use switchyard_format::prose::counted;
+use switchyard_incident::Incident;
+use switchyard_inputs::input_file::InputFile;
+use switchyard_inputs::site_files::Role;
+
+use super::choice::is_whole;
+use super::kind::{Kind, Scope};
+use super::{Entry, FleetOffer, Import, ImportView, ReportLine, SizeQuestion, TraceReport, for_page};
+use crate::import::FleetChoice;
+
+/// A notice tells of so many files.
+const MOST_TOLD: usize = 4;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Dialog {
+    /// None while a run is loaded.
+    pub files: Option<Arc<FilesView>>,
+    /// The share that is done of what is being read, and its words.
+    pub progress: Option<(f32, String)>,
+}
+
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct FilesView {
+    /// What is wrong, but not with one file alone.
+    pub problems: Vec<String>,
+    pub rows: Vec<FileRow>,
+    pub sections: Vec<Section>,
+    /// The likeliest first.
+    pub offers: Vec<FleetOffer>,
+    /// If the likeliest offer is a guessed cluster.
+    pub size: Option<SizeQuestion>,
+    /// What to do while there is no offer.
+    pub hint: &'static str,
+    /// Whether the New cluster form can use any of the files.
+    pub can_plan: bool,
+}
+
+#[derive(Debug, PartialEq, Eq, Serialize)]
+pub struct FileRow {
+    pub name: Arc<str>,
+    pub standing: Standing,
+    /// What it is, or why it is left out.
+    pub role: String,
+    /// The word for [`Use`](super::ImportIntent::Use), where that would change something.
+    #[serde(skip)]
+    pub action: Option<&'static str>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Standing {
+    Used,
+    Unused,
+    Refused,
+    Unread,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Section {
+    pub title: String,
+    pub lines: Vec<String>,
+}
+
+impl FilesView {
+    /// What the list holds, for a screen that shows only its top.
+    pub fn tally(&self) -> String {
+        let refused = self.rows.iter().filter(|row| row.standing == Standing::Refused).count();
+        let notes: usize = self.sections.iter().map(|section| section.lines.len()).sum();
+        let parts = [
+            (refused > 0).then(|| format!("{refused} of {} skipped", self.rows.len())),
+            (notes > 0).then(|| counted(notes as u64, "note")),
+        ];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
+    }
+}
+
+type Said = (Standing, String, Option<&'static str>);
+
+impl Import {
+    pub(super) fn files_view(&self) -> FilesView {
+        let rows: Vec<FileRow> = self.entries.iter().map(|entry| self.row(entry)).collect();
+        let mut problems = self.problems.clone();
+        if self.is_busy {
+            return FilesView { problems, rows, ..FilesView::default() };
+        }
+        let combined =
+            || self.snapshot.iter().chain(&self.described).filter_map(|combined| combined.offer.as_ref());
+        let of_site = self.site.iter().filter_map(|site| site.as_ref().err());
+        for why in of_site.chain(combined().filter_map(|offer| offer.as_ref().err())).map(|why| for_page(why))
+        {
+            if !problems.contains(&why) && rows.iter().all(|row| row.role != why) {
+                problems.push(why);
+            }
+        }
+        let plain = self.trace().into_iter().flat_map(|trace| &trace.fleets);
+        let mut offers: Vec<FleetOffer> = combined().flatten().chain(plain).cloned().collect();
+        let is_derived = |offer: &FleetOffer| offer.choice == FleetChoice::Derived;
+        let size = self.size_question();
+        if let Some((size, offer)) = size.zip(offers.iter_mut().find(|offer| is_derived(offer))) {
+            size.reword(offer);
+        }
+        let size = size.filter(|_| offers.first().is_some_and(is_derived));
+        let hint = match &self.site {
+            Some(Err(_)) => "Add the missing or corrected file, or remove the one that can't be read.",
+            _ if self.site().is_some() => {
+                "Add a job trace or a queue snapshot, or generate jobs for this cluster."
+            }
+            _ if self.queues().is_some() => {
+                "Add a job trace or a kubectl dump, or generate jobs for these queues."
+            }
+            _ => {
+                "Add a trace (sacct, SWF, CSV or JSON), a folder containing slurm.conf, a queue snapshot, a \
+                 scenario or a lab. For a closer replay, add the output of sacctmgr show event and sacctmgr show \
+                 reservation, each with Start=DATE. Your files never leave the browser."
+            }
+        };
+        let can_plan = !offers.is_empty()
+            || self.site().is_some()
+            || self.hardware().is_some()
+            || self.queues().is_some();
+        FilesView { problems, rows, sections: self.sections(&offers), offers, size, hint, can_plan }
+    }
+
+    fn row(&self, Entry { file, kind, .. }: &Entry) -> FileRow {
+        let in_snapshot = self.snapshot.iter().any(|one| one.source.files().any(|part| part == file));
+        let unused = |words: &str, action| (Standing::Unused, words.to_owned(), action);
+        let (standing, role, action) = match kind {
+            None => (Standing::Unread, "Not loaded yet.".to_owned(), None),
+            Some(Kind::Refused(why)) if !self.site_files.contains(file) => {
+                (Standing::Refused, for_page(why), None)
+            }
+            Some(Kind::Trace(trace)) if !self.is_combined => unused(&trace.headline, None),
+            _ if !self.is_combined => unused("Loaded.", None),
+            Some(Kind::Trace(trace)) if self.traces.last() == Some(file) => {
+                let role = if in_snapshot { "Job history for the snapshot" } else { "Job trace" };
+                (Standing::Used, format!("{role}. {}", trace.headline), None)
+            }
+            Some(Kind::Trace(trace)) => unused(&format!("Another trace. {}", trace.headline), Some("Use")),
+            Some(Kind::Snapshot(scope, holds)) => {
+                let what = if *scope == Scope::Whole {
+                    "A cluster snapshot".to_owned()
+                } else {
+                    format!("Part of a snapshot, with {holds}")
+                };
+                match scope {
+                    _ if in_snapshot => (Standing::Used, format!("{what}."), None),
+                    _ if matches!(self.site, Some(Err(_))) => {
+                        unused(&format!("{what}. It can't be used until the configuration is fixed."), None)
+                    }
+                    Scope::Detail => unused(&format!("{what}. Add the queue and node files."), None),
+                    _ => unused(&format!("{what}. Another file is used instead."), Some("Use")),
+                }
+            }
+            Some(Kind::Scenario) => match self
+                .scenario
+                .as_ref()
+                .filter(|(own, _)| own == file)
+                .and_then(|_| self.scenario_source())
+            {
+                Some(Err(missing)) => unused(&missing, None),
+                _ => unused("A scenario.", Some("Play")),
+            },
+            Some(Kind::Lab) if Incident::is_incident(&file.bytes) => unused("An incident.", Some("Play")),
+            Some(Kind::Lab) => unused("A lab.", Some("Play")),
+            Some(Kind::Demand) => unused("The demand curve of an inference service.", Some("Play")),
+            Some(Kind::Queues) => match &self.queues {
+                Some(Ok(queues)) => (Standing::Used, format!("{}.", queues.summary()), None),
+                Some(Err(why)) => (Standing::Refused, for_page(why), None),
+                None => unused("Loaded.", None),
+            },
+            Some(Kind::Hardware(title)) => {
+                (Standing::Used, format!("Hardware for a new cluster: {title}."), None)
+            }
+            Some(Kind::Site | Kind::Fleet | Kind::Refused(_)) => self.site_row(file),
+        };
+        FileRow { name: Arc::clone(&file.name), standing, role, action }
+    }
+
+    fn site_row(&self, file: &InputFile) -> Said {
+        let site = match &self.site {
+            Some(Ok(site)) => site,
+            Some(Err(why)) if self.site_files.contains(file) => {
+                let place = why.split([',', ':']).next().map(switchyard_inputs::input_file::base_name);
+                return match place == Some(file.base_name()) {
+                    true => (Standing::Refused, for_page(why), None),
+                    false => {
+                        (Standing::Unused, "Part of a configuration that can't be read yet.".to_owned(), None)
+                    }
+                };
+            }
+            _ => return set_aside(file, None),
+        };
+        let words = match site.role(file) {
+            _ if site.fleet_file.as_ref() == Some(file) => format!("Cluster: {}.", site.machines),
+            Role::Main if site.fleet_file.is_some() => {
+                "Slurm configuration: partitions and scheduler settings.".to_owned()
+            }
+            Role::Main => format!("Slurm configuration: {}, and scheduler settings.", site.machines),
+            Role::Included => "Included by slurm.conf.".to_owned(),
+            Role::Gres => "GPU configuration.".to_owned(),
+            Role::Topology => "Network topology.".to_owned(),
+            Role::Site => "Site file: QOS, limits and reservations.".to_owned(),
+            Role::Downtime(table) => format!("Recorded {}s, for replaying a trace.", table.noun()),
+            Role::Unused => {
+                return set_aside(file, site.read.notes.iter().find_map(|note| why_unused(note, file)));
+            }
+        };
+        (Standing::Used, words, None)
+    }
+
+    fn sections(&self, offers: &[FleetOffer]) -> Vec<Section> {
+        let mut sections: Vec<Section> = Vec::new();
+        let mut add = |title: String, lines: Vec<String>| {
+            let lines: Vec<_> =
+                lines.iter().filter(|line| !line.is_empty()).map(|line| for_page(line)).collect();
+            sections.extend((!lines.is_empty()).then_some(Section { title, lines }));
+        };
+        let told = |lines: &[ReportLine], lead: &str, thing: &str| -> Vec<String> {
+            let one = |ReportLine { count, words, first }: &_| {
+                format!("{lead}{count} {thing}{}: {words} ({first})", if count == "1" { "" } else { "s" })
+            };
+            lines.iter().map(one).collect()
+        };
+        if let Some(TraceReport { file, skipped, changed, unused, notes, .. }) = self.trace() {
+            add(
+                format!("Notes on {file}"),
+                [
+                    told(skipped, "Skipped ", "row"),
+                    told(changed, "", "job"),
+                    notes.clone(),
+                    vec![unused.clone()],
+                ]
+                .concat(),
+            );
+        }
+        // The assumptions of a snapshot have these notes among them.
+        if let Some(site) = self.site().filter(|_| self.read_snapshot().is_none()) {
+            let in_no_row =
+                |note: &&String| self.site_files.iter().all(|file| why_unused(note, file).is_none());
+            add(
+                "Notes on slurm.conf".to_owned(),
+                site.read.notes.iter().filter(in_no_row).cloned().collect(),
+            );
+        }
+        for offer in offers {
+            let title = match offer.choice {
+                FleetChoice::Now => "Assumptions about the snapshot",
+                FleetChoice::Described => "On this cluster",
+                FleetChoice::Derived if self.size_question().is_some() => "On the guessed cluster",
+                FleetChoice::Derived => "On the trace's cluster",
+                FleetChoice::Yard => "On the default cluster",
+            };
+            add(title.to_owned(), [told(&offer.changed, "", "job"), offer.notes.clone()].concat());
+        }
+        sections
+    }
+
+    /// Of the files that came last.
+    pub(super) fn news(&self) -> String {
+        let fresh = self.entries.iter().zip(&self.view.rows).filter(|(entry, _)| entry.batch > self.told);
+        let said = fresh.filter(|(_, row)| row.action != Some("Play")).map(|(entry, row)| {
+            match (&entry.kind, row.standing) {
+                (Some(Kind::Trace(trace)), Standing::Used) => trace.news.clone(),
+                (Some(Kind::Scenario), _) | (_, Standing::Refused) => row.role.clone(),
+                _ => format!("{}: {}", row.name, row.role),
+            }
+        });
+        let mut said: Vec<String> = self.view.problems.iter().cloned().chain(said).collect();
+        if said.len() > MOST_TOLD {
+            said.truncate(MOST_TOLD - 1);
+            said.push("See \"Your files\" for the rest.".to_owned());
+        }
+        said.join(" ")
+    }
+
+    pub(super) fn import_view(&self) -> Option<ImportView> {
+        let is_refused = |entry: &Entry| entry.refusal().is_some() && !self.site_files.contains(&entry.file);
+        if let Some(last) = self.fresh().next_back().filter(|_| self.fresh().all(is_refused)) {
+            return Some(ImportView::Failed {
+                file: last.file.name.to_string(),
+                sentence: for_page(last.refusal()?),
+            });
+        }
+        Some(ImportView::Read(TraceReport { fleets: self.view.offers.clone(), ..self.trace()?.clone() }))
+    }
+}
+
+fn why_unused<'a>(note: &'a str, file: &InputFile) -> Option<&'a str> {
+    let (named, why) = note.split_once(" is not used: ")?;
+    let beside =
+        named.strip_suffix(" in the same directory").is_some_and(|named| named.ends_with(file.base_name()));
+    (*named == *file.name || beside).then_some(why)
+}
+
+fn set_aside(file: &InputFile, why: Option<&str>) -> Said {
+    let text = file.text().unwrap_or_default().to_ascii_lowercase();
+    let can_be_chosen = is_whole(file, &text) || text.trim_start().starts_with('{');
+    let why = why.filter(|_| !can_be_chosen).unwrap_or("another file is used instead.");
+    (Standing::Unused, format!("Not used: {why}"), can_be_chosen.then_some("Use"))
+}

@@ -1,0 +1,142 @@
+//! A cluster that is guessed from a trace's jobs, and the real size that the visitor enters for it.
+
+use serde::{Deserialize, Serialize};
+use switchyard_format::grouped;
+use switchyard_format::prose::counted;
+use switchyard_inputs::input_file::InputFile;
+use switchyard_inputs::slurm_conf::about;
+use switchyard_model::{FleetSpec, Resources, Shape};
+use switchyard_sim::WorkloadSource;
+use switchyard_workload::{Format, Report, Workload};
+
+use super::kind::Kind;
+use super::{FleetOffer, Import, TraceReport};
+use crate::import::FleetChoice;
+use crate::run_source::{JobSource, RunSource};
+
+const MOST_NODES: u32 = 16_384;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Guess {
+    pub nodes: u32,
+    /// What the largest job needs.
+    pub fewest_nodes: u32,
+    pub node: Resources,
+}
+
+impl Guess {
+    /// None if the trace describes its own cluster.
+    pub(super) fn of(workload: &Workload, report: &Report, cluster: &FleetSpec) -> Option<Guess> {
+        let shapes = || workload.jobs.iter().map(|job| &job.spec.shape);
+        let is_declared = match workload.made_for {
+            Some(_) => report.format == Some(Format::Json),
+            None => {
+                workload.declared_procs.is_some() && shapes().all(|one| matches!(one, Shape::Tasks { .. }))
+            }
+        };
+        let node = cluster.classes.first().filter(|_| !is_declared)?.node;
+        let needs = |shape: &Shape| match shape {
+            Shape::Nodes { nodes, .. } => *nodes,
+            Shape::Tasks { tasks, per_task } => tasks.div_ceil(node.times(per_task).max(1)),
+        };
+        let nodes = cluster.classes.iter().map(|class| class.count).sum();
+        Some(Guess { nodes, fewest_nodes: shapes().map(needs).fold(1, u32::max).min(nodes), node })
+    }
+
+    /// Any size is made possible: the largest job fits, and the page can hold the cluster.
+    fn clamp(self, nodes: u32) -> u32 {
+        nodes.min(MOST_NODES).max(self.fewest_nodes)
+    }
+
+    fn cluster(self, nodes: u32) -> FleetSpec {
+        FleetSpec::uniform("your cluster", self.clamp(nodes), self.node)
+    }
+}
+
+/// Asks for the real size of a guessed cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SizeQuestion {
+    pub guess: Guess,
+    pub answer: Option<u32>,
+}
+
+impl SizeQuestion {
+    pub fn words(&self) -> String {
+        let Resources { cpus, gpus, .. } = self.guess.node;
+        let each = if gpus > 0 {
+            format!("{} and {}", counted(gpus.into(), "GPU"), counted(cpus.into(), "CPU"))
+        } else {
+            counted(cpus.into(), "CPU")
+        };
+        match self.answer {
+            Some(_) => format!("The trace doesn't describe its nodes, so each is assumed to have {each}."),
+            None => format!(
+                "The trace doesn't describe its cluster, and waits depend heavily on its size. The guess is \
+                 {}, each with {each}.",
+                counted(self.guess.nodes.into(), "node")
+            ),
+        }
+    }
+
+    /// An empty text keeps the guess.
+    ///
+    /// # Errors
+    /// Says which sizes are possible.
+    pub fn parse(&self, text: &str) -> Result<Option<u32>, String> {
+        match text.trim().replace(',', "").parse() {
+            _ if text.trim().is_empty() => Ok(None),
+            Ok(nodes) if self.guess.clamp(nodes) == nodes => Ok(Some(nodes)),
+            Ok(nodes) if nodes < self.guess.fewest_nodes => {
+                Err(format!("The largest job needs {}.", counted(self.guess.fewest_nodes.into(), "node")))
+            }
+            _ => Err(format!("Enter a whole number up to {}.", grouped(MOST_NODES.into()))),
+        }
+    }
+
+    /// Makes the offer to run on the trace's cluster say what that cluster really is.
+    pub(super) fn reword(&self, offer: &mut FleetOffer) {
+        let (button, title) = match self.answer {
+            Some(_) => ("Run on your cluster", "A cluster of the size that you entered"),
+            None => ("Run on a guessed cluster", "A cluster that is guessed from the jobs"),
+        };
+        (offer.button, offer.title) = (button.to_owned(), title.to_owned());
+        if let Some(fleet) = self.answer.and_then(|nodes| self.guess.cluster(nodes).build().ok()) {
+            offer.about = about(&fleet);
+        }
+    }
+}
+
+impl Import {
+    pub(super) fn report_of(&self, file: &InputFile) -> Option<&TraceReport> {
+        let entry = self.entries.iter().find(|entry| entry.file == *file)?;
+        if let Some(Kind::Trace(report)) = &entry.kind { Some(report) } else { None }
+    }
+
+    /// About the chosen trace, if its cluster is a guess.
+    pub(super) fn size_question(&self) -> Option<SizeQuestion> {
+        let guess = self.trace()?.guess?;
+        let answer =
+            self.real_size.filter(|(trace, _)| Some(*trace) == self.traces.last().map(|file| file.checksums));
+        Some(SizeQuestion { guess, answer: answer.map(|(_, nodes)| guess.clamp(nodes)) })
+    }
+
+    /// About the cluster of a run, if that is the guess for the chosen trace or has replaced it.
+    pub fn size_question_for(&self, source: &RunSource) -> Option<SizeQuestion> {
+        let JobSource::File(file) = &source.jobs else { return None };
+        let guess = self.size_question().filter(|_| self.traces.last() == Some(file))?.guess;
+        let answer =
+            source.scenario.fleet.as_ref().map(|fleet| fleet.classes.first().map_or(0, |class| class.count));
+        let is_guessed = source.scenario.fleet == answer.map(|nodes| guess.cluster(nodes));
+        (is_guessed && source.site.is_empty()).then_some(SizeQuestion { guess, answer })
+    }
+
+    /// The run of a trace on this many nodes of its guessed cluster.
+    pub fn sized_source(&self, file: InputFile, nodes: u32, seed: u64) -> Option<RunSource> {
+        let cluster = self.report_of(&file)?.guess?.cluster(nodes);
+        let workload = WorkloadSource::Trace { file: file.name.clone(), as_is: true };
+        let mut source = RunSource::imported(file, FleetChoice::Derived, None, seed);
+        source.scenario.fleet = Some(cluster);
+        *source.scenario.jobs_mut() = workload;
+        Some(source)
+    }
+}

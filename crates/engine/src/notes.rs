@@ -1,0 +1,144 @@
+//! Sentences that go with a result: which jobs never started, what the numbers leave out, and what would help.
+
+use switchyard_format::{counted, quoted};
+use switchyard_inputs::Session;
+use switchyard_model::{Fleet, Names};
+use switchyard_scheduler::metrics::{CutOff, Resource};
+use switchyard_scheduler::{Reason, Run, Stopped};
+
+use crate::replay::{Replayed, caveat, reservations_caveat};
+use crate::services::{eviction_advice, size_warning};
+use crate::setting::Setting;
+use crate::trial::Trial;
+
+/// The job, its reason with the evidence, and an option that helps, if there is one.
+pub fn never_started(job: &str, reason: &Reason, is_of_pods: bool) -> String {
+    let hint = match reason {
+        // The option can't name such a partition.
+        Reason::UnknownPartition { partition }
+            if partition.contains(|c: char| matches!(c, ',' | '=') || c.is_control()) =>
+        {
+            " Use --partitions '*=NAME' to move all jobs to another partition.".to_owned()
+        }
+        Reason::UnknownPartition { partition } => format!(
+            " Use --partitions{}{} to move its jobs to another partition, or --partitions '*=NAME' to move all jobs.",
+            if partition.starts_with('-') { '=' } else { ' ' },
+            quoted(&format!("{partition}=NAME"))
+        ),
+        Reason::NeverFits { .. } if !is_of_pods => {
+            " Use --scale to shrink jobs to fit a smaller cluster.".to_owned()
+        }
+        _ => String::new(),
+    };
+    format!("job {job}: {reason} {}{hint}", reason.evidence())
+}
+
+/// Many real traces have jobs that overran by a few seconds. That is not worth a warning.
+const WARNING_SHARE: f64 = 0.01;
+
+pub fn unit(fleet: &Fleet) -> &'static str {
+    if Resource::main(&fleet.capacity()) == Resource::Gpus { "GPU-hours" } else { "CPU-hours" }
+}
+
+pub fn percent(share: f64) -> String {
+    format!("{:.1}%", share * 100.0)
+}
+
+/// A warning if time limits remove enough work to distort the results.
+pub fn cut_off(workload: &str, cut_off: &CutOff, fleet: &Fleet) -> Option<String> {
+    (cut_off.share() >= WARNING_SHARE).then(|| {
+        format!(
+            "{workload}: time limits cut off {} and {} of the {}. The results exclude that work; use --overrun extend to let every job finish.",
+            counted(cut_off.jobs, "job"),
+            percent(cut_off.share()),
+            unit(fleet)
+        )
+    })
+}
+
+/// Why a run gave up before its jobs had ended, and what would help.
+pub fn given_up(stopped: Option<Stopped>) -> Option<String> {
+    let stopped = stopped.filter(|stopped| *stopped != Stopped::Until)?;
+    let advice = match stopped {
+        Stopped::NoProgress { .. } => {
+            " Use a shorter --checkpoint interval, --checkpoint-write time or --restart time."
+        }
+        Stopped::TooFewNodes { .. } => " Add nodes, or use --repair 0 to replace failed nodes immediately.",
+        Stopped::TooManyFailures { .. } => " Use a lower --failure-rate or a shorter workload.",
+        _ => "",
+    };
+    Some(format!("{stopped} The results only cover the run up to that point.{advice}"))
+}
+
+/// What a reader must know about the policy of a replay.
+pub fn before_replay(setting: &Setting, session: &mut Session) {
+    if let Some(note) =
+        caveat(&setting.policy).or_else(|| reservations_caveat(&setting.policy, &setting.site))
+    {
+        session.say(note);
+    }
+}
+
+/// What a reader must know about a finished replay.
+pub fn after_replay(setting: &Setting, replayed: &Replayed, session: &mut Session) {
+    let (Setting { fleet, workload, pods, .. }, run) = (setting, &replayed.run);
+    if let Some(why) = given_up(replayed.stopped) {
+        session.say(why);
+    } else if replayed.stopped.is_none() {
+        say_never_started(run, &setting.names, pods.is_some(), session);
+        let has_spares =
+            setting.conditions.as_ref().is_some_and(|conditions| conditions.reliability.spares > 0);
+        if !run.never_started.is_empty() && has_spares {
+            session.say(
+                "Hot spares are taken from the cluster's nodes, and count as out of service until they are needed.".to_owned(),
+            );
+        }
+    }
+    say_faults_ran_out(setting, run, session);
+    if let Some((serving, conditions)) = replayed.serving.as_ref().zip(setting.conditions.as_ref()) {
+        let services = conditions.services.iter().zip(&serving.services);
+        let warnings =
+            services.filter_map(|(service, result)| size_warning(service, result, fleet.capacity().gpus));
+        warnings.chain(eviction_advice(serving, &setting.policy)).for_each(|note| session.say(note));
+    }
+    if let Some(warning) = cut_off(&workload.name, &replayed.ledger.cut_off, fleet) {
+        session.say(warning);
+    }
+}
+
+/// How a replay treated the queues of Kueue, Volcano or KAI.
+pub fn about_queues(setting: &Setting, trial: &Trial, session: &mut Session) {
+    let notes = &trial.queue_notes;
+    notes
+        .translation(&setting.policy.name)
+        .into_iter()
+        .chain(notes.loops())
+        .for_each(|note| session.say(note));
+}
+
+/// A run that is much longer than its fault trace looks more reliable than the cluster was.
+fn say_faults_ran_out(setting: &Setting, run: &Run, session: &mut Session) {
+    let faults = setting.conditions.iter().flat_map(|conditions| &conditions.reliability.fault_trace);
+    let (Some(last), Some(end)) =
+        (faults.map(|fault| fault.end).max(), run.spans.iter().map(|span| span.end).max())
+    else {
+        return;
+    };
+    if end > last {
+        session.say(format!(
+            "The fault trace ends {} before the run does. No node fails in that time.",
+            end.since(last)
+        ));
+    }
+}
+
+fn say_never_started(run: &Run, names: &Names, is_of_pods: bool, session: &mut Session) {
+    let Some((job, reason)) = run.never_started.first() else { return };
+    let count = run.never_started.len();
+    let jobs = if count == 1 {
+        "1 job never started:".to_owned()
+    } else {
+        format!("{count} jobs never started, including")
+    };
+    session.say(format!("{jobs} {}", never_started(&names.job(*job), reason, is_of_pods)));
+}

@@ -1,0 +1,184 @@
+//! What a run's files come to: machines, site, and the jobs as they are run there.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_forecast::LiveCluster;
+use switchyard_inputs::input_file::InputFile;
+use switchyard_inputs::site_files::{SiteFiles, add_downtime, fit, give_rights};
+use switchyard_inputs::slurm_conf::SiteImport;
+use switchyard_model::{FleetSpec, Job, SimTime};
+use switchyard_scheduler::Policy;
+use switchyard_settings::job_changes::JobChanges;
+use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_workload::snapshot::SnapshotOptions;
+use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, fleet_for, kind_of, text_of};
+
+use crate::run_source::{BrowserClock, RunSource};
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Prepared {
+    pub fleet: FleetSpec,
+    /// None for the trace of a scenario, a lab or an earlier link.
+    pub environment: Option<Environment>,
+    /// That of the `slurm.conf`, on the calendar of these jobs.
+    pub policy: Option<Policy>,
+    /// Where the trace's own clock stood at the start.
+    pub origin: SimTime,
+    /// They leave a worker in a form of their own, as does `live`.
+    #[serde(skip)]
+    pub jobs: Vec<Job>,
+    #[serde(skip)]
+    pub live: Option<Arc<LiveCluster>>,
+    /// What was changed for these machines, and what the site has to say.
+    #[serde(skip)]
+    pub report: Report,
+}
+
+impl Prepared {
+    /// `trace` is what the source's file of jobs holds.
+    pub fn of_trace(source: &RunSource, mut trace: Workload) -> Result<Prepared, String> {
+        let scenario = &source.scenario;
+        let spec = scenario.fleet.clone().unwrap_or_else(|| fleet_for(&trace));
+        let fleet = spec.build().map_err(|error| error.to_string())?;
+        let (origin, mut report, mut policy) = (trace.origin, Report::default(), None);
+        let recorded = source.calibration.as_ref().map(|choice| (choice, trace.clone()));
+        let mut environment;
+        if source.planned.is_some() {
+            let (mut given, own) = (scenario.environment(), source.policy(&scenario.policy)?);
+            // A planned cluster keeps only the files with downtime, and has the rest in its scenario.
+            let downtime = SiteImport::read(&source.site)?.read.downtime;
+            let is_derived = spec.classes.iter().all(|class| class.names.is_empty());
+            let notes = add_downtime(Arc::make_mut(&mut given.site), &downtime, &trace, &fleet, is_derived)
+                .map_err(|error| error.to_string())?;
+            let fitted = fit(trace, &source.planned_form(), None, &fleet, &given.site, own)
+                .map_err(|error| error.to_string())?;
+            if source.grants_preemption() {
+                give_rights(Arc::make_mut(&mut given.site), &fitted.workload.jobs, &fitted.policy);
+            }
+            // A policy that follows the calendar has been given that of these jobs.
+            policy = Policy::named(&fitted.policy.name).is_err().then_some(fitted.policy);
+            (trace, report.notes) = (fitted.workload, [notes, fitted.notes].concat());
+            environment = Some(Environment { unix_start: trace.unix_start, instant: true, ..given });
+        } else if !source.site.is_empty() {
+            let files = SiteImport::read(&source.site)?.read;
+            let is_derived = scenario.fleet.is_none();
+            let (mut site, mut notes) = files.site(&fleet, is_derived).map_err(|error| error.to_string())?;
+            let downtime = add_downtime(&mut site, &files.downtime, &trace, &fleet, is_derived);
+            notes.extend(downtime.map_err(|error| error.to_string())?);
+            let own = files.policy.clone().map_or_else(|| Policy::named(&scenario.policy), Ok);
+            let own = own.map_err(|error| error.to_string())?;
+            let fitted = fit(trace, &JobChanges::default(), files.conf.as_ref(), &fleet, &site, own);
+            let fitted = fitted.map_err(|error| error.to_string())?;
+            (trace, policy, report.notes) =
+                (fitted.workload, files.policy.and(Some(fitted.policy)), [notes, fitted.notes].concat());
+            environment = Some(Environment {
+                site: Arc::new(site),
+                unix_start: trace.unix_start,
+                instant: true,
+                initial: None,
+            });
+        } else {
+            let mut scenario = scenario.clone();
+            if let Some(file) = source.files().next() {
+                scenario = with_legacy_environment(scenario, &file.name, &file.bytes)
+                    .map_err(|error| error.to_string())?;
+            }
+            (trace, report) = scenario.fit(trace, &fleet).map_err(|error| error.to_string())?;
+            let instant =
+                Environment { unix_start: trace.unix_start, instant: true, ..Environment::default() };
+            environment = scenario
+                .has_environment()
+                .then(|| scenario.environment())
+                .or(source.instant.then_some(instant));
+        }
+        if let Some((choice, recorded)) = recorded {
+            let site = Arc::make_mut(&mut environment.get_or_insert_default().site);
+            if let Some(history) = source.history(&recorded, &fleet, site) {
+                choice.of(&history).apply(&mut trace, site, &fleet);
+            }
+        }
+        // The world would do it, but within a frame.
+        trace.jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
+        Ok(Prepared { fleet: spec, environment, policy, origin, jobs: trace.jobs, live: None, report })
+    }
+
+    pub fn of_snapshot(files: &[InputFile], clock: Option<BrowserClock>) -> Result<Prepared, String> {
+        let files: Vec<_> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
+        let mut options = SnapshotOptions::default();
+        (options.written, options.utc_offset) = clock.unzip();
+        let mut live =
+            LiveCluster::read_with(&files, SiteFiles::default(), options).map_err(|error| error.0)?;
+        live.assess_pending_jobs().map_err(|error| error.0)?;
+        Ok(Self::of_live(live))
+    }
+
+    pub fn of_live(live: LiveCluster) -> Prepared {
+        Prepared {
+            fleet: live.fleet_spec.clone(),
+            environment: Some(Environment {
+                site: Arc::clone(&live.site),
+                unix_start: Some(live.clock.unix_start),
+                initial: Some(Arc::clone(&live.initial)),
+                instant: true,
+            }),
+            policy: Some(live.scene_policy()).filter(|policy| Policy::named(&policy.name).is_err()),
+            origin: SimTime::ZERO,
+            jobs: live.jobs.clone(),
+            live: Some(Arc::new(live)),
+            report: Report::default(),
+        }
+    }
+
+    /// Its jobs, on the clock of the run.
+    pub fn workload(&self, name: &str) -> Workload {
+        let unix_start = self.environment.as_ref().and_then(|environment| environment.unix_start);
+        Workload { unix_start, ..Workload::new(name, self.jobs.clone()) }
+    }
+
+    /// The scenario with what only the files tell.
+    pub fn completed(&self, scenario: &Scenario) -> Scenario {
+        let mut scenario = scenario.clone();
+        if let Some(policy) = &self.policy {
+            scenario.policies.retain(|own| own.name != policy.name);
+            scenario.policies.push(policy.clone());
+        }
+        if let Some(queues) = self.live.as_ref().and_then(|live| live.scene_queues()) {
+            scenario = scenario.with_queues(queues);
+        }
+        scenario.with_environment(self.environment.clone().unwrap_or_default())
+    }
+
+    pub fn world(&self, scenario: &Scenario) -> Result<World, ScenarioError> {
+        World::new(&self.completed(scenario), self.fleet.build()?, self.jobs.clone())
+    }
+
+    pub fn late_start(&self, scenario: &Scenario, at: SimTime) -> Result<LateStart, ScenarioError> {
+        LateStart::new(&self.completed(scenario), self.fleet.build()?, self.jobs.clone(), at)
+    }
+}
+
+/// Earlier versions exported the site and the initial state in the jobs file. This moves them into the scenario, if that has a
+/// fleet, takes the jobs as they are, and has no environment of its own.
+///
+/// # Errors
+/// When the file's `environment` is invalid.
+pub fn with_legacy_environment(scenario: Scenario, name: &str, bytes: &[u8]) -> Result<Scenario, ReadError> {
+    #[derive(Deserialize)]
+    struct Head {
+        environment: Option<Environment>,
+    }
+    let as_is = scenario.fleet.is_some()
+        && !scenario.has_environment()
+        && matches!(scenario.jobs(), WorkloadSource::Trace { as_is: true, .. });
+    if !as_is || !matches!(kind_of(name, bytes), Ok(FileKind::Jobs(Format::Json))) {
+        return Ok(scenario);
+    }
+    let text = text_of(name, bytes)?;
+    if !text.contains("\"environment\"") {
+        return Ok(scenario);
+    }
+    serde_json::from_str(&text)
+        .map(|head: Head| scenario.with_environment(head.environment.unwrap_or_default()))
+        .map_err(|error| ReadError::Unreadable { file: name.to_owned(), problem: error.to_string() })
+}

@@ -1,0 +1,282 @@
+//! The sentences of a [`Check`], shared by the command, the report and the page.
+
+use switchyard_format::{counted, grouped, listed, rounded};
+
+use super::calibration::Stop;
+use super::check::{Calibrated, Check, Fit, Missing, Row, TOLERANCE};
+
+/// The answer to "Can you trust a what-if?"
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Verdict {
+    /// `Yes,`, `Partly.` or `No.`
+    pub answer: &'static str,
+    /// Follows the answer.
+    pub reason: String,
+    /// Warns of a guessed cluster or of a job size whose waits are off, if the rest is usable.
+    pub caution: Option<String>,
+}
+
+/// Something that the trace doesn't record, and what the replay does about it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Gap {
+    pub input: Missing,
+    pub title: &'static str,
+    pub text: String,
+}
+
+impl Fit {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Fit::Good => "good",
+            Fit::Partial => "partial",
+            Fit::Poor => "poor",
+        }
+    }
+}
+
+impl Missing {
+    /// Completes "The likeliest missing input is ...".
+    pub const fn name(self) -> &'static str {
+        match self {
+            Missing::ClusterSize => "the cluster's real size",
+            Missing::Outages => "the cluster's outages and reservations",
+            Missing::Limits => {
+                "the limits, dependencies and holds that kept jobs pending while nodes were idle"
+            }
+            Missing::Scheduler => "the real scheduler's settings",
+        }
+    }
+
+    pub fn sentence(self) -> String {
+        format!("The likeliest missing input is {}.", self.name())
+    }
+}
+
+impl Stop {
+    /// Why this counts as an outage.
+    pub fn evidence(&self) -> String {
+        let in_use = match (self.share_in_use * 100.0).ceil() {
+            0.0 => "nothing was running".to_owned(),
+            percent => format!("at most {percent:.0}% of the cluster was in use"),
+        };
+        let jobs = match self.pending_jobs {
+            1 => "1 job was".to_owned(),
+            jobs => format!("up to {} jobs were", grouped(jobs.into())),
+        };
+        format!("For {}, {in_use} while {jobs} pending.", rounded(self.until.since(self.from).as_secs_f64()))
+    }
+}
+
+impl Row {
+    /// The label, jobs, recorded mean, replayed mean and error, under [`Row::HEADINGS`].
+    pub fn cells(&self) -> Vec<String> {
+        let nothing = || crate::comparison::NOTHING.to_owned();
+        let (replayed, error) = (
+            self.replayed_s.map_or_else(nothing, rounded),
+            self.error().map_or_else(nothing, signed_percent),
+        );
+        vec![self.label.clone(), grouped(self.jobs), rounded(self.recorded_s), replayed, error]
+    }
+
+    pub const HEADINGS: [&str; 4] = ["Jobs", "Recorded", "Replayed", "Error"];
+}
+
+/// `+12%` or `-3%`.
+pub fn signed_percent(error: f64) -> String {
+    let percent = (error * 100.0).round();
+    let sign = if percent > 0.0 {
+        "+"
+    } else if percent < 0.0 {
+        "-"
+    } else {
+        ""
+    };
+    format!("{sign}{}%", grouped(percent.abs() as u64))
+}
+
+impl Check {
+    /// One sentence on how close the replay is.
+    pub fn headline(&self) -> String {
+        let recorded = rounded(self.overall.recorded_s);
+        let Some(replayed) = self.overall.replayed_s.map(rounded) else {
+            return format!("Jobs really waited {recorded} on average, but none started in the replay.");
+        };
+        match (self.fit, self.overall.error()) {
+            (Fit::Good, Some(error)) => {
+                format!(
+                    "The replay's waits are within {:.0}% of what happened, on average.",
+                    (error.abs() * 100.0).ceil().max(1.0)
+                )
+            }
+            _ if self.not_started * 100 > self.overall.jobs => format!(
+                "{} of the {} that really ran never started in the replay.",
+                grouped(self.not_started),
+                counted(grouped(self.overall.jobs), "job")
+            ),
+            (Fit::Poor, _) => {
+                format!("Jobs really waited {recorded} on average, but {replayed} in the replay.")
+            }
+            _ => format!("Jobs really waited {recorded} on average, and {replayed} in the replay."),
+        }
+    }
+
+    /// What must be said before any result: that the fit is poor, or that it only comes from drawn holds.
+    pub fn warning(&self) -> Option<String> {
+        let missing = self.missing?.sentence();
+        if self.fit == Fit::Poor {
+            return Some(format!("The replay fits the trace poorly. {} {missing}", self.headline()));
+        }
+        (self.held_share() >= 0.5).then(|| format!("{} {} {missing}", self.headline(), self.holds_dominate()))
+    }
+
+    fn holds_dominate(&self) -> String {
+        format!(
+            "Queueing explains only {:.0}% of the replayed wait. The rest is holds that calibration added, which no change can shorten.",
+            (1.0 - self.held_share()) * 100.0
+        )
+    }
+
+    pub fn verdict(&self) -> Verdict {
+        let error = self.overall.error().unwrap_or(f64::INFINITY);
+        let (answer, reason) = match self.fit {
+            Fit::Good => {
+                let tie = (error.abs() * 100.0).ceil().max(5.0);
+                ("Yes,", format!("but treat a change in waits of less than {tie:.0}% as a tie."))
+            }
+            Fit::Partial if self.held_share() >= 0.5 => ("Partly.", self.holds_dominate()),
+            Fit::Partial if error.abs() <= TOLERANCE && self.weekly_error() > 0.5 => (
+                "Partly.",
+                "The average is about right, but the replay has its long waits in different weeks."
+                    .to_owned(),
+            ),
+            Fit::Partial => {
+                ("Partly.", "Trust the direction of a large change, but not its size.".to_owned())
+            }
+            Fit::Poor => ("No.", self.missing.map(Missing::sentence).unwrap_or_default()),
+        };
+        let guess = (self.is_guess && self.fit == Fit::Good).then(|| {
+            "The cluster's size is a guess, so enter the real size before you ask about nodes.".to_owned()
+        });
+        Verdict { answer, reason, caution: guess.or(self.size_caution()).filter(|_| self.fit != Fit::Poor) }
+    }
+
+    /// The question about trust with its [`verdict`](Self::verdict), as one paragraph.
+    pub fn conclusion(&self) -> String {
+        let Verdict { answer, reason, caution } = self.verdict();
+        let caution = caution.map(|caution| format!(" {caution}")).unwrap_or_default();
+        format!("Can you trust a what-if? {answer} {reason}{caution}")
+    }
+
+    /// The command-line options that supply the likeliest missing input.
+    pub fn advice(&self) -> Option<&'static str> {
+        let is_off = self.calibrated == Calibrated::Off;
+        Some(match self.missing? {
+            Missing::ClusterSize => {
+                "Give the cluster's real size with --slurm-conf, or with --nodes, --cpus and --gpus."
+            }
+            Missing::Outages if is_off => {
+                "Add --calibrate to infer outages, or supply them with --events and --reservations."
+            }
+            Missing::Outages => "Supply the real outages with --events and --reservations.",
+            Missing::Limits if is_off => {
+                "Add --calibrate to model holds, or supply the real limits with --site."
+            }
+            Missing::Limits => "Supply the real limits with --site, and export sacct's Eligible column.",
+            Missing::Scheduler => {
+                "Use the real scheduler's settings with --slurm-conf, or try another policy."
+            }
+        })
+    }
+
+    /// Names the size whose total wait is furthest off, unless every size matches.
+    fn size_caution(&self) -> Option<String> {
+        let missed = self.sizes.iter().filter(|size| !size.matches() && self.sizes.len() > 1);
+        let worst = missed
+            .reduce(|worst, size| if size.missed_secs() > worst.missed_secs() { size } else { worst })?;
+        let direction = if worst.replayed_s? < worst.recorded_s { "longer" } else { "less" };
+        Some(format!(
+            "Expect jobs with {} to wait {direction} than predicted.",
+            worst.label.replace("No ", "no ")
+        ))
+    }
+
+    /// Such as `31 of 48 weeks are within 20%`.
+    pub fn periods_matched(&self) -> String {
+        let (period, rows) = self.timeline();
+        let matched = rows.iter().filter(|row| row.matches()).count();
+        let verb = if matched == 1 || rows.len() == 1 { "is" } else { "are" };
+        format!("{matched} of {} {verb} within 20%", counted(rows.len(), period))
+    }
+
+    /// What calibration did, unless it is off.
+    pub fn calibration_note(&self) -> Option<String> {
+        Some(match self.calibrated {
+            Calibrated::Off => return None,
+            Calibrated::NotNeeded if self.is_close() => {
+                "The replay is already close, so it wasn't calibrated.".to_owned()
+            }
+            Calibrated::NotNeeded => "Calibration found no outages or holds to add.".to_owned(),
+            Calibrated::Unsupported => {
+                "Calibration wasn't used, because it doesn't work with the Kubernetes policies.".to_owned()
+            }
+            Calibrated::Worse { mean_wait_s } => format!(
+                "Calibration didn't improve the fit, so it wasn't used. With it, jobs waited {} on average.",
+                rounded(mean_wait_s)
+            ),
+            Calibrated::Used { held_jobs, uncalibrated_s, .. } => {
+                let outages = (!self.stops.is_empty()).then(|| counted(self.stops.len(), "inferred outage"));
+                let holds =
+                    (held_jobs > 0).then(|| format!("holds for {}", counted(grouped(held_jobs), "job")));
+                format!(
+                    "Calibration added {}. In the closest replay without it, jobs waited {} on average.",
+                    listed(outages.into_iter().chain(holds).collect(), "and"),
+                    rounded(uncalibrated_s)
+                )
+            }
+        })
+    }
+
+    /// What the trace doesn't record.
+    pub fn gaps(&self) -> Vec<Gap> {
+        let is_calibrated = matches!(self.calibrated, Calibrated::Used { .. });
+        let given = match self.reservations {
+            0 => String::new(),
+            count => format!(
+                "The replay includes {} from your files. ",
+                counted(grouped(count as u64), "reservation or outage")
+            ),
+        };
+        let outages = match (self.stops.len(), is_calibrated) {
+            (0, _) if self.reservations > 0 => "No others were inferred.".to_owned(),
+            (0, _) => "None were inferred. The jobs don't reveal reservations or outages of single nodes."
+                .to_owned(),
+            (count, true) => {
+                format!("{} inferred from idle nodes and pending jobs, and replayed.", were(count))
+            }
+            (count, false) => {
+                format!("{} inferred from idle nodes and pending jobs, but not replayed.", were(count))
+            }
+        };
+        let holds = match self.calibrated {
+            Calibrated::Used { held_jobs: 1.., held_share, .. } => format!(
+                "Some jobs were pending while nodes were idle. Similar jobs get those delays, which make up {:.0}% of the wait.",
+                held_share * 100.0
+            ),
+            _ => "None were added, so jobs may start earlier than they really did.".to_owned(),
+        };
+        let guess = self.is_guess.then(|| Gap {
+            input: Missing::ClusterSize,
+            title: "Cluster",
+            text: "Its size is a guess from the jobs.".to_owned(),
+        });
+        let rest = [
+            Gap { input: Missing::Outages, title: "Outages", text: given + &outages },
+            Gap { input: Missing::Limits, title: "Holds", text: holds },
+        ];
+        guess.into_iter().chain(rest).collect()
+    }
+}
+
+fn were(count: usize) -> String {
+    if count == 1 { "One was".to_owned() } else { format!("{count} were") }
+}

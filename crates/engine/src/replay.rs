@@ -1,0 +1,469 @@
+//! Any policy on any input. The scheduler crate replays whole jobs, and [`crate::pods`] replays pods. Both return a [`Replayed`].
+
+use std::borrow::Cow;
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, Outcome, SimTime, Site};
+use switchyard_queues::Queues;
+use switchyard_scheduler::metrics::{
+    Curves, Goodput, Metrics, MetricsOptions, Resource, ResourceTime, Serving, UsageLedger,
+};
+use switchyard_scheduler::{
+    Conditions, Overrun, Policy, ReplayError, ReplayOptions, Run, SlowdownRule, Span, StepwiseReplay, Stopped,
+};
+use switchyard_workload::Workload;
+use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
+
+use crate::attempts;
+use crate::overload::OverloadWatch;
+use crate::pods::{self, PodResults};
+use crate::teams::TeamResult;
+use crate::trial::{PodHours, QueueNotes, Trial};
+
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    #[error(transparent)]
+    Jobs(#[from] ReplayError),
+    #[error(transparent)]
+    Pods(#[from] KubernetesError),
+    #[error(
+        "policy \"{policy}\" runs this workload pod by pod, so it supports node failures but not faults of individual parts"
+    )]
+    PartFaultsOfPods { policy: Arc<str> },
+    #[error(
+        "policy \"{policy}\" runs this workload pod by pod, so it doesn't support services; use kueue, volcano or kai instead"
+    )]
+    ServicesOfPods { policy: Arc<str> },
+    #[error("the replay was interrupted")]
+    Interrupted,
+}
+
+/// The result of a replay.
+#[derive(Debug)]
+pub struct Replayed {
+    /// A span for each attempt of a job, other than model replicas.
+    pub run: Run,
+    pub ledger: UsageLedger,
+    /// After [`replay_under`]: what failures, checkpoints and placements cost.
+    pub goodput: Option<Goodput>,
+    /// In a run with services.
+    pub serving: Option<Serving>,
+    /// Why the replay ended before its jobs did, if it did.
+    pub stopped: Option<Stopped>,
+    fleet: Arc<Fleet>,
+    /// See [`Trial::combines_attempts`].
+    combines_attempts: bool,
+    /// After a replay pod by pod: a span and a job for each time that a pod worked.
+    pods: Option<(Run, Vec<Job>)>,
+    /// In a run with services: the spans of all jobs, and the jobs of the model replicas.
+    with_replicas: Option<(Run, Vec<Job>)>,
+    /// After a replay pod by pod: the share of CPU time that working pods held.
+    pod_cpu_utilization: Option<f64>,
+    /// The GPU time that pods held before the rest of their job was bound, whether they worked or not.
+    stranded: ResourceTime,
+    /// The GPU-hours that preemptions have cost each job.
+    lost: BTreeMap<JobId, f64>,
+    /// Under Kueue, Volcano or KAI.
+    queue_notes: Option<QueueNotes>,
+}
+
+/// Runs `workload` under `policy`. If its jobs came from pods, `source` has those pods under the same job IDs.
+pub fn replay(
+    fleet: &Arc<Fleet>,
+    workload: &Workload,
+    source: Option<&PodTrace>,
+    policy: &Policy,
+    options: ReplayOptions<'_>,
+) -> Result<Replayed, Error> {
+    replay_on_queues(fleet, workload, source, policy, options, &Arc::default(), 0)
+}
+
+/// Like [`replay`], with the queues of Kueue, Volcano and KAI and the seed of their random choices.
+pub fn replay_on_queues(
+    fleet: &Arc<Fleet>,
+    workload: &Workload,
+    source: Option<&PodTrace>,
+    policy: &Policy,
+    options: ReplayOptions<'_>,
+    queues: &Arc<Queues>,
+    seed: u64,
+) -> Result<Replayed, Error> {
+    replay_unless(fleet, workload, source, policy, options, Under::Queues(queues, seed), Observer::NONE)
+}
+
+/// Like [`replay`], with the failures, checkpoints and speeds of `conditions`.
+pub fn replay_under(
+    fleet: &Arc<Fleet>,
+    workload: &Workload,
+    source: Option<&PodTrace>,
+    policy: &Policy,
+    options: ReplayOptions<'_>,
+    conditions: &Conditions,
+) -> Result<Replayed, Error> {
+    replay_unless(fleet, workload, source, policy, options, Under::Conditions(conditions), Observer::NONE)
+}
+
+/// What a replay runs under.
+#[derive(Clone, Copy)]
+pub enum Under<'a> {
+    /// As in [`replay_on_queues`].
+    Queues(&'a Arc<Queues>, u64),
+    /// As in [`replay_under`].
+    Conditions(&'a Conditions),
+}
+
+/// The caller's part in a replay that is under way.
+#[derive(Clone, Copy)]
+pub struct Observer<'a> {
+    /// Asked after each instant. If it returns true, the replay fails with [`Error::Interrupted`].
+    pub should_stop: &'a dyn Fn() -> bool,
+    /// Receives a warning if evictions overload the cluster.
+    pub warn: Option<fn(&str)>,
+}
+
+impl Observer<'_> {
+    const NONE: Observer<'static> = Observer { should_stop: &|| false, warn: None };
+}
+
+/// Like [`replay`], with an observer that can stop it.
+pub fn replay_unless(
+    fleet: &Arc<Fleet>,
+    workload: &Workload,
+    source: Option<&PodTrace>,
+    policy: &Policy,
+    options: ReplayOptions<'_>,
+    under: Under<'_>,
+    Observer { should_stop, warn }: Observer<'_>,
+) -> Result<Replayed, Error> {
+    let conditions = match under {
+        Under::Queues(..) => None,
+        Under::Conditions(conditions) => Some(conditions),
+    };
+    let by_pod = if is_by_pod(source, policy) {
+        let conditions = conditions.filter(|conditions| !conditions.is_off());
+        replay_pods(fleet, workload, source, policy, options.overrun, conditions, should_stop)?
+    } else {
+        None
+    };
+    let replayed = match by_pod {
+        Some(replayed) => replayed,
+        None => {
+            let (fleet, jobs) = (Arc::clone(fleet), &workload.jobs);
+            let mut replay = match under {
+                Under::Queues(queues, seed) => {
+                    let mut replay = StepwiseReplay::new(fleet, jobs, policy, options)?;
+                    replay.set_queues(Arc::clone(queues), seed)?;
+                    replay
+                }
+                Under::Conditions(conditions) => {
+                    StepwiseReplay::under(fleet, jobs, policy, options, conditions)?
+                }
+            };
+            let mut overload = OverloadWatch::new();
+            while replay.advance(SimTime::MAX)? {
+                if let Some(warn) = warn
+                    && let Some(warning) = overload.check(&replay, jobs)
+                {
+                    warn(&warning);
+                }
+                if should_stop() {
+                    return Err(Error::Interrupted);
+                }
+            }
+            Replayed::of_finished(replay)
+        }
+    };
+    let combines_attempts =
+        conditions.is_some_and(|conditions| !conditions.reliability.is_off() || replayed.stopped.is_some());
+    Ok(Replayed { combines_attempts, ..replayed })
+}
+
+/// `None` if the policy has no scheduler for single pods.
+fn replay_pods(
+    fleet: &Arc<Fleet>,
+    workload: &Workload,
+    source: Option<&PodTrace>,
+    policy: &Policy,
+    overrun: Overrun,
+    conditions: Option<&Conditions>,
+    should_stop: &dyn Fn() -> bool,
+) -> Result<Option<Replayed>, Error> {
+    let jobs = by_id(workload, overrun)?;
+    let trace = match source {
+        Some(source) => with_times(source, &jobs),
+        None => {
+            let jobs = workload.jobs.iter().map(|job| jobs[&job.spec.id].clone()).collect();
+            PodTrace::of_jobs(&Workload::new(&workload.name, jobs), Fleet::clone(fleet))?
+        }
+    };
+    if let Some(conditions) = conditions {
+        conditions.reliability.validate(trace.nodes.len() as u32).map_err(ReplayError::from)?;
+        if !conditions.services.is_empty() {
+            return Err(Error::ServicesOfPods { policy: Arc::clone(&policy.name) });
+        }
+        if !conditions.part_faults.is_empty() {
+            return Err(Error::PartFaultsOfPods { policy: Arc::clone(&policy.name) });
+        }
+    }
+    let is_interrupted = Cell::new(false);
+    let should_stop = || {
+        is_interrupted.set(is_interrupted.get() || should_stop());
+        is_interrupted.get()
+    };
+    let Some(schedule) = pods::replay_under(&trace, &policy.discipline, conditions, &should_stop) else {
+        return Ok(None);
+    };
+    if is_interrupted.get() {
+        return Err(Error::Interrupted);
+    }
+    let hardware = conditions.and_then(|conditions| conditions.hardware.as_ref());
+    let results = PodResults::of(&trace, &schedule, &jobs, hardware);
+    Ok(Some(Replayed {
+        run: Run { policy: Arc::clone(&policy.name), ..results.run },
+        ledger: results.ledger,
+        goodput: results.goodput,
+        serving: None,
+        with_replicas: None,
+        stopped: results.stopped,
+        fleet: Arc::new(Fleet::clone(&trace.fleet)),
+        combines_attempts: false,
+        pods: Some(results.pods),
+        pod_cpu_utilization: Some(results.cpu_utilization),
+        stranded: schedule.stranded(&trace),
+        lost: results.lost,
+        queue_notes: None,
+    }))
+}
+
+const fn is_by_pod(source: Option<&PodTrace>, policy: &Policy) -> bool {
+    source.is_some() && policy.discipline.is_kubernetes() || policy.discipline.is_per_pod()
+}
+
+/// The jobs of a trace of pods, to be replayed with that trace as their source.
+pub fn jobs_of(trace: &PodTrace) -> Workload {
+    Workload::new(&trace.name, trace.jobs.iter().map(|job| job.job.clone()).collect())
+}
+
+/// Kubernetes has no advance reservations, so none of its schedulers honor them.
+pub const fn ignores_reservations(policy: &Policy) -> bool {
+    let discipline = &policy.discipline;
+    discipline.is_per_pod() || discipline.is_kubernetes() || discipline.queue_kind().is_some()
+}
+
+/// Says so if the policy ignores some of the site's reservations. A per-pod policy's [`caveat`] already covers that.
+pub fn reservations_caveat(policy: &Policy, site: &Site) -> Option<String> {
+    let has_reservations = site.reservations.iter().any(|reservation| !reservation.is_outage());
+    (has_reservations && ignores_reservations(policy) && !policy.discipline.is_per_pod()).then(|| {
+        format!(
+            "The {} policy ignores the site's reservations, so its jobs may start too early.",
+            policy.name
+        )
+    })
+}
+
+/// What a reader must know before comparing this policy with one that starts whole jobs.
+pub fn caveat(policy: &Policy) -> Option<String> {
+    policy.discipline.is_per_pod().then(|| {
+        format!(
+            "Under {0}, a pod counts as making progress as soon as it is bound, even if the rest of its job is pending. This makes the \
+             results optimistic for jobs whose pods must run together; the kubernetes policy makes those pods wait. {0} also \
+             ignores partitions, features, dependencies, account limits, reservations, node events and job profiles, and \
+             counts shards separately from GPUs.",
+            policy.name
+        )
+    })
+}
+
+/// Whether results are shown per team: they are for all policies if one of them has queues.
+pub fn has_teams<'a>(policies: impl IntoIterator<Item = &'a Policy>) -> bool {
+    policies.into_iter().any(|policy| policy.discipline.queue_kind().is_some())
+}
+
+/// The jobs, with the time limits that hold under `overrun`.
+fn by_id(workload: &Workload, overrun: Overrun) -> Result<BTreeMap<JobId, Job>, ReplayError> {
+    let mut jobs = BTreeMap::new();
+    for mut job in workload.jobs.iter().cloned() {
+        let runtime = Oracle::new().runtime(&job.truth);
+        if overrun == Overrun::Extend && runtime > job.spec.limit {
+            job.spec = Arc::new(JobSpec { limit: runtime, ..JobSpec::clone(&job.spec) });
+        }
+        if let Some(twin) = jobs.insert(job.spec.id, job) {
+            return Err(ReplayError::DuplicateJob { job: twin.spec.id });
+        }
+    }
+    Ok(jobs)
+}
+
+/// The pods of `jobs` alone, with the submission times and limits that slicing and scaling have given those.
+fn with_times(source: &PodTrace, jobs: &BTreeMap<JobId, Job>) -> PodTrace {
+    let mut trace = source.clone();
+    trace.jobs.retain_mut(|PodJob { job, duration, .. }| {
+        let Some(changed) = jobs.get(&job.spec.id) else { return false };
+        (*job, *duration) = (changed.clone(), changed.spec.limit.min(*duration));
+        true
+    });
+    trace
+}
+
+impl Replayed {
+    /// Runs a replay until it ends.
+    pub fn to_end(mut replay: StepwiseReplay<'_>) -> Result<Replayed, ReplayError> {
+        while replay.advance(SimTime::MAX)? {}
+        Ok(Replayed::of_finished(replay))
+    }
+
+    fn of_finished(replay: StepwiseReplay<'_>) -> Replayed {
+        let (ledger, goodput, stopped) = (replay.ledger(), replay.goodput(), replay.stopped());
+        let queue_notes = replay.queue_scheduler().map(|scheduler| {
+            let original = replay.cluster().queues().scheduler();
+            QueueNotes {
+                unmodeled: scheduler.unmodeled().to_vec(),
+                translated_from: original.filter(|original| *original != scheduler.kind()),
+                eviction_loops: replay.eviction_loops().to_vec(),
+            }
+        });
+        let (resource, spans) = (Resource::main(&replay.cluster().capacity()), replay.spans());
+        let hours = |span: &Span, time| {
+            ResourceTime::of(resource.amount(&span.placement.total()), time).as_hours_f64()
+        };
+        let mut lost: BTreeMap<JobId, f64> = BTreeMap::new();
+        for span in spans.iter().filter(|span| span.outcome == Outcome::Preempted) {
+            *lost.entry(span.job).or_default() += hours(span, span.end.since(span.start));
+        }
+        for (span, saved) in replay.saved_by_victims().iter().map(|&(index, saved)| (&spans[index], saved)) {
+            lost.entry(span.job).and_modify(|lost| *lost = (*lost - hours(span, saved)).max(0.0));
+        }
+        let (fleet, plan, serving) =
+            (Arc::clone(replay.cluster().fleet()), replay.services().cloned(), replay.serving());
+        let mut run = replay.finish();
+        let with_replicas = plan.map(|plan| {
+            let all = run.clone();
+            run.spans.retain(|span| plan.replica(span.job).is_none());
+            run.never_started.retain(|(job, _)| plan.replica(*job).is_none());
+            (all, plan.replicas().iter().map(|replica| replica.job.clone()).collect())
+        });
+        Replayed {
+            fleet,
+            run,
+            ledger,
+            goodput,
+            serving,
+            with_replicas,
+            stopped,
+            combines_attempts: false,
+            pods: None,
+            pod_cpu_utilization: None,
+            stranded: ledger.stranded,
+            lost,
+            queue_notes,
+        }
+    }
+
+    /// The schedule from which the released keys take each job's wait: the time from `submit` to `start` in its last span.
+    pub fn waits(&self) -> Cow<'_, Run> {
+        if self.combines_attempts {
+            Cow::Owned(attempts::combined(&self.run))
+        } else {
+            Cow::Borrowed(&self.run)
+        }
+    }
+
+    /// What was in use on which node and when.
+    pub fn occupancy(&self) -> &Run {
+        self.pods.as_ref().or(self.with_replicas.as_ref()).map_or(&self.run, |(run, _)| run)
+    }
+
+    /// The jobs of the [`occupancy`](Self::occupancy), if they aren't just those of the workload.
+    fn occupants(&self, jobs: &[Job]) -> Option<Cow<'_, [Job]>> {
+        let with_replicas =
+            || self.with_replicas.as_ref().map(|(_, replicas)| [jobs, replicas].concat().into());
+        self.pods.as_ref().map(|(_, pods)| pods.into()).or_else(with_replicas)
+    }
+
+    /// The usual metrics.
+    pub fn trial(&self, slowdown: SlowdownRule) -> Trial {
+        let (stranded, lost) = (self.stranded.as_hours_f64(), self.ledger.interrupted.as_hours_f64());
+        let mut trial = Trial::of(&self.run, slowdown);
+        trial.utilization = self.ledger.allocated().share_of(self.ledger.capacity);
+        // A job's pods can be interrupted separately, so only their own spans say what was allocated.
+        trial.has_interruptions |= self.pods.is_some() && self.ledger.allocated() != self.ledger.delivered();
+        if trial.has_interruptions {
+            trial.allocated.cpus = self.pod_cpu_utilization.unwrap_or(trial.allocated.cpus);
+            if self.pods.is_some() && trial.allocated.gpus.is_some() {
+                trial.allocated.gpus = Some(trial.utilization);
+            }
+        }
+        if let Some((run, _)) = &self.with_replicas {
+            trial.take_utilization(&Trial::of(run, slowdown));
+        }
+        if self.combines_attempts {
+            trial.combine_attempts();
+        }
+        Trial {
+            pod_hours: PodHours {
+                is_by_pod: self.pods.is_some() || self.queue_notes.is_some(),
+                stranded,
+                lost,
+            },
+            capacity_hours: self.ledger.capacity.as_hours_f64(),
+            down_hours: self.ledger.down.as_hours_f64(),
+            down_share: self.ledger.down.share_of(self.ledger.capacity),
+            fragmentation: attempts::fragmentation(self.occupancy(), &self.fleet),
+            goodput: self.goodput.clone(),
+            serving: self.serving.clone(),
+            stopped: self.stopped,
+            queue_notes: self.queue_notes.clone().unwrap_or_default(),
+            ..trial
+        }
+    }
+
+    /// The results of each account, by name. `jobs` are those of the workload.
+    pub fn teams(&self, jobs: &[Job]) -> Vec<TeamResult> {
+        TeamResult::all(jobs, &self.run, self.combines_attempts, &self.lost)
+    }
+
+    /// All metrics. `jobs` are those of the workload.
+    pub fn metrics(&self, fleet: &Fleet, jobs: &[Job], options: MetricsOptions) -> Metrics {
+        let of_jobs = Metrics::of(&self.run, fleet, jobs, options);
+        let of_attempts = match self.occupants(jobs) {
+            Some(all) => {
+                let Metrics { ledgers, fragmentation, .. } =
+                    Metrics::of(self.occupancy(), fleet, &all, options);
+                Metrics { ledgers, fragmentation, ..of_jobs }
+            }
+            None => of_jobs,
+        };
+        if !self.combines_attempts {
+            return of_attempts;
+        }
+        let Metrics { counts, ledgers, fragmentation, placements, .. } = of_attempts;
+        Metrics {
+            counts,
+            ledgers,
+            fragmentation,
+            placements,
+            ..Metrics::of(&self.waits(), fleet, jobs, options)
+        }
+    }
+
+    pub fn curves(&self, jobs: &[Job]) -> Curves {
+        let of_jobs = Curves::of(&self.run, jobs);
+        let Some(all) = self.occupants(jobs) else { return of_jobs };
+        Curves { running: of_jobs.running, pending: of_jobs.pending, ..Curves::of(self.occupancy(), &all) }
+    }
+}
+
+impl From<Error> for crate::Error {
+    fn from(error: Error) -> crate::Error {
+        match error {
+            Error::Jobs(error) => error.into(),
+            Error::Pods(error) => error.into(),
+            Error::Interrupted => crate::Error::Interrupted,
+            Error::PartFaultsOfPods { .. } | Error::ServicesOfPods { .. } => {
+                crate::Error::Question(error.to_string())
+            }
+        }
+    }
+}

@@ -1,0 +1,330 @@
+//! What a run is made of, in a form from which a web worker can make the same run.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+pub use switchyard_forecast::LiveCluster;
+use switchyard_incident::{Case, Jobs, Ticket};
+use switchyard_inputs::input_file::InputFile;
+use switchyard_inputs::slurm_conf::SiteImport;
+use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
+use switchyard_scheduler::{Conditions, Policy};
+use switchyard_sim::{Environment, Intervention, LateStart, Scenario, WorkloadSource, World};
+use switchyard_workload::{Report, Workload, drop_assumed_cpus, read};
+
+use crate::import::FleetChoice;
+use crate::planned::Planned;
+use crate::prepared::Prepared;
+use crate::recorded;
+use crate::recorded::{Calibration, History};
+use crate::sizes::{page_scenario, yard_of, yard_scenario};
+
+/// Files of more bytes in all take too long for one frame.
+const MOST_AT_ONCE: u64 = 512 << 10;
+
+/// When a file was opened: the Unix time, and the seconds that the browser was ahead of UTC.
+pub type BrowserClock = (u64, i32);
+
+/// A scenario, and the jobs that it only names.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct RunSource {
+    pub scenario: Scenario,
+    pub jobs: JobSource,
+    /// The moment at which the world begins, if what came before it is replayed by the scheduler alone.
+    pub from: Option<SimTime>,
+    /// The files that describe the cluster of a trace.
+    pub site: Vec<InputFile>,
+    /// Whether the jobs of a trace start to the microsecond as `replay` starts them: see `Environment::instant`.
+    pub instant: bool,
+    /// For a snapshot that does not tell its own date or time zone.
+    pub clock: Option<BrowserClock>,
+    /// Faults that the page must not show.
+    pub hidden: Vec<Intervention>,
+    /// The New cluster form that describes it.
+    pub planned: Option<Arc<Planned>>,
+    /// If the jobs of a trace run with the outages and holds that its recorded waits suggest.
+    pub calibration: Option<CalibrationChoice>,
+    /// What came of all files, once they are read.
+    #[serde(skip)]
+    pub prepared: Option<Arc<Prepared>>,
+}
+
+/// How much of a trace's calibration is used.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CalibrationChoice {
+    /// The inferred outages that are left out, counted from 0 and in ascending order.
+    pub excluded: Vec<u32>,
+}
+
+impl CalibrationChoice {
+    /// Excludes an outage, or includes it again.
+    pub fn toggle(&mut self, outage: u32) {
+        match self.excluded.binary_search(&outage) {
+            Ok(index) => drop(self.excluded.remove(index)),
+            Err(index) => self.excluded.insert(index, outage),
+        }
+    }
+
+    pub fn of(&self, history: &History) -> Calibration {
+        let (mut calibration, mut indexes) = (history.calibration().clone(), 0..);
+        calibration.stops.retain(|_| indexes.next().is_some_and(|index| !self.excluded.contains(&index)));
+        calibration
+    }
+}
+
+/// Where a run's jobs come from.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum JobSource {
+    /// The scenario lists or generates them.
+    Scenario,
+    /// They are those of the yard of so many nodes, or of the usual one.
+    Yard { nodes: Option<u32> },
+    /// They are generated from the workload mix of the run's plan.
+    Mix,
+    /// They are those of an incident.
+    Incident(Ticket, Jobs),
+    /// They are read from a trace.
+    File(InputFile),
+    /// They run and wait in a snapshot; its configuration and history are among these files.
+    Snapshot(Vec<InputFile>),
+}
+
+impl RunSource {
+    pub const fn new(scenario: Scenario, jobs: JobSource) -> Self {
+        RunSource {
+            scenario,
+            jobs,
+            from: None,
+            site: Vec::new(),
+            instant: false,
+            clock: None,
+            hidden: Vec::new(),
+            planned: None,
+            calibration: None,
+            prepared: None,
+        }
+    }
+
+    /// The yard of so many nodes, or the usual one.
+    pub fn yard(nodes: Option<u32>, seed: u64) -> Self {
+        Self::new(yard_scenario(nodes, seed), JobSource::Yard { nodes })
+    }
+
+    /// An incident, with its faults hidden or as the scenario's interventions.
+    pub fn incident(case: &Case, hides: bool) -> Self {
+        let mut source = Self::new(case.scenario(), JobSource::Incident(case.ticket, case.jobs));
+        *if hides { &mut source.hidden } else { &mut source.scenario.interventions } = case.faults();
+        source
+    }
+
+    /// A dropped trace on the machines that were chosen for it.
+    pub fn imported(file: InputFile, fleet: FleetChoice, site: Option<&SiteImport>, seed: u64) -> Self {
+        let site = site.filter(|_| fleet == FleetChoice::Described);
+        let scenario = Scenario {
+            fleet: site.map_or_else(
+                || (fleet == FleetChoice::Yard).then(FleetSpec::yard),
+                |site| site.fleet.clone(),
+            ),
+            name: Arc::clone(&file.name),
+            workload: WorkloadSource::Trace { file: Arc::clone(&file.name), as_is: site.is_some() },
+            ..page_scenario(seed)
+        };
+        let mut source = RunSource { instant: true, ..Self::new(scenario, JobSource::File(file)) };
+        if let Some(site) = site {
+            source.site.clone_from(&site.files);
+            site.read.policy.iter().for_each(|policy| source.adopt(policy));
+        }
+        source
+    }
+
+    /// A cluster as it stands. Its scenario gets name, machines and policy when the files are read.
+    pub fn snapshot(files: Vec<InputFile>, seed: u64) -> Self {
+        let workload = WorkloadSource::Trace { file: "snapshot".into(), as_is: true };
+        Self::new(Scenario { workload, fleet: None, ..page_scenario(seed) }, JobSource::Snapshot(files))
+    }
+
+    pub fn adopt(&mut self, policy: &Policy) {
+        self.scenario.policy = Arc::clone(&policy.name);
+        self.scenario.policies.extend(Policy::named(&policy.name).is_err().then(|| policy.clone()));
+    }
+
+    pub const fn is_snapshot(&self) -> bool {
+        matches!(self.jobs, JobSource::Snapshot(_))
+    }
+
+    /// Whether a file's requests are scaled to another cluster than its own.
+    pub fn is_scaled(&self) -> bool {
+        matches!(self.jobs, JobSource::File(_))
+            && self.scenario.fleet.is_some()
+            && matches!(self.scenario.jobs(), WorkloadSource::Trace { as_is: false, .. })
+    }
+
+    /// Whether its replay can be compared with what really happened.
+    pub fn has_recorded_waits(&self) -> bool {
+        matches!(&self.jobs, JobSource::File(file) if file.has_waits) && !self.is_scaled()
+    }
+
+    /// What `trace`, the contents of its file, has recorded.
+    pub fn history(&self, trace: &Workload, fleet: &Fleet, site: &Site) -> Option<History> {
+        let is_guess = self.scenario.fleet.is_none() && recorded::is_guess(trace);
+        History::of(trace, fleet, site, is_guess).filter(|_| !self.is_scaled())
+    }
+
+    /// The same run with another calibration. Its files have to be read again if that changes anything.
+    pub fn calibrated(mut self, calibration: Option<CalibrationChoice>) -> Self {
+        if self.calibration != calibration && matches!(self.jobs, JobSource::File(_)) {
+            (self.calibration, self.prepared) = (calibration, None);
+        }
+        self
+    }
+
+    /// All that it is read from.
+    pub fn files(&self) -> impl Iterator<Item = &InputFile> {
+        let of_jobs = match &self.jobs {
+            JobSource::File(file) => std::slice::from_ref(file),
+            JobSource::Snapshot(files) => files,
+            JobSource::Mix | JobSource::Scenario | JobSource::Yard { .. } | JobSource::Incident(..) => &[],
+        };
+        of_jobs.iter().chain(&self.site)
+    }
+
+    /// In the order of [`files`](Self::files).
+    pub fn files_mut(&mut self) -> impl Iterator<Item = &mut InputFile> {
+        let of_jobs = match &mut self.jobs {
+            JobSource::File(file) => std::slice::from_mut(file),
+            JobSource::Snapshot(files) => files,
+            JobSource::Mix | JobSource::Scenario | JobSource::Yard { .. } | JobSource::Incident(..) => {
+                &mut []
+            }
+        };
+        of_jobs.iter_mut().chain(&mut self.site)
+    }
+
+    /// Whether reading its files is a worker's job.
+    pub fn is_large(&self) -> bool {
+        self.files().any(|file| file.stored.is_some() || file.is_packed())
+            || self.files().map(|file| file.size).sum::<u64>() > MOST_AT_ONCE
+    }
+
+    /// Whether the page can make its world right away.
+    pub fn is_at_hand(&self) -> bool {
+        self.prepared.is_some() || !self.is_large() && !self.is_snapshot()
+    }
+
+    /// The snapshot, once it is read.
+    pub fn live(&self) -> Option<&Arc<LiveCluster>> {
+        self.prepared.as_ref()?.live.as_ref()
+    }
+
+    /// The same with its files read.
+    ///
+    /// # Errors
+    /// When they can't be.
+    pub fn prepared(self) -> Result<Self, String> {
+        Ok(match self.contents()? {
+            Some(prepared) => self.with(prepared),
+            None => self,
+        })
+    }
+
+    pub fn with(mut self, prepared: Arc<Prepared>) -> Self {
+        if let (Some(live), None) = (&prepared.live, &self.scenario.fleet) {
+            (self.scenario.name, self.scenario.fleet) =
+                (Arc::clone(&live.name), Some(live.fleet_spec.clone()));
+            self.adopt(&live.scene_policy());
+        }
+        RunSource { prepared: Some(prepared), ..self }
+    }
+
+    /// The scenario with the site, initial state and policy that its files describe.
+    ///
+    /// # Errors
+    /// When the files can't be read.
+    pub fn full_scenario(&self) -> Result<Scenario, String> {
+        Ok(self.contents()?.map_or_else(|| self.scenario.clone(), |read| read.completed(&self.scenario)))
+    }
+
+    /// What its files hold; nothing if it has none.
+    pub fn contents(&self) -> Result<Option<Arc<Prepared>>, String> {
+        let read = match (&self.prepared, &self.jobs) {
+            (None, JobSource::File(_)) => self.trace()?.map(|trace| Prepared::of_trace(self, trace)),
+            (None, JobSource::Snapshot(files)) => Some(Prepared::of_snapshot(files, self.clock)),
+            (prepared, _) => return Ok(prepared.clone()),
+        };
+        Ok(read.transpose()?.map(Arc::new))
+    }
+
+    /// The jobs that the scenario names as a trace.
+    ///
+    /// # Errors
+    /// When the file can't be read.
+    pub fn trace(&self) -> Result<Option<Workload>, String> {
+        match &self.jobs {
+            JobSource::Scenario => Ok(None),
+            JobSource::Yard { nodes } => Ok(yard_of(*nodes, self.scenario.seed).1),
+            JobSource::Mix => self.mix_jobs().map(Some),
+            JobSource::Incident(_, jobs) => Ok(Some(jobs.workload())),
+            JobSource::File(file) => read(&file.name, &file.bytes[..], &InputFile::options())
+                .map(|(workload, report)| Some(self.for_queues(workload, &report)))
+                .map_err(|error| error.to_string()),
+            JobSource::Snapshot(_) => Ok(self.contents()?.map(|read| read.workload(&self.scenario.name))),
+        }
+    }
+
+    /// A trace that was just read, without assumed CPUs if the queues have no quota for them.
+    pub fn for_queues(&self, mut trace: Workload, report: &Report) -> Workload {
+        if let Some(queues) = self.scenario.queues() {
+            drop_assumed_cpus(&mut trace, report, &queues.objects);
+        }
+        trace
+    }
+
+    /// The world at its beginning.
+    ///
+    /// # Errors
+    /// When a file can't be read or the scenario makes no sense.
+    pub fn world(&self) -> Result<World, String> {
+        if let Some(at) = self.from {
+            return self.late_start(at)?.finish().map_err(|error| error.to_string());
+        }
+        let mut world = match self.contents()? {
+            Some(prepared) => prepared.world(&self.scenario),
+            None => World::from_scenario(&self.scenario, self.trace()?).map(|(world, _)| world),
+        }
+        .map_err(|error| error.to_string())?;
+        world.hide(&self.hidden);
+        Ok(world)
+    }
+
+    /// The way to a world that begins at this moment.
+    ///
+    /// # Errors
+    /// As [`world`](Self::world).
+    pub fn late_start(&self, at: SimTime) -> Result<LateStart, String> {
+        match self.contents()? {
+            Some(prepared) => prepared.late_start(&self.scenario, at),
+            None => World::from_scenario(&self.scenario, self.trace()?).and_then(|(world, _)| {
+                LateStart::new(&self.scenario, Fleet::clone(world.fleet()), world.jobs().to_vec(), at)
+            }),
+        }
+        .map_err(|error| error.to_string())
+    }
+}
+
+/// Where time axes begin: of the time before a snapshot nothing is known.
+pub fn axis_begin(environment: &Environment) -> SimTime {
+    environment.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at)
+}
+
+/// The hardware, failures, queues and services that a replay of the scenario needs.
+pub fn conditions_of(scenario: &Scenario) -> Conditions {
+    let mut conditions = Conditions::default();
+    conditions.hardware = scenario.hardware().cloned();
+    conditions.profiles = scenario.profiles().cloned().unwrap_or_default();
+    conditions.aborts_on_nic_failure = !scenario.has_nic_failover();
+    conditions.reliability = scenario.reliability().cloned().unwrap_or_default();
+    conditions.queues = scenario.queues().cloned().unwrap_or_default();
+    conditions.services = scenario.services().to_vec();
+    conditions.seed = scenario.seed;
+    conditions
+}

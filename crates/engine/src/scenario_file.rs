@@ -1,0 +1,199 @@
+//! A scenario file that is dropped on the page: how it is told from a trace, how fast it plays, and what the caption says of it.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+use switchyard_format::grouped;
+use switchyard_inputs::input_file::{InputFile, base_name};
+use switchyard_model::SimTime;
+use switchyard_sim::{Endpoint, Scenario, WorkloadSource, World};
+use switchyard_workload::{plain_json, text_of};
+
+use crate::run_source::{JobSource, RunSource};
+
+/// Larger files are traces.
+const MOST_BYTES: usize = 8_000_000;
+/// With more, setting the world up would freeze the page.
+const MOST_JOBS: u32 = 100_000;
+const MOST_INTERVENTIONS: usize = 5_000;
+const MOST_NODES: u64 = 16_384;
+/// Playback is not slowed down so far that a scenario's interventions take longer than this, in seconds.
+const WATCH_SECS: f64 = 90.0;
+
+/// Nothing if the file is not meant as a scenario; else the scenario, or what is wrong with it.
+pub fn read(file: &str, bytes: &[u8]) -> Option<Result<Scenario, String>> {
+    let text = (bytes.len() <= MOST_BYTES).then(|| decode(bytes))?;
+    let has = |key: &str| text.contains(&format!("\"{key}\""));
+    match Scenario::from_json(&text) {
+        Ok(scenario) => Some(within_limits(scenario)),
+        Err(error) => {
+            let is_trace = ["switchyard-jobs", "profiles", "meta"].into_iter().any(has);
+            let is_meant = ["interventions", "workload", "replicas", "expect", "policy"].into_iter().any(has);
+            (text.trim_start().starts_with('{') && is_meant && !is_trace).then(|| Err(error.to_string()))
+        }
+    }
+    .map(|read| read.map_err(|why| format!("{file}: {why}")))
+}
+
+/// The file as plain JSON; empty if it is no text, or packed: that is a trace, and may be of any size.
+pub fn decode(bytes: &[u8]) -> String {
+    if bytes.starts_with(b"\x1f\x8b") {
+        return String::new();
+    }
+    let text = text_of("", bytes).unwrap_or_default();
+    if text.contains('{') { plain_json(&text).into_owned() } else { text }
+}
+
+/// A warning if a scenario names a node like the page does, as in `n03`. Scenarios count from 0, so that is the page's `n04`.
+pub fn node_name_warning(text: &str) -> Option<String> {
+    let scenario: Value = serde_json::from_str(&plain_json(text)).ok()?;
+    let (name, index) =
+        ["interventions", "expect"].iter().find_map(|key| zero_padded_node(&scenario[key]))?;
+    Some(format!(
+        "scenarios number nodes from 0, so \"{name}\" is node {index}, which the page calls n{:02}. Write \"n{index}\" if you \
+         mean that node.",
+        u64::from(index) + 1
+    ))
+}
+
+/// The first node with a leading zero among the endpoints and links in `value`, and its index.
+fn zero_padded_node(value: &Value) -> Option<(&str, u32)> {
+    match value {
+        Value::Array(items) => items.iter().find_map(zero_padded_node),
+        Value::Object(fields) => fields.values().find_map(zero_padded_node),
+        Value::String(text) => text.split(['>', '-']).map(str::trim).find_map(|word| match word.parse() {
+            Ok(endpoint @ Endpoint::Node(node)) if endpoint.word() != word => Some((word, node.0)),
+            _ => None,
+        }),
+        _ => None,
+    }
+}
+
+fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
+    let classes = scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
+    let too_large = classes.map(|class| u64::from(class.count)).sum::<u64>() > MOST_NODES
+        || match scenario.jobs() {
+            WorkloadSource::Generate { jobs, .. } => *jobs > MOST_JOBS,
+            jobs => jobs.listed().iter().any(|job| u64::from(job.nodes) > MOST_NODES),
+        };
+    if too_large || scenario.interventions.len() > MOST_INTERVENTIONS {
+        let (jobs, nodes) = (grouped(MOST_JOBS.into()), grouped(MOST_NODES));
+        return Err(format!(
+            "the page supports at most {jobs} generated jobs, {nodes} nodes and {MOST_INTERVENTIONS} \
+             interventions. Use `switchyard run` instead."
+        ));
+    }
+    Ok(scenario)
+}
+
+/// The run of a scenario; `trace` is the last one that was dropped.
+///
+/// # Errors
+/// When the scenario names another trace.
+pub fn source(scenario: &Scenario, trace: Option<&InputFile>) -> Result<RunSource, String> {
+    let WorkloadSource::Trace { file, .. } = scenario.jobs() else {
+        return Ok(RunSource::new(scenario.clone(), JobSource::Scenario));
+    };
+    let name = base_name(file);
+    let trace = trace.filter(|trace| *trace.name == *name);
+    let trace =
+        trace.ok_or_else(|| format!("This scenario reads its jobs from {name}. Add that file too."))?;
+    Ok(RunSource::new(scenario.clone(), JobSource::File(trace.clone())))
+}
+
+/// Where a scenario ends, unless it ends with its last job.
+pub fn end(scenario: &Scenario, world: &World) -> Option<SimTime> {
+    scenario
+        .until
+        .or(world.jobs().is_empty().then(|| scenario.last_moment()))
+        .filter(|end| *end > SimTime::ZERO)
+}
+
+/// The speed at which a scenario's interventions come about two seconds apart; nothing if it plans none.
+pub fn speed(scenario: &Scenario) -> Option<f64> {
+    let moments: BTreeSet<_> =
+        scenario.interventions.iter().map(|one| one.at).chain([SimTime::ZERO]).collect();
+    let mut gaps: Vec<_> =
+        moments.iter().zip(moments.iter().skip(1)).map(|(one, next)| next.since(*one)).collect();
+    gaps.sort();
+    let least =
+        (gaps.get(gaps.len() / 2)?.as_secs_f64() / 2.0).max(moments.last()?.as_secs_f64() / WATCH_SECS);
+    Some([0.1, 0.3, 1.0, 3.0, 10.0, 30.0].into_iter().find(|speed| *speed >= least).unwrap_or(60.0))
+}
+
+/// Whether the scenario plans something for this moment, in seconds.
+fn plans_at(scenario: &Scenario, secs: f64) -> bool {
+    scenario.interventions.iter().any(|one| one.at.as_secs_f64().total_cmp(&secs).is_eq())
+}
+
+/// Sentences call every intervention the visitor's. This names the scenario where it was that.
+pub fn attribute(words: &mut String, scenario: &Scenario, secs: f64) {
+    if let Some(rest) = words.strip_prefix("You ").filter(|_| plans_at(scenario, secs)) {
+        *words = format!("Scenario: {rest}");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    fn with(rest: &str) -> Result<Scenario, String> {
+        read("a.json", format!(r#"{{"version": 1, "name": "Größe", {rest}}}"#).as_bytes()).unwrap()
+    }
+
+    #[test]
+    fn a_scenario_is_the_same_however_it_was_saved() {
+        let text = "\u{feff}{\"version\": 1,\r\n\"name\": \"Größe\"}";
+        let utf16 = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<_>>();
+        for bytes in [text.into(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
+            assert_eq!(read("a.txt", &bytes).unwrap(), with(r#""seed": 0"#));
+        }
+    }
+
+    #[test]
+    fn what_a_scenario_plans_plays_slowly_enough_and_in_its_own_name() {
+        let scenario =
+            with(r#""interventions": [{"at": "500 ms", "do": "heal"}, {"at": "1 s", "do": "heal"}]"#)
+                .unwrap();
+        assert_eq!(speed(&scenario), Some(0.3));
+        for (secs, expected) in [(0.5, "Scenario: healed it."), (0.7, "You healed it.")] {
+            let mut words = "You healed it.".to_owned();
+            attribute(&mut words, &scenario, secs);
+            assert_eq!(words, expected);
+        }
+    }
+
+    #[test]
+    fn a_node_with_a_leading_zero_gets_a_warning() {
+        let warning = |node: &str| {
+            node_name_warning(&format!(
+                r#"{{"name": "n01", "interventions": [{{"at": 1, "do": {{"cut": "A > {node}"}}}}]}}"#
+            ))
+        };
+        assert!(warning("n03").unwrap().contains("n04"));
+        assert_eq!([warning("n3"), warning("n0"), warning("n30")], [None, None, None]);
+    }
+
+    #[test]
+    fn traces_are_left_to_their_readers() {
+        for trace in ["id,\"workload\"\n1,2", r#"{"jobs": [], "profiles": {"workload": {}}}"#, ""] {
+            assert_eq!(read("a.json", trace.as_bytes()), None);
+        }
+    }
+
+    #[test]
+    fn a_mistake_is_named_with_its_place_and_a_limit_with_its_remedy() {
+        assert!(with(r#""replicas": 3 4"#).unwrap_err().starts_with("a.json: scenario, line 1, column"));
+        let huge = with(r#""workload": {"generate": {"name": "yard", "jobs": 100001, "seed": 1}}"#);
+        assert!(huge.unwrap_err().ends_with("Use `switchyard run` instead."));
+    }
+
+    #[test]
+    fn a_named_trace_is_found_by_its_file_name() {
+        let scenario = with(r#""workload": {"trace": {"file": "../logs/may.swf"}}"#).unwrap();
+        let dropped = |name: &str| source(&scenario, Some(&InputFile::new(name, b"")));
+        assert!(dropped("may.swf").is_ok());
+        assert!(dropped("june.swf").unwrap_err().contains("may.swf. Add that file too"));
+    }
+}

@@ -1,0 +1,129 @@
+//! Yards of other sizes: the same kinds of machines and jobs, from one node to thousands.
+
+use std::sync::Arc;
+
+use switchyard_model::{FleetSpec, JobSpec, SimDuration, SimTime};
+pub use switchyard_settings::cluster_plan::FIRST_SEED;
+use switchyard_settings::cluster_plan::MOST_NODES;
+use switchyard_sim::{Scenario, WorkloadSource};
+use switchyard_workload::{Generator, LoadScale, Recipe, Workload};
+
+/// Where the first screen opens: all GPUs are busy, and jobs wait.
+pub const FIRST_MOMENT: SimTime = SimTime::from_secs(600);
+
+/// Nodes of the first screen's yard, for which its jobs are made.
+pub const USUAL: u32 = 32;
+/// Jobs that fill the first screen's yard, and how soon.
+const FIRST_JOBS: u32 = 48;
+const FILLED_WITHIN: SimDuration = SimDuration::from_secs(180);
+/// Jobs of the first screen's yard. Larger yards have more, and they come faster.
+const JOBS: u32 = 2_000;
+/// Jobs of the largest yards: a few hours of work.
+const MOST_JOBS: u32 = 20_000;
+/// As long as Slurm (`SlurmdTimeout`) and Kubernetes (the toleration of an unreachable node) wait for a silent node.
+const LEASE: SimDuration = SimDuration::from_secs(300);
+
+/// The first screen's scenario. All runs of the page have its timing.
+pub fn page_scenario(seed: u64) -> Scenario {
+    let mut scenario = Scenario::yard(seed);
+    scenario.timing.lease_micros = LEASE.as_micros();
+    scenario
+}
+
+fn size_of(nodes: Option<u32>) -> u32 {
+    nodes.unwrap_or(USUAL).clamp(1, MOST_NODES)
+}
+
+/// The jobs of the first screen on `nodes` nodes. Unlike [`yard_scenario`], this shows what more or fewer nodes would change.
+pub fn same_jobs_on(nodes: u32, seed: u64) -> Scenario {
+    let mut fleet = FleetSpec::yard();
+    fleet.classes.iter_mut().for_each(|class| class.count = size_of(Some(nodes)));
+    Scenario { fleet: Some(fleet), ..page_scenario(seed) }
+}
+
+/// The first screen's scenario on `nodes` nodes, or on its own.
+pub fn yard_scenario(nodes: Option<u32>, seed: u64) -> Scenario {
+    let nodes = size_of(nodes);
+    if nodes == USUAL {
+        return page_scenario(seed);
+    }
+    // Only jobs that never fit into a small yard are made smaller.
+    let workload = WorkloadSource::Trace { file: "yard".into(), as_is: nodes > USUAL };
+    Scenario { workload, ..same_jobs_on(nodes, seed) }
+}
+
+/// The same with its workload, where that has to be made anew.
+pub fn yard_of(nodes: Option<u32>, seed: u64) -> (Scenario, Option<Workload>) {
+    let (scenario, nodes) = (yard_scenario(nodes, seed), size_of(nodes));
+    let recipe =
+        Recipe::new(Generator::Yard, JOBS.saturating_mul(nodes.div_ceil(USUAL)).min(MOST_JOBS), seed);
+    let Some(Ok(mut workload)) = (nodes != USUAL).then(|| recipe.generate(None)) else {
+        return (scenario, None);
+    };
+    if nodes > USUAL {
+        let faster = LoadScale::Times(f64::from(nodes) / f64::from(USUAL));
+        // It has a load, so it can be scaled.
+        drop(faster.apply(&mut workload, 0));
+        fill(&mut workload, (FIRST_JOBS * nodes / USUAL) as usize);
+    }
+    (scenario, Some(workload))
+}
+
+/// Has the first jobs come within the first minutes, as on the first screen; the others follow at their own pace.
+fn fill(workload: &mut Workload, first: usize) {
+    let Some(begin) = workload.jobs.get(first).map(|job| job.spec.submit) else { return };
+    let filled = SimTime::ZERO + FILLED_WITHIN;
+    for (place, job) in workload.jobs.iter_mut().enumerate() {
+        let submit = if place < first {
+            SimTime::from_micros(FILLED_WITHIN.as_micros() * place as u64 / first as u64)
+        } else {
+            filled + job.spec.submit.since(begin)
+        };
+        job.spec = Arc::new(JobSpec { submit, ..(*job.spec).clone() });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use switchyard_sim::World;
+
+    use super::*;
+
+    #[test]
+    fn jobs_outlast_the_control_plane_by_five_minutes() {
+        let (mut world, _) = World::from_scenario(&page_scenario(5), None).unwrap();
+        world.run_until(SimTime::from_secs(600), u64::MAX);
+        for id in (0..3).map(switchyard_model::ReplicaId) {
+            world.apply(switchyard_sim::Command::CrashReplica(id)).unwrap();
+        }
+        world.run_until(SimTime::from_secs(890), u64::MAX);
+        assert!(world.busy_units() * 2 > world.units());
+        world.run_until(SimTime::from_secs(905), u64::MAX);
+        assert_eq!(world.busy_units(), 0);
+    }
+
+    #[test]
+    fn yards_of_all_sizes_are_busy_soon() {
+        for nodes in [1, 32, 128] {
+            let (scenario, workload) = yard_of(Some(nodes), 5);
+            let (mut world, _) = World::from_scenario(&scenario, workload).unwrap();
+            assert_eq!(world.fleet().nodes().len(), nodes as usize);
+            world.run_until(SimTime::from_secs(600), u64::MAX);
+            assert!(world.busy_units() * 2 > world.units(), "{nodes} nodes: {} busy", world.busy_units());
+        }
+    }
+
+    #[test]
+    fn forty_nodes_get_the_jobs_of_the_first_screen_and_have_a_shorter_queue() {
+        let [usual, larger] = [page_scenario(FIRST_SEED), same_jobs_on(40, FIRST_SEED)].map(|scenario| {
+            let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
+            world.run_until(FIRST_MOMENT, u64::MAX);
+            world
+        });
+        assert_eq!((usual.fleet().nodes().len(), larger.fleet().nodes().len()), (32, 40));
+        let jobs = |world: &World| format!("{:?}", world.jobs());
+        assert!(jobs(&usual) == jobs(&larger), "the jobs differ");
+        assert!(larger.counts().pending < usual.counts().pending);
+    }
+}

@@ -1,0 +1,333 @@
+//! What each team got under Kueue, Volcano or KAI, or under a policy that is compared with them. A team is an account.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde::Serialize;
+use switchyard_format::{amount, grouped};
+use switchyard_model::{Job, JobId, Outcome, Price, with_cost};
+use switchyard_scheduler::Run;
+
+use crate::attempts;
+use crate::comparison::{Comparison, NOTHING};
+use crate::figure::FigureUnit;
+use crate::metric::Metric;
+use crate::trial::Trial;
+
+/// A table shows at most this many teams.
+const MAX_TEAMS: usize = 50;
+
+/// One team in one run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct TeamResult {
+    pub team: Arc<str>,
+    /// The jobs that started.
+    pub jobs: usize,
+    pub never_started: usize,
+    /// The released key, which is one of the next two. The waits are `None` if no job started.
+    pub mean_wait_s: Option<f64>,
+    pub mean_to_last_start_s: Option<f64>,
+    pub mean_pending_s: Option<f64>,
+    /// Whether `mean_wait_s` is the time pending, and that differs from the time to the last start.
+    #[serde(skip)]
+    pub is_time_pending: bool,
+    pub preemptions: usize,
+    pub lost_gpu_h: f64,
+    /// What those GPU-hours cost, if there is a price.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lost_usd: Option<f64>,
+}
+
+impl TeamResult {
+    /// All teams, by name. `lost` has the GPU-hours that preemptions cost each job.
+    pub(crate) fn all(
+        jobs: &[Job],
+        run: &Run,
+        combines_attempts: bool,
+        lost: &BTreeMap<JobId, f64>,
+    ) -> Vec<TeamResult> {
+        let waits_in = |run: &Run| -> BTreeMap<JobId, f64> {
+            let mut waits = BTreeMap::new();
+            waits
+                .extend(run.spans.iter().map(|span| (span.job, span.start.since(span.submit).as_secs_f64())));
+            waits
+        };
+        let to_last_start = waits_in(run);
+        let pending = attempts::has_interruptions(run).then(|| waits_in(&attempts::combined(run)));
+        let mut preemptions: BTreeMap<JobId, usize> = BTreeMap::new();
+        for span in run.spans.iter().filter(|span| span.outcome == Outcome::Preempted) {
+            *preemptions.entry(span.job).or_default() += 1;
+        }
+        let mut teams: BTreeMap<&Arc<str>, (TeamResult, [f64; 2])> = BTreeMap::new();
+        for spec in jobs.iter().map(|job| &job.spec) {
+            let (team, waited_secs) = teams.entry(&spec.account).or_default();
+            match to_last_start.get(&spec.id) {
+                Some(wait) => {
+                    team.jobs += 1;
+                    waited_secs[0] += wait;
+                    waited_secs[1] +=
+                        pending.as_ref().and_then(|pending| pending.get(&spec.id)).unwrap_or(wait);
+                }
+                None => team.never_started += 1,
+            }
+            team.preemptions += preemptions.get(&spec.id).unwrap_or(&0);
+            team.lost_gpu_h += lost.get(&spec.id).unwrap_or(&0.0);
+        }
+        let finish = |(name, (team, waited_secs)): (&Arc<str>, (TeamResult, [f64; 2]))| {
+            let [mean_to_last_start_s, mean_pending_s] =
+                waited_secs.map(|sum| (team.jobs > 0).then(|| sum / team.jobs as f64));
+            TeamResult {
+                team: Arc::clone(name),
+                mean_wait_s: if combines_attempts { mean_pending_s } else { mean_to_last_start_s },
+                mean_to_last_start_s,
+                mean_pending_s,
+                is_time_pending: combines_attempts && pending.is_some(),
+                ..team
+            }
+        };
+        teams.into_iter().map(finish).collect()
+    }
+}
+
+/// Serializes teams with the fields that their JSON leaves out.
+pub(crate) mod all_fields {
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    use super::TeamResult;
+
+    type Fields = (String, [usize; 3], [Option<f64>; 4], bool, f64);
+
+    pub(crate) fn serialize<S: Serializer>(teams: &[TeamResult], serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(teams.iter().map(|team| -> Fields {
+            let counts = [team.jobs, team.never_started, team.preemptions];
+            let optional = [team.mean_wait_s, team.mean_to_last_start_s, team.mean_pending_s, team.lost_usd];
+            (team.team.to_string(), counts, optional, team.is_time_pending, team.lost_gpu_h)
+        }))
+    }
+
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Vec<TeamResult>, D::Error> {
+        let team =
+            |(name, [jobs, never_started, preemptions], optional, is_time_pending, lost_gpu_h): Fields| {
+                let [mean_wait_s, mean_to_last_start_s, mean_pending_s, lost_usd] = optional;
+                TeamResult {
+                    team: name.into(),
+                    jobs,
+                    never_started,
+                    mean_wait_s,
+                    mean_to_last_start_s,
+                    mean_pending_s,
+                    is_time_pending,
+                    preemptions,
+                    lost_gpu_h,
+                    lost_usd,
+                }
+            };
+        Ok(Vec::deserialize(deserializer)?.into_iter().map(team).collect())
+    }
+}
+
+/// What is reported for each team.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TeamMetric {
+    Wait,
+    Preemptions,
+    Lost,
+}
+
+impl TeamMetric {
+    pub const ALL: [TeamMetric; 3] = [TeamMetric::Wait, TeamMetric::Preemptions, TeamMetric::Lost];
+
+    /// Its key in JSON and CSV.
+    pub const fn key(self) -> &'static str {
+        match self {
+            TeamMetric::Wait => "mean_wait_s",
+            TeamMetric::Preemptions => "preemptions",
+            TeamMetric::Lost => "lost_gpu_h",
+        }
+    }
+
+    /// `wait` is the [`wait_metric`] of the runs.
+    pub const fn name(self, wait: Metric) -> &'static str {
+        match self {
+            TeamMetric::Wait => wait.name(),
+            TeamMetric::Preemptions => "preemptions",
+            TeamMetric::Lost => "lost GPU-hours",
+        }
+    }
+
+    pub const fn definition(self, wait: Metric) -> &'static str {
+        match self {
+            TeamMetric::Wait => wait.definition(),
+            TeamMetric::Preemptions => "The number of times the team's running jobs were evicted.",
+            TeamMetric::Lost => "The GPU-hours of work that the team's evicted jobs had not saved.",
+        }
+    }
+
+    /// Its value for a team in one run, if the team has one.
+    pub fn of(self, teams: &[TeamResult], name: &str) -> Option<f64> {
+        let team = &teams[teams.binary_search_by(|team| (*team.team).cmp(name)).ok()?];
+        match self {
+            TeamMetric::Wait => team.mean_wait_s,
+            TeamMetric::Preemptions => Some(team.preemptions as f64),
+            TeamMetric::Lost => Some(team.lost_gpu_h),
+        }
+    }
+
+    /// The mean over the runs in which the team has a value.
+    pub fn mean(self, runs: &[&[TeamResult]], name: &str) -> Option<f64> {
+        let values: Vec<f64> = runs.iter().filter_map(|teams| self.of(teams, name)).collect();
+        (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
+    }
+
+    /// A heading, and these values as text in the unit that the heading names.
+    fn cells(self, wait: Metric, values: &[Option<f64>], price: Option<Price>) -> (String, Vec<String>) {
+        let unit = FigureUnit::Seconds.for_people(values.iter().flatten().copied().fold(0.0, f64::max));
+        let text = |value: f64| match self {
+            TeamMetric::Wait => unit.shown(value),
+            TeamMetric::Preemptions => amount(value),
+            TeamMetric::Lost => with_cost(&amount(value), value, price),
+        };
+        let heading = if self == TeamMetric::Wait {
+            format!("{}{}", self.name(wait), unit.head())
+        } else {
+            self.name(wait).to_owned()
+        };
+        (heading, values.iter().map(|value| value.map_or(NOTHING.to_owned(), text)).collect())
+    }
+}
+
+/// The metric that the teams' waits are in these runs.
+pub fn wait_metric(runs: &[&[TeamResult]]) -> Metric {
+    if runs.iter().copied().flatten().any(|team| team.is_time_pending) {
+        Metric::MeanPending
+    } else {
+        Metric::MeanWait
+    }
+}
+
+/// Which names a table uses in its headings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Headings {
+    /// Those of the registry.
+    Current,
+    /// Those that text tables were released with.
+    Released,
+}
+
+impl Headings {
+    const fn wait(self, metric: Metric) -> Metric {
+        if matches!(self, Headings::Released) { Metric::MeanWait } else { metric }
+    }
+}
+
+/// The teams of all these runs, with the most jobs first.
+pub fn names<'a>(runs: &[&'a [TeamResult]]) -> Vec<&'a str> {
+    let mut jobs: BTreeMap<&str, usize> = BTreeMap::new();
+    for team in runs.iter().copied().flatten() {
+        *jobs.entry(&team.team).or_default() += team.jobs + team.never_started;
+    }
+    let mut names: Vec<&str> = jobs.keys().copied().collect();
+    names.sort_by_key(|name| std::cmp::Reverse(jobs[name]));
+    names
+}
+
+/// A team's name in a table.
+pub const fn label(name: &str) -> &str {
+    if name.is_empty() { "(none)" } else { name }
+}
+
+/// Text in rows and columns, with a row for each team.
+#[derive(Debug)]
+pub struct TeamTable {
+    pub title: String,
+    pub about: String,
+    /// The headings come first.
+    pub rows: Vec<Vec<String>>,
+}
+
+impl TeamTable {
+    /// `columns` has a heading and a cell for each of the first [`MAX_TEAMS`] names.
+    fn new(
+        title: String,
+        about: String,
+        corner: &str,
+        names: &[&str],
+        columns: &[(String, Vec<String>)],
+    ) -> TeamTable {
+        let headings = columns.iter().map(|(heading, _)| heading.clone());
+        let mut rows = vec![std::iter::once(corner.to_owned()).chain(headings).collect()];
+        for (index, name) in names.iter().take(MAX_TEAMS).enumerate() {
+            let cells = columns.iter().map(|(_, cells)| cells[index].clone());
+            rows.push(std::iter::once(label(name).to_owned()).chain(cells).collect());
+        }
+        if names.len() > MAX_TEAMS {
+            rows.push(vec![format!("and {} more", grouped((names.len() - MAX_TEAMS) as u64))]);
+        }
+        TeamTable { title, about, rows }
+    }
+
+    /// All metrics of one policy, as means over its runs. `None` if those have no teams.
+    pub fn of_policy(runs: &[&[TeamResult]], headings: Headings, price: Option<Price>) -> Option<TeamTable> {
+        let wait = wait_metric(runs);
+        let names = Some(names(runs)).filter(|names| !names.is_empty())?;
+        let shown = &names[..names.len().min(MAX_TEAMS)];
+        let column = |metric: TeamMetric| {
+            metric.cells(
+                headings.wait(wait),
+                &shown.iter().map(|name| metric.mean(runs, name)).collect::<Vec<_>>(),
+                price,
+            )
+        };
+        let jobs = |name: &&str| {
+            let own = runs.iter().copied().flatten().filter(|team| *team.team == **name);
+            amount(own.map(|team| team.jobs).sum::<usize>() as f64 / runs.len() as f64)
+        };
+        let mut columns = vec![("jobs".to_owned(), shown.iter().map(jobs).collect())];
+        columns.extend(TeamMetric::ALL.map(column));
+        let about = TeamMetric::ALL.map(|metric| metric.definition(wait)).join(" ");
+        Some(TeamTable::new("Teams".to_owned(), about, "team", &names, &columns))
+    }
+
+    /// A table for each metric with a column for each policy, which `titles` names. Metrics that are all zero are left out.
+    pub fn of_comparison(
+        comparison: &Comparison<'_>,
+        titles: &[String],
+        headings: Headings,
+    ) -> Vec<TeamTable> {
+        fn teams(trials: &[Trial]) -> Vec<&[TeamResult]> {
+            trials.iter().map(|trial| &trial.teams[..]).collect()
+        }
+        let policies: Vec<Vec<&[TeamResult]>> =
+            comparison.trials.iter().map(|trials| teams(trials)).collect();
+        if let [only] = &policies[..] {
+            return TeamTable::of_policy(only, headings, comparison.price()).into_iter().collect();
+        }
+        let (names, wait) = (names(&policies.concat()), wait_metric(&policies.concat()));
+        let shown = &names[..names.len().min(MAX_TEAMS)];
+        let table = |metric: TeamMetric| {
+            let values =
+                policies.iter().flat_map(|runs| shown.iter().map(move |name| metric.mean(runs, name)));
+            let values: Vec<Option<f64>> = values.collect();
+            values.iter().flatten().find(|value| metric == TeamMetric::Wait || **value > 0.0)?;
+            let (corner, cells) = metric.cells(headings.wait(wait), &values, comparison.price());
+            let columns: Vec<_> =
+                titles.iter().cloned().zip(cells.chunks(shown.len()).map(<[_]>::to_vec)).collect();
+            let several = if comparison.design.replicates.len() > 1 {
+                " Values are means over the workloads."
+            } else {
+                ""
+            };
+            let title = format!("{} by team", switchyard_format::capital(metric.name(wait)));
+            Some(TeamTable::new(
+                title,
+                format!("{}{several}", metric.definition(wait)),
+                &corner,
+                &names,
+                &columns,
+            ))
+        };
+        TeamMetric::ALL.into_iter().filter_map(table).collect()
+    }
+}

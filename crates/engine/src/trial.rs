@@ -1,0 +1,271 @@
+//! The results of one policy on one workload.
+
+use std::collections::BTreeMap;
+
+use switchyard_model::Price;
+use switchyard_queues::Kind;
+use switchyard_scheduler::metrics::{Curves, Definition, Goodput, Row, Serving, definition};
+use switchyard_scheduler::{
+    EvictionLoop, Run, SlowdownRule, Stopped, Summary, SummaryOptions, UtilisationOf,
+};
+
+use crate::attempts;
+use crate::metric::{Meaning, Metric, ReleasedKey};
+use crate::recorded::Waits;
+use crate::teams::TeamResult;
+
+/// The results of one replay. Read them through [`Metric::of`].
+#[derive(Debug)]
+pub struct Trial {
+    /// The values of the [released keys](ReleasedKey), whose definitions depend on `combines_attempts`.
+    pub summary: Summary,
+    /// The same for GPUs, if the cluster has any.
+    pub gpu_utilisation: Option<f64>,
+    /// Whether the released keys count all of a job's attempts. They do with failures, checkpoints, spares, a restart time or an early stop.
+    pub combines_attempts: bool,
+    /// Whether any attempt was cut short.
+    pub has_interruptions: bool,
+    /// Waits and slowdowns up to each job's last attempt.
+    pub last_attempts: Summary,
+    /// Waits and slowdowns over all of each job's attempts.
+    pub all_attempts: Summary,
+    pub allocated: Shares,
+    /// The allocated share of the resource that the ledger covers.
+    pub utilization: f64,
+    /// The capacity that was out of service, in GPU-hours (or CPU-hours) and as a share.
+    pub down_hours: f64,
+    pub down_share: f64,
+    /// All GPU-hours (or CPU-hours) that the cluster had.
+    pub capacity_hours: f64,
+    /// See [`Trial::set_price`].
+    pub price: Option<Price>,
+    /// Without interrupted attempts.
+    pub effective: Shares,
+    pub fragmentation: Option<f64>,
+    /// Why the first job that never started didn't.
+    pub never: Option<String>,
+    /// Empty unless requested.
+    pub metrics: Vec<Row>,
+    /// Empty unless requested.
+    pub curves: Option<Curves>,
+    pub pod_hours: PodHours,
+    /// In a run with hardware, failures or checkpoints.
+    pub goodput: Option<Goodput>,
+    /// In a run with services.
+    pub serving: Option<Serving>,
+    /// Why the run ended before its jobs did, if it did.
+    pub stopped: Option<Stopped>,
+    /// Empty unless requested.
+    pub teams: Vec<TeamResult>,
+    pub queue_notes: QueueNotes,
+    /// Each job's wait. Empty unless requested.
+    pub waits: Waits,
+}
+
+/// Shares of the cluster's capacity.
+#[derive(Clone, Copy, Debug)]
+pub struct Shares {
+    pub cpus: f64,
+    /// `None` on a cluster without GPUs.
+    pub gpus: Option<f64>,
+}
+
+/// What a reader must know about a run under Kueue, Volcano or KAI.
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct QueueNotes {
+    /// Settings that could change decisions but aren't modeled, as noun phrases.
+    pub unmodeled: Vec<String>,
+    /// The scheduler that the queues were written for, if it is another one.
+    pub translated_from: Option<Kind>,
+    pub eviction_loops: Vec<EvictionLoop>,
+}
+
+impl QueueNotes {
+    /// What isn't modeled, in a sentence.
+    pub fn not_modeled(&self) -> Option<String> {
+        (!self.unmodeled.is_empty()).then(|| format!("Not modeled: {}.", self.unmodeled.join("; ")))
+    }
+
+    /// What `policy` made of another scheduler's queues, in a sentence.
+    pub fn translation(&self, policy: &str) -> Option<String> {
+        self.translated_from.map(|original| switchyard_settings::quotas::translation_note(original, policy))
+    }
+
+    /// The first eviction loop, and how the replay got past it.
+    pub fn loops(&self) -> Option<String> {
+        let (first, more) = self.eviction_loops.split_first()?;
+        let more = match more.len() {
+            0 => String::new(),
+            count => format!(", and {} followed", switchyard_format::counted(count, "other loop")),
+        };
+        Some(format!(
+            "{first} It began at {}{more}. The replay pauses a loop until a job arrives or finishes, so a real cluster \
+             would lose more work.",
+            first.at
+        ))
+    }
+}
+
+/// GPU-hours that tell schedulers of pods apart.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct PodHours {
+    /// Whether the run was replayed pod by pod, or under Kueue, Volcano or KAI. A comparison shows these hours if any run was.
+    pub is_by_pod: bool,
+    pub stranded: f64,
+    pub lost: f64,
+}
+
+/// The main metrics of a run, by their keys in JSON.
+#[derive(Debug, serde::Serialize)]
+pub struct MainMetrics {
+    /// Jobs that ran.
+    jobs: usize,
+    /// Jobs that didn't.
+    never_started: usize,
+    /// Jobs that were backfilled.
+    backfilled: usize,
+    /// Preempted attempts.
+    preemptions: usize,
+    /// The mean wait.
+    mean_wait_s: f64,
+    /// The median wait.
+    median_wait_s: f64,
+    /// The 95th percentile wait.
+    p95_wait_s: f64,
+    /// The maximum wait.
+    max_wait_s: f64,
+    /// The mean bounded slowdown.
+    mean_bounded_slowdown: f64,
+    /// CPU utilization.
+    utilisation: f64,
+    /// GPU utilization, if there are GPUs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    gpu_utilisation: Option<f64>,
+    /// From the first submission to the last end.
+    makespan_s: f64,
+    /// The same results under IDs that always mean the same: `mean_to_last_start_s`, `median_to_last_start_s`,
+    /// `p95_to_last_start_s`, `max_to_last_start_s`, `mean_pending_s`, `median_pending_s`, `p95_pending_s`, `max_pending_s`,
+    /// `slowdown_last_attempt`, `slowdown_all_attempts`, `cpu_allocated_share`, `gpu_allocated_share`, `cpu_effective_share`,
+    /// `gpu_effective_share` and `gpu_fragmented_share`.
+    #[serde(flatten)]
+    by_id: BTreeMap<Metric, f64>,
+    /// With a price: `price_usd`, and the costs, whose keys end in `_usd`.
+    #[serde(flatten)]
+    costs: BTreeMap<String, f64>,
+}
+
+impl Trial {
+    pub fn main_metrics(&self) -> MainMetrics {
+        let summary = &self.summary;
+        MainMetrics {
+            jobs: summary.jobs,
+            never_started: summary.never_started,
+            backfilled: summary.backfilled,
+            preemptions: summary.preemptions,
+            mean_wait_s: summary.mean_wait_secs,
+            median_wait_s: summary.median_wait_secs,
+            p95_wait_s: summary.p95_wait_secs,
+            max_wait_s: summary.max_wait_secs,
+            mean_bounded_slowdown: summary.mean_bounded_slowdown,
+            utilisation: summary.utilisation,
+            gpu_utilisation: self.gpu_utilisation,
+            makespan_s: summary.makespan_secs,
+            costs: self.costs(),
+            by_id: Metric::REPORTED
+                .into_iter()
+                .chain(Metric::OF_SERVICES)
+                .filter_map(|metric| Some((metric, metric.of(self)?)))
+                .collect(),
+        }
+    }
+
+    /// What each of the [`main_metrics`](Self::main_metrics) means in replays that have the same settings.
+    pub fn meanings(trials: &[&Trial]) -> BTreeMap<&'static str, Meaning> {
+        let released = ReleasedKey::SUMMARY.map(|key| (key.key, key.metric_of_all(trials.iter().copied())));
+        let by_id = Metric::REPORTED
+            .into_iter()
+            .chain([Metric::Makespan])
+            .chain(Metric::OF_SERVICES)
+            .map(|metric| (metric.id(), metric));
+        let applies = |(_, metric): &(&str, Metric)| trials.iter().any(|trial| metric.of(trial).is_some());
+        released
+            .into_iter()
+            .chain(by_id)
+            .filter(applies)
+            .map(|(key, metric)| (key, metric.meaning()))
+            .collect()
+    }
+
+    /// The formula that one of the detailed [`metrics`](Self::metrics) was computed with.
+    pub fn formula(&self, of: &Definition) -> &'static str {
+        match *of {
+            definition::WAIT | definition::ATTEMPT_WAIT if self.combines_attempts => {
+                definition::QUEUE_TIME.formula
+            }
+            definition::BOUNDED_SLOWDOWN if self.combines_attempts => {
+                "mean of (end - submit) / max(total runtime of all attempts, threshold) for each job"
+            }
+            _ => of.formula,
+        }
+    }
+
+    /// Takes the utilization from the results of a schedule that also has the model replicas.
+    pub(crate) fn take_utilization(&mut self, all: &Trial) {
+        (self.allocated, self.effective) = (all.allocated, all.effective);
+        (self.summary.utilisation, self.gpu_utilisation) = (all.summary.utilisation, all.gpu_utilisation);
+    }
+
+    /// Makes the released keys count all of a job's attempts.
+    pub(crate) fn combine_attempts(&mut self) {
+        self.combines_attempts = true;
+        self.gpu_utilisation = self.allocated.gpus;
+        self.summary = Summary {
+            utilisation: self.allocated.cpus,
+            preemptions: self.last_attempts.preemptions,
+            ..self.all_attempts.clone()
+        };
+    }
+
+    /// The metrics that follow from a schedule alone.
+    pub fn of(run: &Run, slowdown: SlowdownRule) -> Trial {
+        let summarize = |run: &Run| {
+            let of = |utilisation| Summary::of(run, SummaryOptions { slowdown, utilisation });
+            let summary = of(UtilisationOf::Cpus);
+            let gpus = (run.capacity.gpus > 0).then(|| of(UtilisationOf::Gpus).utilisation);
+            (Shares { cpus: summary.utilisation, gpus }, summary)
+        };
+        let (effective, last_attempts) = summarize(run);
+        let has_interruptions = attempts::has_interruptions(run);
+        let (allocated, all_attempts) = if has_interruptions {
+            summarize(&attempts::combined(run))
+        } else {
+            (effective, last_attempts.clone())
+        };
+        Trial {
+            summary: last_attempts.clone(),
+            gpu_utilisation: effective.gpus,
+            combines_attempts: false,
+            has_interruptions,
+            last_attempts,
+            all_attempts,
+            allocated,
+            utilization: allocated.gpus.unwrap_or(allocated.cpus),
+            down_hours: 0.0,
+            down_share: 0.0,
+            capacity_hours: 0.0,
+            price: None,
+            effective,
+            fragmentation: None,
+            never: None,
+            metrics: Vec::new(),
+            curves: None,
+            pod_hours: PodHours::default(),
+            goodput: None,
+            serving: None,
+            stopped: None,
+            teams: Vec::new(),
+            queue_notes: QueueNotes::default(),
+            waits: Waits::default(),
+        }
+    }
+}

@@ -1,0 +1,196 @@
+//! The answer to a question, and its text form.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+use switchyard_format::{aligned, capital};
+use switchyard_model::Price;
+
+use super::Study;
+use super::bar::{Bar, released_label};
+use super::teams::TeamChange;
+use super::words::with_dollars;
+use crate::metric::{Metric, ReleasedKey};
+use crate::recorded::Check;
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Answer {
+    /// The finding, followed by the caveats.
+    pub headline: String,
+    /// Why the finding can't be taken at face value, such as a run that was stopped or overloaded.
+    pub caveats: Vec<String>,
+    /// A supporting sentence. It may be empty.
+    pub detail: String,
+    /// What the baseline and the change are called.
+    pub labels: [String; 2],
+    /// The most important metric comes first.
+    pub bars: Vec<Bar>,
+    /// The metrics that the change makes worse, whether or not they are among the bars. Those known to be noise are left out.
+    pub worse: Vec<Bar>,
+    /// The parts of the training time, or of the capacity that failures and checkpoints take.
+    pub causes: Vec<Bar>,
+    /// What keeps the change from helping more.
+    pub bottleneck: Option<String>,
+    /// The mean length of a run on each side, from the first submission to the last end.
+    pub period_s: [f64; 2],
+    /// The offered load on each side, as a share of the nodes that aren't spares. `None` if the jobs arrive as one batch.
+    pub load: Option<[f64; 2]>,
+    /// [`Metric::Down`] on each side.
+    pub down_share: [f64; 2],
+    /// How many runs on each side were given up on before their jobs finished.
+    pub stopped_runs: [usize; 2],
+    /// What a GPU-hour costs, if there is a price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub price_usd: Option<Price>,
+    /// What a search tried.
+    pub curve: Option<Curve>,
+    /// What else a reader must know, such as jobs that never started.
+    pub notes: Vec<String>,
+    /// How many runs there were, what varied between them, and their period, load and down time.
+    pub method: String,
+    /// The change that the bars show, spelled as a question.
+    pub change: Option<String>,
+    /// Under Kueue, Volcano or KAI: what the change does to each team, if there are several.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub teams: Vec<TeamChange>,
+    /// How the baseline compares with the waits that its trace recorded. The command prints [`Check::json`] in its place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub check: Option<Check>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Curve {
+    /// What was varied.
+    pub setting: String,
+    /// The metric's [released key](ReleasedKey).
+    #[serde(rename = "metric")]
+    pub key: String,
+    #[serde(rename = "metric_id")]
+    pub metric: Metric,
+    pub points: Vec<Point>,
+    /// The index of the point that the search chose.
+    pub chosen: Option<usize>,
+    /// The value that the metric had to reach: an upper limit for a wait, or a lower one for the demand served.
+    pub target: Option<f64>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Point {
+    /// Nodes or seconds.
+    pub setting: f64,
+    pub label: String,
+    /// The mean over all runs.
+    pub value: f64,
+    /// The same in dollars, for GPU-hours with a price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub value_usd: Option<f64>,
+}
+
+impl Curve {
+    /// The value of one of its points, with its cost if it has one.
+    pub fn text(&self, point: &Point) -> String {
+        with_dollars(self.metric.text(point.value), point.value_usd)
+    }
+}
+
+impl Answer {
+    /// Whether the change is one of the queues, so that the table of teams matters more than the bars.
+    pub fn is_about_teams(&self) -> bool {
+        let change = self.change.as_deref().unwrap_or_default();
+        !self.teams.is_empty() && ["reclaim=", "quota:", "borrow:"].iter().any(|key| change.starts_with(key))
+    }
+
+    /// A sentence that lists what got worse, unless the bars show all of it.
+    pub fn worse_sentence(&self) -> Option<String> {
+        let item = |bar: &Bar| {
+            let [before, after] = bar.texts();
+            format!("{} ({before} to {after})", bar.metric.name())
+        };
+        let items: Vec<String> = self.worse.iter().map(item).collect();
+        self.worse
+            .iter()
+            .any(|bar| !self.bars.contains(bar))
+            .then(|| format!("What got worse: {}.", items.join(", ")))
+    }
+
+    /// The results per team as a table, with its headings first.
+    pub fn team_rows(&self) -> Vec<Vec<String>> {
+        let headings = [TeamChange::HEADINGS.map(str::to_owned)];
+        headings.into_iter().chain(self.teams.iter().map(TeamChange::cells)).map(Vec::from).collect()
+    }
+
+    /// The causes as a table, with its headings first and the total last. It has no rows if there are no causes.
+    pub fn cause_rows(&self) -> Vec<Vec<String>> {
+        let Some(first) = self.causes.first() else { return Vec::new() };
+        let is_training = self.bars.first().is_some_and(|bar| bar.metric == Metric::TrainingTime);
+        let row = |name: String, [before, after]: [String; 2]| vec![name, before, after];
+        let title = if is_training { "Training time by cause" } else { "Lost GPU-hours by cause" };
+        let total = [0, 1].map(|side| {
+            let cost = self.causes.iter().map(|bar| Some(bar.values_usd?[side])).sum();
+            with_dollars(first.metric.text(self.causes.iter().map(|bar| bar.values[side]).sum()), cost)
+        });
+        let mut rows = vec![row(title.to_owned(), self.labels.clone())];
+        for bar in &self.causes {
+            rows.push(row(capital(bar.metric.name().trim_start_matches("training run's ")), bar.texts()));
+        }
+        rows.push(row("Total".to_owned(), total));
+        rows
+    }
+}
+
+/// The sentences, and the bars and the curve as tables.
+impl fmt::Display for Answer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{}", [&*self.headline, &self.detail].join("\n").trim_end())?;
+        self.bottleneck.iter().try_for_each(|bottleneck| writeln!(f, "{bottleneck}"))?;
+        if !self.bars.is_empty() {
+            let [before, after] = &self.labels;
+            let priced = self.bars.iter().filter(|bar| bar.values_usd.is_some()).flat_map(Bar::texts);
+            let width =
+                priced.chain(self.labels.clone()).map(|text| text.chars().count()).fold(10, usize::max);
+            let first = self.bars.iter().map(|bar| released_label(bar.metric).len()).fold(20, usize::max);
+            writeln!(f, "\n{:first$}  {before:>width$}  {after:>width$}", "")?;
+            for bar in &self.bars {
+                let [before, after] = bar.texts();
+                let noise = if bar.is_noise && bar.differs() { "  within the noise" } else { "" };
+                writeln!(
+                    f,
+                    "{:first$}  {before:>width$}  {after:>width$}{noise}",
+                    released_label(bar.metric)
+                )?;
+            }
+        }
+        self.recorded_sentence().iter().try_for_each(|recorded| writeln!(f, "\n{recorded}"))?;
+        self.worse_sentence().iter().try_for_each(|worse| writeln!(f, "\n{worse}"))?;
+        if !self.causes.is_empty() {
+            writeln!(f, "\n{}", aligned(&self.cause_rows()))?;
+        }
+        if !self.teams.is_empty() {
+            writeln!(f, "\n{}", aligned(&self.team_rows()))?;
+        }
+        if let Some(curve) = &self.curve {
+            writeln!(f, "\n{:20}  {}", curve.setting, released_label(curve.metric))?;
+            for (index, point) in curve.points.iter().enumerate() {
+                let mark = if curve.chosen == Some(index) { "  <-" } else { "" };
+                writeln!(f, "{:20}  {}{mark}", point.label, curve.text(point))?;
+            }
+        }
+        writeln!(f, "\n{}", self.method)?;
+        for metric in self.bars.iter().map(|bar| bar.metric) {
+            let key = ReleasedKey::of(metric);
+            key.clarification(&released_label(metric), metric)
+                .iter()
+                .try_for_each(|text| writeln!(f, "{text}"))?;
+        }
+        self.notes.iter().try_for_each(|note| writeln!(f, "{note}"))
+    }
+}
+
+/// The metric that failures and checkpoints are judged by.
+pub(super) fn cost_metric(study: &Study) -> Metric {
+    if study.training_time().is_some() { Metric::TrainingTime } else { Metric::Wasted }
+}
+
+pub(super) fn mean<T>(runs: &[T], value: impl Fn(&T) -> f64) -> f64 {
+    runs.iter().map(value).sum::<f64>() / runs.len().max(1) as f64
+}

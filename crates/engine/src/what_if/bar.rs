@@ -1,0 +1,127 @@
+//! One metric for the baseline and for the change, and whether they differ.
+
+use serde::{Deserialize, Serialize};
+use switchyard_format::capital;
+use switchyard_scheduler::metrics::{Paired, Verdict};
+
+use super::answer::mean;
+use super::measure::{Measures, applicable, cost_of};
+use super::words::with_dollars;
+use crate::comparison::ENOUGH;
+use crate::metric::{Metric, ReleasedKey};
+
+/// One metric for the baseline and for the change.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Bar {
+    /// The metric's [released key](ReleasedKey).
+    #[serde(rename = "metric")]
+    pub key: String,
+    #[serde(rename = "metric_id")]
+    pub metric: Metric,
+    pub definition: String,
+    /// The means over all runs.
+    pub values: [f64; 2],
+    /// The same in dollars, for GPU-hours with a price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub values_usd: Option<[f64; 2]>,
+    /// The 95% interval of the mean difference.
+    pub interval: Option<[f64; 2]>,
+    /// Whether the difference stands out from the noise.
+    pub is_clear: bool,
+    /// Whether there were enough runs to find that the difference doesn't stand out.
+    pub is_noise: bool,
+}
+
+/// A metric's label in the text of an answer, which scripts may match.
+pub(super) fn released_label(metric: Metric) -> String {
+    capital(ReleasedKey::of(metric).label) + unit_of(metric)
+}
+
+/// What follows the name of a metric whose unit is in neither its name nor its values.
+fn unit_of(metric: Metric) -> &'static str {
+    match metric {
+        Metric::MinutesShort => " (min)",
+        Metric::GainedByTraining | Metric::LostByTraining => " (GPU-h)",
+        _ => "",
+    }
+}
+
+impl Bar {
+    pub(super) fn of(metric: Metric, baseline: &[Measures], changed: &[Measures]) -> Bar {
+        let metric = applicable(metric, baseline.iter().chain(changed));
+        let values = |runs: &[Measures]| runs.iter().map(|run| run.value(metric)).collect::<Vec<_>>();
+        let bar = Bar::of_values(metric, &values(baseline), &values(changed));
+        let [before, after] = bar.values.map(|value| cost_of(metric, value, baseline));
+        Bar { values_usd: before.zip(after).map(<[f64; 2]>::from), ..bar }
+    }
+
+    /// From the metric's value in each run.
+    pub(super) fn of_values(metric: Metric, baseline: &[f64], changed: &[f64]) -> Bar {
+        let paired = Paired::of(baseline, changed, metric.better(), "");
+        let stands_out = paired.interval.is_some_and(|interval| interval.excludes(0.0));
+        let has_enough_runs = baseline.len() >= ENOUGH;
+        Bar {
+            key: ReleasedKey::of(metric).key.to_owned(),
+            metric,
+            definition: metric.definition().to_owned(),
+            values: [baseline, changed].map(|values| mean(values, |value| *value)),
+            values_usd: None,
+            interval: paired.interval.map(|interval| [interval.low, interval.high]),
+            is_clear: has_enough_runs && stands_out,
+            is_noise: has_enough_runs && !stands_out,
+        }
+    }
+
+    /// Whether the difference is both clear and large enough to show in the rounded values.
+    pub fn matters(&self) -> bool {
+        self.is_clear && self.differs()
+    }
+
+    /// Its heading.
+    pub fn title(&self) -> String {
+        self.metric.title() + unit_of(self.metric)
+    }
+
+    /// Whether the rounded values differ. Their costs don't count, so that a price never changes a finding.
+    pub fn differs(&self) -> bool {
+        self.metric.text(self.values[0]) != self.metric.text(self.values[1])
+    }
+
+    /// The values, with their costs if they have any.
+    pub fn texts(&self) -> [String; 2] {
+        let text = |side: usize| self.metric.text(self.values[side]);
+        [0, 1].map(|side| with_dollars(text(side), self.values_usd.map(|costs| costs[side])))
+    }
+
+    pub fn is_better(&self) -> bool {
+        self.metric.better().judge(self.values[1] - self.values[0]) == Verdict::Better
+    }
+
+    /// Whether it visibly gets worse, and that isn't known to be noise.
+    pub fn is_worse(&self) -> bool {
+        !self.is_noise && !self.is_better() && self.differs()
+    }
+
+    /// `the mean wait drops from 20 min to 2 min`.
+    pub(super) fn movement(&self) -> String {
+        let noun = match self.metric {
+            Metric::Utilization | Metric::TrainingEfficiency => self.metric.name().to_owned(),
+            Metric::Served => "the share of demand that is served".to_owned(),
+            Metric::MinutesShort => "the number of minutes with too few replicas".to_owned(),
+            Metric::GainedByTraining | Metric::LostByTraining => {
+                format!("the number of GPU-hours {}", self.metric.name())
+            }
+            Metric::Wasted => format!("the number of {}", self.metric.name()),
+            _ => format!("the {}", self.metric.name()),
+        };
+        let [from, to] = self.texts();
+        let verb = if self.values[1] < self.values[0] { "drops" } else { "rises" };
+        if !self.differs() {
+            format!("{noun} stays at {from}")
+        } else if !self.is_noise {
+            format!("{noun} {verb} from {from} to {to}")
+        } else {
+            format!("the change in {noun} is within the noise")
+        }
+    }
+}

@@ -1,0 +1,247 @@
+//! Turns the runs of a baseline and a change into an answer: one finding, what it costs, and what else a reader must know.
+
+use switchyard_format::{capital, counted};
+use switchyard_settings::Group;
+
+use super::answer::{Answer, cost_metric, mean};
+use super::bar::Bar;
+use super::caveats::stopped;
+use super::cluster::Cluster;
+use super::labels::{label, opening};
+use super::measure::{Measures, mean_of};
+use super::question::Change;
+use super::teams::{self, TeamChange};
+use super::words::amount;
+use super::{Study, failures, services};
+use crate::comparison::ENOUGH;
+use crate::metric::Metric;
+use crate::replay::{caveat, reservations_caveat};
+
+/// The metrics that are checked for getting worse, whatever the question is about.
+const WATCHED: [Metric; 8] = [
+    Metric::Served,
+    Metric::TrainingTime,
+    Metric::MeanWait,
+    Metric::P95Wait,
+    Metric::MaxWait,
+    Metric::Wasted,
+    Metric::Down,
+    Metric::Utilization,
+];
+
+fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
+    let is_training = study.training_time().is_some();
+    let has_waste = [&study.cluster, changed]
+        .iter()
+        .map(|cluster| &cluster.conditions.reliability)
+        .any(|own| own.has_failures() || own.checkpoint.is_some());
+    let has_services = !study.cluster.conditions.services.is_empty();
+    let mut metrics = match change {
+        Change::FixedSplit | Change::Early(_) => return services::METRICS.into(),
+        Change::Setting(spec) if has_services && (spec.services.is_some() || spec.grace.is_some()) => {
+            return services::METRICS.into();
+        }
+        Change::Checkpoint(_) | Change::FailureRate(_) | Change::Spares(_) if is_training => {
+            vec![Metric::TrainingTime, Metric::TrainingEfficiency, Metric::Wasted]
+        }
+        Change::Setting(spec) if spec.has_any(Group::Failures) && spec.stop_after.is_none() && has_waste => {
+            vec![cost_metric(study), Metric::MeanWait, Metric::Utilization]
+        }
+        Change::Checkpoint(_) | Change::FailureRate(_) => {
+            vec![Metric::Wasted, Metric::MeanWait, Metric::Utilization]
+        }
+        Change::Hardware(_) if is_training => {
+            vec![Metric::TrainingTime, Metric::MeanWait, Metric::Utilization]
+        }
+        _ if is_training => vec![Metric::MeanWait, Metric::Utilization, Metric::TrainingTime],
+        _ => vec![
+            Metric::MeanWait,
+            Metric::Utilization,
+            if has_waste { Metric::Wasted } else { Metric::P95Wait },
+        ],
+    };
+    metrics.extend(has_services.then_some(Metric::Served));
+    metrics
+}
+
+/// Whether utilization moves mostly because the same jobs take more or less GPU time. That is neither a gain nor a cost: slower
+/// GPUs and repeated work both raise it.
+fn is_side_effect(bar: &Bar, runs: [&[Measures]; 2]) -> bool {
+    let growth = |[before, after]: [f64; 2]| after / before.max(f64::MIN_POSITIVE) - 1.0;
+    let (used, share) = (growth(runs.map(|runs| mean(runs, |run| run.allocated_hours))), growth(bar.values));
+    bar.metric == Metric::Utilization && used * share > 0.0 && used.abs() > share.abs() / 2.0
+}
+
+/// The sentence that follows a finding about the first of `bars`.
+fn trade_off(bars: &[Bar], worse: &[Bar], runs: [&[Measures]; 2]) -> String {
+    let Some((main, others)) = bars.split_first() else { return String::new() };
+    let others = || others.iter().filter(|bar| bar.matters() && !is_side_effect(bar, runs));
+    let cost = worse.iter().find(|bar| bar.metric != main.metric && bar.is_clear);
+    let gain = others().find(|bar| bar.is_better());
+    let is_loss = main.matters() && !main.is_better();
+    match (cost, gain, cost.or(others().next())) {
+        (Some(cost), ..) if main.matters() && main.is_better() => {
+            format!("The trade-off: {}.", cost.movement())
+        }
+        (_, Some(gain), _) if is_loss => format!("In return, {}.", gain.movement()),
+        (.., Some(bar)) => format!("{}.", capital(&bar.movement())),
+        _ => match bars.iter().find(|bar| bar.matters() && is_side_effect(bar, runs)) {
+            Some(bar) => {
+                let way = if bar.is_better() { "more" } else { "less" };
+                format!("{}, because the same jobs take {way} time.", capital(&bar.movement()))
+            }
+            None if runs[0].len() < ENOUGH => String::new(),
+            None => "No other metric shows a clear change.".to_owned(),
+        },
+    }
+}
+
+pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs: [&[Measures]; 2]) -> Answer {
+    let ([before, after], sides) = (runs, [&study.cluster, changed]);
+    let bar = |metric| Bar::of(metric, before, after);
+    let bars: Vec<Bar> = metrics(study, change, changed).into_iter().map(bar).collect();
+    let is_complete = stopped(before) + stopped(after) == 0;
+    let mut worse: Vec<Bar> = WATCHED.into_iter().map(bar).collect();
+    // A stopped baseline looks better than it is, so anything would seem worse next to it.
+    worse.retain(|bar| bar.is_worse() && !is_side_effect(bar, runs) && stopped(before) == 0);
+    let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();
+
+    let opening = opening(&study.cluster, change, changed);
+    let never = runs.map(|runs| mean(runs, |run| run.never_started as f64));
+    let fails = sides.map(|side| side.conditions.reliability.has_failures());
+    let (failing, healthy) = (usize::from(fails[1]), usize::from(fails[0]));
+    let (finding, detail) = match change {
+        _ if never[1] > never[0] && stopped(before) == 0 => (
+            format!("{opening}, {} can never start.", counted(amount(never[1]), "job")),
+            "The metrics leave out jobs that never start, so they look better than they are.".to_owned(),
+        ),
+        _ if failing != healthy && stopped(runs[healthy]) == 0 => {
+            failures::cost(study, sides[failing], [runs[failing], runs[healthy]])
+        }
+        _ if !is_complete => unfinished(study, &opening, changed, runs),
+        Change::FixedSplit => services::sharing(&study.cluster, runs),
+        Change::Reclaim(_) => teams::sentences(&opening, &teams, None),
+        Change::Quota(team, _) | Change::Borrow(team, _) => teams::sentences(&opening, &teams, Some(team)),
+        _ => (format!("{opening}, {}.", bars[0].movement()), trade_off(&bars, &worse, runs)),
+    };
+
+    let mut labels = sides.map(|cluster| label(cluster, change));
+    match change {
+        Change::Setting(_) => labels[1] = change.to_string(),
+        Change::Policy(policy) => labels[1] = policy.to_string(),
+        _ => {}
+    }
+    let mut notes = notes_on_runs(&labels, runs);
+    notes.extend(lost_to_preemption(&bars, runs));
+    notes.extend(failures::notes(sides, runs));
+    notes.extend(services::notes(sides, runs));
+    notes.extend(notes_on_models(change, sides, runs));
+    let answer = Answer {
+        detail,
+        labels,
+        causes: failures::causes(bars[0].metric, runs),
+        bars,
+        worse,
+        notes,
+        change: Some(change.to_string()),
+        teams,
+        ..Answer::about(study, runs)
+    };
+    answer.with_headline(finding)
+}
+
+/// A finding and a detail for runs that were stopped, whose metrics say little.
+fn unfinished(
+    study: &Study,
+    opening: &str,
+    changed: &Cluster,
+    [before, after]: [&[Measures]; 2],
+) -> (String, String) {
+    let is_training = study.training_time().is_some();
+    if stopped(after) > 0 {
+        let what = if is_training { "the training run" } else { "the jobs" };
+        (format!("{opening}, {what} may never finish."), failures::remedy(changed, after))
+    } else if is_training {
+        let time = Metric::TrainingTime.text(mean_of(Metric::TrainingTime, after));
+        (format!("{opening}, the training run finishes in {time}."), why_stopped(before))
+    } else {
+        (format!("{opening}, all jobs finish."), why_stopped(before))
+    }
+}
+
+fn why_stopped(baseline: &[Measures]) -> String {
+    let awaits_repairs = baseline.iter().any(|run| run.is_stopped() && run.awaits_repairs);
+    let why = if awaits_repairs { "waits for repairs" } else { "makes too little progress" };
+    format!("Without the change, a job {why} and may never finish.")
+}
+
+/// Evictions can raise utilization by running work that is then thrown away, so an answer says what is left without it.
+fn lost_to_preemption(bars: &[Bar], runs: [&[Measures]; 2]) -> Option<String> {
+    let utilization = bars.iter().find(|bar| bar.metric == Metric::Utilization)?;
+    let has_gpus = runs[0].first()?.values.contains_key(&Metric::GpuUtilization);
+    let metric = if has_gpus { Metric::EffectiveGpuUtilization } else { Metric::EffectiveCpuUtilization };
+    let [before, after] = runs.map(|runs| metric.text(mean_of(metric, runs)));
+    // With failures or checkpoints, wasted GPU-hours say it better, because they allow for saved work.
+    let is_telling = runs.into_iter().flatten().all(|run| !run.is_time_pending)
+        && utilization.texts() != [before.clone(), after.clone()];
+    is_telling.then(|| format!("Utilization includes preempted work. Without it, the {} is {before} before the change and {after} after.", metric.name()))
+}
+
+fn notes_on_runs(labels: &[String; 2], runs: [&[Measures]; 2]) -> Vec<String> {
+    let (mut notes, count) = (Vec::new(), runs[0].len());
+    for (label, runs) in labels.iter().zip(runs) {
+        if let Some(why) = runs.iter().find_map(|run| run.why_never.as_ref()) {
+            let jobs = counted(amount(mean(runs, |run| run.never_started as f64)), "job");
+            notes.push(format!("{label}: {jobs} never started. {why}"));
+        }
+        notes.extend(
+            runs.iter().find_map(|run| run.queue_notes.loops()).map(|loops| format!("{label}: {loops}")),
+        );
+        let unfinished = runs.iter().filter(|run| run.training.is_some_and(|run| !run.is_finished)).count();
+        if unfinished > 0 {
+            notes.push(format!(
+                "{label}: the training run was stopped before it finished in {unfinished} of {}, so its time is a lower bound.",
+                counted(count, "run")
+            ));
+        } else if let Some(why) = runs.iter().find_map(|run| run.stopped.as_ref()) {
+            notes.push(format!("{label}: {why}"));
+        }
+    }
+    let timed_out = runs.map(|runs| mean(runs, |run| run.timed_out as f64));
+    if timed_out.iter().any(|jobs| *jobs > 0.0) {
+        let [before, after] = timed_out.map(amount);
+        notes.push(format!("Jobs cut off at their time limit: {before} before, {after} after."));
+    }
+    if count < ENOUGH {
+        notes.push(format!("These differences may be noise. It takes at least {ENOUGH} runs to tell."));
+    }
+    notes
+}
+
+/// How the two sides' schedulers and hardware are modeled.
+fn notes_on_models(change: &Change, sides: [&Cluster; 2], runs: [&[Measures]; 2]) -> Vec<String> {
+    let mut notes: Vec<String> =
+        sides.into_iter().find_map(|side| caveat(&side.policy)).into_iter().collect();
+    notes.extend(sides.into_iter().find_map(|side| reservations_caveat(&side.policy, &side.site)));
+    let translation = |side: usize| runs[side].first()?.queue_notes.translation(&sides[side].policy.name);
+    notes.extend(translation(1).or_else(|| translation(0)));
+    if runs.into_iter().flatten().any(|run| run.keeps_groups) {
+        notes.push(
+            "Each tensor-parallel group is kept in one NVLink domain, even after a restart, as with Slurm's topology/block \
+             and --segment."
+                .to_owned(),
+        );
+    }
+    match change {
+        Change::Hardware(_) if sides[0].has_measured_speedup(sides[1]) => {
+            notes.push("GPU jobs run at the speedup that you measured.".to_owned());
+        }
+        Change::Hardware(hardware) => notes.push(format!(
+            "This assumes that compute scales with peak TFLOP/s, which overstates most real differences. If you have measured the \
+             speedup, set it to a value such as {}:1.5.",
+            hardware.name
+        )),
+        _ => {}
+    }
+    notes
+}

@@ -1,0 +1,264 @@
+//! What-if questions: the same jobs and failures, replayed with one thing changed.
+//!
+//! The page's New cluster form and `switchyard compare --what-if` both build a [`Study`] and call [`Study::answer`].
+
+mod answer;
+mod assumptions;
+mod bar;
+mod bottleneck;
+mod caveats;
+mod cluster;
+mod conclusion;
+mod failures;
+mod jobs;
+mod labels;
+mod load;
+mod measure;
+
+pub mod parallel;
+mod question;
+mod recorded;
+mod resize;
+mod search;
+mod services;
+mod teams;
+#[cfg(test)]
+mod tests;
+pub mod words;
+
+use std::sync::Arc;
+
+pub use answer::{Answer, Curve, Point};
+pub use assumptions::needs_every_node;
+pub use bar::Bar;
+pub use cluster::Cluster;
+pub use measure::Measures;
+use measure::Wanted;
+pub use question::{Change, Question};
+pub use recorded::Recorded;
+use switchyard_inputs::site_files::{dated, give_rights, shift_downtime};
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_settings::job_changes::JobChanges;
+use switchyard_settings::mix::Mix;
+use switchyard_workload::{Shake, Workload};
+pub use teams::TeamChange;
+
+pub use crate::metric::Metric;
+use crate::replay::has_teams;
+
+/// Later runs of a trace shift its submit times by up to this much, so that they show how much of a difference is chance.
+const TRACE_SHAKE: SimDuration = SimDuration::from_secs(60);
+/// A training run is stopped after this many times its failure-free length.
+const PATIENCE: u64 = 4;
+
+/// Where the jobs of each run come from.
+#[derive(Clone, Debug)]
+pub enum Jobs {
+    /// Generated for the cluster, with the run's seed.
+    Mix(Mix),
+    /// Recorded, and already fitted to the cluster.
+    Trace(Arc<Workload>),
+    /// One workload for each of the study's seeds, already fitted to the cluster.
+    PerSeed(Vec<Arc<Workload>>),
+}
+
+/// A cluster with its jobs: the baseline that questions are asked about.
+#[derive(Clone, Debug)]
+pub struct Study {
+    pub cluster: Cluster,
+    pub jobs: Jobs,
+    /// One for each run. A seed draws the failures, and the jobs unless they are recorded.
+    pub seeds: Vec<u64>,
+    /// If the jobs come from a trace with recorded waits.
+    pub recorded: Option<Arc<Recorded>>,
+}
+
+/// One replay, by its index in a batch.
+pub type Task<'a> = &'a (dyn Fn(usize) -> Result<Measures, String> + Sync);
+
+/// Runs a batch of this many replays, in any order or in parallel, and returns their results in order.
+pub type Executor<'a> = &'a mut dyn FnMut(usize, Task<'_>) -> Result<Vec<Measures>, String>;
+
+impl Study {
+    /// A study of jobs without recorded waits.
+    pub const fn new(cluster: Cluster, jobs: Jobs, seeds: Vec<u64>) -> Study {
+        Study { cluster, jobs, seeds, recorded: None }
+    }
+
+    /// The seeds of a study that names only its first. Larger studies get fewer, so that they stay interactive.
+    pub fn usual_seeds(first: u64, nodes: u32, is_trace: bool) -> Vec<u64> {
+        let runs = if is_trace || nodes > 256 { 5 } else { 10 };
+        (0..runs).map(|run| first.wrapping_add(run)).collect()
+    }
+
+    /// About how many replays the answer takes. A search may take more or fewer.
+    pub fn expected_replays(&self, question: &Question) -> usize {
+        let variants = match question {
+            Question::Change(_) => 2,
+            Question::FewestNodes(_) => self.cluster.nodes().max(1).ilog2() as usize + 4,
+            Question::LatestScaleUp => services::USUAL_TRIES,
+            Question::BestCheckpoint => search::INTERVALS.len() + 1,
+        };
+        variants * self.seeds.len() + self.checking_replays()
+    }
+
+    /// # Errors
+    /// When the change is impossible on this cluster, or a replay fails.
+    pub fn answer(&self, question: &Question, executor: Executor<'_>) -> Result<Answer, String> {
+        self.conclude(question, true, executor)
+    }
+
+    /// The answer from the first `runs` seeds, without the search for a bottleneck.
+    ///
+    /// Each batch that it asks for is the beginning of the batch that [`answer`](Self::answer) asks for at that point. A search
+    /// that bisects would take another path with fewer seeds, so it has no preliminary answer.
+    pub fn preliminary(&self, question: &Question, runs: usize, executor: Executor<'_>) -> Option<Answer> {
+        if runs == 0 || matches!(question, Question::FewestNodes(_) | Question::LatestScaleUp) {
+            return None;
+        }
+        Study { seeds: self.seeds.get(..runs)?.to_vec(), ..self.clone() }
+            .conclude(question, false, executor)
+            .ok()
+    }
+
+    fn conclude(
+        &self,
+        question: &Question,
+        is_final: bool,
+        executor: Executor<'_>,
+    ) -> Result<Answer, String> {
+        let (mut study, assumptions) = self.assuming(question)?;
+        let check = study.calibrate(question, executor)?;
+        let mut answer = match question {
+            Question::Change(change) => study.answer_change(change, is_final, executor),
+            Question::FewestNodes(wait) => search::fewest_nodes(&study, *wait, executor),
+            Question::LatestScaleUp => services::latest_scale_up(&study, executor),
+            Question::BestCheckpoint => search::best_checkpoint(&study, executor),
+        }?;
+        answer.notes = [assumptions, answer.notes].concat();
+        Ok(match check {
+            Some(check) => answer.with_check(check),
+            None => answer,
+        })
+    }
+
+    fn answer_change(
+        &self,
+        change: &Change,
+        is_final: bool,
+        executor: Executor<'_>,
+    ) -> Result<Answer, String> {
+        let changed = self.cluster.changed(change)?;
+        let both = self.measure_all(&[&self.cluster, &changed], executor)?;
+        let runs = [&both[0][..], &both[1]];
+        let bottleneck = if is_final { self.bottleneck(change, &changed, runs, executor)? } else { None };
+        Ok(Answer { bottleneck, ..conclusion::of_change(self, change, &changed, runs) })
+    }
+
+    /// The two clusters that an answer compares, unless it is from a search that found nothing.
+    pub fn sides(&self, question: &Question, answer: &Answer) -> Option<[Cluster; 2]> {
+        let change = match (question, answer.change.as_ref()?.parse()) {
+            (Question::Change(change), _) => change.clone(),
+            (_, Ok(Question::Change(found))) => found,
+            _ => return None,
+        };
+        let mut baseline = self.assuming(question).ok()?.0.cluster;
+        if answer.is_calibrated() {
+            baseline.calibration = Arc::new(self.recorded.as_ref()?.calibration.clone()?);
+        }
+        let changed = baseline.changed(&change).ok()?;
+        Some([baseline, changed])
+    }
+
+    /// The length of the training run without any overhead, if the workload has one that could end before the runs are stopped.
+    fn training_time(&self) -> Option<SimDuration> {
+        let Jobs::Mix(mix) = &self.jobs else { return None };
+        let stop = self.cluster.conditions.until.unwrap_or(SimTime::MAX);
+        mix.training_time().filter(|time| SimTime::ZERO + *time < stop)
+    }
+
+    /// The jobs of one run, with the changes that `side` asks for, as they are on the baseline's nodes.
+    fn workload(&self, side: &Cluster, run: usize) -> Result<Workload, String> {
+        let seed = self.seeds[run];
+        let mut form = side.form.clone();
+        let workload = match &self.jobs {
+            Jobs::Mix(mix) => mix.take_load(&mut form)?.generate(&self.cluster.pool()?, seed)?,
+            Jobs::PerSeed(all) => Workload::clone(all.get(run).ok_or("a seed has no workload")?),
+            Jobs::Trace(trace) => {
+                let mut trace = Workload::clone(trace);
+                if run > 0 {
+                    Shake { by: TRACE_SHAKE, seed }.apply(&mut trace);
+                }
+                trace
+            }
+        };
+        if form == JobChanges::default() {
+            return Ok(workload);
+        }
+        let changed = form.apply(workload, &self.cluster.build()?, &self.cluster.site);
+        changed.map(|(workload, _)| workload).map_err(|error| error.to_string())
+    }
+
+    /// The cluster and the jobs of one run on `side`, which is the baseline or a changed copy of it.
+    ///
+    /// # Errors
+    /// When the jobs can't be generated or changed.
+    pub fn inputs(&self, side: &Cluster, run: usize) -> Result<(Cluster, Workload), String> {
+        let mut workload = self.workload(side, run)?;
+        jobs::port(&mut workload, &self.cluster, side)?;
+        let mut cluster = side.clone();
+        if let Jobs::PerSeed(slices) = &self.jobs {
+            shift_downtime(&mut cluster.site, slices[run].origin.since(slices[0].origin));
+        }
+        if !side.calibration.is_empty() {
+            side.calibration.apply(&mut workload, &mut cluster.site, &side.build()?);
+        }
+        if cluster.grants_preemption {
+            give_rights(&mut cluster.site, &workload.jobs, &cluster.policy);
+        }
+        if cluster.policy != self.cluster.policy {
+            cluster.policy = dated(cluster.policy, &workload);
+        }
+        cluster.keeps_groups = side.keeps_groups && assumptions::keep_groups(&mut cluster, &mut workload);
+        cluster.conditions.seed = self.seeds[run];
+        let patience = self.training_time().map(|time| SimTime::ZERO + time.saturating_mul(PATIENCE));
+        cluster.conditions.until = patience.into_iter().chain(cluster.conditions.until).min();
+        Ok((cluster, workload))
+    }
+
+    /// Replays the baseline's jobs and failures on `cluster`, once for each seed.
+    fn measure(&self, cluster: &Cluster, executor: Executor<'_>) -> Result<Vec<Measures>, String> {
+        self.measure_teams(cluster, has_teams([&cluster.policy]), executor)
+    }
+
+    /// The same for several clusters, in one batch that goes seed by seed. Its beginning is then enough for a first answer.
+    fn measure_all(&self, sides: &[&Cluster], executor: Executor<'_>) -> Result<Vec<Vec<Measures>>, String> {
+        let wanted = Wanted { teams: has_teams(sides.iter().map(|side| &side.policy)), waits: false };
+        let replay = |index: usize| self.replay(sides[index % sides.len()], index / sides.len(), wanted);
+        let mut by_side = vec![Vec::new(); sides.len()];
+        for (index, run) in executor(sides.len() * self.seeds.len(), &replay)?.into_iter().enumerate() {
+            by_side[index % sides.len()].push(run);
+        }
+        Ok(by_side)
+    }
+
+    /// Like [`measure`](Self::measure), with results per team if `by_team` is set.
+    fn measure_teams(
+        &self,
+        side: &Cluster,
+        by_team: bool,
+        executor: Executor<'_>,
+    ) -> Result<Vec<Measures>, String> {
+        executor(self.seeds.len(), &|run| self.replay(side, run, Wanted { teams: by_team, waits: false }))
+    }
+
+    fn replay(&self, side: &Cluster, run: usize, wanted: Wanted) -> Result<Measures, String> {
+        let (cluster, workload) = self.inputs(side, run)?;
+        let until = self.training_time().and(cluster.conditions.until);
+        let measures = Measures::of(&cluster, &workload, self.seeds[run], until, wanted)?;
+        Ok(Measures {
+            load: self.load(side, run, &workload).map(|load| load + measures.service_load),
+            ..measures
+        })
+    }
+}

@@ -1,0 +1,173 @@
+//! The questions that can be asked, and their spelling in links and on the command line.
+
+use std::fmt;
+use std::str::FromStr;
+
+use switchyard_fabric::Hardware;
+use switchyard_model::SimDuration;
+use switchyard_settings::{FrontEnd, MOST_NODES, PolicySpec, RunSpec, Setting, duration, table, values};
+
+const MAX_EARLY: SimDuration = SimDuration::from_secs(7 * 86_400);
+
+/// The one thing that differs from the baseline.
+///
+/// The settings that have a variant of their own get an answer that is worded for them. Any other is a [`Change::Setting`].
+#[derive(Clone, Debug, PartialEq)]
+pub enum Change {
+    Nodes(u32),
+    /// Negative for fewer.
+    MoreNodes(i32),
+    /// The same number of GPUs of this hardware.
+    Hardware(Hardware),
+    Policy(PolicySpec),
+    Backfill(bool),
+    /// `None` turns checkpoints off.
+    Checkpoint(Option<SimDuration>),
+    /// Per 1,000 node-days.
+    FailureRate(f64),
+    Spares(u32),
+    Reclaim(bool),
+    /// A team and the GPUs that it owns.
+    Quota(String, u32),
+    /// A team and how many GPUs it may borrow. `None` is unlimited.
+    Borrow(String, Option<u32>),
+    /// Every service keeps its maximum all day.
+    FixedSplit,
+    /// Every service scales up this long before it has to.
+    Early(SimDuration),
+    /// A spec that has exactly one setting.
+    Setting(Box<RunSpec>),
+}
+
+impl Change {
+    /// The change that a spec with one setting makes.
+    fn of(spec: RunSpec) -> Change {
+        match spec {
+            RunSpec { nodes: Some(nodes), .. } => Change::Nodes(nodes),
+            RunSpec { hardware: Some(Some(hardware)), .. } => Change::Hardware(hardware),
+            RunSpec { policy: Some(policy), .. } => Change::Policy(policy),
+            RunSpec { backfill: Some(on), .. } => Change::Backfill(on),
+            RunSpec { checkpoint: Some(interval), .. } => {
+                Change::Checkpoint(interval.map(duration::whole_seconds))
+            }
+            RunSpec { failure_rate: Some(rate), .. } => Change::FailureRate(rate),
+            RunSpec { spares: Some(spares), .. } => Change::Spares(spares),
+            RunSpec { reclaim: Some(on), .. } => Change::Reclaim(on),
+            spec => match (spec.quotas.as_deref(), spec.borrowing.as_deref()) {
+                (Some([(team, gpus)]), _) => Change::Quota(team.clone(), *gpus),
+                (_, Some([(team, limit)])) => Change::Borrow(team.clone(), *limit),
+                _ => Change::Setting(Box::new(spec)),
+            },
+        }
+    }
+
+    /// The setting that it changes, with its new value. Empty for the changes that depend on the cluster.
+    pub fn spec(&self) -> RunSpec {
+        let mut spec = RunSpec::default();
+        match self.clone() {
+            Change::Nodes(nodes) => spec.nodes = Some(nodes),
+            Change::MoreNodes(_) | Change::FixedSplit | Change::Early(_) => {}
+            Change::Hardware(hardware) => spec.hardware = Some(Some(hardware)),
+            Change::Policy(policy) => spec.policy = Some(policy),
+            Change::Backfill(on) => spec.backfill = Some(on),
+            Change::Checkpoint(interval) => spec.checkpoint = Some(interval),
+            Change::FailureRate(rate) => spec.failure_rate = Some(rate),
+            Change::Spares(spares) => spec.spares = Some(spares),
+            Change::Reclaim(on) => spec.reclaim = Some(on),
+            Change::Quota(team, gpus) => spec.quotas = Some(vec![(team, gpus)]),
+            Change::Borrow(team, limit) => spec.borrowing = Some(vec![(team, limit)]),
+            Change::Setting(own) => spec = *own,
+        }
+        spec
+    }
+}
+
+impl fmt::Display for Change {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Change::MoreNodes(more) => return write!(f, "nodes={more:+}"),
+            Change::FixedSplit => return f.write_str("split=fixed"),
+            Change::Early(early) => return write!(f, "early={}", duration::print(*early)),
+            _ => {}
+        }
+        let separator = if matches!(self, Change::Quota(..) | Change::Borrow(..)) { ':' } else { '=' };
+        let spec = self.spec();
+        spec.given().try_for_each(|setting| {
+            write!(f, "{setting}{separator}{}", spec.get(setting).unwrap_or_default())
+        })
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Question {
+    Change(Change),
+    /// The fewest nodes that keep the 95th percentile wait under this time.
+    FewestNodes(SimDuration),
+    BestCheckpoint,
+    /// How late the services can scale up, and still serve 99.9% of their demand.
+    LatestScaleUp,
+}
+
+impl Question {
+    /// Splits a question into its key and its value. Links use a colon instead of the equals sign.
+    pub fn split(text: &str) -> (&str, &str) {
+        let (key, value) = text.split_once(['=', ':']).unwrap_or((text, ""));
+        (key.trim(), value.trim())
+    }
+
+    /// Its spelling in a link, where equals and plus signs would need escaping.
+    pub fn for_link(&self) -> String {
+        match self {
+            Question::Change(Change::MoreNodes(more @ 1..)) => format!("more-nodes:{more}"),
+            Question::Change(Change::Quota(..) | Change::Borrow(..)) => self.to_string().replace('=', ":"),
+            _ => self.to_string().replacen('=', ":", 1),
+        }
+    }
+}
+
+impl FromStr for Question {
+    type Err = String;
+
+    /// Parses a search, a relative number of nodes, or `KEY=VALUE` for any setting.
+    fn from_str(text: &str) -> Result<Self, String> {
+        let (key, value) = Question::split(text);
+        let more_nodes = |count: &str, sign: i32| {
+            let count = values::whole(count, 1, MOST_NODES)?;
+            Ok(Question::Change(Change::MoreNodes(sign * count as i32)))
+        };
+        match (key.to_ascii_lowercase().replace('_', "-").as_str(), value.split_at_checked(1)) {
+            ("", _) => Err("expected KEY=VALUE, such as nodes=+8 or checkpoint=1h".to_owned()),
+            ("nodes", Some(("+", count))) => more_nodes(count, 1),
+            ("nodes", Some(("-", count))) => more_nodes(count, -1),
+            ("more-nodes", _) => more_nodes(value, 1),
+            ("checkpoint", _) if value.eq_ignore_ascii_case("best") => Ok(Question::BestCheckpoint),
+            ("split", _) if value.eq_ignore_ascii_case("fixed") => Ok(Question::Change(Change::FixedSplit)),
+            ("split", _) => Err("expected split=fixed".to_owned()),
+            ("early", _) if value.eq_ignore_ascii_case("best") => Ok(Question::LatestScaleUp),
+            ("early", _) => match duration::parse(value)? {
+                early if early <= MAX_EARLY => Ok(Question::Change(Change::Early(early))),
+                _ => Err("a service can scale up at most 7 days early".to_owned()),
+            },
+            ("p95-wait", _) => Ok(Question::FewestNodes(duration::whole_seconds(duration::parse(value)?))),
+            _ if value.is_empty() && Setting::named(key) == Some(&table::TEAM) => {
+                Err("expected team=NAME=QUOTA, such as team=research=32".to_owned())
+            }
+            _ => {
+                let mut spec = RunSpec::default();
+                spec.assign(FrontEnd::WhatIf, key, value)?;
+                Ok(Question::Change(Change::of(spec)))
+            }
+        }
+    }
+}
+
+impl fmt::Display for Question {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Question::Change(change) => change.fmt(f),
+            Question::FewestNodes(wait) => write!(f, "p95-wait={}", duration::print(*wait)),
+            Question::LatestScaleUp => f.write_str("early=best"),
+            Question::BestCheckpoint => f.write_str("checkpoint=best"),
+        }
+    }
+}

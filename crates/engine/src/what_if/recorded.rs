@@ -1,0 +1,94 @@
+//! Checks the baseline against the waits that its trace recorded, and gives both sides the same calibration.
+
+use std::sync::Arc;
+
+use switchyard_format::capital;
+use switchyard_workload::Workload;
+
+use super::answer::Answer;
+use super::measure::Wanted;
+use super::words::rounded;
+use super::{Cluster, Executor, Jobs, Question, Study};
+use crate::recorded::{Calibrated, Calibration, Check, Fit, History, Row, Waits};
+
+/// What a study's trace recorded.
+#[derive(Clone, Debug)]
+pub struct Recorded {
+    pub history: History,
+    /// The stops and holds to try. They are used only if they bring the baseline closer to the record.
+    pub calibration: Option<Calibration>,
+    /// The whole trace, if the study's jobs are slices of it. Slices start on an empty cluster, so they can't be
+    /// compared with the record.
+    pub unsliced: Option<Arc<Workload>>,
+}
+
+impl Study {
+    /// Compares the baseline with the record, if there is one. A calibration that helps stays in the study's cluster.
+    pub(super) fn calibrate(
+        &mut self,
+        question: &Question,
+        executor: Executor<'_>,
+    ) -> Result<Option<Check>, String> {
+        let Some(recorded) = self.recorded.clone() else { return Ok(None) };
+        let other = match question {
+            Question::Change(change) => self.cluster.changed(change)?.policy,
+            _ => self.cluster.policy.clone(),
+        };
+        let policies = [&self.cluster.policy, &other];
+        let jobs = recorded.unsliced.clone().map_or_else(|| self.jobs.clone(), Jobs::Trace);
+        let whole = Study { jobs, ..self.clone() };
+        let verified =
+            recorded.history.verify(recorded.calibration.as_ref(), &policies, &mut |calibration| {
+                let side = Cluster { calibration: Arc::new(calibration.clone()), ..self.cluster.clone() };
+                let wanted = Wanted { waits: true, teams: false };
+                // The first run of a trace has its jobs as they were recorded.
+                let runs = executor(1, &|run| whole.replay(&side, run, wanted))?;
+                let jobs = runs.into_iter().flat_map(|run| run.waits).collect();
+                Ok::<_, String>(((), vec![Waits { policy: Arc::clone(&side.policy.name), jobs }]))
+            })?;
+        self.cluster.calibration = Arc::new(verified.calibration);
+        Ok(Some(verified.check))
+    }
+
+    /// How many replays [`calibrate`](Self::calibrate) takes at most.
+    pub(super) fn checking_replays(&self) -> usize {
+        self.recorded.as_ref().map_or(0, |recorded| 1 + usize::from(recorded.calibration.is_some()))
+    }
+}
+
+impl Answer {
+    /// A poor fit becomes the first caveat.
+    pub(super) fn with_check(mut self, check: Check) -> Answer {
+        let finding = self.finding().to_owned();
+        self.caveats = check.warning().into_iter().chain(self.caveats).collect();
+        // What limits such a replay isn't what limited the real cluster.
+        self.bottleneck.take_if(|_| check.fit == Fit::Poor);
+        self.check = Some(check);
+        if self.is_calibrated() {
+            self.method += " Both sides have the same inferred outages and holds.";
+        }
+        self.with_headline(finding)
+    }
+
+    /// Whether both sides ran with inferred outages and holds.
+    pub fn is_calibrated(&self) -> bool {
+        self.check.as_ref().is_some_and(|check| matches!(check.calibrated, Calibrated::Used { .. }))
+    }
+
+    /// The recorded mean wait, and how well the baseline matches it.
+    pub fn recorded_sentence(&self) -> Option<String> {
+        let check = self.check.as_ref()?;
+        let (wait, fit) = (rounded(check.overall.recorded_s), check.fit.name());
+        Some(format!("The trace recorded a mean wait of {wait}, and the baseline is a {fit} fit."))
+    }
+
+    /// The recorded waits next to the baseline's, by job size and then over time. Each table has its headings first.
+    pub fn recorded_tables(&self) -> Vec<Vec<Vec<String>>> {
+        let Some(check) = &self.check else { return Vec::new() };
+        let table = |(group, rows): (&str, &[Row])| {
+            let headings = [group].into_iter().chain(Row::HEADINGS).map(capital).collect();
+            [headings].into_iter().chain(rows.iter().map(Row::cells)).collect()
+        };
+        [("job size", &check.sizes[..]), check.timeline()].map(table).into()
+    }
+}

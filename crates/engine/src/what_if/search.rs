@@ -1,0 +1,259 @@
+//! Searches for the fewest nodes that meet a wait target, and for the best checkpoint interval.
+
+use std::collections::BTreeMap;
+
+use switchyard_format::{count, counted};
+use switchyard_model::SimDuration;
+use switchyard_settings::MOST_NODES;
+
+use super::answer::{Answer, Curve, Point, cost_metric, mean};
+use super::bar::Bar;
+use super::caveats::stopped;
+use super::conclusion::of_change;
+use super::failures::remedy;
+use super::measure::{Measures, applicable, cost_of, mean_of};
+use super::question::Change;
+use super::words::{rounded, with_dollars};
+use super::{Executor, Study};
+use crate::metric::{Metric, ReleasedKey};
+
+/// The checkpoint intervals that are tried, in minutes.
+pub(super) const INTERVALS: [u64; 10] = [5, 10, 20, 30, 60, 120, 180, 240, 480, 1_440];
+/// The search for nodes gives up at this many times the cluster's size.
+const MOST_GROWTH: u32 = 8;
+
+struct NodeSearch<'a> {
+    study: &'a Study,
+    target: f64,
+    /// `None` for a size that the cluster can't have.
+    tried: BTreeMap<u32, Option<Vec<Measures>>>,
+}
+
+impl NodeSearch<'_> {
+    /// The runs on this many nodes, unless one was stopped or leaves out jobs that the baseline runs.
+    fn runs(&self, nodes: u32) -> Option<&Vec<Measures>> {
+        let never = |runs: &Vec<Measures>| mean(runs, |run| run.never_started as f64);
+        let baseline = self.tried.get(&self.study.cluster.nodes())?.as_ref()?;
+        self.tried.get(&nodes)?.as_ref().filter(|runs| stopped(runs) == 0 && never(runs) <= never(baseline))
+    }
+
+    fn meets_target(&mut self, nodes: u32, executor: Executor<'_>) -> Result<bool, String> {
+        if !self.tried.contains_key(&nodes) {
+            let cluster = self.study.cluster.changed(&Change::Nodes(nodes)).ok();
+            let runs = cluster.map(|cluster| self.study.measure(&cluster, executor)).transpose()?;
+            self.tried.insert(nodes, runs);
+        }
+        Ok(self.runs(nodes).is_some_and(|runs| mean_of(Metric::P95Wait, runs) <= self.target))
+    }
+
+    /// Steps away from the current size in growing strides, then bisects. Small clusters have long queues and replay slowly,
+    /// so it tries none that is far below the answer.
+    fn find(&mut self, executor: Executor<'_>) -> Result<Option<u32>, String> {
+        let now = self.study.cluster.nodes();
+        let most = now.saturating_mul(MOST_GROWTH).min(MOST_NODES);
+        let (mut too_few, mut enough, mut stride) = (now, now, now.div_ceil(8));
+        if self.meets_target(now, executor)? {
+            while too_few > 0 && self.meets_target(too_few, executor)? {
+                (enough, too_few) = (too_few, too_few.saturating_sub(stride.min(too_few.div_ceil(2))));
+                stride *= 2;
+            }
+        } else {
+            while !self.meets_target(enough, executor)? {
+                if enough >= most {
+                    return Ok(None);
+                }
+                (too_few, enough) = (enough, (enough + stride).min(most));
+                stride *= 2;
+            }
+        }
+        while enough - too_few > 1 {
+            let middle = too_few.midpoint(enough);
+            *if self.meets_target(middle, executor)? { &mut enough } else { &mut too_few } = middle;
+        }
+        // One more point beyond the answer shows how flat the curve is there.
+        if self.tried.range(enough + 1..).next().is_none() {
+            self.meets_target(enough + now.div_ceil(8), executor)?;
+        }
+        Ok(Some(enough))
+    }
+}
+
+pub(super) fn fewest_nodes(
+    study: &Study,
+    wait: SimDuration,
+    executor: Executor<'_>,
+) -> Result<Answer, String> {
+    let (now, target) = (study.cluster.nodes(), wait.as_secs_f64());
+    let baseline = study.measure(&study.cluster, executor)?;
+    let mut search = NodeSearch { study, target, tried: BTreeMap::from([(now, Some(baseline.clone()))]) };
+    let found = search.find(executor)?;
+    let sizes: Vec<_> =
+        search.tried.keys().filter_map(|nodes| Some((*nodes, search.runs(*nodes)?))).collect();
+    let point = |(nodes, runs): &(u32, &Vec<Measures>)| Point {
+        setting: f64::from(*nodes),
+        label: switchyard_format::grouped((*nodes).into()),
+        value: mean_of(Metric::P95Wait, runs),
+        value_usd: None,
+    };
+    let chosen = sizes.iter().position(|(nodes, _)| Some(*nodes) == found);
+    let metric = applicable(Metric::P95Wait, sizes.iter().flat_map(|(_, runs)| *runs));
+    let curve = Curve {
+        setting: "Nodes".to_owned(),
+        key: ReleasedKey::of(metric).key.to_owned(),
+        metric,
+        points: sizes.iter().map(point).collect(),
+        chosen,
+        target: Some(target),
+    };
+    let Some(&(nodes, runs)) = chosen.map(|index| &sizes[index]) else {
+        let (most, runs) = sizes.last().copied().unwrap_or((now, &baseline));
+        let answer = Answer {
+            detail: "The search stops at that size. Try a higher wait time target or a different change."
+                .to_owned(),
+            bottleneck: match stopped(runs) {
+                0 => study.blocking_rule(&study.cluster.resized(most)?, runs, executor)?,
+                _ => Some(remedy(&study.cluster, runs)),
+            },
+            curve: Some(curve),
+            ..Answer::about(study, [&baseline, runs])
+        };
+        let finding = format!("Even {} can't keep the {} under {wait}.", count(most, "node"), metric.name());
+        return Ok(answer.with_headline(finding));
+    };
+    let change = Change::Nodes(nodes);
+    let met = runs.iter().filter(|run| run.value(metric) <= target).count();
+    let relative = match nodes.abs_diff(now) {
+        0 => "That is the current size".to_owned(),
+        difference => format!(
+            "That is {difference} {} than the current size",
+            if nodes > now { "more" } else { "fewer" }
+        ),
+    };
+    let changed = study.cluster.changed(&change)?;
+    let answer = Answer {
+        detail: format!(
+            "{relative}. The target is met on average, and in {met} of {}.",
+            counted(runs.len(), "run")
+        ),
+        curve: Some(curve),
+        ..of_change(study, &change, &changed, [&baseline, runs])
+    };
+    Ok(answer.with_headline(format!(
+        "It takes {} to keep the {} under {wait}.",
+        count(nodes, "node"),
+        metric.name()
+    )))
+}
+
+pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<Answer, String> {
+    let reliability = &study.cluster.conditions.reliability;
+    if reliability.checkpoint_write.is_zero() {
+        return Err(
+            "set the checkpoint write time first; if checkpoints take no time, the shortest interval is always best".to_owned()
+        );
+    }
+    let intervals = INTERVALS.map(|minutes| SimDuration::from_secs(minutes * 60));
+    let mut clusters = vec![study.cluster.clone()];
+    for interval in intervals {
+        clusters.push(study.cluster.changed(&Change::Checkpoint(Some(interval)))?);
+    }
+    let mut all = study.measure_all(&clusters.iter().collect::<Vec<_>>(), executor)?;
+    let (metric, baseline) = (cost_metric(study), all.remove(0));
+    let (mut tried, mut unfinished, mut awaits_repairs) = (Vec::new(), Vec::new(), false);
+    for (interval, runs) in intervals.into_iter().zip(all) {
+        if stopped(&runs) == 0 {
+            tried.push((interval, runs));
+        } else {
+            unfinished.push(interval.to_string());
+            awaits_repairs |= runs.iter().any(|run| run.awaits_repairs);
+        }
+    }
+    let best = (0..tried.len())
+        .min_by(|a, b| mean_of(metric, &tried[*a].1).total_cmp(&mean_of(metric, &tried[*b].1)));
+    let best = best.ok_or(if awaits_repairs {
+        "no interval helps, because too many nodes are under repair for the largest job to restart; add nodes or hot spares, or \
+         shorten the repair time"
+    } else {
+        "the jobs don't finish with any interval; lower the failure rate, the write time or the restart time"
+    })?;
+    let (interval, runs) = &tried[best];
+    let is_as_good = |(_, other): &&(SimDuration, Vec<Measures>)| !Bar::of(metric, runs, other).is_clear;
+    let shortest =
+        tried[..best].iter().rev().take_while(is_as_good).last().map_or(*interval, |other| other.0);
+    let longest = tried[best + 1..].iter().take_while(is_as_good).last().map_or(*interval, |other| other.0);
+    let mut detail = match shortest == longest {
+        _ if runs.len() < crate::comparison::ENOUGH => String::new(),
+        true => "The neighboring intervals are clearly worse. ".to_owned(),
+        false
+            if tried
+                .iter()
+                .any(|(own, runs)| *own == longest && mean_of(Metric::CheckpointWrites, runs) <= 0.0) =>
+        {
+            format!(
+                "Any interval from {shortest} up is within the noise, and so is not checkpointing at all. "
+            )
+        }
+        false => format!("From {shortest} to {longest}, the difference is within the noise. "),
+    };
+    if let super::Jobs::Mix(mix) = &study.jobs
+        && mix.training_time().is_some()
+        && let Some(young) = reliability.young_interval(mix.training_nodes(&study.cluster.pool()?))
+    {
+        detail += &format!("Young's formula gives {}.", rounded(young.as_secs_f64()));
+    }
+    let point = |(interval, runs): &(SimDuration, Vec<Measures>)| Point {
+        setting: interval.as_secs_f64(),
+        label: rounded(interval.as_secs_f64()),
+        value: mean_of(metric, runs),
+        value_usd: cost_of(metric, mean_of(metric, runs), runs),
+    };
+    // An interval that is longer than every job is the same as none. Beyond the longest interval, none may be better still.
+    let writes = mean_of(Metric::CheckpointWrites, runs) > 0.0;
+    let mut without = None;
+    if !writes || best + 1 == tried.len() {
+        let off = study.measure(&study.cluster.changed(&Change::Checkpoint(None))?, executor)?;
+        let is_better = !writes || mean_of(metric, &off) <= mean_of(metric, runs);
+        without = (is_better && stopped(&off) == 0).then_some(off);
+    }
+    let change = Change::Checkpoint(Some(*interval).filter(|_| without.is_none()));
+    let runs = without.as_ref().unwrap_or(runs);
+    let mut answer = of_change(study, &change, &study.cluster.changed(&change)?, [&baseline, runs]);
+    if !unfinished.is_empty() {
+        let intervals = unfinished.join(", ");
+        answer
+            .notes
+            .push(format!("These intervals are excluded because some runs didn't finish: {intervals}."));
+    }
+    let (value, period) = (mean_of(metric, runs), rounded(answer.period_s[1]));
+    let value = with_dollars(metric.text(value), cost_of(metric, value, runs));
+    let finding = match metric {
+        _ if without.is_some() => {
+            detail = format!(
+                "In these runs, writing checkpoints costs more than the work that they save. Without them, the {} is {value}.",
+                if metric == Metric::Wasted {
+                    format!("number of wasted GPU-hours over {period}")
+                } else {
+                    metric.name().to_owned()
+                }
+            );
+            "Don't checkpoint these jobs.".to_owned()
+        }
+        Metric::TrainingTime => {
+            format!("Checkpoint every {interval} for the shortest training time: {value}.")
+        }
+        _ => format!("Checkpoint every {interval} to waste the fewest GPU-hours: {value} over {period}."),
+    };
+    let answer = Answer {
+        detail: detail.trim_end().to_owned(),
+        curve: Some(Curve {
+            setting: "Checkpoint interval".to_owned(),
+            key: ReleasedKey::of(metric).key.to_owned(),
+            metric,
+            points: tried.iter().map(point).collect(),
+            chosen: Some(best).filter(|_| !writes || without.is_none()),
+            target: None,
+        }),
+        ..answer
+    };
+    Ok(answer.with_headline(finding))
+}

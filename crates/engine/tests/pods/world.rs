@@ -1,0 +1,49 @@
+//! Without faults and latency, the world of the page gives the schedule of the replay of pods.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_engine::pods::Ending;
+use switchyard_model::{FleetSpec, Job, SimDuration};
+use switchyard_report::legacy::configuration::Configuration;
+use switchyard_sim::{Environment, Scenario, World};
+
+use crate::trace;
+
+#[test]
+fn each_job_starts_at_the_same_microsecond_on_the_same_nodes() {
+    for (jobs, name, policy) in [("default", "K0", "kubernetes"), ("light", "K0-pack", "kubernetes-pack")] {
+        let trace = trace(jobs, &FleetSpec::k8s_lab());
+        let schedule =
+            Configuration::parse(&format!("{name}+gangs=wait"), None).unwrap().run(&trace, 0, 0).unwrap();
+        let mut expected = BTreeMap::new();
+        for span in schedule.spans.iter().filter(|span| span.ending == Ending::Finished) {
+            let (start, nodes) =
+                expected.entry(trace.jobs[span.pod.job].job.spec.id).or_insert((span.bound, Vec::new()));
+            *start = span.bound.max(*start);
+            nodes.push(span.node);
+            nodes.sort_unstable();
+            nodes.dedup();
+        }
+        let scenario = Scenario { policy: policy.into(), replicas: 3, ..Scenario::yard(0) };
+        let jobs: Vec<Job> = trace.jobs.iter().map(|job| job.job.clone()).collect();
+        let fleet = Arc::unwrap_or_clone(trace.fleet);
+        let environment = Environment { instant: true, ..Environment::default() };
+        let mut world = World::new(&scenario.with_environment(environment), fleet, jobs).unwrap();
+        while !world.is_done() {
+            world.run_until(world.now() + SimDuration::from_secs(3600), u64::MAX);
+        }
+        assert_eq!(world.violations(), []);
+        assert_eq!(expected.len(), world.jobs().len());
+        let mut expected: Vec<_> = expected.into_iter().collect();
+        expected.sort_by_key(|(_, (start, _))| *start);
+        for (id, start) in expected {
+            let record = world.cluster_state().job(id).unwrap();
+            assert_eq!(
+                (record.started_at, record.placement.nodes().map(|node| node.0).collect()),
+                start,
+                "{name}: job {id}"
+            );
+        }
+    }
+}

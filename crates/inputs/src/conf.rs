@@ -1,0 +1,114 @@
+//! Finds a `slurm.conf` and the files around it.
+
+use std::path::{Path, PathBuf};
+
+use switchyard_workload::SlurmConf;
+use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
+
+use crate::options::SlurmArgs;
+use crate::site_files::{Beside, Folder};
+use crate::{Error, Session, open, site_files};
+
+/// Reads the files of the options, if there are any, and says what of them is not used.
+pub fn read(args: &SlurmArgs, session: &mut Session) -> Result<Option<SlurmConf>, Error> {
+    let Some(path) = &args.slurm_conf else { return Ok(None) };
+    let conf = of_text(path, &session.text_of(path)?, args, session)?;
+    for note in conf.notes() {
+        session.say(note.to_string());
+    }
+    Ok(Some(conf))
+}
+
+/// What a `slurm.conf` says that has this text, with the files beside it; `args` may name others.
+pub fn of_text(path: &Path, text: &str, args: &SlurmArgs, session: &Session) -> Result<SlurmConf, Error> {
+    Neighbors::around(path, session).conf(text, args)
+}
+
+/// What a `topology.conf` or `topology.yaml` says that has this text.
+pub fn topology_of_text(path: &Path, text: &str, session: &Session) -> Result<TopologyConf, Error> {
+    let mut neighbors = Neighbors::around(path, session);
+    let read = site_files::read_topology(&open::name_of(path), text, &mut neighbors)?;
+    neighbors.check_opened().map(|()| read)
+}
+
+/// What a `gres.conf` says that has this text.
+pub fn gres_of_text(path: &Path, text: &str, session: &Session) -> Result<GresConf, Error> {
+    let mut neighbors = Neighbors::around(path, session);
+    let read = site_files::read_gres(&open::name_of(path), text, &mut neighbors)?;
+    neighbors.check_opened().map(|()| read)
+}
+
+/// The files around one file.
+struct Neighbors<'a> {
+    file: &'a Path,
+    session: &'a Session,
+    /// A sentence for each that was found elsewhere than its `Include` says.
+    moved: Vec<String>,
+    opened: Vec<PathBuf>,
+}
+
+impl<'a> Neighbors<'a> {
+    const fn around(file: &'a Path, session: &'a Session) -> Neighbors<'a> {
+        Neighbors { file, session, moved: Vec::new(), opened: Vec::new() }
+    }
+
+    fn conf(&mut self, text: &str, args: &SlurmArgs) -> Result<SlurmConf, Error> {
+        let mut named = Beside::default();
+        if let Some(path) = &args.gres_conf {
+            named.gres = Some(gres_of_text(path, &self.session.text_of(path)?, self.session)?);
+        }
+        if let Some(path) = &args.topology_conf {
+            named.topology = Some(topology_of_text(path, &self.session.text_of(path)?, self.session)?);
+        }
+        let mut conf = site_files::read_conf(&open::name_of(self.file), text, self, named)?;
+        self.check_opened()?;
+        self.moved.drain(..).for_each(|note| conf.remark(note));
+        Ok(conf)
+    }
+
+    fn check_opened(&self) -> Result<(), Error> {
+        self.opened.iter().try_for_each(|path| self.session.check_found(path))
+    }
+
+    fn path(&self, path: &str) -> PathBuf {
+        self.file.parent().unwrap_or(Path::new("")).join(path)
+    }
+}
+
+/// A path, then ever shorter ends of it: a copy of a cluster's files rarely lies where they lay there.
+fn ends(path: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(Some(path), |path| Some(path.split_once('/')?.1))
+}
+
+impl Folder for Neighbors<'_> {
+    fn open(&mut self, path: &str) -> Result<String, String> {
+        let is_other = |end: &&str| {
+            self.session.exists(&self.path(end)) && (*end == path || self.path(end) != self.file)
+        };
+        let found = ends(path).find(is_other).unwrap_or(path);
+        if found != path {
+            self.moved.push(format!("{path} was not found, so the local {found} is used instead."));
+        }
+        self.opened.push(self.path(found));
+        self.session.text_of(&self.path(found)).map_err(|error| match error {
+            Error::Open { source, .. } => source.to_string(),
+            other => other.to_string(),
+        })
+    }
+
+    fn list(&mut self, folder: &str, pattern: &str) -> Vec<String> {
+        // Beside the slurm.conf, another folder's `*.conf` would take all of Slurm's files.
+        let mut folders =
+            ends(folder).filter(|end| !end.is_empty() || *end == folder || !pattern.starts_with('*'));
+        let entries = folders.find_map(|end| self.session.entries_of(&self.path(end)));
+        let real = |path: &Path| path.canonicalize().unwrap_or_else(|_| path.to_owned());
+        let own = real(self.file);
+        let paths = entries.into_iter().flatten();
+        let files = paths.filter(|path| self.session.is_file(path) && real(path) != own);
+        files.map(|path| open::name_of(&path)).filter(|name| site_files::matches(pattern, name)).collect()
+    }
+
+    fn beside(&mut self, name: &str) -> Option<String> {
+        (self.file.as_os_str() != "-" && self.session.is_file(&self.path(name))).then(|| name.to_owned())
+    }
+}

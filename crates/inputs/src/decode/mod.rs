@@ -1,0 +1,81 @@
+//! Turns the formats that the page can't read into text that the shared readers know.
+//!
+//! zstd is decompressed as a stream. Parquet, xlsx and JSON records become CSV, so that one set of rules finds the
+//! columns and units of every table.
+
+mod arrow_schema;
+mod cell;
+mod grid;
+mod parquet_file;
+mod records;
+mod unpack;
+mod workbook;
+mod xml;
+
+use std::io::{BufRead, Cursor, Read};
+use std::path::Path;
+
+use crate::{Error, Session, open};
+
+type Input = Box<dyn BufRead>;
+
+/// Why a table can't be converted, as the rest of a sentence that starts with the file's name.
+type Problem = String;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Table {
+    Parquet,
+    Workbook,
+    Records,
+}
+
+impl Table {
+    fn of(head: &[u8]) -> Option<Table> {
+        if head.starts_with(b"PAR1") {
+            Some(Table::Parquet)
+        } else if head.starts_with(b"PK\x03\x04") {
+            Some(Table::Workbook)
+        } else {
+            records::begins(head).then_some(Table::Records)
+        }
+    }
+}
+
+/// The content of a file, which is decompressed if it is zstd.
+pub(crate) fn decompressed(path: &Path, input: Input) -> Result<Input, Error> {
+    let (head, input) = open::peek(path, input)?;
+    if unpack::is_zstd(&head) { unpack::zstd(path, input) } else { Ok(input) }
+}
+
+/// The file as CSV if it is a table in another format, and otherwise as it is.
+pub(crate) fn as_text(path: &Path, input: Input, session: &mut Session) -> Result<Input, Error> {
+    let (head, input) = open::peek(path, input)?;
+    let (table, input) = match unpack::gzip_head(&head) {
+        Some(inner) => match Table::of(&inner) {
+            Some(table) => (table, unpack::gzip(path, input)),
+            None => return Ok(input),
+        },
+        None => match Table::of(&head) {
+            Some(table) => (table, input),
+            None => return Ok(input),
+        },
+    };
+    let bytes = open::rest_of(path, input)?;
+    let converted = match table {
+        Table::Workbook if !workbook::is_workbook(&bytes) => return Ok(Box::new(Cursor::new(bytes))),
+        Table::Workbook => workbook::to_csv(&bytes),
+        Table::Parquet => parquet_file::to_csv(bytes),
+        Table::Records => records::to_csv(&bytes),
+    };
+    let (csv, note) = converted.map_err(|problem| Error::invalid(path, &problem))?;
+    session.say(format!("{}: {note}", open::name_of(path)));
+    Ok(Box::new(Cursor::new(csv)))
+}
+
+/// The start of a stream, as far as it can be read.
+fn head_of(input: impl Read) -> Vec<u8> {
+    let mut head = Vec::new();
+    // Damage is reported when the whole file is read.
+    let _ = input.take(open::HEAD_BYTES).read_to_end(&mut head);
+    head
+}

@@ -1,0 +1,127 @@
+//! Why a run can't be set up or finished.
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use switchyard_fabric::HardwareError;
+use switchyard_model::FleetError;
+use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
+use switchyard_workload::generate::TooManyJobs;
+use switchyard_workload::slurm_conf::SlurmConfError;
+use switchyard_workload::{FleetYamlError, InflateError, LimitModelError, ReadError, TransformError};
+
+use crate::site_files::SiteError;
+
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    #[error("can't read {}: {source}", .path.display())]
+    Open { path: PathBuf, source: io::Error },
+    #[error("{} is larger than {mebibytes} MiB, the limit for this kind of file", .path.display())]
+    TooLarge { path: PathBuf, mebibytes: u64 },
+    #[error(transparent)]
+    Trace(#[from] ReadError),
+    #[error("{source}; fix the row, or use --skip-damaged to skip malformed rows")]
+    Row { source: ReadError },
+    #[error("{file}: expected a JSON object starting with {{, found \"{found}\"")]
+    NoObject { file: String, found: String },
+    #[error(transparent)]
+    FleetYaml(#[from] FleetYamlError),
+    #[error(transparent)]
+    SlurmConf(#[from] SlurmConfError),
+    #[error(transparent)]
+    Policy(#[from] UnknownPolicy),
+    #[error(transparent)]
+    Part(#[from] PartError),
+    #[error(transparent)]
+    Setting(#[from] SettingError),
+    #[error(transparent)]
+    Site(#[from] SiteError),
+    #[error("{file}: {problem}")]
+    Invalid { file: String, problem: String },
+    #[error(transparent)]
+    Hardware(#[from] HardwareError),
+    #[error(transparent)]
+    Jobs(#[from] TooManyJobs),
+    #[error(transparent)]
+    Transform(#[from] TransformError),
+    #[error(transparent)]
+    Demand(#[from] InflateError),
+    #[error(transparent)]
+    Fleet(#[from] FleetError),
+    #[error(
+        "{workload}: can't size a cluster for these jobs: {source}; fix the trace, or specify a cluster, for example with --procs"
+    )]
+    Derived { workload: String, source: FleetError },
+    #[error(transparent)]
+    Replay(#[from] ReplayError),
+    #[error(transparent)]
+    Limits(#[from] LimitModelError),
+    #[error("{0}")]
+    Snapshot(String),
+    #[error(transparent)]
+    Kubernetes(#[from] switchyard_workload::kubernetes::KubernetesError),
+    /// A usage error.
+    #[error("{0}")]
+    Question(String),
+    #[error("this build has no file readers")]
+    NoReaders,
+    #[error("the run was interrupted")]
+    Interrupted,
+}
+
+/// Whose fault an error is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// A file can't be read, or isn't what it should be.
+    Input,
+    /// The settings are invalid, or don't fit together.
+    Usage,
+    /// The simulation broke one of its own rules.
+    Bug,
+    Interrupted,
+}
+
+/// A usage error, written as with `format!`.
+#[macro_export]
+macro_rules! refuse {
+    ($($text:tt)*) => { Err($crate::Error::Question(format!($($text)*))) };
+}
+
+impl Error {
+    /// The file at `path` has this problem.
+    pub fn invalid(path: &Path, problem: &impl ToString) -> Error {
+        Error::Invalid { file: crate::open::name_of(path), problem: problem.to_string() }
+    }
+
+    pub const fn cause(&self) -> Cause {
+        match self {
+            Error::Open { .. }
+            | Error::TooLarge { .. }
+            | Error::Trace(_)
+            | Error::Row { .. }
+            | Error::Invalid { .. }
+            | Error::Kubernetes(_)
+            | Error::NoObject { .. }
+            | Error::SlurmConf(_)
+            | Error::FleetYaml(_)
+            | Error::Derived { .. }
+            | Error::Site(_)
+            | Error::Snapshot(_)
+            | Error::Replay(ReplayError::DuplicateJob { .. }) => Cause::Input,
+            Error::Replay(ReplayError::ImpossiblePlan { .. }) => Cause::Bug,
+            Error::Fleet(_)
+            | Error::Jobs(_)
+            | Error::Demand(_)
+            | Error::Transform(_)
+            | Error::Policy(_)
+            | Error::Part(_)
+            | Error::Setting(_)
+            | Error::Limits(_)
+            | Error::Hardware(_)
+            | Error::Question(_)
+            | Error::NoReaders
+            | Error::Replay(_) => Cause::Usage,
+            Error::Interrupted => Cause::Interrupted,
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! A file that the visitor has dropped or picked.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::RunDigest;
+use switchyard_workload::{ReadOptions, text_of};
+
+/// A larger file is refused.
+pub const MOST_BYTES: usize = 256 << 20;
+/// A larger one is stored by the browser, and only workers see its bytes.
+pub const MOST_IN_PAGE: usize = 8_000_000;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct InputFile {
+    /// With its path, if it came in a folder.
+    pub name: Arc<str>,
+    /// Too large for JSON: a worker gets them beside it. Empty in the page if the file is stored.
+    #[serde(skip)]
+    pub bytes: Arc<[u8]>,
+    /// The number under which the browser stores it for as long as a clone lives.
+    #[serde(skip)]
+    pub stored: Option<Arc<u32>>,
+    #[serde(skip)]
+    pub size: u64,
+    pub checksums: Checksums,
+    /// Whether it is a trace with recorded waits. That is known once it has been examined.
+    pub has_waits: bool,
+}
+
+/// Of a file's bytes as they are, and with either kind of line ending.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Checksums {
+    pub exact: u32,
+    pub lf: u32,
+    pub crlf: u32,
+}
+
+impl Checksums {
+    pub fn contains(self, checksum: u32) -> bool {
+        [self.exact, self.lf, self.crlf].contains(&checksum)
+    }
+}
+
+impl InputFile {
+    pub fn new(name: &str, bytes: &[u8]) -> Self {
+        InputFile { checksums: checksums(bytes), ..Self::unexamined(name, bytes.into()) }
+    }
+
+    /// Without checksums; they come when it is examined.
+    pub fn unexamined(name: &str, bytes: Arc<[u8]>) -> Self {
+        InputFile {
+            name: name.into(),
+            size: bytes.len() as u64,
+            bytes,
+            stored: None,
+            checksums: Checksums::default(),
+            has_waits: false,
+        }
+    }
+
+    pub fn stored(name: &str, size: u64, id: Arc<u32>) -> Self {
+        InputFile { size, stored: Some(id), ..Self::unexamined(name, Arc::default()) }
+    }
+
+    /// How the page reads traces. A damaged row is no reason to refuse the others; the report counts them.
+    pub fn options() -> ReadOptions {
+        ReadOptions { skip_damaged: true, ..ReadOptions::default() }
+    }
+
+    pub fn text(&self) -> Result<String, String> {
+        text_of(&self.name, &self.bytes).map_err(|error| error.to_string())
+    }
+
+    pub fn is_packed(&self) -> bool {
+        self.bytes.starts_with(b"\x1f\x8b")
+    }
+
+    pub fn base_name(&self) -> &str {
+        base_name(&self.name)
+    }
+}
+
+/// Of examined files.
+impl PartialEq for InputFile {
+    fn eq(&self, other: &Self) -> bool {
+        self.checksums == other.checksums && self.name == other.name
+    }
+}
+
+pub fn base_name(path: &str) -> &str {
+    path.rsplit(['/', '\\']).next().unwrap_or(path)
+}
+
+pub fn checksums(bytes: &[u8]) -> Checksums {
+    let mut copy = Vec::with_capacity(bytes.len() + bytes.len() / 16);
+    let mut with = |ending: &[u8]| {
+        copy.clear();
+        for line in bytes.split_inclusive(|byte| *byte == b'\n') {
+            let bare = line.strip_suffix(b"\r\n").or_else(|| line.strip_suffix(b"\n"));
+            copy.extend_from_slice(bare.unwrap_or(line));
+            copy.extend_from_slice(if bare.is_some() { ending } else { b"" });
+        }
+        checksum(&copy)
+    };
+    Checksums { exact: checksum(bytes), lf: with(b"\n"), crlf: with(b"\r\n") }
+}
+
+/// One checksum for several files, whatever their names, order and line endings.
+pub fn joint_checksum(files: &[InputFile]) -> u32 {
+    files.iter().fold(0, |sum, file| sum.wrapping_add(file.checksums.lf))
+}
+
+/// Enough to tell a wrong file from the right one.
+pub fn checksum(bytes: &[u8]) -> u32 {
+    let mut digest = RunDigest::default();
+    digest.absorb(bytes);
+    digest.0 as u32
+}

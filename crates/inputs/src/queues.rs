@@ -1,0 +1,50 @@
+//! From the command line to the queues of Kueue, Volcano and KAI.
+
+use std::path::Path;
+
+use switchyard_queues::Queues;
+use switchyard_settings::RunSpec;
+use switchyard_workload::kubernetes::read_queues;
+use switchyard_workload::{plain_json, text_of};
+
+use crate::{Error, Session, open};
+
+/// The queues that the options describe. `own` are those of the dump that is replayed, which `--queues` adds to or overrides.
+pub fn of(spec: &RunSpec, own: Queues, session: &Session) -> Result<Queues, Error> {
+    let mut queues = match &spec.queues {
+        Some(paths) => merged(own, read(paths, session)?),
+        None => own,
+    };
+    spec.apply_to_queues(&mut queues)
+        .map_err(|(setting, problem)| Error::Question(format!("--{setting}: {problem}")))?;
+    Ok(queues)
+}
+
+fn read(paths: &[String], session: &Session) -> Result<Queues, Error> {
+    session.check_readers()?;
+    let mut files = Vec::new();
+    for path in paths.iter().map(Path::new) {
+        let name = open::name_of(path);
+        let text = text_of(&name, &session.bytes_of(path)?)?;
+        files.push((name, text));
+    }
+    // The `queues` of a scenario, which is also what the page saves.
+    if let [(_, text)] = &files[..]
+        && let Ok(queues) = serde_json::from_str::<Queues>(&plain_json(text))
+    {
+        return Ok(queues);
+    }
+    Ok(read_queues(&files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect::<Vec<_>>())?)
+}
+
+/// `given` applied on top of `own`, as `kubectl apply` would. The queues of another scheduler replace it entirely.
+fn merged(mut own: Queues, mut given: Queues) -> Queues {
+    if own.scheduler() == given.scheduler() {
+        let key = |object: &serde_json::Value| {
+            [&object["kind"], &object["metadata"]["namespace"], &object["metadata"]["name"]].map(Clone::clone)
+        };
+        own.objects.retain(|object| given.objects.iter().all(|other| key(other) != key(object)));
+        given.objects.splice(..0, own.objects);
+    }
+    given
+}

@@ -1,0 +1,127 @@
+//! A run's contact with the outside: where its files come from, where its notes go, and whether it should stop.
+
+use std::collections::BTreeMap;
+use std::io::{self, BufRead, BufReader, Cursor};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::SystemTime;
+
+use crate::Error;
+
+const BUFFER_BYTES: usize = 1 << 18;
+const HAS_SYSTEM: bool = cfg!(not(target_family = "wasm"));
+
+/// Called often during a run, which ends with [`Error::Interrupted`] if it returns true.
+pub type StopCheck = Arc<dyn Fn() -> bool + Send + Sync>;
+
+/// By default, a session reads from the disk, collects its notes, and never stops a run.
+#[derive(Clone)]
+pub struct Session {
+    /// These hide the files with the same paths on the disk.
+    in_memory: BTreeMap<PathBuf, Arc<[u8]>>,
+    notes: Vec<String>,
+    listener: fn(&str),
+    guard: fn(&Path) -> Result<(), Error>,
+    should_stop: StopCheck,
+}
+
+impl Default for Session {
+    fn default() -> Session {
+        Session {
+            in_memory: BTreeMap::new(),
+            notes: Vec::new(),
+            listener: |_| (),
+            guard: |_| Ok(()),
+            should_stop: Arc::new(|| false),
+        }
+    }
+}
+
+impl Session {
+    /// Also passes each new note to `listener`.
+    #[must_use]
+    pub fn with_listener(self, listener: fn(&str)) -> Session {
+        Session { listener, ..self }
+    }
+
+    /// Lets `guard` refuse the files that are read although no option names them, such as included ones.
+    #[must_use]
+    pub fn with_guard(self, guard: fn(&Path) -> Result<(), Error>) -> Session {
+        Session { guard, ..self }
+    }
+
+    pub fn set_stop_check(&mut self, should_stop: StopCheck) {
+        self.should_stop = should_stop;
+    }
+
+    pub fn stop_check(&self) -> StopCheck {
+        Arc::clone(&self.should_stop)
+    }
+
+    /// For warnings that are only of use while a long run is under way, and so aren't recorded.
+    pub const fn listener(&self) -> fn(&str) {
+        self.listener
+    }
+
+    /// Records a note, unless it has come up before: many runs have the same to say.
+    pub fn say(&mut self, note: String) {
+        if !self.notes.contains(&note) {
+            (self.listener)(&note);
+            self.notes.push(note);
+        }
+    }
+
+    pub fn into_notes(self) -> Vec<String> {
+        self.notes
+    }
+
+    pub fn add_file(&mut self, path: PathBuf, contents: Arc<[u8]>) {
+        self.in_memory.insert(path, contents);
+    }
+
+    pub fn is_file(&self, path: &Path) -> bool {
+        self.in_memory.contains_key(path) || path.is_file()
+    }
+
+    pub fn exists(&self, path: &Path) -> bool {
+        self.in_memory.contains_key(path) || path.exists()
+    }
+
+    pub fn check_found(&self, path: &Path) -> Result<(), Error> {
+        (self.guard)(path)
+    }
+
+    /// What is in a folder, if it exists.
+    pub fn entries_of(&self, folder: &Path) -> Option<Vec<PathBuf>> {
+        let own: Vec<_> =
+            self.in_memory.keys().filter(|path| path.parent() == Some(folder)).cloned().collect();
+        if !own.is_empty() {
+            return Some(own);
+        }
+        Some(folder.join(".").read_dir().ok()?.flatten().map(|entry| entry.path()).collect())
+    }
+
+    /// The Unix time at which a file was last changed, or else the current time where there is a clock.
+    pub fn written_at(&self, path: Option<&Path>) -> Option<u64> {
+        let on_disk = path.filter(|path| !self.in_memory.contains_key(*path));
+        let changed = on_disk.and_then(|path| path.metadata().ok()?.modified().ok());
+        let written = changed.or_else(|| HAS_SYSTEM.then(SystemTime::now))?;
+        Some(written.duration_since(SystemTime::UNIX_EPOCH).ok()?.as_secs())
+    }
+
+    /// What is in the file, as it comes.
+    pub fn raw(&self, path: &Path) -> io::Result<Box<dyn BufRead>> {
+        if let Some(contents) = self.in_memory.get(path) {
+            return Ok(Box::new(Cursor::new(Arc::clone(contents))));
+        } else if !HAS_SYSTEM {
+            return Err(io::Error::new(io::ErrorKind::NotFound, "no file with this name was passed in"));
+        } else if path.as_os_str() == "-" {
+            return Ok(Box::new(BufReader::with_capacity(BUFFER_BYTES, io::stdin())));
+        }
+        let file = std::fs::File::open(path)?;
+        if file.metadata().is_ok_and(|data| data.is_dir()) {
+            return Err(io::ErrorKind::IsADirectory.into());
+        }
+        Ok(Box::new(BufReader::with_capacity(BUFFER_BYTES, file)))
+    }
+}

@@ -1,0 +1,115 @@
+//! The files that describe a cluster (`slurm.conf`, its includes, `gres.conf`, topology, a site in JSON), and what they make
+//! of a replay. The command finds them on a disk and the page among picked files; all else is the same for both.
+
+mod downtime;
+mod error;
+mod fit;
+mod folder;
+mod picked;
+#[cfg(test)]
+mod tests;
+#[cfg(test)]
+mod tests_schedules;
+#[cfg(test)]
+mod tests_slurm_nodes;
+
+pub use downtime::{add_downtime, shift_downtime};
+pub use error::SiteError;
+pub use fit::{Fitted, dated, fit, give_rights, qos_note, weighs_qos};
+pub use folder::{Beside, Folder, matches, read_conf, read_gres, read_topology};
+pub use picked::{Role, is_site_file};
+use switchyard_model::{Fleet, FleetSpec, Site};
+use switchyard_scheduler::{PlacementRule, Policy, Preempt, SlurmSettings};
+use switchyard_settings::OF_CONF;
+use switchyard_workload::downtime::Downtime;
+use switchyard_workload::slurm_conf::{NodeChoice, Setting};
+use switchyard_workload::{SlurmConf, check_site};
+
+/// What a set of files says about a cluster.
+#[derive(Clone, Debug, Default)]
+pub struct SiteFiles {
+    /// The `slurm.conf` with its includes, GPUs and switches.
+    pub conf: Option<SlurmConf>,
+    /// Its nodes, if it names any. It builds.
+    pub fleet: Option<FleetSpec>,
+    /// Its scheduler.
+    pub policy: Option<Policy>,
+    /// The site in JSON, and the name of its file.
+    pub own: Option<(String, Site)>,
+    /// Its recorded node events and reservations; see [`add_downtime`].
+    pub downtime: Vec<Downtime>,
+    /// The name and role of each file, in the order given.
+    pub roles: Vec<(String, Role)>,
+    /// What is not used, or not as it stands: whole files first, then the scheduler's settings, then the rest.
+    pub notes: Vec<String>,
+}
+
+impl SiteFiles {
+    /// Reads files, each a name or relative path with its text. Of several for one role the last counts.
+    pub fn read(files: &[(&str, &str)]) -> Result<SiteFiles, SiteError> {
+        let mut read = picked::read(files)?;
+        if let Some(conf) = &read.conf {
+            read.fleet = conf.fleet();
+            if let Some(Err(source)) = read.fleet.as_ref().map(FleetSpec::build) {
+                return Err(SiteError::new(&conf.name, &source));
+            }
+            let (policy, notes) = policy_of(conf)?;
+            read.policy = Some(policy);
+            read.notes.extend(notes);
+            read.notes.extend(conf.notes().iter().map(ToString::to_string));
+        }
+        Ok(read)
+    }
+
+    /// The site on this fleet, and what doesn't fit together; see [`site_of`].
+    pub fn site(&self, fleet: &Fleet, derived: bool) -> Result<(Site, Vec<String>), SiteError> {
+        site_of(self.conf.as_ref(), self.own.clone(), fleet, derived)
+    }
+}
+
+/// The policy that a `slurm.conf` describes, and what of it is not modelled.
+pub fn policy_of(conf: &SlurmConf) -> Result<(Policy, Vec<String>), SiteError> {
+    let mut settings = SlurmSettings::default();
+    let mut notes = Vec::new();
+    let billing = conf.billing_weights().map(|(partition, one)| (format!("{}.{partition}", one.key), one));
+    for (key, Setting { value, at, .. }) in
+        conf.settings.iter().map(|one| (one.key.to_owned(), one)).chain(billing)
+    {
+        let said = settings.set(&key, value).map_err(|source| SiteError::new(at, &source))?;
+        notes.extend(said.iter().map(|note| format!("{at}: {note}.")));
+    }
+    let policy = settings.policy().map_err(|source| SiteError::new(&conf.name, &source))?;
+    let placement = match conf.node_choice() {
+        NodeChoice::BySwitches => PlacementRule::Tree,
+        NodeChoice::ByBlocks => PlacementRule::Block,
+        NodeChoice::LeastLoaded => PlacementRule::WorstFit,
+        _ => policy.placement,
+    };
+    Ok((Policy { name: OF_CONF.into(), placement, ..policy }, notes))
+}
+
+/// The site of a `slurm.conf`, with that of a JSON file laid over it. The nodes of a fleet that is `derived` from jobs have
+/// made-up names, so there each partition has all of them.
+pub fn site_of(
+    conf: Option<&SlurmConf>,
+    own: Option<(String, Site)>,
+    fleet: &Fleet,
+    derived: bool,
+) -> Result<(Site, Vec<String>), SiteError> {
+    let (site, notes) = match conf {
+        Some(conf) if derived => (conf.site_on_all(), Vec::new()),
+        Some(conf) => conf.site(fleet),
+        None => Default::default(),
+    };
+    let notes = notes.iter().map(ToString::to_string).collect();
+    let Some((file, mut own)) = own else { return Ok((site, notes)) };
+    check_site(&own, fleet).map_err(|source| SiteError::new(&file, &source))?;
+    Preempt::check(&own.qos).map_err(|source| SiteError::new(&file, &source))?;
+    if own.partitions.is_empty() {
+        own.partitions = site.partitions;
+    }
+    if own.licences.is_empty() {
+        own.licences = site.licences;
+    }
+    Ok((own, notes))
+}

@@ -1,0 +1,103 @@
+//! Schedules and figures as CSV.
+
+use std::io::{self, Write};
+
+use switchyard_engine::comparison::Comparison;
+use switchyard_engine::cost;
+use switchyard_engine::metric::Metric;
+use switchyard_engine::trial::Trial;
+use switchyard_format::seconds;
+use switchyard_model::{Names, SimTime};
+use switchyard_scheduler::Run;
+use switchyard_workload::text_cell;
+
+/// The schedule, in the order of submission.
+///
+/// Times are in the trace's own seconds, with decimals only where there are some; nodes are numbers from 0, as `0-3 7`.
+/// An attempt that still runs ends at [`SimTime::MAX`], which is left empty. If jobs have names, they are in a last column.
+pub fn starts(out: &mut dyn Write, origin: SimTime, run: &Run, names: &Names) -> io::Result<()> {
+    let mut table = csv::Writer::from_writer(out);
+    let has_names = names.jobs().next().is_some();
+    table.write_record(
+        ["job_id", "submit", "start", "end", "nodes"].into_iter().chain(has_names.then_some("name")),
+    )?;
+    let mut spans: Vec<_> = run.spans.iter().collect();
+    spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
+    for span in spans {
+        let [submit, start, end] =
+            [span.submit, span.start, span.end].map(|at| seconds(at + origin.since(SimTime::ZERO)));
+        let end = if span.end == SimTime::MAX { String::new() } else { end };
+        let name = has_names.then(|| text_cell(&names.job(span.job)).into_owned());
+        table.write_record(
+            [span.job.to_string(), submit, start, end, span.placement.to_string()].into_iter().chain(name),
+        )?;
+    }
+    table.flush()
+}
+
+/// One row without its line ending. Text that a spreadsheet would take for a formula stays text.
+fn row(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    // Writing to a vector can't fail.
+    let _ = writer.write_record(fields.into_iter().map(|field| text_cell(field.as_ref()).into_owned()));
+    let mut row = String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned();
+    row.pop();
+    row
+}
+
+/// A row for each run, with the keys that `compare --json` has under `runs`.
+pub fn metrics(comparison: &Comparison<'_>) -> String {
+    let priced =
+        |cells: Vec<String>| comparison.price().map_or(String::new(), |_| format!(",{}", cells.join(",")));
+    let ids = Metric::REPORTED.map(Metric::id).join(",");
+    let mut table = format!("{},{ids}{}\n", METRICS_HEADER.trim_end(), priced(cost::columns()));
+    for (name, trials) in comparison.names().zip(comparison.trials) {
+        for (replicate, trial) in comparison.design.replicates.iter().zip(trials) {
+            let released = metrics_row(name, replicate.seed(), &or_empty(replicate.slice()), trial);
+            let by_id = Metric::REPORTED.map(|metric| or_empty(metric.of(trial)));
+            table += &format!("{},{}{}\n", released.trim_end(), by_id.join(","), priced(cost::cells(trial)));
+        }
+    }
+    table
+}
+
+pub const METRICS_HEADER: &str = "policy,seed,slice,jobs,never_started,backfilled,preemptions,mean_wait_s,median_wait_s,p95_wait_s,\
+                     max_wait_s,mean_bounded_slowdown,utilisation,gpu_utilisation,makespan_s\n";
+
+pub fn metrics_row(name: &str, seed: Option<u64>, slice: &str, trial: &Trial) -> String {
+    row([name.to_owned(), or_empty(seed), slice.to_owned()].into_iter().chain(summary_cells(trial))) + "\n"
+}
+
+/// The names of the [`summary_cells`].
+pub fn summary_columns() -> impl Iterator<Item = &'static str> {
+    METRICS_HEADER.trim_end().split(',').skip(3)
+}
+
+pub fn summary_cells(trial: &Trial) -> impl Iterator<Item = String> {
+    let all = &trial.summary;
+    let counts =
+        [all.jobs, all.never_started, all.backfilled, all.preemptions].map(|count| count.to_string());
+    let waits = [all.mean_wait_secs, all.median_wait_secs, all.p95_wait_secs, all.max_wait_secs].map(Some);
+    let rest = [
+        Some(all.mean_bounded_slowdown),
+        Some(all.utilisation),
+        trial.gpu_utilisation,
+        Some(all.makespan_secs),
+    ];
+    counts.into_iter().chain(waits.into_iter().chain(rest).map(or_empty))
+}
+
+fn or_empty(value: Option<impl ToString>) -> String {
+    value.map(|value| value.to_string()).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_name_stays_one_field_of_text() {
+        assert_eq!(
+            super::row(["easy+limits=exact", "a,\"b\"", "=1", "-0.5", "two\nlines"]),
+            "easy+limits=exact,\"a,\"\"b\"\"\",'=1,-0.5,\"two\nlines\""
+        );
+    }
+}

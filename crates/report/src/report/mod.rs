@@ -1,0 +1,289 @@
+//! A comparison as a report for people who were not there: one file that needs no network.
+
+mod glance;
+pub mod recorded;
+mod what_if;
+
+use glance::{class, key, panel};
+use switchyard_engine::comparison::{Compared, Comparison, Row, interval, probability, signs};
+use switchyard_engine::digest;
+use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_format::{capital, described, listed};
+use switchyard_scheduler::metrics::{INTERVAL_RULE, SIGN_TEST_RULE};
+pub use what_if::what_if_page;
+
+use crate::chart::theme::{declarations, variables};
+use crate::chart::{self, Chart};
+use crate::html::{Forest, Tag, escaped, term};
+
+const CSS: &str = include_str!("report.css");
+const WIDTH: u32 = 920;
+
+/// What every report shows.
+pub(crate) struct Report<'a> {
+    /// Of the policies; the first is the baseline.
+    pub(crate) names: Vec<&'a str>,
+    /// Of each policy.
+    pub(crate) runs: usize,
+    pub(crate) subtitle: String,
+    pub(crate) cautions: Vec<String>,
+    pub(crate) figures: Vec<&'a Compared>,
+    /// HTML that follows the tables.
+    pub(crate) details: String,
+}
+
+/// The report; `command` is the command line that gives the same.
+pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
+    let cluster = described(&comparison.design.fleet);
+    let subtitle =
+        format!("Scheduling policies, simulated on {cluster}. Workload: {}.", comparison.workloads());
+    let cautions = [comparison.poor_fit(), comparison.unmodeled_settings(), comparison.cautions()].concat();
+    Report::of(comparison, subtitle, cautions, &chart::overlaid(comparison)).html(command)
+}
+
+impl<'a> Report<'a> {
+    fn of(
+        comparison: &'a Comparison<'_>,
+        subtitle: String,
+        cautions: Vec<String>,
+        charts: &[Chart<'_>],
+    ) -> Report<'a> {
+        Report {
+            names: comparison.names().collect(),
+            runs: comparison.design.replicates.len(),
+            subtitle,
+            cautions,
+            figures: comparison.shown(),
+            details: [
+                comparison.recorded.map(recorded::section).unwrap_or_default(),
+                teams(comparison) + &all_figures(comparison),
+                curves(comparison, charts, "policy"),
+                setup(comparison),
+            ]
+            .join("\n"),
+        }
+    }
+
+    pub(crate) fn html(&self, command: &str) -> String {
+        let title = match self.names.len() {
+            1..=4 => listed(self.names.iter().map(|&name| name.to_owned()).collect(), "and"),
+            _ => format!("{} scheduling policies", self.names.len()),
+        };
+        let body = [
+            Tag("h1").with(&title),
+            format!("<p class=\"sub\">{}</p>", escaped(&self.subtitle)),
+            self.cautions
+                .iter()
+                .map(|words| format!("<p class=\"caution\">{}</p>", escaped(words)))
+                .collect(),
+            panel(self),
+            format!("<h2>Metrics</h2>\n{}", reading(self)),
+            self.figures.iter().map(|compared| table(&self.names, compared)).collect(),
+            self.details.clone(),
+            definitions(self),
+            reproduce(command),
+        ];
+        document(&title, &body)
+    }
+}
+
+fn reproduce(command: &str) -> String {
+    format!(
+        "<h2>Reproduce these results</h2>\n<p>The simulation is deterministic, so the same command always \
+         gives the same results.</p>\n{}",
+        Tag("pre").with(command)
+    )
+}
+
+fn document(title: &str, body: &[String]) -> String {
+    let (light, dark) = declarations();
+    let css = CSS.replace("/*light*/", &light).replace("/*dark*/", &dark);
+    format!(
+        "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
+         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+         <title>{}</title>\n<style>\n{css}</style>\n</head>\n<body>\n<main>\n{}\n</main>\n</body>\n</html>\n",
+        escaped(title),
+        body.join("\n")
+    )
+}
+
+fn reading(report: &Report<'_>) -> String {
+    let (n, base) = (report.runs, escaped(report.names.first().unwrap_or(&"")));
+    if n < 2 {
+        return format!("<p>Differences are relative to {base}, on the same jobs.</p>");
+    }
+    format!(
+        "<p>Each policy ran {n} times. The difference is the mean of the {n} differences from {base} \
+         on the same jobs, with its 95% confidence interval. An interval that contains 0 means \
+         there is no clear difference. Better/worse/equal counts the runs with each outcome.</p>"
+    )
+}
+
+fn table(names: &[&str], compared: &Compared) -> String {
+    let ends = compared.rows.iter().filter_map(|row| row.paired.as_ref()).flat_map(|paired| {
+        let interval = paired.interval.map(|interval| [interval.low, interval.high]);
+        interval.into_iter().flatten().chain([paired.difference.mean])
+    });
+    let forest = Forest::new(ends);
+    let rows = names.iter().zip(&compared.rows).enumerate().filter(|(_, (_, row))| row.sample.n > 0);
+    let rows: String = rows.map(|(index, (name, row))| line(compared, index, name, row, &forest)).collect();
+    let better = compared.figure.better.map(|better| format!("{} is better", better.name()));
+    let columns: String =
+        ["Policy", "Mean", "SD", "Difference", "95% interval", "", "Better/worse/equal", "p"]
+            .iter()
+            .map(|name| Tag("th").with(name))
+            .collect();
+    let name = format!("{}{}", compared.figure.title(), compared.unit.head());
+    format!(
+        "<div class=\"panel\"><table><caption>{} <span>{}</span></caption><thead><tr>{columns}</tr></thead>\
+         <tbody>{rows}</tbody></table></div>\n",
+        escaped(&capital(&name)),
+        better.unwrap_or_default()
+    )
+}
+
+fn teams(comparison: &Comparison<'_>) -> String {
+    let table = |table: &TeamTable| {
+        let row = |tag, cells: &Vec<String>| {
+            format!("<tr>{}</tr>", cells.iter().map(|cell| Tag(tag).with(cell)).collect::<String>())
+        };
+        let head: String = table.rows.iter().take(1).map(|cells| row("th", cells)).collect();
+        let body: String = table.rows.iter().skip(1).map(|cells| row("td", cells)).collect();
+        format!(
+            "<div class=\"panel\"><table>{}<thead>{head}</thead><tbody>{body}</tbody></table><p class=\"small\">{}</p></div>\n",
+            Tag("caption").with(&table.title),
+            escaped(&table.about)
+        )
+    };
+    let tables: String = TeamTable::of_comparison(comparison, &comparison.titles(), Headings::Current)
+        .iter()
+        .map(table)
+        .collect();
+    if tables.is_empty() { tables } else { format!("<h2>Teams</h2>\n{tables}") }
+}
+
+/// All figures, a row for each with its definition, closed until somebody asks.
+fn all_figures(comparison: &Comparison<'_>) -> String {
+    if comparison.metrics.is_empty() {
+        return String::new();
+    }
+    let heads: String = comparison.names().map(|name| Tag("th").with(name)).collect();
+    let cell = |compared: &Compared, row: &Row| {
+        let class = class(row.verdict);
+        let difference = row.paired.as_ref().map(|paired| compared.unit.signed(paired.difference.mean));
+        let value = if row.sample.n == 0 { String::new() } else { compared.unit.shown(row.sample.mean) };
+        format!("<td>{value}<small class=\"{class}\">{}</small></td>", difference.unwrap_or_default())
+    };
+    let line = |compared: &Compared| {
+        let cells: String = compared.rows.iter().map(|row| cell(compared, row)).collect();
+        let name = format!("{}{}", compared.figure.title(), compared.unit.head());
+        format!(
+            "<tr><td>{}<small>{}</small></td>{cells}</tr>",
+            escaped(&name),
+            escaped(&compared.figure.definition)
+        )
+    };
+    let (shown, same): (Vec<&Compared>, Vec<&Compared>) =
+        comparison.metrics.iter().partition(|compared| compared.differs());
+    let rows: String = shown.into_iter().map(line).collect();
+    format!(
+        "<details class=\"panel\"><summary>All metrics: means, differences and definitions</summary><table \
+         class=\"all\"><thead><tr><th>Metric</th>{heads}</tr></thead><tbody>{rows}</tbody></table><p \
+         class=\"small\">A difference is colored if it is based on at least 5 runs and its 95% interval excludes 0. Another {} metrics are \
+         the same under all policies.</p></details>\n",
+        same.len()
+    )
+}
+
+fn line(compared: &Compared, index: usize, name: &str, row: &Row, forest: &Forest) -> String {
+    let unit = compared.unit;
+    let cell = |text: &str| Tag("td").with(text);
+    let sd = row.sample.sd.map(|sd| unit.shown(sd)).unwrap_or_default();
+    let first = format!("<td>{}{}</td>", key(index), escaped(name));
+    let start = format!("<tr>{first}{}{}", cell(&unit.shown(row.sample.mean)), cell(&sd));
+    let Some(paired) = &row.paired else {
+        return format!("{start}<td></td><td></td><td></td><td></td><td></td></tr>");
+    };
+    let range = if paired.interval.is_some() { interval(unit, paired.interval) } else { String::new() };
+    format!(
+        "{start}{}{}<td>{}</td>{}{}</tr>",
+        cell(&unit.signed(paired.difference.mean)),
+        cell(&range),
+        forest.row(paired, compared.figure.better),
+        cell(&signs(paired)),
+        cell(&probability(paired.sign_p)),
+    )
+}
+
+/// The course of the first workload under each policy.
+fn curves(comparison: &Comparison<'_>, charts: &[Chart<'_>], side: &str) -> String {
+    let Some(first) = comparison.design.replicates.first() else { return String::new() };
+    let entry = |(index, name)| format!("<span>{}{}</span>", key(index), escaped(name));
+    let legend: String = comparison.names().enumerate().map(entry).collect();
+    let figure = |chart: &Chart<'_>| {
+        let (caption, svg) = (escaped(&chart.caption()), variables(&chart.svg(WIDTH)));
+        format!("<figure class=\"panel\"><figcaption>{caption}</figcaption>{svg}</figure>\n")
+    };
+    let charts: Vec<String> = charts.iter().map(figure).collect();
+    format!(
+        "<h2>Over time</h2>\n<p>One workload ({}) under each {side}.</p>\n<div class=\"legend\">{legend}</div>\n{}",
+        escaped(&first.to_string()),
+        charts.concat()
+    )
+}
+
+fn definitions(report: &Report<'_>) -> String {
+    let figures = report.figures.iter().map(|compared| &compared.figure);
+    let figures = figures.map(|figure| term(&capital(figure.title()), &figure.definition));
+    let rest = [
+        ("SD", "sample standard deviation across the runs (n - 1)"),
+        ("95% interval", INTERVAL_RULE),
+        ("p", SIGN_TEST_RULE),
+    ];
+    let rest = rest.iter().map(|(name, text)| term(name, text));
+    format!("<h2>Definitions</h2>\n<dl>{}</dl>", figures.chain(rest).collect::<String>())
+}
+
+/// What it takes to get the same figures again.
+fn setup(comparison: &Comparison<'_>) -> String {
+    let design = comparison.design;
+    let replicates: Vec<String> = design.replicates.iter().map(ToString::to_string).collect();
+    let jobs = design.trace.as_ref().map_or_else(
+        || "synthetic, generated from the seed".to_owned(),
+        |trace| {
+            format!(
+                "{}, digest {}",
+                switchyard_format::counted(trace.jobs.len(), "job"),
+                digest::of_jobs(trace)
+            )
+        },
+    );
+    let rows = [
+        ("Program", format!("switchyard {}", switchyard_engine::VERSION)),
+        ("Workload", comparison.workloads()),
+        ("Workloads", replicates.join(", ")),
+        ("Jobs", jobs),
+        ("Cluster", described(&design.fleet)),
+        ("Time limits", design.limits.to_string()),
+        ("Overrun", design.overrun.to_owned()),
+    ];
+    let rows: String = rows.iter().map(|(name, text)| term(name, text)).collect();
+    let policies: String = design
+        .policies
+        .iter()
+        .map(|policy| {
+            let json = serde_json::to_string(&policy).unwrap_or_default();
+            format!(
+                "<dt>{}</dt><dd>{} / {} / {}<details><summary>All parameters</summary><pre>{}</pre></details></dd>",
+                escaped(&policy.name),
+                policy.order.name(),
+                policy.discipline.name(),
+                policy.placement.name(),
+                escaped(&json)
+            )
+        })
+        .collect();
+    format!(
+        "<h2>Setup</h2>\n<dl>{rows}</dl>\n<h2>Policies (order / discipline / placement)</h2>\n<dl>{policies}</dl>"
+    )
+}
