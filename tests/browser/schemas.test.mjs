@@ -1,4 +1,4 @@
-// The schemas of scenarios and labs, by a real validator. crates/cli/tests/docs/schemas.rs compares them with the parsers.
+// The schemas of scenarios and labs, by a real validator. crates/cli/tests/all/docs/schemas.rs compares them with the parsers.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';

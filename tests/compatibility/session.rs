@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
-use crate::compare::difference;
+use super::compare::difference;
 
 #[derive(Default)]
 struct Case<'a> {

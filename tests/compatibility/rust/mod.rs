@@ -46,7 +46,7 @@ macro_rules! members {
         $(let _ = <$type>::$name;)*
     };
     ($type:ty, $value:ident, traits($($name:ident)*)) => {
-        fn implements<T: $(crate::rust::traits::$name +)*>(_: &T) {}
+        fn implements<T: $(crate::compatibility::rust::traits::$name +)*>(_: &T) {}
         implements($value);
     };
 }

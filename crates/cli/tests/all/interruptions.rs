@@ -1,9 +1,7 @@
 //! What goes wrong outside of the program: signals, full disks, folders that are not there, names that are no text.
 #![cfg(unix)]
 
-use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Read};
-use std::os::unix::ffi::OsStrExt;
 use std::process::{Command, Stdio};
 
 use crate::common::{scratch, switchyard};
@@ -37,6 +35,7 @@ fn an_interrupted_sweep_says_how_to_go_on() {
 }
 
 /// It must not read a device as if it were a table, nor wait for its end.
+#[cfg(target_os = "linux")]
 #[test]
 fn a_full_disk_is_told() {
     let sweep = ["sweep", "--generate", "yard:20:0", "--policy", "easy", "-o", "/dev/full"];
@@ -59,9 +58,13 @@ fn a_folder_that_is_not_there_is_told_before_anything_runs() {
     assert!(said.err.contains("it is a directory, and --output needs a file name"), "{}", said.err);
 }
 
-/// File systems take any bytes for a name.
+/// Linux takes any bytes for a name, but macOS requires UTF-8.
+#[cfg(target_os = "linux")]
 #[test]
 fn names_that_are_no_text_work_or_are_refused() {
+    use std::ffi::OsStr;
+    use std::os::unix::ffi::OsStrExt;
+
     let trace = scratch("").join(OsStr::from_bytes(b"jobs \xff.csv"));
     std::fs::write(&trace, "submit,runtime,cpus,nodes\n0,9,1,1\n").unwrap();
     let run = |args: &[&str]| {

@@ -5,12 +5,16 @@ mod check;
 mod common;
 mod compare;
 mod compare_page;
+#[path = "../../../../tests/compatibility/mod.rs"]
+mod compatibility;
 mod convert;
+mod docs;
 mod documented;
 mod downtime;
 mod explain;
 mod figure;
 mod fleets;
+mod forecasts;
 mod incidents;
 mod inspect;
 mod interruptions;

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::common::{figures, switchyard};
-use crate::dumps::{claiming, devices, dump, ended, gpus, node, saved, with};
+use crate::forecasts::dumps::{claiming, devices, dump, ended, gpus, node, saved, with};
 
 const POLICIES: [&str; 4] = ["kube-scheduler", "first-fit-fifo", "first-fit-preempt", "easy"];
 
@@ -100,7 +100,8 @@ fn a_scheduler_configuration_can_be_among_documents_and_have_large_weights() {
 
 #[test]
 fn inspect_describes_a_dump() {
-    let path = dump(&[node("n1", gpus(8)), ended("a", gpus(1)), crate::dumps::pending("b", gpus(2))]);
+    let path =
+        dump(&[node("n1", gpus(8)), ended("a", gpus(1)), crate::forecasts::dumps::pending("b", gpus(2))]);
     let found = figures(&["inspect", &path]);
     assert_eq!(
         [&found["kind"], &found["nodes"], &found["ended"], &found["pending"]],

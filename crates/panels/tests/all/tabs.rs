@@ -1,7 +1,4 @@
 //! What can be pressed in the views of Details sends the intent that it stands for.
-#![allow(clippy::unwrap_used)]
-
-mod harness;
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::{Intent, Tab};
@@ -9,9 +6,9 @@ use switchyard_actions::queue::{QueueFilter, QueueView, Sort};
 use switchyard_actions::thing::Thing;
 use switchyard_sim::{Command, Sabotage, World};
 
+use crate::harness::{Open, SIZES, Shown, page, pass, until_entries, yard};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use harness::{Open, SIZES, Shown, page, pass, until_entries, yard};
 
 fn open(world: World, tab: Tab, message: Option<u64>) -> Harness<'static, Shown> {
     page(world, SIZES[0], Open { tab: Some(tab), message, ..Open::default() })

@@ -6,7 +6,7 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_panels::{Outbox, SetUp, Theme, new_cluster_ui};
 use switchyard_view::planner::{Planner, PlannerView, Preliminary, answer};
 
-use crate::check::{SIZES, text_defects};
+use crate::layout::check::{SIZES, text_defects};
 
 fn views() -> Vec<PlannerView> {
     let mut planner = Planner::new(&RunSource::first(), 32, &Import::default());

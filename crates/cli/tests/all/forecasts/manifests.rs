@@ -6,7 +6,7 @@
 use serde_json::{Value, json};
 
 use crate::common::{figures, switchyard};
-use crate::dumps::{dump, gpus, node, pending, running, with};
+use crate::forecasts::dumps::{dump, gpus, node, pending, running, with};
 
 const KUEUE: &str = "kueue.x-k8s.io/v1beta2";
 const VOLCANO: &str = "scheduling.volcano.sh/v1beta1";

@@ -1,7 +1,4 @@
 //! The Gantt chart by job, the sorted queue, the tape from the keyboard and the bound of the past: what is pressed there.
-#![allow(clippy::unwrap_used)]
-
-mod harness;
 
 use std::sync::Arc;
 
@@ -13,9 +10,9 @@ use switchyard_actions::thing::Thing;
 use switchyard_model::{JobSpec, SimTime};
 use switchyard_sim::{Scenario, World};
 
+use crate::harness::{Open, SIZES, Shown, page, yard};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use harness::{Open, SIZES, Shown, page, yard};
 
 fn open(world: World, tab: Tab) -> Harness<'static, Shown> {
     page(world, SIZES[0], Open { tab: Some(tab), lanes: LaneOf::Job, ..Open::default() })
@@ -120,7 +117,7 @@ fn the_queue_is_counted_by_account_and_a_row_shows_its_jobs() {
     let most = counted.groups().first().unwrap();
     for size in SIZES {
         let open = Open { tab: Some(Tab::Queue), part: QueueFilter::ByAccount, ..Open::default() };
-        let mut page = harness::page(world.clone(), size, open);
+        let mut page = crate::harness::page(world.clone(), size, open);
         page.get_by_label(&most.name).click();
         assert_eq!(sent(&mut page), [Intent::FilterQueue(most.filter)], "{size:?}");
     }

@@ -1,5 +1,5 @@
 //! The whole page on a small world, drawn without a browser; what is pressed is answered with intents.
-#![allow(dead_code, clippy::unwrap_used)]
+#![allow(dead_code)]
 
 use egui_kittest::Harness;
 use switchyard_actions::accounts::Accounts;

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::common::{figures, switchyard};
-use crate::dumps::{
+use crate::forecasts::dumps::{
     claiming, devices, dump, gpus, node, pending, running, saved, service, unschedulable, with,
 };
 

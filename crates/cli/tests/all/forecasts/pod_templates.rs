@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use crate::common::switchyard;
-use crate::dumps::{gpus, pending, with};
-use crate::manifests::{
+use crate::forecasts::dumps::{gpus, pending, with};
+use crate::forecasts::manifests::{
     file, headline, in_kai, in_kueue, job, kai, kueue, labeled, object, template, volcano, volcano_job,
 };
 
@@ -35,7 +35,7 @@ fn a_runtime_class_adds_its_node_selector_and_tolerations() {
     let selective = runtime_class(&json!({"nodeSelector": {"kata": "true"}}));
     let tolerant = with(selective.clone(), json!({"scheduling": {"tolerations": [{"operator": "Exists"}]}}));
     let tainted = with(
-        labeled(crate::dumps::node("k0", gpus(8)), json!({"kata": "true"})),
+        labeled(crate::forecasts::dumps::node("k0", gpus(8)), json!({"kata": "true"})),
         json!({"spec": {"taints": [{"key": "kata", "effect": "NoSchedule"}]}}),
     );
     for (more, starts) in [

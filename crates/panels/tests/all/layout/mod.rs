@@ -1,18 +1,15 @@
 //! On pages of every size, text is whole, legible and clear of other text, and each panel owns the pointer over it.
-#![allow(clippy::unwrap_used)]
 
 mod check;
 mod forms;
-#[path = "../harness/mod.rs"]
-mod harness;
 mod labs;
 mod new_cluster;
 mod replay_check;
 
 use std::sync::Arc;
 
+use crate::harness::{Open, finished, pass, screen, until_entries};
 use check::assert_laid_out;
-use harness::{Open, finished, pass, screen, until_entries};
 use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_actions::intent::{Intent, LaneOf, Tab};
 use switchyard_actions::queue::QueueFilter;

@@ -10,7 +10,7 @@ use switchyard_model::SimTime;
 use switchyard_panels::{Outbox, SetUp, Theme, replay_check_ui};
 use switchyard_view::replay_check::{CheckState, CheckView};
 
-use crate::check::{SIZES, text_defects};
+use crate::layout::check::{SIZES, text_defects};
 
 /// Two jobs a day for a year, with an outage every 60 days. Without a header, the cluster is a guess.
 fn views(header: &str) -> Vec<CheckView> {

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use switchyard_lessons::lab::Lab;
 use switchyard_sim::Scenario;
 
-use crate::text_of;
+use crate::docs::text_of;
 
 fn schema(file: &str) -> Value {
     serde_json::from_str(&text_of(&format!("docs/{file}"))).unwrap()

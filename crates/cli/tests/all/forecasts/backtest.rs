@@ -8,7 +8,7 @@ use switchyard_test_data::trace_path;
 use switchyard_workload::{ReadOptions, read};
 
 use crate::common::{figures, switchyard};
-use crate::dumps::saved;
+use crate::forecasts::dumps::saved;
 
 const CONF: &str = "NodeName=n1 CPUs=4\nPartitionName=p Nodes=n1 Default=YES\n";
 

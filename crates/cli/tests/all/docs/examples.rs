@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
-use crate::{root, text_of};
+use crate::docs::{root, text_of};
 
 /// The first is read by the tests of `switchyard_link`, the next by those of `switchyard_figure`, and three more by browser tests.
 /// The last has commands that measure time.
@@ -117,7 +117,7 @@ fn failures(page: &str) -> Vec<String> {
 
 #[test]
 fn every_example_works_or_says_why_it_is_not_run() {
-    let pages = crate::pages().filter(|page| !OTHER_PAGES.contains(&page.as_str()));
+    let pages = crate::docs::pages().filter(|page| !OTHER_PAGES.contains(&page.as_str()));
     let failures: Vec<_> = pages.flat_map(|page| failures(&page)).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
 }

@@ -23,7 +23,7 @@ use switchyard_view::queues::QueuesView;
 use switchyard_workload::kubernetes::Dump;
 
 use crate::common::{figures, file, scratch};
-use crate::dumps::{node, pending, running, with};
+use crate::forecasts::dumps::{node, pending, running, with};
 
 const RECORDED: [(&str, &str); 6] = [
     ("kueue/dumps/teams_and_flavors", "cluster.yaml"),
@@ -33,8 +33,8 @@ const RECORDED: [(&str, &str); 6] = [
     ("kai/dumps/dra", "cluster.yaml"),
     ("kai/dumps/fractions", "cluster.yaml"),
 ];
-const KUEUE_EXAMPLE: &str = include_str!("../../../../traces/snapshots/kueue.yaml");
-const SLURM_EXAMPLE: &str = include_str!("../../../../traces/snapshots/example.txt");
+const KUEUE_EXAMPLE: &str = include_str!("../../../../../traces/snapshots/kueue.yaml");
+const SLURM_EXAMPLE: &str = include_str!("../../../../../traces/snapshots/example.txt");
 /// The scene's scheduler takes no time, while a forecast's waits for its next cycle after each job ends.
 const CYCLES: SimDuration = SimDuration::from_secs(10);
 

@@ -5,7 +5,7 @@ mod causes;
 use serde_json::{Value, json};
 
 use crate::common::{figures, file};
-use crate::dumps::{dump, gpus, node, pending, running, saved, with};
+use crate::forecasts::dumps::{dump, gpus, node, pending, running, saved, with};
 
 const KUEUE: &str = "kueue.x-k8s.io/v1beta2";
 const VOLCANO: &str = "scheduling.volcano.sh/v1beta1";

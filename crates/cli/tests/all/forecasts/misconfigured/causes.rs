@@ -7,7 +7,7 @@ use super::{
     volcano, volcano_job,
 };
 use crate::common::{figures, switchyard};
-use crate::dumps::{dump, gpus, node, running, with};
+use crate::forecasts::dumps::{dump, gpus, node, running, with};
 
 const KAI: &str = "scheduling.run.ai/v2alpha2";
 

@@ -1,7 +1,4 @@
 //! Controls stay in sight and keep their shape: focus, scrolling, resizing, a long caption, the end of a run.
-#![allow(clippy::unwrap_used)]
-
-mod harness;
 
 use egui::{Shape, vec2};
 use switchyard_actions::intent::{Intent, LabIntent, Tab};
@@ -10,9 +7,9 @@ use switchyard_panels::{TabView, UiColours};
 use switchyard_sim::{Command, Endpoint};
 use switchyard_terminal::TerminalView;
 
+use crate::harness::{Open, SIZES, Shown, finished, page, pass, yard};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use harness::{Open, SIZES, Shown, finished, page, pass, yard};
 
 fn with_tab(tab: Tab) -> Open {
     Open { tab: Some(tab), ..Open::default() }

@@ -4,10 +4,10 @@ use serde_json::{Value, json};
 use switchyard_test_data::{recording, recordings_in};
 
 use crate::common::{figures, switchyard};
-use crate::dumps::{dump, gpus, node, pending, running, saved, with};
+use crate::forecasts::dumps::{dump, gpus, node, pending, running, saved, with};
 
 /// Genomics has borrowed climate's 8 GPUs. Its newest job, `dock`, has run on 4 GPUs for 3 hours.
-const KUEUE: &str = include_str!("../../../../traces/snapshots/kueue.yaml");
+const KUEUE: &str = include_str!("../../../../../traces/snapshots/kueue.yaml");
 
 fn answer(args: &[&str]) -> Value {
     figures(&[&["now", "--draws", "1", "--no-remedies"], args].concat())

@@ -1,5 +1,4 @@
 //! The manual against the program: chapters, examples and schemas.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, missing_docs)]
 
 mod examples;
 mod schemas;
