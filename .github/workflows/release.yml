@@ -32,7 +32,7 @@ jobs:
     timeout-minutes: 60
     env:
       TARGET: ${{ matrix.target }}
-      PROGRAM: target/${{ matrix.target }}/release/switchyard${{ matrix.suffix }}
+      PROGRAM: target/${{ matrix.target }}/dist/switchyard${{ matrix.suffix }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -43,7 +43,7 @@ jobs:
         run: |
           sudo apt-get update && sudo apt-get install -y musl-tools
           echo "CC_${TARGET//-/_}=musl-gcc" >> "$GITHUB_ENV"
-      - run: cargo build --locked --release --package switchyard-cli --target "$TARGET"
+      - run: cargo build --locked --profile dist --package switchyard-cli --target "$TARGET"
       - name: Check that it runs, and has the tag's version
         run: |
           version=$("$PROGRAM" --version)
@@ -94,7 +94,7 @@ jobs:
         run: |
           python -m pip install --constraint crates/python/requirements-check.txt 'maturin[zig]'
           node xtask/publish/licenses.mjs switchyard-python "$TARGET" extension > LICENSE-THIRD-PARTY
-          options=(--release --target "$TARGET" --out wheels)
+          options=(--profile dist --target "$TARGET" --out wheels)
           # Zig links against glibc 2.17, so the wheel installs on old clusters too.
           if [[ "$RUNNER_OS" == Linux ]]; then options+=(--zig --compatibility manylinux2014); fi
           maturin build "${options[@]}"
