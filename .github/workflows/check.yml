@@ -1,4 +1,4 @@
-# Runs `cargo xtask test` on pull requests. The Pages and Release workflows call it before they publish.
+# Runs the checks on pull requests. The Pages and Release workflows call it before they publish.
 name: Check
 
 on:
@@ -10,14 +10,39 @@ permissions:
   contents: read
 
 jobs:
+  short:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    # Until these have been seen to pass, a failure doesn't hold back the site or a release.
+    continue-on-error: ${{ github.event_name != 'pull_request' }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install --no-self-update
+      - run: cargo xtask test
+
   check:
     runs-on: ubuntu-24.04
     # As root on Debian, xtask installs Node.js, Python, the browsers, and Hugo. Ubuntu ships its browsers only as snaps.
     container:
       image: rust:1-bookworm
       options: --shm-size 2g
+      volumes:
+        - /usr/local/lib/android:/unused/android
+        - /usr/share/dotnet:/unused/dotnet
     timeout-minutes: 120
+    env:
+      CARGO_INCREMENTAL: 0
     steps:
+      # GitHub promises only 14 GB, which the build, the container and the browsers can exceed.
+      - name: Free disk space by removing the runner's Android and .NET SDKs
+        if: runner.environment == 'github-hosted'
+        run: rm -rf /unused/android/* /unused/dotnet/* && df -h .
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
@@ -29,7 +54,7 @@ jobs:
       - name: Run all checks
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          cargo xtask test
+          cargo xtask test --all
         env:
           # Firefox doesn't start as root if another user owns the home folder.
           HOME: /root

@@ -1,6 +1,7 @@
 //! What the command line of `cargo xtask` means.
 
 use crate::problem::{Outcome, Problem};
+use crate::test::Scope;
 
 /// The answer to `cargo xtask help`.
 pub(crate) const HELP: &str = "\
@@ -14,7 +15,8 @@ Tasks:
   engine [--release]            Build the JavaScript library into dist/engine/
   dist [--url URL]              Build the site for publishing, and the npm package (needs Node.js)
   docs                          Build the manual into dist/manual/ and check its links
-  test                          Run all checks, including the browser tests
+  test                          Test the simulation and the engine (needs only rustup and a C compiler)
+  test --all [--skip-short]     Run all checks, or only those that `test` leaves out (needs Node.js, Python and browsers)
   check-package                 Package the crates, then install and run the command-line tool
   check-python                  Lint the Python package, then build, install and test its wheel
   check-trunk [--release]       Check that Trunk builds the same site
@@ -87,8 +89,8 @@ pub(crate) enum Task {
     },
     /// Check the house rules.
     Tidy,
-    /// Check everything.
-    Test,
+    /// Run the tests and other checks.
+    Test(Scope),
 }
 
 /// Reads the arguments after `cargo xtask`.
@@ -99,12 +101,15 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
     }
     let mut release = false;
     let mut crates = false;
+    let (mut all, mut skip_short) = (false, false);
     let mut port = PORT;
     let mut url = None;
     let takes_release = matches!(task.as_str(), "build" | "engine" | "serve" | "check-trunk");
     while let Some(argument) = arguments.next() {
         match argument.as_str() {
             "--release" if takes_release => release = true,
+            "--all" if task == "test" => all = true,
+            "--skip-short" if task == "test" => skip_short = true,
             "--crates" if task == "size" => crates = true,
             "--url" if task == "dist" => url = Some(parse_url(arguments.next())?),
             "--port" if task == "serve" => port = parse_port(arguments.next())?,
@@ -128,7 +133,12 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         "check-python" => Ok(Task::CheckPython),
         "check-trunk" => Ok(Task::CheckTrunk { release }),
         "tidy" => Ok(Task::Tidy),
-        "test" => Ok(Task::Test),
+        "test" => match (all, skip_short) {
+            (false, false) => Ok(Task::Test(Scope::Short)),
+            (true, false) => Ok(Task::Test(Scope::All)),
+            (true, true) => Ok(Task::Test(Scope::Rest)),
+            (false, true) => Err(Problem::new("--skip-short requires --all.")),
+        },
         _ => Err(Problem::new(format!("Unknown task {task:?}."))),
     }
 }
@@ -165,7 +175,9 @@ mod tests {
     #[test]
     fn tasks_and_their_options() {
         assert_eq!(parsed("").unwrap(), Task::Help);
-        assert_eq!(parsed("test").unwrap(), Task::Test);
+        assert_eq!(parsed("test").unwrap(), Task::Test(Scope::Short));
+        assert_eq!(parsed("test --all").unwrap(), Task::Test(Scope::All));
+        assert_eq!(parsed("test --skip-short --all").unwrap(), Task::Test(Scope::Rest));
         assert_eq!(parsed("build --release").unwrap(), Task::Build { release: true });
         let url = Some("https://example.org/a".to_owned());
         assert_eq!(parsed("dist --url https://example.org/a").unwrap(), Task::Dist { url });
@@ -181,6 +193,7 @@ mod tests {
             ("dist --url example.org", "https://"),
             ("dist --url https://example.org/#a", "#a"),
             ("bild", "bild"),
+            ("test --skip-short", "requires --all"),
             ("test --release", "--release"),
             ("serve --port", "--port"),
             ("serve --port 70000", "70000"),

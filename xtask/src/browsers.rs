@@ -32,6 +32,7 @@ const CHROMIUM: Requirement = Requirement {
         "google-chrome-stable",
         "google-chrome",
         "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+        r"C:\Program Files\Google\Chrome\Application\chrome.exe",
     ],
     debian_packages: &["chromium"],
 };
@@ -42,7 +43,7 @@ const REQUIREMENTS: [Requirement; 5] = [
         name: "unzip",
         used_by: &["chromium"],
         variable: None,
-        programs: &["unzip"],
+        programs: &["unzip", "unzip.exe"],
         debian_packages: &["unzip"],
     },
     Requirement {
@@ -72,6 +73,9 @@ const REQUIREMENTS: [Requirement; 5] = [
 /// Libraries, so their absence can't be seen on the `PATH`. The browsers' packages don't depend on all of them.
 const MESA_PACKAGES: [&str; 5] = ["libgl1", "libegl1", "libgles2", "libgl1-mesa-dri", "libegl-mesa0"];
 
+/// Ubuntu has these browsers only as snaps.
+const NOT_ON_UBUNTU: [&str; 2] = ["chromium", "firefox-esr"];
+
 impl Requirement {
     fn find(&self) -> Option<PathBuf> {
         if let Some(chosen) = self.variable.and_then(env::var_os) {
@@ -84,20 +88,27 @@ impl Requirement {
     }
 }
 
-/// Installs what is missing where that is possible, and returns the path of Chromium.
-pub(crate) fn ensure() -> Outcome<PathBuf> {
-    let required = required(&env::var("BROWSERS").unwrap_or_default())?;
-    let missing = || required.iter().copied().filter(|one| one.find().is_none()).collect::<Vec<_>>();
-    if !missing().is_empty() && apt::may_be_used() {
-        step("Installing browsers", "about three minutes", || apt::install(&packages(&missing())))?;
-    }
-    let missing = missing();
-    CHROMIUM.find().filter(|_| missing.is_empty()).ok_or_else(|| explain(&missing))
+/// The browsers to test in, separated by commas. Firefox and WebKit are only driven on Linux.
+pub(crate) fn chosen() -> String {
+    let default = if cfg!(target_os = "linux") { BROWSERS.join(",") } else { "chromium".to_owned() };
+    env::var("BROWSERS").ok().filter(|list| !list.is_empty()).unwrap_or(default)
 }
 
-/// What the tests need for a comma-separated list of browsers. An empty list means all of them.
+/// Installs what is missing where that is possible, and returns the path of Chromium.
+pub(crate) fn ensure() -> Outcome<PathBuf> {
+    let (required, is_ubuntu) = (required(&chosen())?, apt::is_ubuntu());
+    let missing = || required.iter().copied().filter(|one| one.find().is_none()).collect::<Vec<_>>();
+    let packages = packages(&missing(), is_ubuntu);
+    if !packages.is_empty() && apt::may_be_used() {
+        step("Installing browsers", "about three minutes", || apt::install(&packages))?;
+    }
+    let missing = missing();
+    CHROMIUM.find().filter(|_| missing.is_empty()).ok_or_else(|| explain(&missing, is_ubuntu))
+}
+
+/// What the tests need for a comma-separated list of browsers.
 fn required(list: &str) -> Outcome<Vec<&'static Requirement>> {
-    let chosen = if list.is_empty() { BROWSERS.to_vec() } else { list.split(',').collect() };
+    let chosen: Vec<_> = list.split(',').collect();
     if let Some(unknown) = chosen.iter().find(|name| !BROWSERS.contains(name)) {
         let valid = BROWSERS.join(", ");
         return Err(Problem::new(format!("Unknown browser {unknown:?} in BROWSERS. Valid values: {valid}.")));
@@ -106,22 +117,31 @@ fn required(list: &str) -> Outcome<Vec<&'static Requirement>> {
     Ok(REQUIREMENTS.iter().filter(|one| one.used_by.iter().any(is_used)).collect())
 }
 
-fn packages(missing: &[&Requirement]) -> Vec<&'static str> {
+fn packages(missing: &[&Requirement], is_ubuntu: bool) -> Vec<&'static str> {
     let needs_mesa = missing.iter().any(|one| one.used_by != ["chromium"]);
     let mesa = MESA_PACKAGES.iter().filter(|_| needs_mesa);
-    missing.iter().flat_map(|one| one.debian_packages).chain(mesa).copied().collect()
+    let packages = missing.iter().flat_map(|one| one.debian_packages).chain(mesa).copied();
+    packages.filter(|name| !(is_ubuntu && NOT_ON_UBUNTU.contains(name))).collect()
 }
 
-fn explain(missing: &[&Requirement]) -> Problem {
+fn explain(missing: &[&Requirement], is_ubuntu: bool) -> Problem {
     let names: Vec<_> = missing.iter().map(|one| one.name).collect();
-    Problem::new(format!(
-        "The browser tests need programs that aren't installed: {}.\n\
-         On Debian, run: sudo apt-get install {}\n\
-         Set CHROMIUM or FIREFOX to use a browser that isn't on your PATH. \
-         Firefox and WebKit are tested on Linux only; set BROWSERS=chromium to leave them out.",
-        names.join(", "),
-        packages(missing).join(" "),
-    ))
+    let mut lines =
+        vec![format!("The browser tests need programs that aren't installed: {}.", names.join(", "))];
+    let available = packages(missing, is_ubuntu);
+    if !available.is_empty() {
+        let system = if is_ubuntu { "Ubuntu" } else { "Debian" };
+        lines.push(format!("On {system}, run: sudo apt-get install {}", available.join(" ")));
+    }
+    if available != packages(missing, false) {
+        lines.push(
+            "Ubuntu's browsers are snaps, so get Chrome from google.com/chrome and Firefox from mozilla.org."
+                .into(),
+        );
+    }
+    lines.push("Set CHROMIUM or FIREFOX to use a browser that isn't on your PATH.".into());
+    lines.push("Set BROWSERS=chromium to leave out Firefox and WebKit.".into());
+    Problem::new(lines.join("\n"))
 }
 
 #[cfg(test)]
@@ -132,15 +152,21 @@ mod tests {
     #[test]
     fn only_the_chosen_browsers_are_required() {
         let names = |list| required(list).unwrap().iter().map(|one| one.name).collect::<Vec<_>>();
-        assert_eq!(names("").len(), REQUIREMENTS.len());
+        assert_eq!(names("chromium,firefox,webkit").len(), REQUIREMENTS.len());
         assert_eq!(names("chromium"), ["Chromium", "unzip"]);
         assert_eq!(names("firefox"), ["Chromium", "unzip", "Firefox", "Xvfb"]);
         assert!(required("chromium,safari").is_err_and(|problem| problem.to_string().contains("safari")));
     }
 
     #[test]
+    fn ubuntu_is_only_offered_packages_that_it_has() {
+        let said = explain(&required("firefox").unwrap(), true).to_string();
+        assert!(said.contains("install unzip xvfb libgl1") && said.contains("mozilla.org"), "{said}");
+    }
+
+    #[test]
     fn missing_programs_are_listed_with_their_packages() {
-        let said = explain(&required("webkit").unwrap()[2..]).to_string();
+        let said = explain(&required("webkit").unwrap()[2..], false).to_string();
         for part in
             ["WebKitGTK's WebDriver, Xvfb.", "install webkit2gtk-driver xvfb libgl1", "BROWSERS=chromium"]
         {

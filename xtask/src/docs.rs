@@ -2,7 +2,7 @@
 
 mod html;
 mod links;
-mod mdbook;
+pub(crate) mod mdbook;
 mod released;
 
 use std::collections::BTreeMap;

@@ -36,6 +36,9 @@ use args::Task;
 use problem::Outcome;
 
 fn main() -> ExitCode {
+    if let Some(code) = test::wrapper::run_rustc() {
+        return code;
+    }
     let task = match args::parse(std::env::args().skip(1)) {
         Ok(task) => task,
         Err(problem) => {
@@ -71,6 +74,6 @@ fn perform(task: &Task) -> Outcome {
         Task::CheckPython => python::lint().and_then(|()| python::test()),
         Task::CheckTrunk { release } => build::build(release).and_then(|_| trunk::check(release)),
         Task::Tidy => tidy::tidy(),
-        Task::Test => test::test(),
+        Task::Test(scope) => test::test(scope),
     }
 }

@@ -6,6 +6,9 @@ use crate::problem::{Outcome, Problem};
 use crate::run::{answer, command, run, step};
 use crate::{apt, paths};
 
+/// On Windows, npm is a batch file, and `Command` only adds `.exe` by itself.
+pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
+
 /// The oldest major version that the browser tests run on.
 const OLDEST: u32 = 18;
 
@@ -19,7 +22,7 @@ pub(crate) fn ensure_packages() -> Outcome {
         return Ok(());
     }
     step("Installing npm packages", "about a minute", || {
-        run(command("npm").args(["ci", "--no-audit", "--no-fund"]))
+        run(command(NPM).args(["ci", "--no-audit", "--no-fund"]))
     })?;
     std::fs::write(stamp(), wanted)
         .map_err(|error| Problem::new(format!("Failed to write to node_modules: {error}.")))
@@ -32,13 +35,12 @@ fn stamp() -> PathBuf {
 
 /// Node.js, where it can be installed.
 pub(crate) fn ensure_node() -> Outcome {
-    if node_major().is_some_and(|major| major >= OLDEST) && answer("npm", &["--version"]).is_some() {
-        return Ok(());
-    }
-    if apt::may_be_used() {
+    let is_ready =
+        || node_major().is_some_and(|major| major >= OLDEST) && answer(NPM, &["--version"]).is_some();
+    if !is_ready() && apt::may_be_used() {
         step("Installing Node.js", "about a minute", || apt::install(&["nodejs", "npm"]))?;
     }
-    if node_major().is_some_and(|major| major >= OLDEST) {
+    if is_ready() {
         return Ok(());
     }
     Err(Problem::new(format!(

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use crate::paths;
 use crate::problem::Outcome;
-use crate::run::{cargo, command, run, step};
+use crate::run::{cargo, command, for_check, low_priority, run, step};
 
 pub(crate) fn check() -> Outcome {
     // Verifying would compile every crate again; `tidy` finds files that are included from outside a crate.
@@ -21,18 +21,18 @@ pub(crate) fn check() -> Outcome {
     })
 }
 
-/// It has its own target directory, so that it can run during the tests without replacing the command that they use.
-pub(crate) fn install() -> Command {
-    let mut install = cargo(&["install", "--path", "crates/cli", "--locked", "--debug", "--force"]);
-    install.arg("--root").arg(root()).arg("--target-dir").arg(target());
-    // Nothing here needs debug information, and it slows down the build.
-    install.env("CARGO_PROFILE_DEV_DEBUG", "false");
+fn install() -> Command {
+    let mut install = low_priority("cargo");
+    install.args(["install", "--path", "crates/cli", "--locked", "--debug", "--force", "--quiet"]);
+    build_unoptimized(install.arg("--root").arg(root()));
     install
 }
 
-/// The target directory of [`install`].
-pub(crate) fn target() -> PathBuf {
-    root().join("target")
+/// Reuses the dependencies that the tests compiled, without replacing the command that the browser tests are using.
+pub(crate) fn build_unoptimized(command: &mut Command) -> &mut Command {
+    for_check(command)
+        .env("CARGO_BUILD_BUILD_DIR", paths::target())
+        .env("CARGO_TARGET_DIR", root().join("target"))
 }
 
 fn root() -> PathBuf {

@@ -5,7 +5,7 @@ use std::process::Command;
 use std::{env, fs};
 
 use crate::problem::{Outcome, Problem};
-use crate::run::{answer, command, run, step};
+use crate::run::{answer, command, low_priority, run, step};
 use crate::{apt, package, paths};
 
 pub(crate) const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
@@ -32,9 +32,9 @@ pub(crate) fn test() -> Outcome {
                 python
             };
             run(installed("mypy.stubtest").arg("switchyard._native"))?;
-            run(installed("pytest")
-                .args(["-q", "-p", "no:cacheprovider"])
-                .arg(paths::root().join("crates/python/tests")))
+            run(installed("pytest").args(["-q", "-p", "no:cacheprovider"]).args(
+                ["crates/python/tests", "tests/compatibility"].map(|folder| paths::root().join(folder)),
+            ))
         })
     });
     // A leftover in the temporary folder does no harm.
@@ -51,14 +51,12 @@ fn install(folder: &Path) -> Outcome {
             .arg(folder)
             .arg(".");
         pip.env("PATH", search.map_err(|error| Problem::new(format!("Failed to extend PATH: {error}.")))?);
-        // The same folder and profile as the installed command, so that most dependencies are compiled once.
-        pip.env("CARGO_TARGET_DIR", package::target()).env("CARGO_PROFILE_DEV_DEBUG", "false");
-        run(pip.env("MATURIN_PEP517_ARGS", "--profile dev"))
+        run(package::build_unoptimized(&mut pip).env("MATURIN_PEP517_ARGS", "--profile dev"))
     })
 }
 
 /// Creates the virtual environment, unless it has the tools already.
-fn ensure_tools() -> Outcome {
+pub(crate) fn ensure_tools() -> Outcome {
     let wanted = fs::read(paths::root().join(REQUIREMENTS))
         .map_err(|error| Problem::new(format!("Failed to read {REQUIREMENTS}: {error}.")))?;
     let stamp = environment().join("installed-requirements");
@@ -90,7 +88,7 @@ pub(crate) fn ensure_python() -> Outcome {
 }
 
 fn tool(module: &str) -> Command {
-    let mut python = command(interpreter());
+    let mut python = low_priority(interpreter());
     python.args(["-B", "-m", module]).env("PIP_DISABLE_PIP_VERSION_CHECK", "1");
     python
 }

@@ -1,18 +1,16 @@
 //! Running other programs, and saying beforehand what is run and how long it may take.
 
-use std::cell::RefCell;
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, ErrorKind};
 use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
 use crate::paths;
 use crate::problem::{Outcome, Problem};
 
-thread_local! {
-    /// The steps so far, with their seconds.
-    static STEPS: RefCell<Vec<(String, u64)>> = const { RefCell::new(Vec::new()) };
-}
+/// The steps so far, with their seconds.
+static STEPS: Mutex<Vec<(String, u64)>> = Mutex::new(Vec::new());
 
 /// Announces a piece of work, does it, and says how long it took.
 pub(crate) fn step<T>(what: &str, how_long: &str, work: impl FnOnce() -> Outcome<T>) -> Outcome<T> {
@@ -20,13 +18,13 @@ pub(crate) fn step<T>(what: &str, how_long: &str, work: impl FnOnce() -> Outcome
     let start = Instant::now();
     let result = work();
     let seconds = start.elapsed().as_secs();
-    STEPS.with_borrow_mut(|steps| steps.push((what.to_owned(), seconds)));
+    STEPS.lock().unwrap_or_else(PoisonError::into_inner).push((what.to_owned(), seconds));
     result.inspect(|_| println!("== {what}: done in {seconds} s"))
 }
 
-/// A Markdown table of the steps so far, and of all the time since `start`.
+/// A Markdown table of the steps so far, and of all the time since `start`. Steps may overlap.
 pub(crate) fn step_table(start: Instant) -> String {
-    let mut steps = STEPS.take();
+    let mut steps = STEPS.lock().unwrap_or_else(PoisonError::into_inner).clone();
     steps.push(("Total".to_owned(), start.elapsed().as_secs()));
     let width = steps.iter().map(|(what, _)| what.len()).max().unwrap_or(0);
     let rows: Vec<_> =
@@ -46,6 +44,26 @@ pub(crate) fn cargo(arguments: &[&str]) -> Command {
     let mut command = command("cargo");
     command.args(arguments);
     command
+}
+
+/// A command that leaves the CPU to other steps while they need it.
+pub(crate) fn low_priority(program: impl AsRef<OsStr>) -> Command {
+    if cfg!(windows) {
+        return command(program);
+    }
+    let mut nice = command("nice");
+    nice.arg(program);
+    nice
+}
+
+/// Sets up a native build of the check. They all use the same settings, so that they share their dependencies.
+pub(crate) fn for_check(command: &mut Command) -> &mut Command {
+    // Splitting a crate into codegen units adds work, which pays off only when cores are idle.
+    if std::thread::available_parallelism().is_ok_and(|cores| cores.get() <= 4) {
+        command.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1");
+    }
+    // Both slow down the first build, and take gigabytes of disk.
+    command.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_DEBUG", "false")
 }
 
 /// Runs to the end, its output for all to see.

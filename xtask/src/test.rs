@@ -1,149 +1,156 @@
-//! `cargo xtask test`: runs all checks, the quick ones first.
+//! `cargo xtask test`: the short check, and with `--all`, the whole one.
 
-use std::process::Stdio;
+mod compile;
+mod native;
+mod prerequisites;
+mod results;
+mod site;
+pub(crate) mod wrapper;
+
+use std::path::Path;
+use std::thread;
 use std::time::Instant;
 
-use crate::problem::{Outcome, Problem};
-use crate::run::{Background, answer, cargo, command, run, run_reading, step, step_table};
+use crate::problem::Outcome;
+use crate::run::{cargo, command, for_check, run, step, step_table};
 use crate::skipped::{self, Skipped};
-use crate::{
-    apt, browsers, build, dist, engine, node, package, paths, python, real_hosts, size, tidy, tools, trunk,
-};
+use crate::{node, package, paths, python, real_hosts, tidy, tools};
+use compile::HEADLESS;
+use results::Results;
 
-/// Checks everything, stops at the first failure, and prints how long each step took and what was skipped.
-pub(crate) fn test() -> Outcome {
+/// Which checks to run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Scope {
+    /// What needs only rustup and a C compiler.
+    Short,
+    /// Everything that `Short` leaves out.
+    Rest,
+    /// Both.
+    All,
+}
+
+impl Scope {
+    /// Whether this scope tests the package in `folder`.
+    fn includes(self, folder: &Path) -> bool {
+        let is_short = SHORT_CRATES.iter().any(|name| folder.ends_with(Path::new("crates").join(name)));
+        self == Scope::All || is_short == (self == Scope::Short)
+    }
+}
+
+/// The folders in `crates/` that the short check tests.
+const SHORT_CRATES: &[&str] = &[
+    "model",
+    "fabric",
+    "kube",
+    "pods",
+    "queues",
+    "site",
+    "workload",
+    "scheduler",
+    "raft",
+    "sim",
+    "format",
+    "settings",
+    "inputs",
+    "forecast",
+    "incident",
+    "engine",
+    "report",
+];
+
+const LEFT_OUT: &str = "\
+This was the short check, which tests the simulation and the engine. It left out:
+  - the tests of the command, the page, the labs and the libraries
+  - the compatibility tests and the examples in the documentation
+  - Clippy, and the JavaScript and Python lints
+  - packaging, the browser tests and the faults on real hosts
+Run `cargo xtask test --all` to check everything.";
+
+/// Runs the checks, and prints how long each step took and what was skipped. A failure stops only the steps that
+/// depend on it.
+pub(crate) fn test(scope: Scope) -> Outcome {
     let start = Instant::now();
-    let mut skipped = Vec::new();
-    let result = all_steps(&mut skipped);
-    println!("\n{}\n\n{}", step_table(start), skipped::summary(&skipped, &paths::traces()));
-    let (native, browser) = result?;
-    let skipped = skipped.len();
-    println!(
-        "\nAll checks passed, including {native} Rust tests and {browser} browser tests ({skipped} skipped)."
-    );
+    let mut results = Results::default();
+    if scope == Scope::Short {
+        check_conventions(&mut results);
+        native::test(scope, &mut results);
+    } else {
+        whole_check(scope, &prerequisites::ensure()?, &mut results);
+    }
+    println!("\n{}\n\n{}", step_table(start), skipped::summary(&results.skipped, &paths::traces()));
+    if scope == Scope::Short {
+        println!("\n{LEFT_OUT}");
+    }
+    println!("\n{}", results.verdict()?);
     Ok(())
 }
 
-/// Includes the app's native tests.
-const HEADLESS: &str = "--features=switchyard-app/headless";
-
-/// Returns how many Rust tests and browser tests passed.
-fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
-    step("Formatting", "a few seconds", || run(&mut cargo(&["fmt", "--all", "--check"])))?;
-    step("Repository conventions", "a few seconds", tidy::tidy)?;
-    node::ensure_packages()?;
-    step("Linting JavaScript", "a few seconds", || run(command("npm").args(["run", "lint"])))?;
-    python::lint()?;
-    step("Linting native code", "about two minutes the first time", || {
-        lint(&["--workspace", "--all-targets", HEADLESS, "--features=switchyard-python/extension"])
-    })?;
-    tools::ensure_wasm_target()?;
-    step("Linting the app", "about two minutes the first time", lint_page)?;
-    // Much of the app's build uses only one core, so it runs alongside. Its errors are shown when `build` repeats it.
-    let app = Background::start(build::app_build(true).stderr(Stdio::null()))?;
-    step("Compiling the Rust tests", "about twenty minutes the first time", || {
-        run(&mut cargo(&["test", "--workspace", "--locked", HEADLESS, "--no-run"]))
-    })?;
-    // The same goes for the install, since cargo runs only one test executable at a time.
-    let install = Background::start(package::install().stderr(Stdio::null()))?;
-    let engine = engine::start_build()?;
-    let native = step("Rust tests", "about ten minutes", || test_crates(skipped))?;
-    package::check()?;
-    drop(install);
-    python::test()?;
-    step("Finishing the JavaScript engine", "a few minutes", || engine.finish())?;
-    // What is tested is what is published.
-    build::build(true)?;
-    drop(app);
-    real_hosts::check(skipped)?;
-    trunk::check(true)?;
-    engine::copy_into_site(true)?;
-    dist::package(None)?;
-    size::size()?;
-    Ok((native, test_in_browser(skipped)?))
-}
-
-fn lint(arguments: &[&str]) -> Outcome {
-    run(cargo(&["clippy", "--locked"]).args(arguments).args(["--", "-D", "warnings"]))
-}
-
-/// In the site's own profile, so that build scripts and macros are compiled once for both.
-fn lint_page() -> Outcome {
-    lint(&[
-        "-p",
-        "switchyard-app",
-        "-p",
-        "switchyard-js",
-        "--features=switchyard-js/readers",
-        "--target",
-        tools::WASM,
-        "--profile",
-        "wasm-published",
-    ])
-}
-
-/// Runs the ordinary tests, then those ignored tests whose third-party traces are present.
-fn test_crates(skipped: &mut Vec<Skipped>) -> Outcome<u32> {
-    let test = || cargo(&["test", "--workspace", "--locked", HEADLESS]);
-    let (mut passed, mut ignored) = (0, Vec::new());
-    run_reading(&mut test(), |line| {
-        passed += passed_crate_tests(line).unwrap_or(0);
-        ignored.extend(Skipped::by_cargo(line));
-    })?;
-    let runnable = skipped::take_runnable(&mut ignored, &paths::traces());
-    skipped.append(&mut ignored);
-    if !runnable.is_empty() {
-        run_reading(test().args(["--tests", "--", "--ignored", "--exact"]).args(runnable), |line| {
-            passed += passed_crate_tests(line).unwrap_or(0);
-        })?;
+/// Linking and compressing the site use one core each, and browser tests often wait, so other work runs alongside them.
+fn whole_check(scope: Scope, chromium: &Path, results: &mut Results) {
+    if scope == Scope::All {
+        check_conventions(results);
     }
-    some(passed)
+    results.record(step("Linting JavaScript", "a few seconds", || {
+        run(command(node::NPM).args(["run", "lint"]))
+    }));
+    results.record(python::lint());
+    thread::scope(|threads| {
+        let site = threads.spawn(|| {
+            let mut results = Results::default();
+            results.record(lint_app());
+            (site::build(&mut results), results)
+        });
+        results.record(lint_native());
+        let is_compiled = native::test(scope, results);
+        if is_compiled {
+            native::test_documentation(results);
+        }
+        let packages = threads.spawn(|| [package::check(), python::test()]);
+        let (has_site, site_results) = join(site);
+        results.merge(site_results);
+        if is_compiled {
+            let outcome = real_hosts::check(&mut results.skipped);
+            results.record(outcome);
+        }
+        if is_compiled && has_site {
+            site::test(chromium, results);
+        } else {
+            results.skipped.push(Skipped::new("all browser tests", "a build failed"));
+        }
+        for outcome in join(packages) {
+            results.record(outcome);
+        }
+    });
 }
 
-fn test_in_browser(skipped: &mut Vec<Skipped>) -> Outcome<u32> {
-    let browser = browsers::ensure()?;
-    install_hugo()?;
-    // The Rust tests have built it, and unlike the installed command, its simulation is optimized.
-    let switchyard = paths::program(&paths::target().join("debug"), "switchyard");
-    step("Browser tests", "about ten minutes", || {
-        let mut passed = 0;
-        let mut command = command("npm");
-        command.args(["run", "test:browser"]).env("CHROMIUM", &browser).env("SWITCHYARD", &switchyard);
-        command.env("SITE", paths::site());
-        run_reading(&mut command, |line| {
-            passed += passed_browser_tests(line).unwrap_or(0);
-            skipped.extend(Skipped::by_node(line));
-        })?;
-        some(passed)
+fn join<T>(thread: thread::ScopedJoinHandle<'_, T>) -> T {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+}
+
+fn check_conventions(results: &mut Results) {
+    results.record(step("Formatting", "a few seconds", || run(&mut cargo(&["fmt", "--all", "--check"]))));
+    if prerequisites::git().is_ok() {
+        results.record(step("Repository conventions", "a few seconds", tidy::tidy));
+    } else {
+        results.skipped.push(Skipped::new("repository conventions", "needs git and a clone"));
+    }
+}
+
+/// This is also the step that checks the examples and benchmarks.
+fn lint_native() -> Outcome {
+    step("Linting native code", "several minutes the first time", || {
+        run(for_check(&mut cargo(&["clippy", "--locked", "--keep-going", "--workspace", "--all-targets"]))
+            .args([HEADLESS, "--features=switchyard-python/extension", "--", "-D", "warnings"]))
     })
 }
 
-/// Where it can't be installed, the tests of the shortcode say that they are skipped.
-fn install_hugo() -> Outcome {
-    if answer("hugo", &["version"]).is_some() || !apt::may_be_used() {
-        return Ok(());
-    }
-    step("Installing Hugo", "under a minute", || apt::install(&["hugo"]))
-}
-
-/// A run without tests must not look like success.
-fn some(passed: u32) -> Outcome<u32> {
-    if passed > 0 {
-        return Ok(passed);
-    }
-    Err(Problem::new("No tests ran. See the output above."))
-}
-
-/// `test result: ok. 12 passed; 0 failed; ...`
-fn passed_crate_tests(line: &str) -> Option<u32> {
-    let counts = line.strip_prefix("test result: ok. ")?;
-    counts.split_once(" passed")?.0.parse().ok()
-}
-
-/// `ℹ pass 12`, from the last lines of Node's reporter.
-fn passed_browser_tests(line: &str) -> Option<u32> {
-    let (_, count) = line.split_once("ℹ pass ")?;
-    count.split_whitespace().next()?.parse().ok()
+/// Uses the site's own profile, so that build scripts and macros are compiled once for both.
+fn lint_app() -> Outcome {
+    step("Linting the app", "several minutes the first time", || {
+        run(cargo(&["clippy", "--locked", "--keep-going", "-p", "switchyard-app", "-p", "switchyard-js"])
+            .args(["--features=switchyard-js/readers", "--target", tools::WASM])
+            .args(["--profile", "wasm-published", "--", "-D", "warnings"]))
+    })
 }
 
 #[cfg(test)]
@@ -151,11 +158,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counts_are_read_from_both_runners() {
-        let crates = "test result: ok. 12 passed; 0 failed; 1 ignored; 0 measured";
-        assert_eq!(passed_crate_tests(crates), Some(12));
-        assert_eq!(passed_crate_tests("test result: FAILED. 11 passed; 1 failed"), None);
-        assert_eq!(passed_browser_tests("ℹ pass 7"), Some(7));
-        assert_eq!(passed_browser_tests("✔ page loads (81 ms)"), None);
+    fn each_package_is_in_exactly_one_part() {
+        for (folder, is_short) in
+            [("a/crates/sim", true), ("a/crates/cli", false), ("a/xtask", false), ("sim", false)]
+        {
+            let included =
+                [Scope::Short, Scope::Rest, Scope::All].map(|scope| scope.includes(Path::new(folder)));
+            assert_eq!(included, [is_short, !is_short, true], "{folder}");
+        }
     }
 }

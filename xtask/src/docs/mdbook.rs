@@ -10,7 +10,7 @@ use crate::run::{answer, cargo, command, run, step};
 const VERSION: &str = "0.5.2";
 
 /// The program.
-pub(super) fn ensure() -> Outcome<PathBuf> {
+pub(crate) fn ensure() -> Outcome<PathBuf> {
     let prefix = paths::target().join(format!("mdbook-{VERSION}"));
     let installed = paths::program(&prefix.join("bin"), "mdbook");
     if let Some(found) = [&installed, Path::new("mdbook")].into_iter().find(|program| is_pinned(program)) {

@@ -131,7 +131,7 @@ mod tests {
         let text = "let a = &site.qos;\nlet b = site.qos_table();\nlet c = job\n    .terms\n    .features\n    .len();\n\
                     fail(\"site.qos\"); // site.qos\nlet d = pod.extended();\nlet e = pod.extended_resources();\n";
         assert_eq!(found("crates/scheduler/src/pass.rs", text), [1, 3, 8]);
-        assert_eq!(found("crates/site/src/reader.rs", text), []);
+        assert_eq!(found("crates/site/src/reader.rs", text), [0; 0]);
     }
 
     #[test]
@@ -141,7 +141,7 @@ mod tests {
         for path in
             ["crates/kube/src/compat.rs", "crates/model/src/compat/quotas.rs", "crates/sim/tests/all/a.rs"]
         {
-            assert_eq!(found(path, text), [], "{path}");
+            assert_eq!(found(path, text), [0; 0], "{path}");
         }
     }
 }

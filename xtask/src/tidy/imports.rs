@@ -131,8 +131,8 @@ mod tests {
     fn the_way_up_is_closed() {
         let text = "[dependencies]\nswitchyard-model.workspace = true\nswitchyard-sim.workspace = true\n";
         assert_eq!(found("crates/scheduler/Cargo.toml", text), [3]);
-        assert_eq!(found("crates/view/Cargo.toml", text), []);
-        assert_eq!(found("Cargo.toml", text), []);
+        assert_eq!(found("crates/view/Cargo.toml", text), [0; 0]);
+        assert_eq!(found("Cargo.toml", text), [0; 0]);
     }
 
     #[test]
@@ -151,14 +151,14 @@ mod tests {
     #[test]
     fn the_diagram_lists_every_crate() {
         let diagram = GROUPS.map(|(group, crates)| format!("{group}   {}\n", crates.join(" "))).concat();
-        assert_eq!(found("ARCHITECTURE.md", &diagram), []);
+        assert_eq!(found("ARCHITECTURE.md", &diagram), [0; 0]);
         assert_eq!(found("ARCHITECTURE.md", &diagram.replace(" inputs", "")), [0]);
     }
 
     #[test]
     fn tests_may_reach_wider() {
         let text = "[dev-dependencies]\nswitchyard-workload.workspace = true\n";
-        assert_eq!(found("crates/scheduler/Cargo.toml", text), []);
+        assert_eq!(found("crates/scheduler/Cargo.toml", text), [0; 0]);
     }
 
     #[test]

@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn a_file_opens_with_its_reason_and_ends_in_time() {
-        assert_eq!(found("src/main.rs", "//! Why.\n"), []);
+        assert_eq!(found("src/main.rs", "//! Why.\n"), [0; 0]);
         assert_eq!(found("src/main.rs", "fn main() {}\n"), [1]);
         let long = format!("//! Why.\n{}", "\n".repeat(MOST_LINES));
         assert_eq!(found("src/main.rs", &long), [0]);
@@ -133,8 +133,8 @@ mod tests {
         let text =
             "//! HashMap in words.\nuse std::collections::HashMap;\n// std::fs\nstruct MyHashMapper;\n";
         assert_eq!(found("crates/sim/src/world.rs", text), [2]);
-        assert_eq!(found("crates/cli/src/main.rs", text), []);
-        assert_eq!(found("crates/sim/tests/golden.rs", text), []);
+        assert_eq!(found("crates/cli/src/main.rs", text), [0; 0]);
+        assert_eq!(found("crates/sim/tests/golden.rs", text), [0; 0]);
     }
 
     #[test]
@@ -154,6 +154,6 @@ mod tests {
     #[test]
     fn only_the_app_draws() {
         assert_eq!(found("crates/view/src/lib.rs", "//! No bevy.\nuse bevy::prelude;\n"), [2]);
-        assert_eq!(found("src/scene.rs", "//! Why.\nuse bevy::prelude;\n"), []);
+        assert_eq!(found("src/scene.rs", "//! Why.\nuse bevy::prelude;\n"), [0; 0]);
     }
 }

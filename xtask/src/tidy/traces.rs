@@ -56,7 +56,7 @@ mod tests {
     fn paths_of_a_machine_are_found_relative_ones_are_not() {
         let home = MACHINE_PATHS[1];
         assert_eq!(found(&format!("first\ncd {home}somebody\n")), [2]);
-        assert_eq!(found(&format!("see ..{home}page\nexample.org{home}page\n")), []);
+        assert_eq!(found(&format!("see ..{home}page\nexample.org{home}page\n")), [0; 0]);
     }
 
     #[test]
