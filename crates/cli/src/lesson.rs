@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use clap::Args;
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_lessons::lab::{Control, Figure, Lab, LabView, Player, SweepRuns};
+use switchyard_lessons::lab::{Control, Lab, LabView, Player, SweepRuns, Variable};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -37,13 +37,13 @@ pub(crate) struct LessonArgs {
 struct Measure {
     words: String,
     step: String,
-    figure: Figure,
+    variable: Variable,
 }
 
 fn measure(words: &str) -> Result<Measure, String> {
-    let (step, figure) =
+    let (step, variable) =
         words.split_once(':').ok_or("expected a step ID and a metric, such as see:mean_wait")?;
-    Ok(Measure { words: words.to_owned(), step: step.to_owned(), figure: Figure::parse(figure)? })
+    Ok(Measure { words: words.to_owned(), step: step.to_owned(), variable: Variable::parse(variable)? })
 }
 
 impl LessonArgs {
@@ -176,7 +176,7 @@ fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
         let mut note = |player: &Player, view: &LabView| {
             for (measure, values) in args.measure.iter().zip(&mut values) {
                 if measure.step == view.step && values.len() == round {
-                    values.extend(player.figure(&measure.figure));
+                    values.extend(player.variable(&measure.variable));
                 }
             }
             values.iter().any(|values| values.len() == round)
@@ -196,7 +196,7 @@ fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
         values.sort_unstable();
         // By nearest rank.
         let [least, low, median, high, most] = [0, 5, 50, 95, 100].map(|percent: usize| {
-            measure.figure.unit.words(values[(percent * values.len()).div_ceil(100).max(1) - 1])
+            measure.variable.unit.words(values[(percent * values.len()).div_ceil(100).max(1) - 1])
         });
         format!(
             "{}: median {median}, middle 90% {low} to {high}, all {} seeds {least} to {most}",

@@ -1,4 +1,4 @@
-//! Policies side by side: each figure's spread over the workloads, and its paired differences to the first policy.
+//! Policies side by side: each quantity's spread over the workloads, and its paired differences to the first policy.
 
 use std::sync::Arc;
 
@@ -8,8 +8,8 @@ use switchyard_scheduler::metrics::{Better, Interval, Paired, Sample, Verdict};
 use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
 
-use crate::figure::{self, Figure, FigureUnit};
-use crate::metric::{Metric, ReleasedKey};
+use crate::metric::{Metric, MetricUnit, ReleasedKey};
+use crate::quantity::{self, Quantity};
 use crate::recorded::Check;
 use crate::replay::caveat;
 use crate::replicate::Replicate;
@@ -68,15 +68,15 @@ pub struct Comparison<'a> {
     pub recorded: Option<&'a Check>,
 }
 
-/// One figure under all policies.
+/// One quantity under all policies.
 pub struct Compared {
-    pub figure: Figure,
+    pub quantity: Quantity,
     /// What tables for people show it in.
-    pub unit: FigureUnit,
+    pub unit: MetricUnit,
     pub rows: Vec<Row>,
 }
 
-/// One figure under one policy.
+/// One quantity under one policy.
 pub struct Row {
     pub sample: Sample,
     /// Against the first policy; none for itself.
@@ -88,21 +88,21 @@ pub struct Row {
 
 impl Compared {
     /// `values` has each policy's runs, paired by position.
-    pub fn new(figure: Figure, values: &[Vec<Option<f64>>]) -> Compared {
+    pub fn new(quantity: Quantity, values: &[Vec<Option<f64>>]) -> Compared {
         let mut rows: Vec<Row> = Vec::new();
         for (index, own) in values.iter().enumerate() {
             let pairs = values[0].iter().zip(own).filter_map(|(base, own)| base.zip(*own));
             let (base, paired): (Vec<f64>, Vec<f64>) = pairs.unzip();
             // Where neither direction is better, the signs are never shown.
-            let better = figure.better.unwrap_or(Better::Higher);
+            let better = quantity.better.unwrap_or(Better::Higher);
             let paired = (index > 0).then(|| Paired::of(&base, &paired, better, ""));
             let sample = Sample::of(&own.iter().copied().flatten().collect::<Vec<_>>());
             let mut row = Row { sample, paired, verdict: None };
-            row.verdict = rows.first().and_then(|first| row.judged(first, &figure));
+            row.verdict = rows.first().and_then(|first| row.judged(first, &quantity));
             rows.push(row);
         }
         let largest = rows.iter().map(|row| row.sample.mean).fold(0.0, f64::max);
-        Compared { unit: figure.unit.for_people(largest), figure, rows }
+        Compared { unit: quantity.unit.for_people(largest), quantity, rows }
     }
 
     /// Whether any policy has another value than the first on any workload.
@@ -114,15 +114,15 @@ impl Compared {
 
 impl Row {
     /// The rule for all verdicts: enough runs, an interval that excludes 0, and a difference that is large enough to matter.
-    fn judged(&self, first: &Row, figure: &Figure) -> Option<Verdict> {
-        let (better, difference) = (figure.better?, self.paired?.difference);
-        let matters = figure.floor <= 0.0 || (self.sample.mean - first.sample.mean).abs() > figure.floor;
+    fn judged(&self, first: &Row, quantity: &Quantity) -> Option<Verdict> {
+        let (better, difference) = (quantity.better?, self.paired?.difference);
+        let matters = quantity.floor <= 0.0 || (self.sample.mean - first.sample.mean).abs() > quantity.floor;
         let verdict = if self.is_clear() && matters { better.judge(difference.mean) } else { Verdict::Equal };
         (difference.n >= ENOUGH as u64).then_some(verdict)
     }
 
     /// Its text under [`Comparison::columns`]; `several` tells whether there is more than one workload.
-    pub fn cells(&self, unit: FigureUnit, several: bool) -> Vec<String> {
+    pub fn cells(&self, unit: MetricUnit, several: bool) -> Vec<String> {
         let mut cells = vec![unit.shown(self.sample.mean)];
         if several {
             cells.push(self.sample.sd.map_or_else(|| NOTHING.to_owned(), |sd| unit.shown(sd)));
@@ -143,23 +143,24 @@ impl Row {
     }
 }
 
-/// The figure under all policies; none where it has no value in any run.
-fn compared(figure: Figure, trials: &[Vec<Trial>]) -> Option<Compared> {
+/// The quantity under all policies; none where it has no value in any run.
+fn compared(quantity: Quantity, trials: &[Vec<Trial>]) -> Option<Compared> {
     let values: Vec<Vec<Option<f64>>> =
-        trials.iter().map(|of_policy| of_policy.iter().map(|trial| figure.of(trial)).collect()).collect();
-    values.iter().flatten().any(Option::is_some).then(|| Compared::new(figure, &values))
+        trials.iter().map(|of_policy| of_policy.iter().map(|trial| quantity.of(trial)).collect()).collect();
+    values.iter().flatten().any(Option::is_some).then(|| Compared::new(quantity, &values))
 }
 
 impl<'a> Comparison<'a> {
     pub fn new(design: &'a Design, trials: &'a [Vec<Trial>]) -> Self {
-        let all = |figures: Vec<Figure>| {
-            figures.into_iter().filter_map(|figure| compared(figure, trials)).collect()
+        let all = |figures: Vec<Quantity>| {
+            figures.into_iter().filter_map(|quantity| compared(quantity, trials)).collect()
         };
         let runs: Vec<&Trial> = trials.iter().flatten().collect();
-        let released = figure::released(&runs, design.slowdown);
-        let mut additional = figure::additional(&released);
+        let released = quantity::released(&runs, design.slowdown);
+        let mut additional = quantity::additional(&released);
         if let Some(price) = runs.iter().find_map(|trial| trial.price) {
-            let costs = figure::costs(released.iter().chain(&additional).filter_map(Figure::metric), price);
+            let costs =
+                quantity::costs(released.iter().chain(&additional).filter_map(Quantity::metric), price);
             additional.extend(costs);
         }
         Comparison {
@@ -167,7 +168,7 @@ impl<'a> Comparison<'a> {
             trials,
             additional: all(additional),
             figures: all(released),
-            metrics: all(runs.first().map(|trial| figure::detailed(trial)).unwrap_or_default()),
+            metrics: all(runs.first().map(|trial| quantity::detailed(trial)).unwrap_or_default()),
             recorded: None,
         }
     }
@@ -180,7 +181,7 @@ impl<'a> Comparison<'a> {
     /// The rows for the page and the HTML report, in the order of the registry.
     pub fn shown(&self) -> Vec<&Compared> {
         let mut rows: Vec<&Compared> = self.figures.iter().chain(&self.additional).collect();
-        rows.sort_by_key(|compared| compared.figure.place());
+        rows.sort_by_key(|compared| compared.quantity.place());
         rows
     }
 
@@ -199,7 +200,7 @@ impl<'a> Comparison<'a> {
         self.design.policies.iter().map(|policy| &*policy.name)
     }
 
-    /// The heads of a figure's table.
+    /// The heads of a quantity's table.
     pub fn columns(&self) -> &'static [&'static str] {
         let several = self.design.replicates.len() > 1;
         if several { &["mean", "sd", "change", "95 % interval", "b/w/e", "p"] } else { &["value", "change"] }
@@ -329,7 +330,7 @@ impl<'a> Comparison<'a> {
     }
 }
 
-pub fn interval(unit: FigureUnit, interval: Option<Interval>) -> String {
+pub fn interval(unit: MetricUnit, interval: Option<Interval>) -> String {
     interval.map_or_else(
         || NOTHING.to_owned(),
         |interval| format!("{} to {}", unit.signed(interval.low), unit.signed(interval.high)),

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use switchyard_model::Price;
 
-use crate::figure::FigureUnit;
-use crate::metric::Metric;
+use crate::metric::{Metric, MetricUnit};
 use crate::trial::Trial;
 
 /// The key of the price itself, in dollars per GPU-hour.
@@ -69,7 +68,7 @@ impl Cost {
 impl Metric {
     /// Whether a price applies to it.
     pub fn is_gpu_hours(self) -> bool {
-        self.unit() == FigureUnit::Counted("GPU-h")
+        self.unit() == MetricUnit::Counted("GPU-h")
     }
 }
 

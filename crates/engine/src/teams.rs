@@ -10,8 +10,7 @@ use switchyard_scheduler::Run;
 
 use crate::attempts;
 use crate::comparison::{Comparison, NOTHING};
-use crate::figure::FigureUnit;
-use crate::metric::Metric;
+use crate::metric::{Metric, MetricUnit};
 use crate::trial::Trial;
 
 /// A table shows at most this many teams.
@@ -183,7 +182,7 @@ impl TeamMetric {
 
     /// A heading, and these values as text in the unit that the heading names.
     fn cells(self, wait: Metric, values: &[Option<f64>], price: Option<Price>) -> (String, Vec<String>) {
-        let unit = FigureUnit::Seconds.for_people(values.iter().flatten().copied().fold(0.0, f64::max));
+        let unit = MetricUnit::Seconds.for_people(values.iter().flatten().copied().fold(0.0, f64::max));
         let text = |value: f64| match self {
             TeamMetric::Wait => unit.shown(value),
             TeamMetric::Preemptions => amount(value),

@@ -14,7 +14,7 @@ use crate::lab::{exit_ui, steps_ui};
 use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
-use crate::panel_layout::{Form, PanelLayout};
+use crate::panel_layout::{LayoutKind, PanelLayout};
 use crate::policy::cluster_menu;
 use crate::speed::speed_ui;
 use crate::ui_colours::UiColours;
@@ -50,18 +50,19 @@ pub(crate) fn action_bar_ui(
     around: Surroundings,
     out: &mut Outbox,
 ) -> BarOutput {
-    let (bar, is_desktop) = (ui.max_rect(), layout.form == Form::Desktop);
+    let (bar, is_desktop) = (ui.max_rect(), layout.kind == LayoutKind::Desktop);
     let margin = if is_desktop { 24.0 } else { 12.0 };
     let inner = bar.shrink2(vec2(margin, 0.0));
-    let height = match layout.form {
-        Form::Compact if layout.stacked_actions.is_none() => 36.0,
-        Form::Phone => 44.0,
+    let height = match layout.kind {
+        LayoutKind::Compact if layout.stacked_actions.is_none() => 36.0,
+        LayoutKind::Phone => 44.0,
         _ => 40.0,
     };
     let middle = if layout.stacked_actions.is_some() { bar.bottom() - 25.0 } else { bar.center().y + 2.0 };
     let mut row = Rect::from_x_y_ranges(inner.x_range(), middle - height / 2.0..=middle + height / 2.0);
     let is_embed = around.controls == Controls::Minimal;
-    let has_speed = is_desktop || layout.form == Form::Phone && view.lab.is_none() && bar.width() >= 360.0;
+    let has_speed =
+        is_desktop || layout.kind == LayoutKind::Phone && view.lab.is_none() && bar.width() >= 360.0;
     // The places come first, so that Tab can reach the actions before the playback controls.
     let playback = take_left(&mut row, 2.0 * height + 70.0 + if has_speed { 66.0 } else { 0.0 });
     let end = take_right(

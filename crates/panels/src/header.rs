@@ -10,7 +10,7 @@ use crate::control::{Control, Look, menu, menu_item, paint_text, take_left};
 use crate::marks::{Icon, paint_logo};
 use crate::outbox::Outbox;
 use crate::page::PageView;
-use crate::panel_layout::{Form, MIDDLE};
+use crate::panel_layout::{LayoutKind, MIDDLE};
 use crate::scene_tools::{baseline_items, jump_items};
 use crate::speed::speed_ui;
 use crate::ui_colours::UiColours;
@@ -20,16 +20,16 @@ const LEARN: f32 = 58.0;
 const MENU: f32 = 44.0;
 
 /// Which of Learn and Details have buttons of their own, and how wide Details is.
-fn details_width(form: Form, page_width: f32) -> Option<f32> {
-    match form {
-        Form::Compact if page_width < MIDDLE => None,
-        Form::Desktop | Form::Tablet => Some(90.0),
-        Form::Phone | Form::Compact => Some(66.0),
+fn details_width(kind: LayoutKind, page_width: f32) -> Option<f32> {
+    match kind {
+        LayoutKind::Compact if page_width < MIDDLE => None,
+        LayoutKind::Desktop | LayoutKind::Tablet => Some(90.0),
+        LayoutKind::Phone | LayoutKind::Compact => Some(66.0),
     }
 }
 
-pub(crate) fn navigation_width(form: Form, page_width: f32) -> f32 {
-    details_width(form, page_width).map_or(MENU, |details| LEARN + details + MENU)
+pub(crate) fn navigation_width(kind: LayoutKind, page_width: f32) -> f32 {
+    details_width(kind, page_width).map_or(MENU, |details| LEARN + details + MENU)
 }
 
 /// Paints the logo and `name` into `rect`.
@@ -50,9 +50,9 @@ pub(crate) fn paint_brand(ui: &Ui, rect: Rect, name: &str) {
     );
 }
 
-pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, form: Form, out: &mut Outbox) {
+pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, kind: LayoutKind, out: &mut Outbox) {
     let mut row = ui.max_rect();
-    let details_width = details_width(form, ui.ctx().content_rect().width());
+    let details_width = details_width(kind, ui.ctx().content_rect().width());
     if let Some(width) = details_width {
         let about = "Short guided labs, and incidents to diagnose";
         Control::new("Learn", Look::Plain).sends(
@@ -84,7 +84,7 @@ pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, form: Form, out: &mut 
         items.extend(file_items(ui, out));
         ui.separator();
         items.extend(preference_items(ui, view, out));
-        if form != Form::Desktop {
+        if kind != LayoutKind::Desktop {
             ui.separator();
             items.extend(run_items(ui, view, out));
         }

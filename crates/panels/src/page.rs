@@ -37,7 +37,7 @@ use crate::lab::{diagram_ui, has_many_buttons, has_worksheet, verdict_ui, worksh
 use crate::menu::menu_ui;
 use crate::metrics::metrics_ui;
 use crate::outbox::Outbox;
-use crate::panel_layout::{Contents, DETAILS_WIDTH, Form, PanelLayout, places};
+use crate::panel_layout::{Contents, DETAILS_WIDTH, LayoutKind, PanelLayout, places};
 use crate::policy::cluster_menu;
 use crate::scene_tools::scene_tools_ui;
 use crate::tab::TabView;
@@ -132,7 +132,8 @@ impl PageUi {
         out: &mut Outbox,
     ) -> Drawn {
         let (colors, controls) = (UiColours::of_context(ctx), stage.around.controls);
-        let (lab, has_strip) = (view.lab.as_ref(), Form::of(ctx.content_rect(), controls) == Form::Desktop);
+        let (lab, has_strip) =
+            (view.lab.as_ref(), LayoutKind::of(ctx.content_rect(), controls) == LayoutKind::Desktop);
         let worksheet = lab.filter(|lab| has_worksheet(lab, has_strip));
         let has_slider = matches!(view.diagram, Some(DiagramView::Slider(_)));
         let contents = Contents {
@@ -196,12 +197,12 @@ impl PageUi {
             .map(|place| bar_area(ctx, view, place, (&layout, stage.around), out))
             .unwrap_or_default();
         if let Some(header) = layout.header {
-            let place = navigation_rect(header, layout.form);
-            area(ctx, "navigation", place, Frame::NONE, |ui| navigation_ui(ui, view, layout.form, out));
+            let place = navigation_rect(header, layout.kind);
+            area(ctx, "navigation", place, Frame::NONE, |ui| navigation_ui(ui, view, layout.kind, out));
             ctx.set_sublayer(layer("caption"), layer("navigation"));
         }
         let mut metrics = layout.metrics;
-        let has_tools = view.tab.is_some() && layout.form == Form::Desktop && view.lab.is_none();
+        let has_tools = view.tab.is_some() && layout.kind == LayoutKind::Desktop && view.lab.is_none();
         // The cards explain the scene, so they go when it does.
         let no_cards = Cards::default();
         let shown_cards = if contents.diagram || contents.quiz { &no_cards } else { &view.cards };
@@ -220,7 +221,7 @@ impl PageUi {
         if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
             panel(ctx, "details", place, Margin::ZERO, |ui| {
                 editor = details_ui(ui, view, tab, controls, out);
-                if layout.form == Form::Desktop {
+                if layout.kind == LayoutKind::Desktop {
                     self.resize_ui(ui, place);
                 }
             });
@@ -327,17 +328,17 @@ fn bar_area(
     let mut bar = BarOutput::default();
     panel(ctx, "actions", place, Margin::ZERO, |ui| bar = action_bar_ui(ui, view, layout, around, out));
     let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
-    timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.form == Form::Desktop, out);
+    timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.kind == LayoutKind::Desktop, out);
     bar
 }
 
-fn navigation_rect(header: Rect, form: Form) -> Rect {
-    let (margin, height) = match form {
-        Form::Desktop => (14.0, 34.0),
-        Form::Compact => (4.0, 32.0),
-        Form::Tablet | Form::Phone => (4.0, 44.0),
+fn navigation_rect(header: Rect, kind: LayoutKind) -> Rect {
+    let (margin, height) = match kind {
+        LayoutKind::Desktop => (14.0, 34.0),
+        LayoutKind::Compact => (4.0, 32.0),
+        LayoutKind::Tablet | LayoutKind::Phone => (4.0, 44.0),
     };
-    let width = navigation_width(form, header.width());
+    let width = navigation_width(kind, header.width());
     Rect::from_center_size(
         pos2(header.right() - margin - width / 2.0, header.center().y),
         vec2(width, height),
@@ -346,32 +347,32 @@ fn navigation_rect(header: Rect, form: Form) -> Rect {
 
 /// A low page has no room for the logo. On a phone or a tablet, a lab's title takes the place of the name.
 fn brand_ui(ui: &Ui, view: &PageView, layout: &PanelLayout) {
-    let Some(header) = layout.header.filter(|_| layout.form != Form::Compact) else { return };
-    let is_desktop = layout.form == Form::Desktop;
+    let Some(header) = layout.header.filter(|_| layout.kind != LayoutKind::Compact) else { return };
+    let is_desktop = layout.kind == LayoutKind::Desktop;
     let room = header
         .with_min_x(if is_desktop { 24.0 } else { 16.0 })
-        .with_max_x(navigation_rect(header, layout.form).left());
+        .with_max_x(navigation_rect(header, layout.kind).left());
     let lab = view.lab.as_ref().filter(|_| !is_desktop);
     paint_brand(ui, room, lab.map_or("Switchyard", |lab| &lab.title));
 }
 
 fn caption_room(band: Rect, layout: &PanelLayout) -> CaptionRoom {
     let is_stacked = layout.stacked_actions.is_some() || band.width() < 600.0;
-    let (top, largest_title, button_height) = match layout.form {
-        Form::Desktop => (13.0, 26.0, 30.0),
-        Form::Tablet => (0.0, 26.0, 32.0),
-        Form::Phone => (0.0, 22.0, if band.height() > 130.0 { 44.0 } else { 36.0 }),
-        Form::Compact => (8.0, 20.0, 30.0),
+    let (top, largest_title, button_height) = match layout.kind {
+        LayoutKind::Desktop => (13.0, 26.0, 30.0),
+        LayoutKind::Tablet => (0.0, 26.0, 32.0),
+        LayoutKind::Phone => (0.0, 22.0, if band.height() > 130.0 { 44.0 } else { 36.0 }),
+        LayoutKind::Compact => (8.0, 20.0, 30.0),
     };
     let rect = Rect::from_min_max(band.min + vec2(16.0, top), band.max - vec2(16.0, 3.0));
     let shared = layout.header.filter(|header| header.bottom() > band.top());
-    let navigation = shared.map(|header| navigation_rect(header, layout.form));
-    let left = if layout.form == Form::Desktop { 150.0 } else { rect.left() };
+    let navigation = shared.map(|header| navigation_rect(header, layout.kind));
+    let left = if layout.kind == LayoutKind::Desktop { 150.0 } else { rect.left() };
     CaptionRoom {
         rect,
         title: Rangef::new(left, navigation.map_or(rect.right(), |navigation| navigation.left() - 4.0)),
         body_top: navigation.map_or(0.0, |navigation| {
-            navigation.bottom() + if layout.form == Form::Desktop { 7.0 } else { 1.0 }
+            navigation.bottom() + if layout.kind == LayoutKind::Desktop { 7.0 } else { 1.0 }
         }),
         largest_title,
         button_height,

@@ -31,7 +31,7 @@ const LEAST_DIAGRAM_HEIGHT: f32 = 150.0;
 
 /// The kinds of layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Form {
+pub(crate) enum LayoutKind {
     Desktop,
     Tablet,
     Phone,
@@ -39,13 +39,13 @@ pub(crate) enum Form {
     Compact,
 }
 
-impl Form {
+impl LayoutKind {
     pub(crate) fn of(page: Rect, controls: Controls) -> Self {
         match page.width() {
-            _ if controls != Controls::Full || page.height() < LOW => Form::Compact,
-            width if width < MIDDLE => Form::Phone,
-            width if width < WIDE => Form::Tablet,
-            _ => Form::Desktop,
+            _ if controls != Controls::Full || page.height() < LOW => LayoutKind::Compact,
+            width if width < MIDDLE => LayoutKind::Phone,
+            width if width < WIDE => LayoutKind::Tablet,
+            _ => LayoutKind::Desktop,
         }
     }
 }
@@ -78,7 +78,7 @@ pub(crate) struct Contents {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct PanelLayout {
-    pub form: Form,
+    pub kind: LayoutKind,
     /// The logo, Learn, Details and the menu. Where the caption shares this row, the title stays between them.
     pub header: Option<Rect>,
     pub caption: Option<Rect>,
@@ -95,45 +95,47 @@ pub(crate) struct PanelLayout {
 }
 
 pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
-    let form = Form::of(page, contents.controls);
+    let kind = LayoutKind::of(page, contents.controls);
     let (is_narrow, is_tall) = (page.width() < ONE_ROW, page.height() >= TALL);
     // A phone has little room for a worksheet and Details together, so the bands give up what they can.
     let is_crowded = contents.details && contents.worksheet.is_some();
     let mut rest = page;
-    let header = (contents.controls == Controls::Full).then(|| match form {
-        Form::Desktop => page.with_max_y(page.top() + 60.0),
-        Form::Compact => page.with_max_y(page.top() + 44.0),
-        Form::Tablet | Form::Phone => take_top(&mut rest, 48.0),
+    let header = (contents.controls == Controls::Full).then(|| match kind {
+        LayoutKind::Desktop => page.with_max_y(page.top() + 60.0),
+        LayoutKind::Compact => page.with_max_y(page.top() + 44.0),
+        LayoutKind::Tablet | LayoutKind::Phone => take_top(&mut rest, 48.0),
     });
     let caption = contents.caption.then(|| {
-        let height = match form {
-            Form::Desktop => 96.0,
-            Form::Tablet => 84.0,
-            Form::Phone if is_tall && !is_crowded => 148.0,
-            Form::Phone => 124.0,
-            Form::Compact if is_narrow && contents.controls == Controls::None => 84.0,
-            Form::Compact if is_narrow && page.height() >= LOW => 140.0,
-            Form::Compact if is_narrow => 116.0,
-            Form::Compact => 78.0,
+        let height = match kind {
+            LayoutKind::Desktop => 96.0,
+            LayoutKind::Tablet => 84.0,
+            LayoutKind::Phone if is_tall && !is_crowded => 148.0,
+            LayoutKind::Phone => 124.0,
+            LayoutKind::Compact if is_narrow && contents.controls == Controls::None => 84.0,
+            LayoutKind::Compact if is_narrow && page.height() >= LOW => 140.0,
+            LayoutKind::Compact if is_narrow => 116.0,
+            LayoutKind::Compact => 78.0,
         };
         take_top(&mut rest, height)
     });
-    let stacked_actions = match form {
-        Form::Phone if is_crowded && !contents.many_buttons => Some(44.0),
-        Form::Phone if is_tall || contents.lab => Some(96.0),
-        Form::Compact if is_narrow && contents.lab || contents.many_buttons && page.width() < MIDDLE => {
+    let stacked_actions = match kind {
+        LayoutKind::Phone if is_crowded && !contents.many_buttons => Some(44.0),
+        LayoutKind::Phone if is_tall || contents.lab => Some(96.0),
+        LayoutKind::Compact
+            if is_narrow && contents.lab || contents.many_buttons && page.width() < MIDDLE =>
+        {
             Some(84.0)
         }
-        Form::Phone => Some(44.0),
-        Form::Compact if is_narrow => Some(40.0),
+        LayoutKind::Phone => Some(44.0),
+        LayoutKind::Compact if is_narrow => Some(40.0),
         _ => None,
     };
     let bar = (contents.controls != Controls::None).then(|| {
-        let one_row = if form == Form::Compact { 54.0 } else { 72.0 };
+        let one_row = if kind == LayoutKind::Compact { 54.0 } else { 72.0 };
         take_bottom(&mut rest, stacked_actions.map_or(one_row, |actions| actions + 58.0))
     });
     let mut layout = PanelLayout {
-        form,
+        kind,
         header,
         caption,
         metrics: None,
@@ -145,27 +147,27 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         stacked_actions,
         free: rest,
     };
-    let is_beside =
-        form == Form::Desktop || form == Form::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
+    let is_beside = kind == LayoutKind::Desktop
+        || kind == LayoutKind::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
     if contents.quiz && !contents.details {
         layout.worksheet = Some(layout.free);
         return layout;
     }
     if contents.details || contents.worksheet.is_some() {
         place_panels(&mut layout, contents, is_beside);
-    } else if contents.diagram && !contents.wide_diagram && form == Form::Desktop {
+    } else if contents.diagram && !contents.wide_diagram && kind == LayoutKind::Desktop {
         // As wide as a worksheet, so that the diagram doesn't move from step to step.
         layout.metrics = Some(take_right(&mut layout.free, WORKSHEET_WIDTH));
     } else if contents.controls != Controls::None && !contents.diagram && !contents.focused {
         let free = &mut layout.free;
-        layout.metrics = Some(match form {
-            Form::Desktop => take_right(free, METRICS_WIDTH),
-            Form::Compact if is_beside && page.width() < MIDDLE => take_right(free, 170.0),
-            Form::Compact if is_beside && page.width() < WIDE => take_right(free, 200.0),
-            Form::Compact if is_beside => take_right(free, METRICS_WIDTH),
-            Form::Tablet => take_bottom(free, 112.0),
-            Form::Phone if is_tall => take_bottom(free, 104.0),
-            Form::Phone | Form::Compact => take_bottom(free, 46.0),
+        layout.metrics = Some(match kind {
+            LayoutKind::Desktop => take_right(free, METRICS_WIDTH),
+            LayoutKind::Compact if is_beside && page.width() < MIDDLE => take_right(free, 170.0),
+            LayoutKind::Compact if is_beside && page.width() < WIDE => take_right(free, 200.0),
+            LayoutKind::Compact if is_beside => take_right(free, METRICS_WIDTH),
+            LayoutKind::Tablet => take_bottom(free, 112.0),
+            LayoutKind::Phone if is_tall => take_bottom(free, 104.0),
+            LayoutKind::Phone | LayoutKind::Compact => take_bottom(free, 46.0),
         });
     }
     layout.verdict = contents.verdict.then(|| take_bottom(&mut layout.free, VERDICT_HEIGHT));
@@ -174,7 +176,7 @@ pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
         let column = layout.metrics.as_mut().or(layout.worksheet.as_mut());
         // The scene moves to the top of the right column, unless the worksheet needs that room.
         if let Some(column) =
-            column.filter(|_| form == Form::Desktop && !contents.details && !contents.wide_diagram)
+            column.filter(|_| kind == LayoutKind::Desktop && !contents.details && !contents.wide_diagram)
             && column.height() - SMALL_SCENE_HEIGHT >= contents.worksheet.unwrap_or(0.0)
         {
             layout.free = take_top(column, SMALL_SCENE_HEIGHT);
@@ -189,7 +191,7 @@ fn place_panels(layout: &mut PanelLayout, contents: Contents, is_beside: bool) {
     let worksheet = contents.worksheet.unwrap_or(0.0);
     let mut panel = match (is_beside, contents.details) {
         (true, true) => {
-            let most = free.width() * if layout.form == Form::Desktop { 0.7 } else { 0.54 };
+            let most = free.width() * if layout.kind == LayoutKind::Desktop { 0.7 } else { 0.54 };
             take_right(free, contents.details_width.max(LEAST_DETAILS_WIDTH).min(most).round())
         }
         (true, false) => take_right(free, WORKSHEET_WIDTH.min(free.width() * 0.45).round()),
@@ -276,7 +278,7 @@ mod tests {
             worksheet in proptest::option::of(20.0f32..900.0), details_width in 0.0f32..5_000.0,
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
-            let verdict = verdict && Form::of(page(width, height), controls) == Form::Desktop;
+            let verdict = verdict && LayoutKind::of(page(width, height), controls) == LayoutKind::Desktop;
             let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, diagram, wide_diagram, verdict, quiz: false, focused, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.verdict, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free), layout.diagram.filter(|diagram| *diagram != layout.free)];

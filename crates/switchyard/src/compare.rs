@@ -94,7 +94,7 @@ fn replicates(options: &mut Options, input: &InputArgs) -> Result<ReplicateArgs,
 fn summary(comparison: &comparison::Comparison<'_>) -> Table {
     let mut rows: Vec<(&str, &str, &Row)> = Vec::new();
     for compared in comparison.shown() {
-        let metric = compared.figure.metric().map_or(&*compared.figure.key, |metric| metric.id());
+        let metric = compared.quantity.metric().map_or(&*compared.quantity.key, |metric| metric.id());
         rows.extend(comparison.names().zip(&compared.rows).map(|(policy, row)| (metric, policy, row)));
     }
     let interval = |row: &Row| row.paired.and_then(|paired| paired.interval);

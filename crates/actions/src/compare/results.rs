@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_engine::comparison::{Compared, Comparison, NOTHING, Row};
-use switchyard_engine::figure::FigureUnit;
-use switchyard_engine::metric::{Metric, ReleasedKey};
+use switchyard_engine::metric::{Metric, MetricUnit, ReleasedKey};
 use switchyard_engine::recorded;
 use switchyard_engine::recorded::Check;
 use switchyard_engine::teams::{Headings, TeamTable};
@@ -88,9 +87,11 @@ impl Results {
         let titles = &work.titles;
         let mut tables: Vec<Table> = match work.trials.len() {
             1 => vec![overview(comparison, titles)],
-            _ => {
-                comparison.shown().into_iter().map(|compared| figure(comparison, titles, compared)).collect()
-            }
+            _ => comparison
+                .shown()
+                .into_iter()
+                .map(|compared| quantity(comparison, titles, compared))
+                .collect(),
         };
         let teams = TeamTable::of_comparison(comparison, titles, Headings::Current);
         let wait = comparison.wait_metric();
@@ -243,21 +244,21 @@ fn row(name: &str, mut cells: Vec<String>) -> Vec<String> {
 }
 
 /// A block of `switchyard compare`.
-fn figure(
+fn quantity(
     comparison: &Comparison<'_>,
     titles: &[String],
-    Compared { figure, unit, rows }: &Compared,
+    Compared { quantity, unit, rows }: &Compared,
 ) -> Table {
     let n = comparison.design.replicates.len();
     let heads = comparison.column_titles().iter().map(|&title| title.to_owned()).collect();
-    let mut lines = vec![row(&format!("{}{}", figure.title(), unit.head()), heads)];
+    let mut lines = vec![row(&format!("{}{}", quantity.title(), unit.head()), heads)];
     lines.extend(titles.iter().zip(rows).map(|(name, of)| row(name, of.cells(*unit, n > 1))));
     let better = |row: &Row| Some(row.verdict.filter(|one| *one != Verdict::Equal)? == Verdict::Better);
     Table {
-        title: capital(figure.title()),
+        title: capital(quantity.title()),
         about: format!(
             "{} {}",
-            figure.definition,
+            quantity.definition,
             sentences::reading(comparison, titles.first().map_or("", String::as_str))
         ),
         rows: lines,
@@ -269,10 +270,10 @@ fn figure(
 fn overview(comparison: &Comparison<'_>, titles: &[String]) -> Table {
     let mut rows = vec![row("metric", titles.to_vec())];
     let mut about = String::new();
-    for Compared { figure, unit, rows: values } in comparison.shown() {
+    for Compared { quantity, unit, rows: values } in comparison.shown() {
         let cells = values.iter().map(|value| unit.shown(value.sample.mean)).collect();
-        rows.push(row(&format!("{}{}", figure.title(), unit.head()), cells));
-        about += &format!("{}: {} ", capital(figure.title()), figure.definition);
+        rows.push(row(&format!("{}{}", quantity.title(), unit.head()), cells));
+        about += &format!("{}: {} ", capital(quantity.title()), quantity.definition);
     }
     for trial in comparison.trials.iter().flatten() {
         for metric in [ReleasedKey::MEDIAN_WAIT, ReleasedKey::MAX_WAIT].map(|key| key.metric(trial)) {
@@ -326,7 +327,7 @@ fn sizes(titles: &[String], wait: Metric, waits: &GroupWaits<JobSize>) -> Table 
 /// A header, then each group's number of jobs and its mean wait under each variant.
 fn wait_rows(titles: &[String], wait: Metric, groups: &[(String, &[Tally])]) -> Vec<Vec<String>> {
     let means = groups.iter().flat_map(|(_, tallies)| *tallies).filter_map(Tally::mean_wait_secs);
-    let unit = FigureUnit::Seconds.for_people(means.fold(0.0, f64::max));
+    let unit = MetricUnit::Seconds.for_people(means.fold(0.0, f64::max));
     let mean =
         |tally: &Tally| tally.mean_wait_secs().map_or_else(|| NOTHING.to_owned(), |secs| unit.shown(secs));
     let mut rows = vec![row(&format!("{}{}", wait.name(), unit.head()), row("jobs", titles.to_vec()))];

@@ -13,7 +13,7 @@ use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::options::metrics::FigureArgs;
+use crate::options::metrics::MetricArgs;
 use crate::options::settings::SettingArgs;
 use crate::show::progress::with_replay_bar;
 use crate::show::{self, pictures, replay_json, replay_table};
@@ -50,11 +50,11 @@ pub(crate) struct ReplayArgs {
     pub(crate) settings: SettingArgs,
 
     #[command(flatten)]
-    pub(crate) figures: FigureArgs,
+    pub(crate) metric_args: MetricArgs,
 }
 
 /// What is shown.
-pub(crate) struct Figures {
+pub(crate) struct ReplayResults {
     pub(crate) replayed: Replayed,
     pub(crate) trial: Trial,
     /// If they are asked for.
@@ -89,17 +89,17 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     } else {
         Exit::Ok
     };
-    let slowdown = args.figures.slowdown.rule(args.input.generate.as_ref());
-    let options = MetricsOptions { slowdown, horizon: args.figures.horizon.horizon(), size: None };
-    let metrics = args.figures.metrics.then(|| replayed.metrics(fleet, &workload.jobs, options));
+    let slowdown = args.metric_args.slowdown.rule(args.input.generate.as_ref());
+    let options = MetricsOptions { slowdown, horizon: args.metric_args.horizon.horizon(), size: None };
+    let metrics = args.metric_args.metrics.then(|| replayed.metrics(fleet, &workload.jobs, options));
     let teams = if has_teams([policy]) { replayed.teams(&workload.jobs) } else { Vec::new() };
     let trial = Trial { teams, ..replayed.trial(slowdown) }.priced(spec.price);
     notes::about_queues(&setting, &trial, &mut session);
-    let figures = Figures { trial, replayed, metrics, recorded };
+    let results = ReplayResults { trial, replayed, metrics, recorded };
     let page = if args.json {
-        replay_json::page(args, &setting, &figures)
+        replay_json::page(args, &setting, &results)
     } else {
-        show::recorded::around(&replay_table::page(args, &setting, &figures), figures.recorded.as_ref())
+        show::recorded::around(&replay_table::page(args, &setting, &results), results.recorded.as_ref())
     };
     show::result(&page)?;
     Ok(exit)

@@ -7,7 +7,7 @@ use switchyard_scheduler::metrics::Horizon;
 /// Which metrics are printed, and how they are defined.
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Metrics")]
-pub(crate) struct FigureArgs {
+pub(crate) struct MetricArgs {
     /// Print all metrics, with units and definitions
     #[arg(long)]
     pub(crate) metrics: bool,

@@ -51,7 +51,11 @@ fn rows<'a>(source: &'a str, name: &str, depth: usize, seen: &mut BTreeSet<&'a s
 #[test]
 fn json_keys() {
     let objects = [
-        ("replay", "Figures", &["show/replay_json.rs", "show/teams.rs", "../../experiment/src/trial.rs"][..]),
+        (
+            "replay",
+            "ReplayJson",
+            &["show/replay_json.rs", "show/teams.rs", "../../experiment/src/trial.rs"][..],
+        ),
         ("explain", "Told", &["show/explanation_json.rs"]),
         ("compare", "Page", &["show/compare_json.rs"]),
     ];

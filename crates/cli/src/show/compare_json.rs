@@ -42,10 +42,10 @@ struct Page<'a> {
     /// How p-values are computed.
     sign_test_rule: &'a str,
     /// The compared metrics.
-    figures: Vec<Figure<'a>>,
+    figures: Vec<Quantity<'a>>,
     /// Like `figures`, whose length scripts may rely on: fragmentation, and utilization if `figures` has effective
     /// utilization.
-    additional_figures: Vec<Figure<'a>>,
+    additional_figures: Vec<Quantity<'a>>,
     /// What the keys of `runs` mean, as in `replay`.
     definitions: BTreeMap<&'static str, Meaning>,
     /// Each policy on each workload.
@@ -75,7 +75,7 @@ struct Policy<'a> {
 }
 
 #[derive(Serialize)]
-struct Figure<'a> {
+struct Quantity<'a> {
     /// `mean_wait_s`, `p95_wait_s`, `mean_bounded_slowdown`, `utilisation` and `gpu_utilisation`; for pods and queues also
     /// `stranded_gang_gpu_h` and `lost_gpu_h`; then those of `--metrics`.
     key: &'a str,
@@ -162,8 +162,8 @@ pub(crate) fn object<'a>(
         policies: design.policies.iter().map(policy).collect(),
         interval_rule: INTERVAL_RULE,
         sign_test_rule: SIGN_TEST_RULE,
-        figures: figures.iter().chain(metrics).map(|compared| figure(comparison, compared)).collect(),
-        additional_figures: additional.iter().map(|compared| figure(comparison, compared)).collect(),
+        figures: figures.iter().chain(metrics).map(|compared| quantity(comparison, compared)).collect(),
+        additional_figures: additional.iter().map(|compared| quantity(comparison, compared)).collect(),
         definitions: Trial::meanings(&trials.iter().flatten().collect::<Vec<_>>()),
         runs: runs.collect(),
         recorded: recorded.map(Check::json),
@@ -187,9 +187,9 @@ fn policy(policy: &switchyard_scheduler::Policy) -> Policy<'_> {
     }
 }
 
-fn figure<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Figure<'a> {
-    let figure = &compared.figure;
-    let judged = figure.better.is_some();
+fn quantity<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Quantity<'a> {
+    let quantity = &compared.quantity;
+    let judged = quantity.better.is_some();
     let of = |(policy, row): (&'a str, &Row)| Of {
         policy,
         n: row.sample.n,
@@ -197,12 +197,12 @@ fn figure<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Figure<
         sd: row.sample.sd,
         difference: row.paired.as_ref().map(|paired| difference(paired, judged)),
     };
-    Figure {
-        key: &figure.key,
-        metric_id: figure.metric(),
-        unit: figure.unit.name(),
-        better: figure.better.map(Better::name),
-        definition: &figure.definition,
+    Quantity {
+        key: &quantity.key,
+        metric_id: quantity.metric(),
+        unit: quantity.unit.name(),
+        better: quantity.better.map(Better::name),
+        definition: &quantity.definition,
         policies: comparison.names().zip(&compared.rows).map(of).collect(),
     }
 }

@@ -1,15 +1,14 @@
 //! A comparison for people, in 80 columns where the names of the policies allow it.
 
 use switchyard_engine::comparison::{Compared, Comparison, NOTHING, Row};
-use switchyard_engine::figure::FigureUnit;
 use switchyard_engine::fleet::described;
-use switchyard_engine::metric::ReleasedKey;
+use switchyard_engine::metric::{MetricUnit, ReleasedKey};
 use switchyard_engine::teams::{Headings, TeamTable};
 use switchyard_format::aligned;
 
 use super::{WIDTH, column_width, teams, wrapped};
 
-/// How far rows are moved in below the name of their figure.
+/// How far rows are moved in below the name of their quantity.
 const INDENT: usize = 2;
 /// Marks a difference whose interval doesn't contain 0.
 const CLEAR: &str = "*";
@@ -39,7 +38,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         comparison
             .figures
             .iter()
-            .filter_map(|compared| compared.figure.metric())
+            .filter_map(|compared| compared.quantity.metric())
             .map(|metric| (ReleasedKey::of(metric), metric)),
     );
     format!("{unmodeled}{head}\n\n{figures}{clarified}\n\n{reading}{teams}{rest}{cautions}")
@@ -68,7 +67,7 @@ fn figures(comparison: &Comparison<'_>) -> String {
     };
     let mut lines = vec![line("", &mut titles.iter().copied())];
     for (compared, rows) in blocks().zip(&cells) {
-        lines.push(format!("{}{}", compared.figure.name, compared.unit.head()));
+        lines.push(format!("{}{}", compared.quantity.name, compared.unit.head()));
         for (name, row) in names().zip(rows) {
             let mut row = row.iter().map(String::as_str);
             let name = format!("{:INDENT$}{name}", "");
@@ -91,7 +90,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     let same = comparison.metrics.len() - shown.len();
     let mut rows: Vec<Vec<String>> = Vec::new();
     for compared in shown {
-        let name = format!("{}{}", compared.figure.name, compared.unit.head());
+        let name = format!("{}{}", compared.quantity.name, compared.unit.head());
         rows.push(
             [name].into_iter().chain(compared.rows.iter().map(|row| mean(compared.unit, row))).collect(),
         );
@@ -124,7 +123,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
 }
 
 /// With its mark, or room for it.
-fn mean(unit: FigureUnit, row: &Row) -> String {
+fn mean(unit: MetricUnit, row: &Row) -> String {
     if row.sample.n == 0 {
         return format!("{NOTHING} ");
     }

@@ -9,9 +9,9 @@ use switchyard_scheduler::metrics::{Definition, Metrics, Resource, Row, Unit};
 
 use super::wrapped;
 
-/// A figure as JSON.
+/// A metric as JSON.
 #[derive(Serialize)]
-pub(crate) struct Figure {
+pub(crate) struct DetailedMetric {
     value: Option<f64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     usd: Option<f64>,
@@ -27,8 +27,8 @@ fn rows(metrics: &Metrics, jobs: &[Job]) -> Vec<Row> {
 }
 
 /// By their names.
-pub(crate) fn figures(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> BTreeMap<String, Figure> {
-    let figure = |row: Row| {
+pub(crate) fn by_key(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> BTreeMap<String, DetailedMetric> {
+    let metric = |row: Row| {
         let definition = row.definition;
         let unit = match definition.unit {
             Unit::Share => "share",
@@ -38,10 +38,16 @@ pub(crate) fn figures(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> BTreeMa
         let formula = trial.formula(definition);
         (
             row.key(),
-            Figure { value: row.value, usd: cost(&row, trial), unit, formula, source: definition.source },
+            DetailedMetric {
+                value: row.value,
+                usd: cost(&row, trial),
+                unit,
+                formula,
+                source: definition.source,
+            },
         )
     };
-    rows(metrics, jobs).into_iter().map(figure).collect()
+    rows(metrics, jobs).into_iter().map(metric).collect()
 }
 
 /// A table of them, with the meaning above each kind.
@@ -68,7 +74,7 @@ pub(crate) fn page(metrics: &Metrics, trial: &Trial, jobs: &[Job]) -> String {
     format!("{horizon}\n{slowdown}{blocks}")
 }
 
-/// What a figure in GPU-hours costs, if there is a price.
+/// What a metric in GPU-hours costs, if there is a price.
 fn cost(row: &Row, trial: &Trial) -> Option<f64> {
     let is_gpu_hours = row.definition.unit == Unit::ResourceHours && row.of == Resource::Gpus.name();
     Some(trial.price?.cost(row.value.filter(|_| is_gpu_hours)?))

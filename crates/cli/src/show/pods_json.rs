@@ -7,7 +7,7 @@ use crate::commands::pods::{OrderArg, PodsArgs, Setting};
 
 /// GPUs in thousandths, shares in per cent.
 #[derive(Serialize)]
-struct Figures<'a> {
+struct PodsJson<'a> {
     workload: &'a str,
     policy: &'a str,
     seed: u64,
@@ -62,7 +62,7 @@ const FRAGMENTED_RULE: &str = "sum over nodes of F(n): free GPU that a typical p
 
 pub(crate) fn page(args: &PodsArgs, setting: &Setting, run: &PodRun) -> String {
     let end = &run.end;
-    let figures = Figures {
+    let figures = PodsJson {
         workload: &setting.workload,
         policy: run.policy.name(),
         seed: args.seed,

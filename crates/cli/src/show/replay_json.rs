@@ -1,4 +1,4 @@
-//! The figures of a replay as one JSON object.
+//! The results of a replay as one JSON object.
 
 use std::collections::BTreeMap;
 
@@ -12,12 +12,12 @@ use switchyard_model::JobId;
 use switchyard_scheduler::{P95_RULE, Reason};
 use switchyard_settings::Unused;
 
-use super::metrics::{self, Figure};
-use crate::commands::replay::{Figures as Computed, ReplayArgs};
+use super::metrics::{self, DetailedMetric};
+use crate::commands::replay::{ReplayArgs, ReplayResults};
 
 /// Times are in seconds; `utilisation` is a fraction, 0 to 1.
 #[derive(Serialize)]
-struct Figures<'a> {
+struct ReplayJson<'a> {
     /// The workload's name.
     workload: &'a str,
     /// The policy's name.
@@ -72,7 +72,7 @@ struct Figures<'a> {
     metrics_horizon: Option<&'a str>,
     /// With `--metrics`, each one's `value`, `unit`, `formula` and `source`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    metrics: Option<BTreeMap<String, Figure>>,
+    metrics: Option<BTreeMap<String, DetailedMetric>>,
     /// Settings that had no effect, if any.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     unused_settings: &'a [Unused],
@@ -102,11 +102,11 @@ impl NeverStarted {
     }
 }
 
-pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) -> String {
+pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &ReplayResults) -> String {
     let Setting { workload, fleet, policy, .. } = setting;
     let (all, options, metrics) =
         (fleet.capacity(), computed.trial.summary.options, computed.metrics.as_ref());
-    let figures = Figures {
+    let results = ReplayJson {
         workload: &workload.name,
         policy: &policy.name,
         order: policy.order.name(),
@@ -134,8 +134,8 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         ),
         inference: computed.replayed.serving.as_ref().map(services::details),
         metrics_horizon: metrics.map(|metrics| metrics.options.horizon.definition()),
-        metrics: metrics.map(|metrics| metrics::figures(metrics, &computed.trial, &workload.jobs)),
+        metrics: metrics.map(|metrics| metrics::by_key(metrics, &computed.trial, &workload.jobs)),
         unused_settings: &setting.unused,
     };
-    super::json(&figures)
+    super::json(&results)
 }

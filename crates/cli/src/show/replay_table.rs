@@ -1,4 +1,4 @@
-//! The figures of a replay for people.
+//! The results of a replay for people.
 
 use switchyard_engine::fleet::described;
 use switchyard_engine::metric::{Metric, ReleasedKey};
@@ -7,11 +7,11 @@ use switchyard_engine::teams::{Headings, TeamTable};
 use switchyard_model::{JobId, SimDuration};
 
 use super::{goodput, ledger, metrics, services, teams};
-use crate::commands::replay::{Figures, ReplayArgs};
+use crate::commands::replay::{ReplayArgs, ReplayResults};
 
-pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> String {
+pub(crate) fn page(args: &ReplayArgs, setting: &Setting, results: &ReplayResults) -> String {
     let Setting { workload, fleet, policy, .. } = setting;
-    let (summary, price) = (&figures.trial.summary, figures.trial.price);
+    let (summary, price) = (&results.trial.summary, results.trial.price);
     let (slowdown, utilisation) = (summary.options.slowdown, summary.options.utilisation);
     let mut rows = vec![
         ("workload", workload.name.to_string()),
@@ -23,8 +23,8 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
         ("time limits", setting.limits.to_string()),
         ("overrun", args.input.overrun.name().to_owned()),
         ("jobs", summary.jobs.to_string()),
-        ("never started", never_started(figures)),
-        ledger::timed_out(&figures.replayed.ledger, fleet, price),
+        ("never started", never_started(results)),
+        ledger::timed_out(&results.replayed.ledger, fleet, price),
         ("backfilled", summary.backfilled.to_string()),
         ("mean wait", length(summary.mean_wait_secs)),
         ("median wait", length(summary.median_wait_secs)),
@@ -34,13 +34,13 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
         ("utilisation", format!("{:.2} % ({})", summary.utilisation * 100.0, utilisation.definition())),
         ("makespan", length(summary.makespan_secs)),
     ];
-    if let Some(share) = figures.trial.gpu_utilisation {
+    if let Some(share) = results.trial.gpu_utilisation {
         rows.insert(rows.len() - 1, ("GPU utilisation", format!("{:.2} %", share * 100.0)));
     }
-    let released = ReleasedKey::SUMMARY.map(|key| (key, key.metric(&figures.trial)));
+    let released = ReleasedKey::SUMMARY.map(|key| (key, key.metric(&results.trial)));
     for metric in [Metric::CpuUtilization, Metric::GpuUtilization, Metric::Fragmentation] {
         if let Some(share) =
-            metric.of(&figures.trial).filter(|_| released.iter().all(|(_, shown)| *shown != metric))
+            metric.of(&results.trial).filter(|_| released.iter().all(|(_, shown)| *shown != metric))
         {
             let note = if metric == Metric::Fragmentation {
                 "free GPUs on partly used nodes"
@@ -53,31 +53,31 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
     if summary.preemptions > 0 {
         rows.push(("preemptions", summary.preemptions.to_string()));
     }
-    rows.extend(ledger::rows(&figures.replayed.ledger, fleet, price));
-    let has_value = |(_, metric): &(ReleasedKey, Metric)| metric.of(&figures.trial).is_some();
+    rows.extend(ledger::rows(&results.replayed.ledger, fleet, price));
+    let has_value = |(_, metric): &(ReleasedKey, Metric)| metric.of(&results.trial).is_some();
     let mut table = super::table(&rows) + &super::clarifications(released.into_iter().filter(has_value));
-    if let Some(unmodeled) = figures.trial.queue_notes.not_modeled() {
+    if let Some(unmodeled) = results.trial.queue_notes.not_modeled() {
         table = format!("{}\n\n{table}", super::wrapped(&unmodeled));
     }
-    if let Some(by_team) = TeamTable::of_policy(&[&figures.trial.teams], Headings::Released, price) {
+    if let Some(by_team) = TeamTable::of_policy(&[&results.trial.teams], Headings::Released, price) {
         table += &format!("\n\n{}", teams::table(&by_team));
     }
-    if let (Some(conditions), Some(results)) = (&setting.conditions, &figures.replayed.goodput) {
+    if let (Some(conditions), Some(measured)) = (&setting.conditions, &results.replayed.goodput) {
         table +=
-            &format!("\n\n{}", goodput::page(conditions, results, figures.replayed.stopped, fleet, price));
+            &format!("\n\n{}", goodput::page(conditions, measured, results.replayed.stopped, fleet, price));
     }
-    if let Some(serving) = &figures.replayed.serving {
+    if let Some(serving) = &results.replayed.serving {
         table += &format!("\n\n{}", services::page(serving, price));
     }
-    match &figures.metrics {
-        Some(all) => format!("{table}\n\n{}", metrics::page(all, &figures.trial, &workload.jobs)),
+    match &results.metrics {
+        Some(all) => format!("{table}\n\n{}", metrics::page(all, &results.trial, &workload.jobs)),
         None => table,
     }
 }
 
 /// How many, and which.
-fn never_started(figures: &Figures) -> String {
-    let jobs: Vec<JobId> = figures.replayed.run.never_started.iter().map(|(job, _)| *job).collect();
+fn never_started(results: &ReplayResults) -> String {
+    let jobs: Vec<JobId> = results.replayed.run.never_started.iter().map(|(job, _)| *job).collect();
     if jobs.is_empty() { "0".to_owned() } else { format!("{}: {}", jobs.len(), super::jobs(&jobs)) }
 }
 

@@ -16,7 +16,7 @@ use super::{goodput, ledger, services};
 
 /// Times are in seconds.
 #[derive(Serialize)]
-struct Figures<'a> {
+struct RunResults<'a> {
     scenario: &'a str,
     version: &'static str,
     seed: u64,
@@ -63,9 +63,9 @@ struct Figures<'a> {
     unused_settings: Vec<Unused>,
 }
 
-fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
+fn figures<'a>(scenario: &'a Scenario, world: &World) -> RunResults<'a> {
     let (all, counts) = (world.fleet().capacity(), world.counts());
-    Figures {
+    RunResults {
         scenario: &scenario.name,
         version: switchyard_engine::VERSION,
         seed: scenario.seed,
@@ -139,7 +139,7 @@ pub(crate) fn json(
     baseline: Option<&BaselineView>,
     unused: &[Unused],
 ) -> String {
-    super::json(&Figures {
+    super::json(&RunResults {
         baseline: baseline.map(BaselineView::json),
         unused_settings: unused.to_vec(),
         ..figures(scenario, world)

@@ -7,13 +7,13 @@ mod registry;
 mod released;
 #[cfg(test)]
 mod tests;
+mod unit;
 
 pub use registry::Metric;
 pub use released::ReleasedKey;
 use serde::Serialize;
 use switchyard_format::{amount, capital, rounded};
-
-use crate::figure::FigureUnit;
+pub use unit::MetricUnit;
 
 /// What a key of a JSON result means.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -63,15 +63,15 @@ impl Metric {
     /// A value with its unit, as precise as a sentence needs it.
     pub fn text(self, value: f64) -> String {
         match self.unit() {
-            FigureUnit::Seconds => rounded(value),
+            MetricUnit::Seconds => rounded(value),
             // Checkpoint intervals are chosen by differences of less than one point.
-            FigureUnit::Share if self == Metric::TrainingEfficiency => format!("{:.1}%", value * 100.0),
-            FigureUnit::Share if self == Metric::Served => served(value),
-            FigureUnit::Share if self == Metric::Down && value > 0.0 && value < 0.0005 => {
+            MetricUnit::Share if self == Metric::TrainingEfficiency => format!("{:.1}%", value * 100.0),
+            MetricUnit::Share if self == Metric::Served => served(value),
+            MetricUnit::Share if self == Metric::Down && value > 0.0 && value < 0.0005 => {
                 "less than 0.1%".to_owned()
             }
-            FigureUnit::Share if self == Metric::Down => format!("{}%", amount(value * 100.0)),
-            FigureUnit::Share => format!("{:.0}%", value * 100.0),
+            MetricUnit::Share if self == Metric::Down => format!("{}%", amount(value * 100.0)),
+            MetricUnit::Share => format!("{:.0}%", value * 100.0),
             _ => amount(value),
         }
     }

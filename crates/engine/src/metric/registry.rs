@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use switchyard_scheduler::metrics::Better::{self, Higher, Lower};
 
-use crate::figure::FigureUnit::{self, Counted, Ratio, Seconds, Share};
+use crate::metric::MetricUnit::{self, Counted, Ratio, Seconds, Share};
 use crate::trial::Trial;
 
 macro_rules! metrics {
@@ -28,7 +28,7 @@ macro_rules! metrics {
                 match self { $(Metric::$variant => $name,)* }
             }
 
-            pub const fn unit(self) -> FigureUnit {
+            pub const fn unit(self) -> MetricUnit {
                 match self { $(Metric::$variant => $unit,)* }
             }
 

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde::de::value::{Error, StrDeserializer};
 use switchyard_sim::{World, scenario_syntax};
 
-use super::figure::{Facts, Figure, Unit};
+use super::variable::{Facts, Unit, Variable};
 
 /// About what fits in a caption: a headline and a supporting line.
 const MOST_WORDS: usize = 50;
@@ -19,7 +19,7 @@ pub struct Condition(Vec<Vec<Comparison>>);
 
 #[derive(Clone, Debug, PartialEq)]
 struct Comparison {
-    figure: Figure,
+    variable: Variable,
     allowed: &'static [Ordering],
     value: u64,
 }
@@ -32,7 +32,7 @@ impl Condition {
 
     pub(super) fn holds(&self, facts: Facts<'_>) -> bool {
         let holds = |one: &Comparison| {
-            one.figure.value(facts).is_some_and(|value| one.allowed.contains(&value.cmp(&one.value)))
+            one.variable.value(facts).is_some_and(|value| one.allowed.contains(&value.cmp(&one.value)))
         };
         self.0.iter().any(|all| all.iter().all(holds))
     }
@@ -59,11 +59,11 @@ fn comparison(text: &str) -> Result<Comparison, String> {
         (">", &[Greater]),
     ];
     let split = SIGNS.iter().find_map(|(sign, allowed)| Some((text.split_once(sign)?, *allowed)));
-    let ((figure, value), allowed) = split
+    let ((variable, value), allowed) = split
         .ok_or_else(|| format!("\"{text}\" is not a comparison; expected something like \"waiting == 0\""))?;
-    let (figure, value) = (Figure::parse(figure)?, value.trim());
+    let (variable, value) = (Variable::parse(variable)?, value.trim());
     let word = StrDeserializer::<Error>::new(value);
-    let (number, example) = match figure.unit {
+    let (number, example) = match variable.unit {
         Unit::Count => (value.parse().ok(), "3"),
         Unit::Replica => (scenario_syntax::replica::deserialize(word).ok().map(|id| id.0.into()), "B"),
         Unit::Duration | Unit::Step | Unit::Moment => (
@@ -74,15 +74,15 @@ fn comparison(text: &str) -> Result<Comparison, String> {
     let value = number.ok_or_else(|| {
         format!("invalid value \"{value}\" in \"{text}\"; expected something like {example}")
     })?;
-    Ok(Comparison { figure, allowed, value })
+    Ok(Comparison { variable, allowed, value })
 }
 
 /// Words with figures of the run in them: `{waiting} jobs wait.`
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(try_from = "String")]
 pub struct Text {
-    /// Each figure with the words before it.
-    parts: Vec<(String, Figure)>,
+    /// Each variable with the words before it.
+    parts: Vec<(String, Variable)>,
     end: String,
 }
 
@@ -98,9 +98,10 @@ impl Text {
 
     pub(super) fn fill(&self, facts: Facts<'_>) -> String {
         let mut text = String::new();
-        for (before, figure) in &self.parts {
+        for (before, variable) in &self.parts {
             text += before;
-            text += &figure.value(facts).map_or_else(|| "none".to_owned(), |value| figure.unit.words(value));
+            text +=
+                &variable.value(facts).map_or_else(|| "none".to_owned(), |value| variable.unit.words(value));
         }
         text + &self.end
     }
@@ -113,8 +114,8 @@ impl TryFrom<String> for Text {
         check_length(&text)?;
         let (mut parts, mut rest, mut plain) = (Vec::new(), text.as_str(), String::new());
         while let Some((before, after)) = rest.split_once('{') {
-            let (figure, after) = after.split_once('}').ok_or("unclosed {; end the metric name with }")?;
-            parts.push((before.to_owned(), Figure::parse(figure)?));
+            let (variable, after) = after.split_once('}').ok_or("unclosed {; end the metric name with }")?;
+            parts.push((before.to_owned(), Variable::parse(variable)?));
             plain = plain + before + "0";
             rest = after;
         }

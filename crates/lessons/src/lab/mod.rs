@@ -5,7 +5,6 @@
 mod challenge;
 mod diagram;
 mod expression;
-mod figure;
 mod file;
 mod fragmentation;
 mod list;
@@ -19,12 +18,12 @@ mod sweep;
 mod tests;
 mod transcript;
 mod tuning;
+mod variable;
 mod view;
 
 pub use challenge::{Challenge, Grade, Task, challenge_entry};
 pub use diagram::{BoxItem, BoxState, Boxes, Diagram, Gap, JobChart, LeaseSide, Mig};
 pub use expression::{Condition, Text};
-pub use figure::{Figure, Unit, votes};
 pub use file::{Lab, Measured};
 pub use fragmentation::Fragmentation;
 pub use list::{CHAPTERS, Glossary, LabList, ListEntry};
@@ -33,4 +32,5 @@ pub use retrace::{Move, Retrace};
 pub use session::{Effect, Session};
 pub use sweep::{SLIDER, SweepPoint, SweepResult, SweepRuns, SweepView};
 pub use transcript::{Answer, Question, Transcript};
+pub use variable::{Unit, Variable, votes};
 pub use view::{Choice, Control, LabView, Quiz};

@@ -8,12 +8,12 @@ use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World};
 
-use super::figure::{Facts, Figure};
 use super::file::{Button, Lab, Step};
 use super::lookahead::{Lookahead, run_to};
 use super::retrace::Move;
 use super::sweep::{SLIDER, Sweep};
 use super::tuning::Trial;
+use super::variable::{Facts, Variable};
 
 /// A lab at one of its steps. Errors of its methods are mistakes in the lab's file.
 #[derive(Clone, Debug)]
@@ -96,9 +96,9 @@ impl Player {
         Facts { world, visits: self.visits[self.index] }
     }
 
-    /// A figure as the step began.
-    pub fn figure(&self, figure: &Figure) -> Option<u64> {
-        figure.value(self.facts(&self.world))
+    /// A variable as the step began.
+    pub fn variable(&self, variable: &Variable) -> Option<u64> {
+        variable.value(self.facts(&self.world))
     }
 
     /// Looks ahead for a slice, and tells whether that is done.

@@ -4,9 +4,9 @@ use serde::Deserialize;
 use switchyard_actions::intent::Intent;
 
 use super::expression::Text;
-use super::figure::Facts;
 use super::file::{Button, Lab, Step};
 use super::player::Player;
+use super::variable::Facts;
 use super::view::{Choice, LabView, Quiz};
 
 #[derive(Debug, Deserialize)]

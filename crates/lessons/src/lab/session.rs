@@ -8,11 +8,11 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention, World};
 
 use super::challenge::Task;
-use super::figure::begins_with;
 use super::file::{Button, Lab};
 use super::player::Player;
 use super::retrace::Move;
 use super::sweep::SweepRuns;
+use super::variable::begins_with;
 use super::view::{Control, LabView};
 
 /// Steps that "Back" remembers.

@@ -11,9 +11,9 @@ use switchyard_sim::{World, scenario_syntax};
 
 use super::diagram::Diagram;
 use super::expression::{Condition, Text};
-use super::figure::{Facts, Figure, Unit};
 use super::file::{Lab, check_source};
 use super::lookahead::Lookahead;
+use super::variable::{Facts, Unit, Variable};
 
 /// The setting number with which `LabIntent::Set` moves the slider. A tuning numbers its settings from 0.
 pub const SLIDER: usize = 100;
@@ -41,7 +41,7 @@ pub(super) struct Sweep {
     /// Follows each result that is a plain number.
     #[serde(default)]
     unit: String,
-    series: Vec<(String, Figure)>,
+    series: Vec<(String, Variable)>,
     /// Stands in for a result that has no value.
     missing: Option<String>,
     best: Option<Best>,
@@ -94,7 +94,7 @@ impl TryFrom<Value> for Setting {
 impl Sweep {
     /// Checks the sweep, and builds the scenario for each value from the lab's file.
     pub(super) fn prepare(&mut self, lab: &Lab) -> Result<(), String> {
-        let unit = self.series.first().map(|(_, figure)| figure.unit);
+        let unit = self.series.first().map(|(_, variable)| variable.unit);
         let numbers: Vec<f64> = self.values.iter().filter_map(|setting| setting.value.as_f64()).collect();
         let problem = if !(2..=MOST_VALUES).contains(&self.values.len()) {
             "\"values\" needs 2 to 24 entries"
@@ -103,7 +103,7 @@ impl Sweep {
         {
             "\"values\" must be in ascending order, and above zero for a logarithmic scale"
         } else if !(1..=3).contains(&self.series.len())
-            || self.series.iter().any(|(_, figure)| Some(figure.unit) != unit)
+            || self.series.iter().any(|(_, variable)| Some(variable.unit) != unit)
         {
             "\"series\" needs 1 to 3 metrics with the same unit"
         } else if self.start.is_some()
@@ -262,7 +262,7 @@ impl SweepRuns {
         if run.is_done {
             let facts = Facts { world: &run.world, visits: 1 };
             self.results[index] = Some(Arc::new(SweepResult {
-                values: sweep.series.iter().map(|(_, figure)| figure.value(facts)).collect(),
+                values: sweep.series.iter().map(|(_, variable)| variable.value(facts)).collect(),
                 text: sweep.text.fill(facts),
                 world: sweep.diagram.is_some().then_some(run.world),
             }));
@@ -293,7 +293,7 @@ impl SweepRuns {
             series: sweep
                 .series
                 .iter()
-                .map(|(name, figure)| (name.clone(), figure.argument.clone()))
+                .map(|(name, variable)| (name.clone(), variable.argument.clone()))
                 .collect(),
             best: points
                 .iter()

@@ -32,8 +32,8 @@ fn explore(name: &str) -> Vec<LabView> {
         );
         // Under these faults, the nodes and the record of jobs are meant to differ.
         if page.playing.is_none() && !["partition", "durable"].contains(&name) && view.step != "stuck" {
-            let facts = figure::Facts { world: page.time.world(), visits: 1 };
-            let starting = Figure::parse("starting").unwrap().value(facts);
+            let facts = variable::Facts { world: page.time.world(), visits: 1 };
+            let starting = Variable::parse("starting").unwrap().value(facts);
             assert_eq!(
                 starting,
                 Some(0),
@@ -198,7 +198,7 @@ fn documented_lab() -> String {
 #[test]
 fn the_documentation_has_every_figure() {
     let docs = text_of("docs/reference/labs.md");
-    for name in Figure::names() {
+    for name in Variable::names() {
         assert!(docs.contains(&format!("`{name}`")) || docs.contains(&format!("`{name} ")), "{name}");
     }
 }

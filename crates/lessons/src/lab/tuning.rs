@@ -8,7 +8,7 @@ use switchyard_scheduler::{Policy, ReplayOptions, replay};
 use switchyard_sim::scenario_syntax;
 use switchyard_workload::{Recipe, fleet_for};
 
-use super::figure::Unit;
+use super::variable::Unit;
 
 /// A replay runs between two frames.
 const MOST_JOBS: u32 = 500;

@@ -1,8 +1,9 @@
 //! The columns of the released table, by the definitions of k8s-gpu-scheduler-lab, picked from the usual metrics.
 
-use switchyard_engine::figure::FigureUnit::{Counted, Minutes, Ratio, Share};
-use switchyard_engine::figure::{Figure, FigureUnit};
+use switchyard_engine::metric::MetricUnit;
+use switchyard_engine::metric::MetricUnit::{Counted, Minutes, Ratio, Share};
 use switchyard_engine::pods::{Ending, PodSchedule, PodSpan, as_jobs, next_tick};
+use switchyard_engine::quantity::Quantity;
 use switchyard_engine::replay::jobs_of;
 use switchyard_model::SimTime;
 use switchyard_scheduler::metrics::{
@@ -12,8 +13,8 @@ use switchyard_workload::kubernetes::PodTrace;
 
 const LOWER: Option<Better> = Some(Better::Lower);
 
-/// Key, name, unit, direction, [floor](Figure::floor) and definition.
-type Column = (&'static str, &'static str, FigureUnit, Option<Better>, f64, &'static str);
+/// Key, name, unit, direction, [floor](Quantity::floor) and definition.
+type Column = (&'static str, &'static str, MetricUnit, Option<Better>, f64, &'static str);
 
 #[rustfmt::skip]
 const COLUMNS: [Column; 21] = [
@@ -45,15 +46,15 @@ const COLUMNS: [Column; 21] = [
 /// One run's value of each of the [`figures`]; `None` where it has none.
 pub type Values = [Option<f64>; COLUMNS.len()];
 
-pub fn figures() -> impl Iterator<Item = Figure> {
-    COLUMNS.into_iter().map(|(key, name, unit, better, floor, definition)| Figure {
+pub fn figures() -> impl Iterator<Item = Quantity> {
+    COLUMNS.into_iter().map(|(key, name, unit, better, floor, definition)| Quantity {
         floor,
-        ..Figure::new(key, name, unit, better, definition)
+        ..Quantity::new(key, name, unit, better, definition)
     })
 }
 
 /// The symbol of a unit in the released table, the factor to it, and the decimals.
-pub fn notation(unit: FigureUnit) -> (&'static str, f64, usize) {
+pub fn notation(unit: MetricUnit) -> (&'static str, f64, usize) {
     match unit {
         Share => ("%", 100.0, 1),
         Minutes => ("min", 1.0 / 60.0, 1),

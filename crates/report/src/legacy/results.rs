@@ -1,7 +1,7 @@
 //! What the released table and JSON say beyond a comparison's verdicts: how stable repeats are, summaries and cautions.
 
 use switchyard_engine::comparison::{Compared, ENOUGH, Row};
-use switchyard_engine::figure::Figure;
+use switchyard_engine::quantity::Quantity;
 use switchyard_format::counted;
 use switchyard_scheduler::metrics::Verdict;
 
@@ -10,7 +10,7 @@ use super::figures::{Values, figures, notation};
 use crate::html::{Tag, term};
 use crate::report::Report;
 
-/// A figure is unstable if its standard deviation is more than this part of its mean, and above its floor.
+/// A quantity is unstable if its standard deviation is more than this part of its mean, and above its floor.
 const VARIATION_MAX: f64 = 0.05;
 /// Large jobs may be starved from this ratio of waits on.
 const STARVED_ABOVE: f64 = 2.0;
@@ -42,14 +42,14 @@ pub struct Results {
     /// Of the configurations. The others are compared with the first.
     pub names: Vec<String>,
     pub repeats: usize,
-    /// Each figure, with each configuration's values.
+    /// Each quantity, with each configuration's values.
     columns: Vec<(Compared, Vec<Vec<f64>>)>,
 }
 
-/// One figure under one configuration.
+/// One quantity under one configuration.
 #[derive(Clone, Copy)]
 pub struct Cell<'a> {
-    pub figure: &'a Figure,
+    pub quantity: &'a Quantity,
     pub row: &'a Row,
     pub values: &'a [f64],
     /// Of the means, against the first configuration.
@@ -58,29 +58,29 @@ pub struct Cell<'a> {
     pub is_apart: bool,
 }
 
-fn stability(figure: &Figure, row: &Row, values: &[f64]) -> &'static str {
+fn stability(quantity: &Quantity, row: &Row, values: &[f64]) -> &'static str {
     let sd = row.sample.sd.unwrap_or(0.0);
     if values.len() < ENOUGH {
         "unreplicated"
     } else if values.iter().all(|value| value.to_bits() == values[0].to_bits()) {
         "deterministic"
-    } else if sd > figure.floor && sd > VARIATION_MAX * row.sample.mean.abs() {
+    } else if sd > quantity.floor && sd > VARIATION_MAX * row.sample.mean.abs() {
         "unstable"
     } else {
         "stable"
     }
 }
 
-fn is_steady(figure: &Figure, row: &Row, values: &[f64]) -> bool {
-    matches!(stability(figure, row, values), "deterministic" | "stable")
+fn is_steady(quantity: &Quantity, row: &Row, values: &[f64]) -> bool {
+    matches!(stability(quantity, row, values), "deterministic" | "stable")
 }
 
 /// The usual comparison, without the verdicts that rest on unstable repeats.
-fn compared(figure: Figure, values: &[Vec<f64>]) -> Compared {
+fn compared(quantity: Quantity, values: &[Vec<f64>]) -> Compared {
     let runs: Vec<Vec<_>> = values.iter().map(|values| values.iter().copied().map(Some).collect()).collect();
-    let mut all = Compared::new(figure, &runs);
+    let mut all = Compared::new(quantity, &runs);
     let steady: Vec<bool> =
-        all.rows.iter().zip(values).map(|(row, own)| is_steady(&all.figure, row, own)).collect();
+        all.rows.iter().zip(values).map(|(row, own)| is_steady(&all.quantity, row, own)).collect();
     for (row, is_steady) in all.rows.iter_mut().zip(&steady) {
         row.verdict = row.verdict.filter(|_| *is_steady && steady[0]);
     }
@@ -95,12 +95,12 @@ impl Results {
         notes: Vec<String>,
         runs: Vec<(String, Vec<Values>)>,
     ) -> Results {
-        let column = |(place, figure): (usize, Figure)| {
+        let column = |(place, quantity): (usize, Quantity)| {
             let values: Vec<Vec<f64>> = runs
                 .iter()
                 .map(|(_, repeats)| repeats.iter().filter_map(|values| values[place]).collect())
                 .collect();
-            (compared(figure, &values), values)
+            (compared(quantity, &values), values)
         };
         let columns = figures().enumerate().map(column).collect();
         let repeats = runs.first().map_or(0, |(_, repeats)| repeats.len());
@@ -114,20 +114,20 @@ impl Results {
         }
     }
 
-    /// `None` where no repeat has the figure with this key.
+    /// `None` where no repeat has the quantity with this key.
     pub fn cell(&self, configuration: usize, key: &str) -> Option<Cell<'_>> {
-        let (Compared { figure, rows, .. }, all) =
-            self.columns.iter().find(|(compared, _)| compared.figure.key == key)?;
+        let (Compared { quantity, rows, .. }, all) =
+            self.columns.iter().find(|(compared, _)| compared.quantity.key == key)?;
         let (row, values) = (rows.get(configuration).filter(|row| row.sample.n > 0)?, &all[configuration]);
         let difference =
             (configuration > 0 && rows[0].sample.n > 0).then(|| row.sample.mean - rows[0].sample.mean);
         let is_below = |low: &[f64], high: &[f64]| {
-            low.iter().all(|one| high.iter().all(|other| one + figure.floor < *other))
+            low.iter().all(|one| high.iter().all(|other| one + quantity.floor < *other))
         };
         let is_apart = difference.is_some()
-            && !(is_steady(figure, &rows[0], &all[0]) && is_steady(figure, row, values))
+            && !(is_steady(quantity, &rows[0], &all[0]) && is_steady(quantity, row, values))
             && (is_below(&all[0], values) || is_below(values, &all[0]));
-        Some(Cell { figure, row, values, difference, is_apart })
+        Some(Cell { quantity, row, values, difference, is_apart })
     }
 
     /// Whether a configuration buys utilization with the waits of large jobs: they wait more than twice as long as small ones, relatively
@@ -138,7 +138,7 @@ impl Results {
             let both = |key| Some([self.cell(random, key)?, self.cell(configuration, key)?]);
             let [floor, ratio] = both("starvation")?.map(|cell| cell.row.sample.mean);
             let used = both("utilisation")?.map(|cell| cell.values.to_vec());
-            let used = compared(figures().find(|figure| figure.key == "utilisation")?, &used);
+            let used = compared(figures().find(|quantity| quantity.key == "utilisation")?, &used);
             Some(ratio > STARVED_ABOVE.max(floor) && used.rows[1].verdict == Some(Verdict::Better))
         };
         judge().unwrap_or(false)
@@ -168,7 +168,7 @@ impl Results {
         if clauses.is_empty() { "No clear difference.".to_owned() } else { clauses.join(" ") }
     }
 
-    /// The names of the configurations under which the mean of a figure is above `least`.
+    /// The names of the configurations under which the mean of a quantity is above `least`.
     pub fn having(&self, key: &str, least: f64) -> Vec<&str> {
         let has = |place: &usize| self.cell(*place, key).is_some_and(|cell| cell.row.sample.mean > least);
         (0..self.names.len()).filter(has).map(|place| &*self.names[place]).collect()
@@ -226,11 +226,11 @@ impl Results {
 
 impl Cell<'_> {
     pub fn stability(self) -> &'static str {
-        stability(self.figure, self.row, self.values)
+        stability(self.quantity, self.row, self.values)
     }
 
     fn number(self, value: f64) -> String {
-        let (_, factor, decimals) = notation(self.figure.unit);
+        let (_, factor, decimals) = notation(self.quantity.unit);
         format!("{:.decimals$}", value * factor)
     }
 
@@ -243,14 +243,14 @@ impl Cell<'_> {
 
     /// `mean wait +3.0 min`, with the interval where there is no verdict to go by.
     fn change(self) -> Option<String> {
-        let (difference, (unit, ..)) = (self.difference?, notation(self.figure.unit));
+        let (difference, (unit, ..)) = (self.difference?, notation(self.quantity.unit));
         let (sign, unit) =
             (if difference < 0.0 { '\u{2212}' } else { '+' }, if unit == "%" { "points" } else { unit });
         let interval = self.row.paired?.interval.filter(|_| self.is_apart);
         let interval =
             interval.map(|one| format!(" ({} to {})", self.number(one.low), self.number(one.high)));
         let interval = interval.unwrap_or_default().replace('-', "\u{2212}");
-        Some(format!("{} {sign}{} {unit}{interval}", self.figure.name, self.number(difference.abs())))
+        Some(format!("{} {sign}{} {unit}{interval}", self.quantity.name, self.number(difference.abs())))
     }
 
     /// The verdict against the first configuration, in words.
@@ -270,8 +270,8 @@ mod tests {
 
     /// The stability, verdict and `is_apart` of the second of two configurations with these mean waits.
     fn waits(first: &[f64], second: &[f64]) -> (&'static str, Option<&'static str>, bool) {
-        let place = figures().position(|figure| figure.key == "mean_wait_s").unwrap();
-        let values = |wait: &f64| std::array::from_fn(|figure| (figure == place).then_some(*wait));
+        let place = figures().position(|quantity| quantity.key == "mean_wait_s").unwrap();
+        let values = |wait: &f64| std::array::from_fn(|quantity| (quantity == place).then_some(*wait));
         let runs = [("K0", first), ("S0", second)]
             .map(|(name, waits)| (name.to_owned(), waits.iter().map(values).collect()));
         let results = Results::new(String::new(), String::new(), Vec::new(), runs.into());

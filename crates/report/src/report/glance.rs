@@ -1,8 +1,8 @@
 //! The summary panel of a report, for readers who have only a minute.
 
 use switchyard_engine::comparison::Compared;
-use switchyard_engine::figure::{Figure, FigureUnit};
-use switchyard_engine::metric::Metric;
+use switchyard_engine::metric::{Metric, MetricUnit};
+use switchyard_engine::quantity::Quantity;
 use switchyard_format::capital;
 use switchyard_scheduler::metrics::{Better, Verdict};
 
@@ -10,22 +10,22 @@ use super::Report;
 use crate::html::escaped;
 
 /// Whether the panel has a column for it.
-fn is_shown(figure: &Figure) -> bool {
+fn is_shown(quantity: &Quantity) -> bool {
     use Metric::*;
-    match figure.metric() {
+    match quantity.metric() {
         Some(metric) => {
             [MeanWait, MeanPending, Slowdown, OverallSlowdown, CpuUtilization, GpuUtilization, Stranded]
                 .contains(&metric)
         }
         // A stored table of `lab` has its own definitions.
-        None => ["mean_wait_s", "utilisation", "stranded_gang_gpu_h"].contains(&figure.key.as_str()),
+        None => ["mean_wait_s", "utilisation", "stranded_gang_gpu_h"].contains(&quantity.key.as_str()),
     }
 }
 
-/// A row for each policy, and for each figure a bar, the mean, and what it is against the first policy.
+/// A row for each policy, and for each quantity a bar, the mean, and what it is against the first policy.
 pub(super) fn panel(report: &Report<'_>) -> String {
     let Some(first) = report.names.first() else { return String::new() };
-    let shown = || report.figures.iter().copied().filter(|compared| is_shown(&compared.figure));
+    let shown = || report.figures.iter().copied().filter(|compared| is_shown(&compared.quantity));
     let heads: String = shown().map(head).collect();
     let row = |(index, name): (usize, &str)| {
         let cells: String = shown().map(|compared| cell(report, compared, index)).collect();
@@ -40,8 +40,8 @@ pub(super) fn panel(report: &Report<'_>) -> String {
 }
 
 fn head(compared: &Compared) -> String {
-    let better = compared.figure.better.map_or("", Better::name);
-    format!("<th>{}<small>{better} is better</small></th>", escaped(&capital(compared.figure.title())))
+    let better = compared.quantity.better.map_or("", Better::name);
+    format!("<th>{}<small>{better} is better</small></th>", escaped(&capital(compared.quantity.title())))
 }
 
 pub(super) const fn class(verdict: Option<Verdict>) -> &'static str {
@@ -61,11 +61,11 @@ fn cell(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     let Some(row) = compared.rows.get(index) else { return "<td></td>".to_owned() };
     let means = compared.rows.iter().map(|row| row.sample.mean);
     // Shares are parts of a whole that is known.
-    let whole = if compared.unit == FigureUnit::Share { 1.0 } else { means.fold(0.0, f64::max) };
+    let whole = if compared.unit == MetricUnit::Share { 1.0 } else { means.fold(0.0, f64::max) };
     let part = if whole > 0.0 { (row.sample.mean / whole * 100.0).clamp(0.0, 100.0) } else { 0.0 };
     let unit = match compared.unit {
-        FigureUnit::Share => "%",
-        FigureUnit::Ratio => "",
+        MetricUnit::Share => "%",
+        MetricUnit::Ratio => "",
         unit => &format!(" {}", unit.name()),
     };
     format!(
@@ -76,7 +76,7 @@ fn cell(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     )
 }
 
-/// What became of a figure, with how sure that is.
+/// What became of a quantity, with how sure that is.
 fn change(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     let paired = compared.rows.get(index).and_then(|row| Some((row, row.paired.as_ref()?)));
     let (Some(base), Some((row, paired))) = (compared.rows.first(), paired) else {
@@ -88,14 +88,14 @@ fn change(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     }
     let (better, worse) = (paired.better, paired.worse);
     // One run has no verdict, but its difference still has a direction.
-    let only = compared.figure.better.filter(|_| n == 1).map(|better| better.judge(paired.difference.mean));
+    let only = compared.quantity.better.filter(|_| n == 1).map(|better| better.judge(paired.difference.mean));
     let class = class(row.verdict.or(only));
     if class.is_empty() {
         return format!("no clear difference: better in {better} of {n}, worse in {worse}");
     }
     let way = if paired.difference.mean < 0.0 { "lower" } else { "higher" };
     let size = match compared.unit {
-        FigureUnit::Share => format!("{:.1} points", paired.difference.mean.abs() * 100.0),
+        MetricUnit::Share => format!("{:.1} points", paired.difference.mean.abs() * 100.0),
         _ if base.sample.mean.abs() > 0.0 => {
             format!("{:.0}%", (paired.difference.mean / base.sample.mean).abs() * 100.0)
         }

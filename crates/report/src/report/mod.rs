@@ -127,13 +127,13 @@ fn table(names: &[&str], compared: &Compared) -> String {
     let forest = Forest::new(ends);
     let rows = names.iter().zip(&compared.rows).enumerate().filter(|(_, (_, row))| row.sample.n > 0);
     let rows: String = rows.map(|(index, (name, row))| line(compared, index, name, row, &forest)).collect();
-    let better = compared.figure.better.map(|better| format!("{} is better", better.name()));
+    let better = compared.quantity.better.map(|better| format!("{} is better", better.name()));
     let columns: String =
         ["Policy", "Mean", "SD", "Difference", "95% interval", "", "Better/worse/equal", "p"]
             .iter()
             .map(|name| Tag("th").with(name))
             .collect();
-    let name = format!("{}{}", compared.figure.title(), compared.unit.head());
+    let name = format!("{}{}", compared.quantity.title(), compared.unit.head());
     format!(
         "<div class=\"panel\"><table><caption>{} <span>{}</span></caption><thead><tr>{columns}</tr></thead>\
          <tbody>{rows}</tbody></table></div>\n",
@@ -176,11 +176,11 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     };
     let line = |compared: &Compared| {
         let cells: String = compared.rows.iter().map(|row| cell(compared, row)).collect();
-        let name = format!("{}{}", compared.figure.title(), compared.unit.head());
+        let name = format!("{}{}", compared.quantity.title(), compared.unit.head());
         format!(
             "<tr><td>{}<small>{}</small></td>{cells}</tr>",
             escaped(&name),
-            escaped(&compared.figure.definition)
+            escaped(&compared.quantity.definition)
         )
     };
     let (shown, same): (Vec<&Compared>, Vec<&Compared>) =
@@ -209,7 +209,7 @@ fn line(compared: &Compared, index: usize, name: &str, row: &Row, forest: &Fores
         "{start}{}{}<td>{}</td>{}{}</tr>",
         cell(&unit.signed(paired.difference.mean)),
         cell(&range),
-        forest.row(paired, compared.figure.better),
+        forest.row(paired, compared.quantity.better),
         cell(&signs(paired)),
         cell(&probability(paired.sign_p)),
     )
@@ -233,8 +233,8 @@ fn curves(comparison: &Comparison<'_>, charts: &[Chart<'_>], side: &str) -> Stri
 }
 
 fn definitions(report: &Report<'_>) -> String {
-    let figures = report.figures.iter().map(|compared| &compared.figure);
-    let figures = figures.map(|figure| term(&capital(figure.title()), &figure.definition));
+    let figures = report.figures.iter().map(|compared| &compared.quantity);
+    let figures = figures.map(|quantity| term(&capital(quantity.title()), &quantity.definition));
     let rest = [
         ("SD", "sample standard deviation across the runs (n - 1)"),
         ("95% interval", INTERVAL_RULE),

@@ -5,7 +5,7 @@ use switchyard_raft::{Role, Status};
 use super::{Argument, Facts, Read, Unit, count};
 
 #[rustfmt::skip]
-pub(super) static FIGURES: [(&str, Argument, Unit, Read); 5] = [
+pub(super) static VARIABLES: [(&str, Argument, Unit, Read); 5] = [
     ("pre_candidates", Argument::None, Unit::Count, |f, _| count(statuses(f).filter(|status| status.role == Role::PreCandidate))),
     ("candidates", Argument::None, Unit::Count, |f, _| count(statuses(f).filter(|status| status.role == Role::Candidate))),
     ("votes", Argument::None, Unit::Count, |f, _| statuses(f).filter(|status| status.role == Role::Candidate).map(|status| votes(&status) as u64).max()),

@@ -2,7 +2,7 @@
 
 use super::{Argument, Facts, Read, Unit, count, records};
 
-pub(super) static FIGURES: [(&str, Argument, Unit, Read); 2] = [
+pub(super) static VARIABLES: [(&str, Argument, Unit, Read); 2] = [
     ("evicting", Argument::None, Unit::Count, evicting),
     ("preemptions", Argument::Account, Unit::Count, preemptions),
 ];

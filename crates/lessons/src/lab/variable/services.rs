@@ -5,7 +5,7 @@ use switchyard_scheduler::metrics::{ServiceResult, Serving};
 use super::{Argument, Facts, Read, Unit, count, records};
 
 #[rustfmt::skip]
-pub(super) static FIGURES: [(&str, Argument, Unit, Read); 7] = [
+pub(super) static VARIABLES: [(&str, Argument, Unit, Read); 7] = [
     ("serving", Argument::None, Unit::Count, |f, _| model_replicas(f, true)),
     ("loading", Argument::None, Unit::Count, |f, _| model_replicas(f, false)),
     ("time_short", Argument::None, Unit::Duration, |f, _| Some(f.world.serving()?.time_short.as_micros())),

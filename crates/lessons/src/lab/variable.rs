@@ -1,4 +1,4 @@
-//! Named figures of a run, of which a lab's conditions and the numbers in its texts are made.
+//! The variables that a lab's conditions and texts can read from a run.
 
 mod control;
 mod queues;
@@ -21,7 +21,7 @@ use switchyard_sim::{
 pub use self::control::votes;
 use super::fragmentation::{Fragmentation, free_gpus};
 
-/// What figures are read from.
+/// What variables are read from.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Facts<'a> {
     pub world: &'a World,
@@ -42,7 +42,7 @@ pub enum Unit {
     Replica,
 }
 
-/// What follows a figure's name.
+/// What follows a variable's name.
 #[derive(Clone, Copy, Debug)]
 enum Argument {
     None,
@@ -63,7 +63,7 @@ enum Argument {
 type Read = fn(Facts<'_>, &str) -> Option<u64>;
 
 #[rustfmt::skip]
-static FIGURES: [(&str, Argument, Unit, Read); 42] = [
+static VARIABLES: [(&str, Argument, Unit, Read); 42] = [
     ("time", Argument::None, Unit::Moment, |f, _| Some(f.world.now().as_micros())),
     ("since_act", Argument::None, Unit::Duration, |f, _| Some(f.world.now().since(f.world.interventions().last()?.at).as_micros())),
     ("visits", Argument::None, Unit::Count, |f, _| Some(f.visits)),
@@ -108,10 +108,10 @@ static FIGURES: [(&str, Argument, Unit, Read); 42] = [
     ("backfill", Argument::None, Unit::Count, |f, _| Some(f.world.setting().backfill.into())),
 ];
 
-/// A figure with its argument: `waiting`, `start 3`, `mean_wait vision`.
+/// A variable with its argument: `waiting`, `start 3`, `mean_wait vision`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(try_from = "String")]
-pub struct Figure {
+pub struct Variable {
     pub unit: Unit,
     name: Name,
     read: Read,
@@ -121,32 +121,32 @@ pub struct Figure {
 /// An alias, so that serde doesn't try to borrow the name from the file.
 type Name = &'static str;
 
-impl PartialEq for Figure {
-    fn eq(&self, other: &Figure) -> bool {
+impl PartialEq for Variable {
+    fn eq(&self, other: &Variable) -> bool {
         (self.name, &self.argument) == (other.name, &other.argument)
     }
 }
 
-impl TryFrom<String> for Figure {
+impl TryFrom<String> for Variable {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        Figure::parse(&text)
+        Variable::parse(&text)
     }
 }
 
 fn rows() -> impl Iterator<Item = &'static (&'static str, Argument, Unit, Read)> {
-    FIGURES
+    VARIABLES
         .iter()
-        .chain(&training::FIGURES)
-        .chain(&queues::FIGURES)
-        .chain(&control::FIGURES)
-        .chain(&services::FIGURES)
+        .chain(&training::VARIABLES)
+        .chain(&queues::VARIABLES)
+        .chain(&control::VARIABLES)
+        .chain(&services::VARIABLES)
 }
 
-impl Figure {
+impl Variable {
     /// # Errors
-    /// When there is no such figure, or its argument doesn't fit.
+    /// When there is no such variable, or its argument doesn't fit.
     pub fn parse(text: &str) -> Result<Self, String> {
         let (name, argument) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
         let Some(&(name, takes, unit, read)) = rows().find(|row| row.0 == name) else {
@@ -171,10 +171,10 @@ impl Figure {
                 Err(format!("{name} needs a hardware preset and a job ID, as in \"{name} pcie 3\""))
             }
             Argument::Invariant if !argument.is_empty() => match argument.parse::<Invariant>() {
-                Ok(_) => Ok(Figure { unit, name, read, argument }),
+                Ok(_) => Ok(Variable { unit, name, read, argument }),
                 Err(error) => Err(error.to_string()),
             },
-            _ => Ok(Figure { unit, name, read, argument }),
+            _ => Ok(Variable { unit, name, read, argument }),
         }
     }
 

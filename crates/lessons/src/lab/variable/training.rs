@@ -10,7 +10,7 @@ use super::{Argument, Facts, Read, Unit, job_id, record, records};
 const LARGE_MESSAGE: u64 = 8 << 30;
 
 #[rustfmt::skip]
-pub(super) static FIGURES: [(&str, Argument, Unit, Read); 18] = [
+pub(super) static VARIABLES: [(&str, Argument, Unit, Read); 18] = [
     ("step", Argument::Job, Unit::Step, |f, job| micros(traffic(f, job)?.now.total())),
     ("best_step", Argument::Job, Unit::Step, |f, job| micros(traffic(f, job)?.best.total())),
     ("step_on", Argument::PresetAndJob, Unit::Step, step_on),

@@ -1,0 +1,171 @@
+//! A metric as a row of a comparison: its key, its label, and how its values are written.
+
+use switchyard_model::Price;
+use switchyard_scheduler::SlowdownRule;
+use switchyard_scheduler::metrics::{Better, Unit};
+
+use crate::cost::Cost;
+use crate::metric::{Metric, MetricUnit, ReleasedKey};
+use crate::trial::Trial;
+
+/// A metric, a cost or a detailed statistic, as a row of a comparison.
+pub struct Quantity {
+    /// The key in JSON, as `replay --json` has it.
+    pub key: String,
+    /// The label in text tables, which scripts may match.
+    pub name: String,
+    pub unit: MetricUnit,
+    /// `None` if neither direction is better in itself.
+    pub better: Option<Better>,
+    /// What it means, in words.
+    pub definition: String,
+    /// Differences up to this are too small to matter.
+    pub floor: f64,
+    pub value: Value,
+}
+
+/// Where a row's values come from.
+pub enum Value {
+    /// A stored table, not a trial.
+    Stored,
+    Registry(Metric),
+    /// The detailed metric at this index of [`Trial::metrics`].
+    Detailed(usize),
+    Cost(Cost),
+}
+
+/// The rows that a comparison of these replays was released with, each with the definition that its values have.
+pub fn released(trials: &[&Trial], slowdown: SlowdownRule) -> Vec<Quantity> {
+    let has_gpus = trials.iter().any(|trial| trial.gpu_utilisation.is_some());
+    let mut keys = vec![
+        ReleasedKey::MEAN_WAIT,
+        ReleasedKey::P95_WAIT,
+        ReleasedKey::SLOWDOWN,
+        ReleasedKey::CPUS,
+        ReleasedKey::GPUS,
+    ];
+    if has_gpus && trials.iter().any(|trial| trial.pod_hours.is_by_pod) {
+        keys.extend([Metric::Stranded, Metric::Interrupted].map(ReleasedKey::of));
+    }
+    let of_conditions = [
+        Metric::Ettr,
+        Metric::Goodput,
+        Metric::Interruptions,
+        Metric::LostWork,
+        Metric::PlacementSlowdown,
+        Metric::Energy,
+    ];
+    keys.extend(of_conditions.map(ReleasedKey::of));
+    let quantity = |key: ReleasedKey| {
+        let mut quantity = Quantity::of_metric(key.metric_of_all(trials.iter().copied()));
+        quantity.key = key.key.to_owned();
+        quantity.name = key.label.to_owned();
+        if key == ReleasedKey::SLOWDOWN {
+            quantity.definition += &format!(" The rule is the {}.", slowdown.definition());
+        }
+        if quantity.unit == MetricUnit::Counted("GPU-h") && !has_gpus {
+            quantity.unit = MetricUnit::Counted("CPU-h");
+        }
+        quantity
+    };
+    keys.into_iter().map(quantity).collect()
+}
+
+/// The rows that follow the `released` ones: utilization, where those hold effective utilization instead, fragmentation,
+/// and the results of services.
+pub fn additional(released: &[Quantity]) -> Vec<Quantity> {
+    let is_missing = |metric: &Metric| released.iter().all(|quantity| quantity.metric() != Some(*metric));
+    let wanted = [Metric::CpuUtilization, Metric::GpuUtilization, Metric::Fragmentation];
+    let of_services =
+        [Metric::Served, Metric::MinutesShort, Metric::GainedByTraining, Metric::LostByTraining];
+    wanted.into_iter().filter(is_missing).chain(of_services).map(Quantity::of_metric).collect()
+}
+
+/// The rows that a price adds: the cost of the cluster, and of each of the `shown` metrics that is in GPU-hours.
+pub fn costs(shown: impl Iterator<Item = Metric>, price: Price) -> Vec<Quantity> {
+    let metrics = shown.filter(|metric| metric.is_gpu_hours());
+    let quantity = |cost: Cost| {
+        let better = if let Cost::Of(metric) = cost { metric.better() } else { Better::Lower };
+        let quantity = Quantity::new(
+            &cost.key(),
+            &cost.name(),
+            MetricUnit::Dollars,
+            Some(better),
+            &cost.definition(price),
+        );
+        Quantity { value: Value::Cost(cost), ..quantity }
+    };
+    [Cost::Capacity].into_iter().chain(metrics.map(Cost::Of)).map(quantity).collect()
+}
+
+/// The rows of `--metrics`, in the order in which `replay` lists them.
+pub fn detailed(trial: &Trial) -> Vec<Quantity> {
+    let quantity = |(index, row): (usize, &switchyard_scheduler::metrics::Row)| Quantity {
+        key: row.key(),
+        name: row.key(),
+        unit: match row.definition.unit {
+            Unit::Seconds => MetricUnit::Seconds,
+            Unit::Share => MetricUnit::Share,
+            Unit::Ratio => MetricUnit::Ratio,
+            other => MetricUnit::Counted(other.symbol()),
+        },
+        better: row.definition.better(),
+        definition: trial.formula(row.definition).to_owned(),
+        floor: 0.0,
+        value: Value::Detailed(index),
+    };
+    trial.metrics.iter().enumerate().map(quantity).collect()
+}
+
+impl Quantity {
+    pub fn new(
+        key: &str,
+        name: &str,
+        unit: MetricUnit,
+        better: Option<Better>,
+        definition: &str,
+    ) -> Quantity {
+        let [key, name, definition] = [key, name, definition].map(str::to_owned);
+        Quantity { key, name, unit, better, definition, floor: 0.0, value: Value::Stored }
+    }
+
+    fn of_metric(metric: Metric) -> Quantity {
+        let quantity = Quantity::new(
+            metric.id(),
+            metric.name(),
+            metric.unit(),
+            Some(metric.better()),
+            metric.definition(),
+        );
+        Quantity { value: Value::Registry(metric), ..quantity }
+    }
+
+    /// The entry of the registry that it shows, if it has one.
+    pub const fn metric(&self) -> Option<Metric> {
+        if let Value::Registry(metric) = self.value { Some(metric) } else { None }
+    }
+
+    /// The entry of the registry next to which it is listed.
+    pub(crate) const fn place(&self) -> Option<Metric> {
+        match self.value {
+            Value::Cost(Cost::Capacity) => Some(Metric::Makespan),
+            Value::Cost(Cost::Of(metric)) => Some(metric),
+            _ => self.metric(),
+        }
+    }
+
+    /// The name for the page and the HTML report. Text tables keep the released [`Quantity::name`].
+    pub fn title(&self) -> &str {
+        self.metric().map_or(&self.name, |metric| metric.name())
+    }
+
+    /// Its value in one replay, if it has one there.
+    pub fn of(&self, trial: &Trial) -> Option<f64> {
+        match self.value {
+            Value::Stored => None,
+            Value::Cost(cost) => cost.of(trial),
+            Value::Registry(metric) => metric.of(trial),
+            Value::Detailed(index) => trial.metrics.get(index)?.value,
+        }
+    }
+}
