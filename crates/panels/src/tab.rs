@@ -6,7 +6,6 @@ use switchyard_actions::accounts::Accounts;
 use switchyard_actions::compare::CompareView;
 use switchyard_actions::events::EventsView;
 use switchyard_actions::intent::Tab;
-use switchyard_actions::queue::QueueView;
 use switchyard_actions::timeline::Timeline;
 use switchyard_terminal::{Session, TerminalView};
 use switchyard_view::automation::AutomationView;
@@ -17,6 +16,7 @@ use switchyard_view::inspector::InspectorView;
 use switchyard_view::invariants::InvariantsView;
 use switchyard_view::now::NowView;
 use switchyard_view::page::PageState;
+use switchyard_view::queue_table::QueueView;
 use switchyard_view::queues::QueuesView;
 use switchyard_view::raft::RaftView;
 

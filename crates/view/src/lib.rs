@@ -34,6 +34,7 @@ pub mod page;
 pub mod page_scale;
 pub mod planner;
 pub mod present;
+pub mod queue_table;
 pub mod queues;
 pub mod raft;
 pub mod replay_check;

@@ -2,12 +2,13 @@
 
 use switchyard_actions::events::EventFilter;
 use switchyard_actions::intent::{CutDirection, Intent, LaneOf, MenuPlace, Tab};
-use switchyard_actions::queue::{QueueFilter, Sort};
+use switchyard_actions::queue::QueueFilter;
 
 use switchyard_model::NodeId;
 
 use crate::embed::Controls;
 use crate::forms::FormKind;
+use crate::queue_table::Sort;
 
 /// What of the page is open.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -39,7 +39,7 @@ pub struct Waiters {
 
 /// What the order of the queue comes from: as long as it is equal, so is the order.
 #[derive(Clone, Debug)]
-pub(super) struct Line {
+pub struct Line {
     plan: Option<Arc<Plan>>,
     starting: Vec<JobId>,
     others: Vec<JobId>,
@@ -208,7 +208,7 @@ impl Waiters {
     }
 
     /// What the order comes from.
-    pub(super) fn line(&self) -> Line {
+    pub fn line(&self) -> Line {
         Line {
             plan: self.plan.clone(),
             starting: self.starting.clone(),

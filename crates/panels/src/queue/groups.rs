@@ -4,8 +4,9 @@ use egui::{Align, Label, Layout, Sense, Ui, vec2};
 use egui_extras::{Column, TableBuilder};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::policy::Expected;
-use switchyard_actions::queue::{QueueFilter, QueueView, Tally};
+use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::words::{grouped, span};
+use switchyard_view::queue_table::{QueueView, Tally};
 
 use super::{ROW, paint_rule_above, words};
 use crate::control::{Control, Look, menu, menu_item};

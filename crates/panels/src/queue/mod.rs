@@ -9,9 +9,10 @@ use egui::{
 use egui_extras::{Column, TableBuilder};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::policy::{EXPECTED, Expected};
-use switchyard_actions::queue::{Column as By, QueueRow, QueueView, Sort, score_text};
+use switchyard_actions::queue::Column as By;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{grouped, shape_short};
+use switchyard_view::queue_table::{QueueRow, QueueView, Sort, score_text};
 
 use switchyard_view::now::LIMIT_BASED_START;
 

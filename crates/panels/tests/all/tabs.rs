@@ -2,9 +2,10 @@
 
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::{Intent, Tab};
-use switchyard_actions::queue::{QueueFilter, QueueView, Sort};
+use switchyard_actions::queue::QueueFilter;
 use switchyard_actions::thing::Thing;
 use switchyard_sim::{Command, Sabotage, World};
+use switchyard_view::queue_table::{QueueView, Sort};
 
 use crate::harness::{Open, SIZES, Shown, page, pass, until_entries, yard};
 use egui_kittest::Harness;

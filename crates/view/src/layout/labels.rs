@@ -1,7 +1,6 @@
 //! Words that belong to places in the picture; the panels paint them flat on the screen.
 
 use glam::Vec3;
-use switchyard_actions::queue::score_text;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{capitalised, counted, ordinal};
 use switchyard_model::{NodeId, ReplicaId};
@@ -17,6 +16,7 @@ use super::pick::Bounds;
 use super::pose::Pose;
 use super::racks::{PlacedRack, Showing, full_racks, placed_racks, rack_places};
 use super::services::services_platform;
+use crate::queue_table::score_text;
 use crate::scene_state::{Health, Node, Rack, Role, SceneState, Service, ServiceKind, ServiceState};
 
 /// Words at a place.

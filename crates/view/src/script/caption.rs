@@ -3,7 +3,6 @@
 use switchyard_actions::compare::scoreboard::{BASELINE, RIVALS, Scores};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::policy::{policy_title, policy_wanted};
-use switchyard_actions::queue::score_text;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
 use switchyard_format::{amount, rounded};
@@ -11,6 +10,7 @@ use switchyard_sim::{Command, World};
 
 use super::{Failure, Purpose, ScriptState, Stage};
 use crate::captions::{Caption, Offer, Topic};
+use crate::queue_table::score_text;
 use crate::scene_state::SceneState;
 
 /// A job starves if it waits this many times as long as any job does under the baseline, and at least an hour.

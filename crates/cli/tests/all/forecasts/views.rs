@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::intent::NowIntent;
 use switchyard_actions::policy::Expected;
-use switchyard_actions::queue::{QueueFilter, QueueView, Sort, Waiters};
+use switchyard_actions::queue::{QueueFilter, Waiters};
 use switchyard_actions::thing::Thing;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
@@ -19,6 +19,7 @@ use switchyard_view::inspector::InspectorView;
 use switchyard_view::now::{
     Answer, Change, ChangeKind, Forecaster, LIMIT_BASED_START, LiveCluster, NowState, Question,
 };
+use switchyard_view::queue_table::{QueueView, Sort};
 use switchyard_view::queues::QueuesView;
 use switchyard_workload::kubernetes::Dump;
 

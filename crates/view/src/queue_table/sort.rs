@@ -1,37 +1,7 @@
 //! The order in which the rows of the queue are shown.
 
-use serde::{Deserialize, Serialize};
+use switchyard_actions::queue::{Column, Waiters};
 use switchyard_model::{JobSpec, SimTime};
-
-use super::Waiters;
-
-/// What the queue can be sorted by.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Column {
-    /// The place in the queue.
-    #[default]
-    Place,
-    /// The job's number.
-    Job,
-    /// Account, then user.
-    Account,
-    /// How many GPUs or processors it asks for.
-    Size,
-    /// The time limit.
-    Limit,
-    /// How long it waits.
-    Wait,
-    /// When it is expected to start.
-    Start,
-}
-
-impl Column {
-    /// What is first when one asks for this column: who waits longest and who asks for most are looked for more often.
-    const fn begins_high(self) -> bool {
-        matches!(self, Column::Size | Column::Limit | Column::Wait)
-    }
-}
 
 /// An order of rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -48,7 +18,8 @@ impl Sort {
     pub fn after(self, by: Column) -> Self {
         match self.by == by {
             true => Sort { by, falls: !self.falls },
-            false => Sort { by, falls: by.begins_high() },
+            // People usually look for the largest jobs and the longest waits.
+            false => Sort { by, falls: matches!(by, Column::Size | Column::Limit | Column::Wait) },
         }
     }
 }

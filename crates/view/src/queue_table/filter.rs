@@ -3,48 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::queue::{Cause, QueueFilter, Waiters, Why};
 use switchyard_model::SimTime;
 use switchyard_sim::JobRecord;
-
-use super::{Cause, Waiters, Why};
-use crate::accounts::Accounts;
-
-/// Which part of the queue is shown.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum QueueFilter {
-    /// Each job.
-    #[default]
-    All,
-    /// A row for each account that waits.
-    ByAccount,
-    /// A row for each kind of reason.
-    ByReason,
-    /// The jobs of one account, by its place among all names.
-    Account(usize),
-    /// The jobs that wait for one kind of reason.
-    Cause(Cause),
-}
-
-impl QueueFilter {
-    /// The ways to look at the queue, in their order on the page.
-    pub const WAYS: [QueueFilter; 3] = [Self::All, Self::ByAccount, Self::ByReason];
-
-    /// Its name on the page, for one of the [`WAYS`](Self::WAYS).
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::All => "All jobs",
-            Self::ByAccount | Self::Account(_) => "By team",
-            Self::ByReason | Self::Cause(_) => "By reason",
-        }
-    }
-
-    /// Whether it shows rows for groups of jobs.
-    pub const fn groups(self) -> bool {
-        matches!(self, Self::ByAccount | Self::ByReason)
-    }
-}
 
 /// What several waiting jobs come to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::queue::{Line, QueueFilter, Waiters};
 use switchyard_sim::World;
 
-use super::filter::{self, Group, QueueFilter, Tally};
+use super::filter::{self, Group, Tally};
 use super::sort::{self, Sort};
-use super::{Waiters, waiters::Line};
-use crate::accounts::Accounts;
 
 /// The rows of the table.
 #[derive(Clone, Debug, Default)]
