@@ -1,22 +1,23 @@
 //! Formats names, numbers and times, so that every part of the page writes them the same way.
 
-pub use switchyard_format::prose::{counted, listed, span, unit, units_of};
-pub use switchyard_format::{capital as capitalised, grouped};
+pub use switchyard_format::{capital as capitalised, grouped, ordinal, percent, span, unit, units_of};
 use switchyard_model::{Fleet, GpuFault, Names, NodeId, RackId, Resources, Shape, SimDuration, SimTime};
 use switchyard_sim::{Endpoint, World};
 
 use crate::thing::Thing;
 
-/// `1st`, `12th`.
-pub fn ordinal(n: u64) -> String {
-    let suffix = match (n % 10, n % 100) {
-        (_, 11..=13) => "th",
-        (1, _) => "st",
-        (2, _) => "nd",
-        (3, _) => "rd",
-        _ => "th",
-    };
-    format!("{n}{suffix}")
+/// `1 node` or `1,024 nodes`. The page always groups digits.
+pub fn counted(n: u64, noun: &str) -> String {
+    switchyard_format::count(n, noun)
+}
+
+/// `a, b and c`, or `none`. The page has room for five names.
+pub fn listed(names: &[String]) -> String {
+    if names.is_empty() {
+        "none".to_owned()
+    } else {
+        switchyard_format::listed_up_to(5, names.to_vec(), "and")
+    }
 }
 
 /// A count with its verb: `1 job is`, `3 jobs are`.
@@ -30,14 +31,6 @@ pub fn term_name(term: u64) -> String {
         Some((_, which)) => format!("term {term} ({which} election)"),
         None => format!("term {term}"),
     }
-}
-
-/// `part` of `whole` as a percentage with one decimal: `92.2%`.
-pub fn percent(part: u64, whole: u64) -> String {
-    if whole == 0 {
-        return "0%".to_owned();
-    }
-    format!("{:.1}%", part as f64 * 100.0 / whole as f64)
 }
 
 /// Whether a node's tray shows GPUs. One without any shows its CPUs.

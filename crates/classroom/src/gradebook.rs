@@ -1,6 +1,7 @@
 //! Checks submissions by replaying them, and collects the results in a table.
 
 use switchyard_actions::words::counted;
+use switchyard_format::csv::{line, quoted_line};
 use switchyard_workload::text_cell;
 
 use crate::hand_in::{HandIn, outcomes};
@@ -222,13 +223,10 @@ impl Gradebook {
 
     /// With a byte order mark, without which Excel garbles names that aren't ASCII.
     pub fn csv(&self) -> String {
-        let mut csv = format!("\u{feff}{}\n", COLUMNS.join(","));
+        let mut csv = format!("\u{feff}{}\n", line(COLUMNS));
         for row in self.rows() {
             // Some spreadsheets drop leading spaces before they look for a formula.
-            csv += &row
-                .cells()
-                .map(|cell| format!("\"{}\"", text_cell(cell.trim()).replace('"', "\"\"")))
-                .join(",");
+            csv += &quoted_line(row.cells().iter().map(|cell| text_cell(cell.trim())));
             csv.push('\n');
         }
         csv

@@ -86,5 +86,5 @@ fn table(rows: &[Row]) -> String {
         let cells = row.cells().into_iter().zip(COLUMNS);
         cells.filter(|(_, column)| heads.contains(column)).map(|(cell, _)| cell).collect()
     };
-    show::left_aligned(&heads, rows.iter().map(printed).collect(), MOST_WIDTH)
+    switchyard_format::left_aligned(&heads, rows.iter().map(printed).collect(), MOST_WIDTH)
 }

@@ -5,7 +5,7 @@ use switchyard_scheduler::SlowdownRule;
 use switchyard_scheduler::metrics::{Better, Unit};
 
 use crate::cost::Cost;
-use crate::metric::{Metric, MetricUnit, ReleasedKey};
+use crate::metric::{Metric, MetricUnit, Place, ReleasedKey};
 use crate::trial::Trial;
 
 /// A metric, a cost or a detailed statistic, as a row of a comparison.
@@ -71,14 +71,10 @@ pub fn released(trials: &[&Trial], slowdown: SlowdownRule) -> Vec<Quantity> {
     keys.into_iter().map(quantity).collect()
 }
 
-/// The rows that follow the `released` ones: utilization, where those hold effective utilization instead, fragmentation,
-/// and the results of services.
+/// The rows that follow the `released` ones, without the metrics that those already show.
 pub fn additional(released: &[Quantity]) -> Vec<Quantity> {
     let is_missing = |metric: &Metric| released.iter().all(|quantity| quantity.metric() != Some(*metric));
-    let wanted = [Metric::CpuUtilization, Metric::GpuUtilization, Metric::Fragmentation];
-    let of_services =
-        [Metric::Served, Metric::MinutesShort, Metric::GainedByTraining, Metric::LostByTraining];
-    wanted.into_iter().filter(is_missing).chain(of_services).map(Quantity::of_metric).collect()
+    Metric::shown_in(Place::Comparison).into_iter().filter(is_missing).map(Quantity::of_metric).collect()
 }
 
 /// The rows that a price adds: the cost of the cluster, and of each of the `shown` metrics that is in GPU-hours.

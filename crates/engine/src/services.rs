@@ -5,13 +5,13 @@ use switchyard_model::Service;
 use switchyard_scheduler::metrics::{ServiceResult, Serving};
 use switchyard_scheduler::{Discipline, Policy};
 
-use crate::metric::Metric;
+use crate::metric::{Metric, Place};
 
 /// The share of demand that a service is usually expected to serve.
 pub const SERVED_TARGET: f64 = 0.999;
 
 impl Metric {
-    /// The value of one of the metrics [of services](Self::OF_SERVICES), in a replay or in the live cluster.
+    /// The value of one of the metrics [of services](Place::Services), in a replay or in the live cluster.
     pub fn of_serving(self, serving: &Serving) -> Option<f64> {
         Some(match self {
             Metric::Served => serving.served_share(),
@@ -29,7 +29,7 @@ impl Metric {
 /// The metrics of services by their IDs.
 pub fn metrics(serving: &Serving) -> Map<String, Value> {
     let value = |metric: Metric| Some((metric.id().to_owned(), metric.of_serving(serving)?.into()));
-    Metric::OF_SERVICES.into_iter().filter_map(value).collect()
+    Metric::shown_in(Place::Services).into_iter().filter_map(value).collect()
 }
 
 /// The period, where its GPU-hours went, and the results of each service.

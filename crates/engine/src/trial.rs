@@ -171,22 +171,14 @@ impl Trial {
             gpu_utilisation: self.gpu_utilisation,
             makespan_s: summary.makespan_secs,
             costs: self.costs(),
-            by_id: Metric::REPORTED
-                .into_iter()
-                .chain(Metric::OF_SERVICES)
-                .filter_map(|metric| Some((metric, metric.of(self)?)))
-                .collect(),
+            by_id: Metric::in_json().filter_map(|metric| Some((metric, metric.of(self)?))).collect(),
         }
     }
 
     /// What each of the [`main_metrics`](Self::main_metrics) means in replays that have the same settings.
     pub fn meanings(trials: &[&Trial]) -> BTreeMap<&'static str, Meaning> {
         let released = ReleasedKey::SUMMARY.map(|key| (key.key, key.metric_of_all(trials.iter().copied())));
-        let by_id = Metric::REPORTED
-            .into_iter()
-            .chain([Metric::Makespan])
-            .chain(Metric::OF_SERVICES)
-            .map(|metric| (metric.id(), metric));
+        let by_id = Metric::in_json().chain([Metric::Makespan]).map(|metric| (metric.id(), metric));
         let applies = |(_, metric): &(&str, Metric)| trials.iter().any(|trial| metric.of(trial).is_some());
         released
             .into_iter()

@@ -1,6 +1,5 @@
 //! Times and names as a figure's sentences write them.
 
-use switchyard_actions::words::counted;
 use switchyard_model::{JobId, SimDuration, SimTime};
 
 use crate::plot::Axis;
@@ -45,24 +44,6 @@ impl Window {
         let ticks = times.map(|at| (at.as_secs_f64(), self.clock(at).replace(".0 s", " s")));
         Axis::linear(self.from.as_secs_f64(), self.until.as_secs_f64(), ticks.collect())
     }
-}
-
-/// `45 seconds`, `82 minutes`, `2 hours` or `6.4 hours`.
-pub(crate) fn long_span(span: SimDuration) -> String {
-    let secs = (span.as_micros() + 500_000) / 1_000_000;
-    let minutes = (secs + 30) / 60;
-    match minutes {
-        _ if secs < 60 => counted(secs, "second"),
-        61.. if minutes.is_multiple_of(60) => counted(minutes / 60, "hour"),
-        ..=180 => counted(minutes, "minute"),
-        _ => format!("{:.1} hours", minutes as f64 / 60.0).replace(".0 ", " "),
-    }
-}
-
-/// `45 s`, `82 min` or `6.4 h`.
-pub(crate) fn short_span(span: SimDuration) -> String {
-    let long = long_span(span);
-    long.trim_end_matches('s').replace("second", "s").replace("minute", "min").replace("hour", "h")
 }
 
 /// What a figure calls its jobs.

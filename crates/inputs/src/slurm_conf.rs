@@ -1,6 +1,6 @@
 //! The dropped files that describe a cluster: a `slurm.conf` with those around it, a site, a fleet.
 
-use switchyard_format::prose::{counted, unit, units_of};
+use switchyard_format::{count, unit, units_of};
 use switchyard_model::{Fleet, FleetSpec};
 use switchyard_workload::downtime::Table;
 use switchyard_workload::{FileKind, kind_of, plain_json};
@@ -88,8 +88,8 @@ pub fn about(fleet: &Fleet) -> String {
     let all = u64::from(units_of(fleet, &fleet.capacity()));
     format!(
         "{}, {}, {}",
-        counted(fleet.racks().len() as u64, "rack"),
-        counted(fleet.nodes().len() as u64, "node"),
-        counted(all, unit(fleet))
+        count(fleet.racks().len() as u64, "rack"),
+        count(fleet.nodes().len() as u64, "node"),
+        count(all, unit(fleet))
     )
 }

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use switchyard_engine::comparison::Comparison;
 use switchyard_engine::cost;
-use switchyard_engine::metric::Metric;
+use switchyard_engine::metric::{Metric, Place, ReleasedKey};
 use switchyard_engine::trial::Trial;
 use switchyard_format::seconds;
 use switchyard_model::{Names, SimTime};
@@ -37,40 +37,52 @@ pub fn starts(out: &mut dyn Write, origin: SimTime, run: &Run, names: &Names) ->
 
 /// One row without its line ending. Text that a spreadsheet would take for a formula stays text.
 fn row(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    // Writing to a vector can't fail.
-    let _ = writer.write_record(fields.into_iter().map(|field| text_cell(field.as_ref()).into_owned()));
-    let mut row = String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned();
-    row.pop();
-    row
+    switchyard_format::csv::line(fields.into_iter().map(|field| text_cell(field.as_ref()).into_owned()))
 }
 
 /// A row for each run, with the keys that `compare --json` has under `runs`.
 pub fn metrics(comparison: &Comparison<'_>) -> String {
-    let priced =
-        |cells: Vec<String>| comparison.price().map_or(String::new(), |_| format!(",{}", cells.join(",")));
-    let ids = Metric::REPORTED.map(Metric::id).join(",");
-    let mut table = format!("{},{ids}{}\n", METRICS_HEADER.trim_end(), priced(cost::columns()));
+    let metrics = Metric::shown_in(Place::Export);
+    let with_costs = |mut cells: Vec<String>, costs: Vec<String>| {
+        if comparison.price().is_some() {
+            cells.splice(METRICS_BEFORE_COSTS..METRICS_BEFORE_COSTS, costs);
+        }
+        cells
+    };
+    let ids = metrics.iter().map(|metric| metric.id().to_owned()).collect();
+    let mut table = header(with_costs(ids, cost::columns()));
     for (name, trials) in comparison.names().zip(comparison.trials) {
         for (replicate, trial) in comparison.design.replicates.iter().zip(trials) {
-            let released = metrics_row(name, replicate.seed(), &or_empty(replicate.slice()), trial);
-            let by_id = Metric::REPORTED.map(|metric| or_empty(metric.of(trial)));
-            table += &format!("{},{}{}\n", released.trim_end(), by_id.join(","), priced(cost::cells(trial)));
+            let values = metrics.iter().map(|metric| or_empty(metric.of(trial))).collect();
+            let more = with_costs(values, cost::cells(trial));
+            table += &run_row(name, replicate.seed(), or_empty(replicate.slice()), trial, more);
         }
     }
     table
 }
 
-pub const METRICS_HEADER: &str = "policy,seed,slice,jobs,never_started,backfilled,preemptions,mean_wait_s,median_wait_s,p95_wait_s,\
-                     max_wait_s,mean_bounded_slowdown,utilisation,gpu_utilisation,makespan_s\n";
+/// The cost columns were released after this many metrics, so newer metrics follow them.
+const METRICS_BEFORE_COSTS: usize = 15;
 
-pub fn metrics_row(name: &str, seed: Option<u64>, slice: &str, trial: &Trial) -> String {
-    row([name.to_owned(), or_empty(seed), slice.to_owned()].into_iter().chain(summary_cells(trial))) + "\n"
+/// A table with one run's summary, followed by `more` columns, given as names and values.
+pub fn single_run(policy: &str, seed: Option<u64>, trial: &Trial, more: Vec<(String, String)>) -> String {
+    let (names, values) = more.into_iter().unzip();
+    header(names) + &run_row(policy, seed, String::new(), trial, values)
+}
+
+fn header(more: Vec<String>) -> String {
+    row(["policy", "seed", "slice"].into_iter().chain(summary_columns()).map(str::to_owned).chain(more))
+        + "\n"
+}
+
+fn run_row(policy: &str, seed: Option<u64>, slice: String, trial: &Trial, more: Vec<String>) -> String {
+    row([policy.to_owned(), or_empty(seed), slice].into_iter().chain(summary_cells(trial)).chain(more)) + "\n"
 }
 
 /// The names of the [`summary_cells`].
 pub fn summary_columns() -> impl Iterator<Item = &'static str> {
-    METRICS_HEADER.trim_end().split(',').skip(3)
+    let counts = ["jobs", "never_started", "backfilled", "preemptions"];
+    counts.into_iter().chain(ReleasedKey::SUMMARY.map(|key| key.key)).chain([Metric::Makespan.id()])
 }
 
 pub fn summary_cells(trial: &Trial) -> impl Iterator<Item = String> {

@@ -1,5 +1,6 @@
 //! Bits of HTML.
 
+use switchyard_format::html::escaped;
 use switchyard_scheduler::metrics::{Better, Paired, Verdict};
 
 /// An element without attributes.
@@ -15,21 +16,6 @@ impl Tag {
 /// An entry of a definition list.
 pub(crate) fn term(name: &str, text: &str) -> String {
     Tag("dt").with(name) + &Tag("dd").with(text)
-}
-
-/// Text that stands for itself.
-pub fn escaped(text: &str) -> String {
-    let mut page = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => page.push_str("&amp;"),
-            '<' => page.push_str("&lt;"),
-            '>' => page.push_str("&gt;"),
-            '"' => page.push_str("&quot;"),
-            other => page.push(other),
-        }
-    }
-    page
 }
 
 /// Differences with their intervals on one scale, which has 0 in it.

@@ -70,7 +70,7 @@ impl Checker {
         Ok(Checked {
             check: verified.check,
             outages: history.calibration().stops.clone(),
-            capacity: switchyard_format::prose::counted(units.into(), unit),
+            capacity: switchyard_format::count(units, unit),
         })
     }
 }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_engine::metric::Metric;
 use switchyard_engine::recorded::Calibration;
 use switchyard_engine::replay;
-use switchyard_format::prose::counted;
+use switchyard_format::count;
 use switchyard_model::{JobId, SimDuration};
 pub use switchyard_scheduler::CustomError;
 use switchyard_scheduler::{Policy, ReplayError, Span};
@@ -98,7 +98,7 @@ impl Scorer {
             // Waits only cover the jobs that started, so a script that starts nothing would otherwise win.
             let more = own.never_started.saturating_sub(baseline.never_started);
             if more > 0 {
-                let jobs = counted(more as u64, "job");
+                let jobs = count(more as u64, "job");
                 return Err(format!(
                     "{jobs} never started; a script has to start every job that fits, at the latest when the cluster is idle"
                 )

@@ -4,9 +4,9 @@ use switchyard_engine::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_engine::fleet::described;
 use switchyard_engine::metric::{MetricUnit, ReleasedKey};
 use switchyard_engine::teams::{Headings, TeamTable};
-use switchyard_format::aligned;
+use switchyard_format::{Columns, aligned, column_width};
 
-use super::{WIDTH, column_width, teams, wrapped};
+use super::{WIDTH, teams, wrapped};
 
 /// How far rows are moved in below the name of their quantity.
 const INDENT: usize = 2;
@@ -47,35 +47,28 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
 /// The usual figures, a block for each.
 fn figures(comparison: &Comparison<'_>) -> String {
     let several = comparison.design.replicates.len() > 1;
-    let titles = comparison.columns();
     let blocks = || comparison.figures.iter().chain(&comparison.additional);
-    let cells: Vec<Vec<Vec<String>>> = blocks()
-        .map(|compared| compared.rows.iter().map(|row| row.cells(compared.unit, several)).collect())
-        .collect();
-    let width = |(column, title): (usize, &&str)| {
-        let own = cells.iter().flatten().filter_map(|row| row.get(column)).map(|cell| cell.chars().count());
-        own.max().unwrap_or(0).max(title.chars().count())
+    let rows = |compared: &Compared| -> Vec<Vec<String>> {
+        let cells = |(name, row): (&str, &Row)| {
+            [vec![format!("{:INDENT$}{name}", "")], row.cells(compared.unit, several)].concat()
+        };
+        comparison.names().zip(&compared.rows).map(cells).collect()
     };
-    let widths: Vec<usize> = titles.iter().enumerate().map(width).collect();
-    let names = || comparison.names();
-    let longest = names().map(|name| name.chars().count()).max().unwrap_or(0) + INDENT;
-    let numbers: usize = widths.iter().map(|width| width + 2).sum();
-    let first = longest.min(WIDTH.saturating_sub(numbers));
-    let line = |name: &str, cells: &mut dyn Iterator<Item = &str>| {
-        let cells = cells.zip(&widths).map(|(cell, &width)| format!("  {cell:>width$}"));
-        format!("{name:first$}{}", cells.collect::<String>()).trim_end().to_owned()
-    };
-    let mut lines = vec![line("", &mut titles.iter().copied())];
-    for (compared, rows) in blocks().zip(&cells) {
+    let headings: Vec<String> =
+        [""].iter().chain(comparison.columns().iter()).map(|&title| title.to_owned()).collect();
+    let mut columns =
+        Columns::fitting(&blocks().flat_map(rows).chain([headings.clone()]).collect::<Vec<_>>());
+    let numbers: usize = columns.widths[1..].iter().map(|width| width + 2).sum();
+    columns.widths[0] = columns.widths[0].min(WIDTH.saturating_sub(numbers));
+    let mut lines = vec![columns.line(&headings)];
+    for compared in blocks() {
         lines.push(format!("{}{}", compared.quantity.name, compared.unit.head()));
-        for (name, row) in names().zip(rows) {
-            let mut row = row.iter().map(String::as_str);
-            let name = format!("{:INDENT$}{name}", "");
-            if name.chars().count() <= first {
-                lines.push(line(&name, &mut row));
-            } else {
-                lines.extend([name, line("", &mut row)]);
+        for mut row in rows(compared) {
+            // A name that doesn't fit gets its own line.
+            if row[0].chars().count() > columns.widths[0] {
+                lines.push(std::mem::take(&mut row[0]));
             }
+            lines.push(columns.line(&row));
         }
         lines.push(String::new());
     }

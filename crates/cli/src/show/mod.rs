@@ -30,6 +30,7 @@ use std::io::{self, ErrorKind, IsTerminal, Write};
 
 use switchyard_engine::metric::{Metric, ReleasedKey};
 pub(crate) use switchyard_format::seconds;
+use switchyard_format::{name_value_table, wrap};
 use switchyard_model::JobId;
 
 use crate::failure::Failure;
@@ -70,22 +71,7 @@ pub(crate) const WIDTH: usize = 80;
 
 /// A paragraph in lines.
 pub(crate) fn wrapped(text: &str) -> String {
-    lines(text, WIDTH).join("\n")
-}
-
-/// Words in lines of at most this width, as far as they are no longer themselves.
-fn lines(text: &str, width: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + 1 + word.chars().count() <= width => {
-                line.push(' ');
-                line.push_str(word);
-            }
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
+    wrap(text, WIDTH).join("\n")
 }
 
 /// Names and what they stand for, one below the other and moved in a little, in this width.
@@ -93,38 +79,15 @@ pub(crate) fn entries(rows: &[(&str, Vec<&str>)], width: usize) -> String {
     let names = rows.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
     let below = format!("\n{:1$}", "", names + 4);
     let entry = |(name, texts): &(&str, Vec<&str>)| {
-        let texts = texts.iter().flat_map(|text| lines(text, width.saturating_sub(names + 4)));
+        let texts = texts.iter().flat_map(|text| wrap(text, width.saturating_sub(names + 4)));
         format!("\n  {name:names$}  {}", texts.collect::<Vec<_>>().join(&below))
     };
     rows.iter().map(entry).collect()
 }
 
-/// A table of names and values, the values in one column, where long ones go on below themselves.
+/// Names and values in two columns, wrapped to fit a terminal.
 pub(crate) fn table(rows: &[(&str, String)]) -> String {
-    let width = rows.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
-    let below = format!("\n{:width$}  ", "");
-    let line = |(name, value): &(&str, String)| {
-        let value = lines(value, WIDTH.saturating_sub(width + 2)).join(&below);
-        format!("{name:width$}  {value}")
-    };
-    rows.iter().map(line).collect::<Vec<_>>().join("\n")
-}
-
-/// The length of the longest cell in a column.
-fn column_width(rows: &[Vec<String>], column: usize) -> usize {
-    rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.chars().count()).max().unwrap_or(0)
-}
-
-/// A table with every column aligned on the left. No cell is padded beyond `widest`.
-pub(crate) fn left_aligned(head: &[&str], mut rows: Vec<Vec<String>>, widest: usize) -> String {
-    rows.insert(0, head.iter().map(|name| (*name).to_owned()).collect());
-    let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..columns).map(|column| column_width(&rows, column).min(widest)).collect();
-    let line = |row: &Vec<String>| {
-        let cells = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}  "));
-        cells.collect::<String>().trim_end().to_owned()
-    };
-    rows.iter().map(line).collect::<Vec<_>>().join("\n")
+    name_value_table(rows, WIDTH)
 }
 
 /// `figures` as indented JSON.

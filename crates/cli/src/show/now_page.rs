@@ -1,9 +1,10 @@
 //! A forecast as text.
 
 use switchyard_forecast::{Answer, Line, LiveCluster, NO_NEW_JOBS, Row, TeamCost};
+use switchyard_format::{left_aligned, wrap};
 use switchyard_queues::{JobState, QueueStatus};
 
-use super::{WIDTH, left_aligned, lines, wrapped};
+use super::{WIDTH, wrapped};
 
 pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
     let further = match answer.reached {
@@ -56,7 +57,7 @@ fn what_if(answer: &Answer, place: usize) -> String {
 }
 
 fn section(title: &str, items: &[String]) -> String {
-    let item = |text: &String| format!("\n- {}", lines(text, WIDTH - 2).join("\n  "));
+    let item = |text: &String| format!("\n- {}", wrap(text, WIDTH - 2).join("\n  "));
     let items: String = items.iter().filter(|text| !text.is_empty()).map(item).collect();
     if items.is_empty() { items } else { format!("{title}{items}") }
 }

@@ -1,7 +1,7 @@
 //! The results of a replay for people.
 
 use switchyard_engine::fleet::described;
-use switchyard_engine::metric::{Metric, ReleasedKey};
+use switchyard_engine::metric::{Metric, MetricUnit, Place, ReleasedKey};
 use switchyard_engine::setting::Setting;
 use switchyard_engine::teams::{Headings, TeamTable};
 use switchyard_model::{JobId, SimDuration};
@@ -38,16 +38,9 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, results: &ReplayResults
         rows.insert(rows.len() - 1, ("GPU utilisation", format!("{:.2} %", share * 100.0)));
     }
     let released = ReleasedKey::SUMMARY.map(|key| (key, key.metric(&results.trial)));
-    for metric in [Metric::CpuUtilization, Metric::GpuUtilization, Metric::Fragmentation] {
-        if let Some(share) =
-            metric.of(&results.trial).filter(|_| released.iter().all(|(_, shown)| *shown != metric))
-        {
-            let note = if metric == Metric::Fragmentation {
-                "free GPUs on partly used nodes"
-            } else {
-                "including lost work"
-            };
-            rows.push((metric.name(), format!("{:.2} % ({note})", share * 100.0)));
+    for metric in Metric::shown_in(Place::ReplayTable) {
+        if released.iter().all(|(_, shown)| *shown != metric) {
+            rows.extend(metric.of(&results.trial).map(|value| (metric.name(), metric_cell(metric, value))));
         }
     }
     if summary.preemptions > 0 {
@@ -72,6 +65,20 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, results: &ReplayResults
     match &results.metrics {
         Some(all) => format!("{table}\n\n{}", metrics::page(all, &results.trial, &workload.jobs)),
         None => table,
+    }
+}
+
+fn metric_cell(metric: Metric, value: f64) -> String {
+    let text = match metric.unit() {
+        MetricUnit::Seconds => length(value),
+        unit @ MetricUnit::Share => format!("{} %", unit.shown(value)),
+        unit @ (MetricUnit::Ratio | MetricUnit::Dollars) => unit.shown(value),
+        unit => format!("{} {}", unit.shown(value), unit.name()),
+    };
+    match metric {
+        Metric::CpuUtilization | Metric::GpuUtilization => format!("{text} (including lost work)"),
+        Metric::Fragmentation => format!("{text} (free GPUs on partly used nodes)"),
+        _ => text,
     }
 }
 

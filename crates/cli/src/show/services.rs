@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 use switchyard_engine::cost::Cost;
-use switchyard_engine::metric::Metric;
+use switchyard_engine::metric::{Metric, Place};
 use switchyard_engine::services::{details, metrics, most_short};
 use switchyard_format::{aligned, counted};
 use switchyard_model::{Price, SimDuration, with_cost};
@@ -48,7 +48,7 @@ fn minutes(time: SimDuration) -> String {
 /// The keys that `run --json` gains with services. A replay has the same ones.
 pub(crate) fn json(serving: &Serving, price: Option<Price>) -> Value {
     let mut keys = metrics(serving);
-    for metric in Metric::OF_SERVICES.into_iter().filter(|metric| metric.is_gpu_hours()) {
+    for metric in Metric::shown_in(Place::Services).into_iter().filter(|metric| metric.is_gpu_hours()) {
         let cost = price.zip(metric.of_serving(serving)).map(|(price, hours)| price.cost(hours));
         keys.extend(cost.map(|cost| (Cost::Of(metric).key(), cost.into())));
     }

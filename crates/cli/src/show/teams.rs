@@ -3,10 +3,10 @@
 use serde::Serialize;
 use switchyard_engine::teams::{TeamResult, TeamTable};
 use switchyard_engine::trial::Trial;
-use switchyard_format::aligned;
+use switchyard_format::{aligned, column_width};
 use switchyard_model::JobId;
 
-use super::{WIDTH, column_width};
+use super::WIDTH;
 
 /// What a run adds to the JSON output if any policy has queues.
 #[derive(Serialize)]

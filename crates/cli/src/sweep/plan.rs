@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use switchyard_engine::experiment::Experiment;
-use switchyard_engine::metric::Metric;
+use switchyard_engine::metric::{Metric, Place};
 use switchyard_engine::replicate::Replicate;
 use switchyard_engine::teams::TeamMetric;
 use switchyard_engine::trial::Trial;
@@ -132,9 +132,9 @@ impl<'a> Plan<'a> {
     }
 
     /// The metrics of services, if any run has a service.
-    fn service_metrics(&self) -> &'static [Metric] {
+    fn service_metrics(&self) -> Vec<Metric> {
         let has_services = |experiment: &Experiment<'_>| experiment.machine_options.spec.services.is_some();
-        if self.experiments.iter().any(has_services) { &Metric::OF_SERVICES } else { &[] }
+        if self.experiments.iter().any(has_services) { Metric::shown_in(Place::Services) } else { Vec::new() }
     }
 
     fn has_price(&self) -> bool {

@@ -9,12 +9,7 @@ pub(crate) const SHARD: &str = "shard";
 
 /// One line, without its end. Values hold no line breaks: a line of the file is a row, so that a torn one is recognised.
 pub(crate) fn line(fields: &[String]) -> String {
-    let mut writer = csv::WriterBuilder::new().from_writer(Vec::new());
-    let plain = fields.iter().map(|field| text_cell(field).replace(['\n', '\r'], " "));
-    // A vector takes everything.
-    let _ = writer.write_record(plain);
-    let bytes = writer.into_inner().unwrap_or_default();
-    String::from_utf8_lossy(&bytes).trim_end_matches('\n').to_owned()
+    switchyard_format::csv::line(fields.iter().map(|field| text_cell(field).replace(['\n', '\r'], " ")))
 }
 
 /// The fields of a line; none where it isn't one.

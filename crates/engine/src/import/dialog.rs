@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::Serialize;
-use switchyard_format::prose::counted;
+use switchyard_format::count;
 use switchyard_incident::Incident;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::site_files::Role;
@@ -73,7 +73,7 @@ impl FilesView {
         let notes: usize = self.sections.iter().map(|section| section.lines.len()).sum();
         let parts = [
             (refused > 0).then(|| format!("{refused} of {} skipped", self.rows.len())),
-            (notes > 0).then(|| counted(notes as u64, "note")),
+            (notes > 0).then(|| count(notes as u64, "note")),
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
     }

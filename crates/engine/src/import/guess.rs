@@ -1,8 +1,7 @@
 //! A cluster that is guessed from a trace's jobs, and the real size that the visitor enters for it.
 
 use serde::{Deserialize, Serialize};
-use switchyard_format::grouped;
-use switchyard_format::prose::counted;
+use switchyard_format::{count, grouped};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::slurm_conf::about;
 use switchyard_model::{FleetSpec, Resources, Shape};
@@ -64,16 +63,16 @@ impl SizeQuestion {
     pub fn words(&self) -> String {
         let Resources { cpus, gpus, .. } = self.guess.node;
         let each = if gpus > 0 {
-            format!("{} and {}", counted(gpus.into(), "GPU"), counted(cpus.into(), "CPU"))
+            format!("{} and {}", count(gpus, "GPU"), count(cpus, "CPU"))
         } else {
-            counted(cpus.into(), "CPU")
+            count(cpus, "CPU")
         };
         match self.answer {
             Some(_) => format!("The trace doesn't describe its nodes, so each is assumed to have {each}."),
             None => format!(
                 "The trace doesn't describe its cluster, and waits depend heavily on its size. The guess is \
                  {}, each with {each}.",
-                counted(self.guess.nodes.into(), "node")
+                count(self.guess.nodes, "node")
             ),
         }
     }
@@ -87,7 +86,7 @@ impl SizeQuestion {
             _ if text.trim().is_empty() => Ok(None),
             Ok(nodes) if self.guess.clamp(nodes) == nodes => Ok(Some(nodes)),
             Ok(nodes) if nodes < self.guess.fewest_nodes => {
-                Err(format!("The largest job needs {}.", counted(self.guess.fewest_nodes.into(), "node")))
+                Err(format!("The largest job needs {}.", count(self.guess.fewest_nodes, "node")))
             }
             _ => Err(format!("Enter a whole number up to {}.", grouped(MOST_NODES.into()))),
         }

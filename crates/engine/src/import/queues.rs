@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_format::prose::counted;
+use switchyard_format::count;
 use switchyard_inputs::input_file::{InputFile, checksum};
 use switchyard_queues::Queues;
 use switchyard_settings::quotas::team_names;
@@ -59,7 +59,7 @@ impl QueueFiles {
         let project = self.queues.scheduler().map_or("a scheduler", switchyard_queues::Kind::project);
         match team_names(&self.queues).len() {
             0 => format!("Settings for {project}"),
-            count => format!("{} for {project}", counted(count as u64, "queue")),
+            queues => format!("{} for {project}", count(queues as u64, "queue")),
         }
     }
 }

@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_format::prose::{counted, listed, span};
-use switchyard_format::{cut_off_share, grouped};
+use switchyard_format::{count, cut_off_share, grouped, listed_up_to, span};
 use switchyard_inputs::slurm_conf::about;
 use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
 use switchyard_scheduler::metrics::{CutOff, Resource};
@@ -84,11 +83,7 @@ impl TraceReport {
     pub(super) fn of(file: &str, workload: &Workload, report: &Report, fleets: Vec<FleetOffer>) -> Self {
         let damaged = report.skipped.iter().find(|(reason, _)| *reason == SkipReason::Damaged);
         let damaged = damaged.and_then(|(_, entry)| {
-            Some(format!(
-                " Skipped {} with errors: {}.",
-                counted(entry.count, "row"),
-                entry.example.as_ref()?
-            ))
+            Some(format!(" Skipped {} with errors: {}.", count(entry.count, "row"), entry.example.as_ref()?))
         });
         let unused: Vec<String> = report.unmodelled.iter().map(|field| field.field.clone()).collect();
         let accounts: BTreeSet<&Arc<str>> = workload.jobs.iter().map(|job| &job.spec.account).collect();
@@ -96,13 +91,13 @@ impl TraceReport {
         TraceReport {
             file: file.to_owned(),
             headline: headline(workload, report),
-            news: format!("{file}: read {}.{}", counted(report.jobs, "job"), damaged.unwrap_or_default()),
+            news: format!("{file}: read {}.{}", count(report.jobs, "job"), damaged.unwrap_or_default()),
             skipped: report.skipped.iter().map(|(reason, entry)| line(entry, reason.sentence())).collect(),
             changed: changes(report),
             unused: if unused.is_empty() {
                 String::new()
             } else {
-                format!("Unused fields: {}.", listed(&unused))
+                format!("Unused fields: {}.", listed_up_to(5, unused, "and"))
             },
             notes: report.notes.clone(),
             fleets,
@@ -161,7 +156,7 @@ fn time_limit_warning(prepared: &Prepared, fleet: &Fleet) -> Option<String> {
     let no_site = Site::default();
     let site = prepared.environment.as_ref().map_or(&no_site, |environment| &environment.site);
     let cut_off = CutOff::of(&prepared.jobs, site, Resource::main(&fleet.capacity()));
-    let (jobs, their) = (counted(cut_off.jobs, "job"), if cut_off.jobs == 1 { "its" } else { "their" });
+    let (jobs, their) = (count(cut_off.jobs, "job"), if cut_off.jobs == 1 { "its" } else { "their" });
     (cut_off.jobs > 0).then(|| {
         format!("{jobs} will hit {their} time limit; {} will never run.", cut_off_share(&cut_off, fleet))
     })
@@ -172,11 +167,11 @@ fn headline(workload: &Workload, report: &Report) -> String {
     let last = workload.jobs.last().map_or(SimTime::ZERO, |job| job.spec.submit);
     let promised = report
         .promised_rows
-        .map_or(String::new(), |rows| format!(" The header declares {}.", counted(rows, "row")));
+        .map_or(String::new(), |rows| format!(" The header declares {}.", count(rows, "row")));
     format!(
         "Read {} from {}{format}, submitted over {}.{promised}",
-        counted(report.jobs, "job"),
-        counted(report.rows, "row"),
+        count(report.jobs, "job"),
+        count(report.rows, "row"),
         span(last.since(SimTime::ZERO)),
     )
 }

@@ -15,6 +15,21 @@ use serde::Serialize;
 use switchyard_format::{amount, capital, rounded};
 pub use unit::MetricUnit;
 
+/// A list of metrics in the output. A metric's row in the registry says which lists it is in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// The JSON of every replay, and the CSV of a comparison.
+    Export,
+    /// The JSON and the sweep table of a run with services.
+    Services,
+    /// The text table of `replay`, after the released rows.
+    ReplayTable,
+    /// Comparisons in every front end, after the released rows.
+    Comparison,
+    /// Every What if answer in which the metric gets worse. Earlier positions are preferred as the trade-off.
+    WhatIf,
+}
+
 /// What a key of a JSON result means.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Meaning {
@@ -25,35 +40,18 @@ pub struct Meaning {
 }
 
 impl Metric {
-    /// The metrics that every replay reports under their IDs, next to the released keys.
-    pub const REPORTED: [Metric; 15] = [
-        Metric::MeanWait,
-        Metric::MedianWait,
-        Metric::P95Wait,
-        Metric::MaxWait,
-        Metric::MeanPending,
-        Metric::MedianPending,
-        Metric::P95Pending,
-        Metric::MaxPending,
-        Metric::Slowdown,
-        Metric::OverallSlowdown,
-        Metric::CpuUtilization,
-        Metric::GpuUtilization,
-        Metric::EffectiveCpuUtilization,
-        Metric::EffectiveGpuUtilization,
-        Metric::Fragmentation,
-    ];
+    /// The metrics that appear in `place`, in their order there.
+    pub fn shown_in(place: Place) -> Vec<Metric> {
+        let at = |position| {
+            Metric::ALL.iter().copied().find(|metric| metric.places().contains(&(place, position)))
+        };
+        (1..).map_while(at).collect()
+    }
 
-    /// The metrics of a run with services.
-    pub const OF_SERVICES: [Metric; 7] = [
-        Metric::Served,
-        Metric::MinutesShort,
-        Metric::ServingTime,
-        Metric::LoadingTime,
-        Metric::GainedByTraining,
-        Metric::LostByTraining,
-        Metric::ServiceEvictions,
-    ];
+    /// The metrics that a replay's JSON has under their IDs, where they apply.
+    pub fn in_json() -> impl Iterator<Item = Metric> {
+        [Place::Export, Place::Services].into_iter().flat_map(Metric::shown_in)
+    }
 
     /// Its name as a heading.
     pub fn title(self) -> String {

@@ -1,13 +1,19 @@
 //! The table of metrics. To add one, add a row.
+//!
+//! A row has the metric's ID, name, unit and better direction, then the [places](Place) where it appears, its definition, and how
+//! to read it from a replay. `[Export 3]` makes it the third exported column. Released output keeps its order, so a new metric
+//! takes the next free position in each place.
 
 use serde::{Deserialize, Serialize};
 use switchyard_scheduler::metrics::Better::{self, Higher, Lower};
 
-use crate::metric::MetricUnit::{self, Counted, Ratio, Seconds, Share};
+use super::MetricUnit::{self, Counted, Ratio, Seconds, Share};
+use super::Place;
 use crate::trial::Trial;
 
 macro_rules! metrics {
-    ($($variant:ident: $id:literal, $name:literal, $unit:expr, $better:expr, $definition:literal, $read:expr;)*) => {
+    ($($variant:ident: $id:literal, $name:literal, $unit:expr, $better:expr, [$($place:ident $position:literal),*],
+        $definition:literal, $read:expr;)*) => {
         /// A result with one fixed definition. In JSON, it is written as its [ID](Self::id).
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
         pub enum Metric {
@@ -36,6 +42,11 @@ macro_rules! metrics {
                 match self { $(Metric::$variant => $better,)* }
             }
 
+            /// Where it appears, with its position in each place.
+            pub(super) const fn places(self) -> &'static [(Place, usize)] {
+                match self { $(Metric::$variant => &[$((Place::$place, $position)),*],)* }
+            }
+
             /// One or two sentences.
             pub const fn definition(self) -> &'static str {
                 match self { $(Metric::$variant => $definition,)* }
@@ -56,142 +67,142 @@ const fn measured_elsewhere(_: &Trial) -> Option<f64> {
 }
 
 metrics! {
-    MeanWait: "mean_to_last_start_s", "mean wait", Seconds, Lower,
+    MeanWait: "mean_to_last_start_s", "mean wait", Seconds, Lower, [Export 1, WhatIf 3],
         "The mean time from a job's submission to its last start, for the jobs that started.",
         |trial| Some(trial.last_attempts.mean_wait_secs);
-    MeanPending: "mean_pending_s", "mean time pending", Seconds, Lower,
+    MeanPending: "mean_pending_s", "mean time pending", Seconds, Lower, [Export 5],
         "The mean of the total time that a job is pending, before its first start and after each interruption.",
         |trial| Some(trial.all_attempts.mean_wait_secs);
-    MedianWait: "median_to_last_start_s", "median wait", Seconds, Lower,
+    MedianWait: "median_to_last_start_s", "median wait", Seconds, Lower, [Export 2],
         "The median time from a job's submission to its last start.",
         |trial| Some(trial.last_attempts.median_wait_secs);
-    MedianPending: "median_pending_s", "median time pending", Seconds, Lower,
+    MedianPending: "median_pending_s", "median time pending", Seconds, Lower, [Export 6],
         "The median of the total time that a job is pending.",
         |trial| Some(trial.all_attempts.median_wait_secs);
-    P95Wait: "p95_to_last_start_s", "95th percentile wait", Seconds, Lower,
+    P95Wait: "p95_to_last_start_s", "95th percentile wait", Seconds, Lower, [Export 3, WhatIf 4],
         "For 95% of the jobs that started, the time from submission to the last start is this long or less.",
         |trial| Some(trial.last_attempts.p95_wait_secs);
-    P95Pending: "p95_pending_s", "95th percentile time pending", Seconds, Lower,
+    P95Pending: "p95_pending_s", "95th percentile time pending", Seconds, Lower, [Export 7],
         "For 95% of the jobs that started, the total time pending is this long or less.",
         |trial| Some(trial.all_attempts.p95_wait_secs);
-    MaxWait: "max_to_last_start_s", "maximum wait", Seconds, Lower,
+    MaxWait: "max_to_last_start_s", "maximum wait", Seconds, Lower, [Export 4, WhatIf 5],
         "The longest time from a job's submission to its last start.",
         |trial| Some(trial.last_attempts.max_wait_secs);
-    MaxPending: "max_pending_s", "maximum time pending", Seconds, Lower,
+    MaxPending: "max_pending_s", "maximum time pending", Seconds, Lower, [Export 8],
         "The longest total time that a job is pending.",
         |trial| Some(trial.all_attempts.max_wait_secs);
-    MeanWaitPerStart: "mean_wait_per_start_s", "mean wait per start", Seconds, Lower,
+    MeanWaitPerStart: "mean_wait_per_start_s", "mean wait per start", Seconds, Lower, [],
         "The mean time from submission to start, over all starts so far. A requeued job counts once for each start.",
         measured_elsewhere;
-    Slowdown: "slowdown_last_attempt", "bounded slowdown", Ratio, Lower,
+    Slowdown: "slowdown_last_attempt", "bounded slowdown", Ratio, Lower, [Export 9],
         "The mean of a finished job's time from submission to end, divided by the runtime of its last attempt or by the slowdown threshold, whichever is longer.",
         |trial| Some(trial.last_attempts.mean_bounded_slowdown);
-    OverallSlowdown: "slowdown_all_attempts", "overall bounded slowdown", Ratio, Lower,
+    OverallSlowdown: "slowdown_all_attempts", "overall bounded slowdown", Ratio, Lower, [Export 10],
         "The mean of a job's time from submission to end, divided by the total runtime of all its attempts or by the slowdown threshold, whichever is longer.",
         |trial| Some(trial.all_attempts.mean_bounded_slowdown);
-    Utilization: "allocated_share", "utilization", Share, Higher,
+    Utilization: "allocated_share", "utilization", Share, Higher, [WhatIf 8],
         "GPU utilization, or CPU utilization on a cluster without GPUs. It includes work that was later lost.",
         |trial| Some(trial.utilization);
-    CpuUtilization: "cpu_allocated_share", "CPU utilization", Share, Higher,
+    CpuUtilization: "cpu_allocated_share", "CPU utilization", Share, Higher, [Export 11, ReplayTable 1, Comparison 1],
         "The share of CPU time that is allocated to jobs, from the first submission to the last end. It includes work that was later lost.",
         |trial| Some(trial.allocated.cpus);
-    GpuUtilization: "gpu_allocated_share", "GPU utilization", Share, Higher,
+    GpuUtilization: "gpu_allocated_share", "GPU utilization", Share, Higher, [Export 12, ReplayTable 2, Comparison 2],
         "The share of GPU time that is allocated to jobs, from the first submission to the last end. It includes work that was later lost.",
         |trial| trial.allocated.gpus;
-    EffectiveCpuUtilization: "cpu_effective_share", "effective CPU utilization", Share, Higher,
+    EffectiveCpuUtilization: "cpu_effective_share", "effective CPU utilization", Share, Higher, [Export 13],
         "CPU utilization without the attempts that were preempted or lost a node, even if they had written checkpoints.",
         |trial| Some(trial.effective.cpus);
-    EffectiveGpuUtilization: "gpu_effective_share", "effective GPU utilization", Share, Higher,
+    EffectiveGpuUtilization: "gpu_effective_share", "effective GPU utilization", Share, Higher, [Export 14],
         "GPU utilization without the attempts that were preempted or lost a node, even if they had written checkpoints.",
         |trial| trial.effective.gpus;
-    Fragmentation: "gpu_fragmented_share", "fragmentation", Share, Lower,
+    Fragmentation: "gpu_fragmented_share", "fragmentation", Share, Lower, [Export 15, ReplayTable 3, Comparison 3],
         "The share of all GPUs that are free on partly used nodes, where no whole-node job can use them.",
         |trial| trial.fragmentation;
-    Makespan: "makespan_s", "makespan", Seconds, Lower,
+    Makespan: "makespan_s", "makespan", Seconds, Lower, [],
         "The time from the first submission to the last end.",
         |trial| Some(trial.last_attempts.makespan_secs);
-    Stranded: "stranded_gang_gpu_h", "stranded", Counted("GPU-h"), Lower,
+    Stranded: "stranded_gang_gpu_h", "stranded", Counted("GPU-h"), Lower, [],
         "GPU-hours held by pods before the last pod of their job was bound.",
         |trial| Some(trial.pod_hours.stranded);
-    Interrupted: "interrupted_gpu_h", "interrupted work", Counted("GPU-h"), Lower,
+    Interrupted: "interrupted_gpu_h", "interrupted work", Counted("GPU-h"), Lower, [],
         "GPU-hours that attempts had used when they were preempted or lost a node, including work that checkpoints saved.",
         |trial| Some(trial.pod_hours.lost);
-    Ettr: "ettr", "ETTR", Share, Higher,
+    Ettr: "ettr", "ETTR", Share, Higher, [],
         "Productive time divided by running time, which includes checkpoint writes, restarts and lost work. Time pending doesn't count.",
         |trial| trial.goodput.as_ref()?.ettr;
-    Goodput: "goodput", "goodput", Share, Higher,
+    Goodput: "goodput", "goodput", Share, Higher, [],
         "Useful work as a share of the cluster's capacity.",
         |trial| Some(trial.goodput.as_ref()?.goodput);
-    Interruptions: "interruptions", "interruptions", Counted("attempts"), Lower,
+    Interruptions: "interruptions", "interruptions", Counted("attempts"), Lower, [],
         "The number of attempts that a failure ended.",
         |trial| Some(trial.goodput.as_ref()?.interruptions() as f64);
-    LostWork: "lost_gpu_hours", "lost work", Counted("GPU-h"), Lower,
+    LostWork: "lost_gpu_hours", "lost work", Counted("GPU-h"), Lower, [],
         "Work that had not been checkpointed when its attempt was interrupted.",
         |trial| Some(trial.goodput.as_ref()?.time().lost.as_hours_f64());
-    Wasted: "wasted_gpu_h", "wasted GPU-hours", Counted("GPU-h"), Lower,
+    Wasted: "wasted_gpu_h", "wasted GPU-hours", Counted("GPU-h"), Lower, [WhatIf 6],
         "GPU-hours spent on work that was lost, on restarts, and on writing checkpoints.",
         |trial| Some(trial.goodput.as_ref()?.time().overhead().as_hours_f64());
-    Restarts: "restart_gpu_h", "restarts", Counted("GPU-h"), Lower,
+    Restarts: "restart_gpu_h", "restarts", Counted("GPU-h"), Lower, [],
         "GPU-hours that interrupted jobs hold before they resume work.",
         |trial| Some(trial.goodput.as_ref()?.time().restarting.as_hours_f64());
-    CheckpointWrites: "checkpoint_write_gpu_h", "checkpoint writes", Counted("GPU-h"), Lower,
+    CheckpointWrites: "checkpoint_write_gpu_h", "checkpoint writes", Counted("GPU-h"), Lower, [],
         "GPU-hours that jobs hold while they write checkpoints.",
         |trial| Some(trial.goodput.as_ref()?.time().writing.as_hours_f64());
-    DownTime: "down_gpu_h", "down time", Counted("GPU-h"), Lower,
+    DownTime: "down_gpu_h", "down time", Counted("GPU-h"), Lower, [],
         "GPU-hours on nodes that are under repair or held as spares.",
         |trial| Some(trial.down_hours);
-    Down: "down_share", "share of capacity out of service", Share, Lower,
+    Down: "down_share", "share of capacity out of service", Share, Lower, [WhatIf 7],
         "The share of the cluster's capacity that is under repair or held as spares.",
         |trial| Some(trial.down_share);
-    PlacementSlowdown: "placement_slowdown", "placement slowdown", Ratio, Lower,
+    PlacementSlowdown: "placement_slowdown", "placement slowdown", Ratio, Lower, [],
         "The actual runtime divided by the runtime with the best placement, no competing jobs and no faults.",
         |trial| trial.goodput.as_ref().and_then(|run| run.energy_kwh.and(run.time().slowdown_factor()));
-    Energy: "energy_kwh_estimate", "estimated energy", Counted("kWh"), Lower,
+    Energy: "energy_kwh_estimate", "estimated energy", Counted("kWh"), Lower, [],
         "An estimate from the hardware's idle and peak power draw, excluding networking and cooling.",
         |trial| trial.goodput.as_ref()?.energy_kwh;
-    Served: "served_share", "demand served", Share, Higher,
+    Served: "served_share", "demand served", Share, Higher, [Services 1, Comparison 4, WhatIf 1],
         "The share of the services' demand for which a model replica was ready. Each service is weighted by its GPUs.",
         |trial| Metric::Served.of_serving(trial.serving.as_ref()?);
-    MinutesShort: "short_min", "time short", Counted("min"), Lower,
+    MinutesShort: "short_min", "time short", Counted("min"), Lower, [Services 2, Comparison 5],
         "The minutes in which at least one service had fewer model replicas ready than it needed.",
         |trial| Metric::MinutesShort.of_serving(trial.serving.as_ref()?);
-    ServingTime: "serving_gpu_h", "serving requests", Counted("GPU-h"), Lower,
+    ServingTime: "serving_gpu_h", "serving requests", Counted("GPU-h"), Lower, [Services 3],
         "GPU-hours held by model replicas that are ready, whether or not they are needed.",
         |trial| Metric::ServingTime.of_serving(trial.serving.as_ref()?);
-    LoadingTime: "loading_gpu_h", "loading the model", Counted("GPU-h"), Lower,
+    LoadingTime: "loading_gpu_h", "loading the model", Counted("GPU-h"), Lower, [Services 4],
         "GPU-hours held by model replicas that are loading the model.",
         |trial| Metric::LoadingTime.of_serving(trial.serving.as_ref()?);
-    GainedByTraining: "training_gained_gpu_h", "gained by training", Counted("GPU-h"), Higher,
+    GainedByTraining: "training_gained_gpu_h", "gained by training", Counted("GPU-h"), Higher, [Services 5, Comparison 6],
         "GPU-hours that training held beyond what a fixed split would leave it, where each service always keeps its maximum.",
         |trial| Metric::GainedByTraining.of_serving(trial.serving.as_ref()?);
-    LostByTraining: "training_evicted_gpu_h", "lost by training", Counted("GPU-h"), Lower,
+    LostByTraining: "training_evicted_gpu_h", "lost by training", Counted("GPU-h"), Lower, [Services 6, Comparison 7],
         "Work that training jobs had not saved when they were evicted for a model replica.",
         |trial| Metric::LostByTraining.of_serving(trial.serving.as_ref()?);
-    ServiceEvictions: "service_evictions", "evictions for services", Counted("attempts"), Lower,
+    ServiceEvictions: "service_evictions", "evictions for services", Counted("attempts"), Lower, [Services 7],
         "The number of times that a training job was evicted for a model replica.",
         |trial| Metric::ServiceEvictions.of_serving(trial.serving.as_ref()?);
-    TrainingTime: "training_time_s", "training time", Seconds, Lower,
+    TrainingTime: "training_time_s", "training time", Seconds, Lower, [WhatIf 2],
         "The time from submitting the training run until it ends.",
         measured_elsewhere;
-    TrainingEfficiency: "training_efficiency", "training efficiency", Share, Higher,
+    TrainingEfficiency: "training_efficiency", "training efficiency", Share, Higher, [],
         "The training run's length without any overhead, divided by its actual length. Unlike ETTR, it counts time pending.",
         measured_elsewhere;
-    TrainingCompute: "training_compute_s", "training run's useful work", Seconds, Lower,
+    TrainingCompute: "training_compute_s", "training run's useful work", Seconds, Lower, [],
         "The training run's length at full speed, without any overhead.",
         measured_elsewhere;
-    TrainingSlowdown: "training_slowdown_s", "training run's slowdown", Seconds, Lower,
+    TrainingSlowdown: "training_slowdown_s", "training run's slowdown", Seconds, Lower, [],
         "The time that the training run's placement and neighbors add to the work that it keeps.",
         measured_elsewhere;
-    TrainingWrites: "training_checkpoint_write_s", "training run's checkpoint writes", Seconds, Lower,
+    TrainingWrites: "training_checkpoint_write_s", "training run's checkpoint writes", Seconds, Lower, [],
         "The time that the training run spends writing checkpoints.",
         measured_elsewhere;
-    TrainingLost: "training_lost_s", "training run's lost work", Seconds, Lower,
+    TrainingLost: "training_lost_s", "training run's lost work", Seconds, Lower, [],
         "The time that the training run spends on work that an interruption then loses.",
         measured_elsewhere;
-    TrainingRestarts: "training_restart_s", "training run's restarts", Seconds, Lower,
+    TrainingRestarts: "training_restart_s", "training run's restarts", Seconds, Lower, [],
         "The time that the training run holds its nodes before it resumes work.",
         measured_elsewhere;
-    TrainingPending: "training_pending_s", "training run's time pending", Seconds, Lower,
+    TrainingPending: "training_pending_s", "training run's time pending", Seconds, Lower, [],
         "The time that the training run waits for nodes, before its first start and after each interruption.",
         measured_elsewhere;
 }

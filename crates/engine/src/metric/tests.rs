@@ -36,6 +36,20 @@ fn no_two_metrics_share_an_id_a_name_or_a_definition() {
     }
 }
 
+#[test]
+fn every_metric_appears_at_the_positions_in_its_row() {
+    for metric in Metric::ALL {
+        for &(place, position) in metric.places() {
+            let found = Metric::shown_in(place).get(position - 1).copied();
+            assert_eq!(
+                found,
+                Some(*metric),
+                "the positions in {place:?} must count from 1 without gaps or repeats"
+            );
+        }
+    }
+}
+
 /// Job 2 evicts job 1 at 100 s. After its backoff, job 2 runs from 180 s to 480 s. Job 1 then runs again until 1,080 s.
 #[test]
 fn a_checkpoint_that_is_never_written_changes_released_keys_but_no_metric() {
@@ -46,7 +60,7 @@ fn a_checkpoint_that_is_never_written_changes_released_keys_but_no_metric() {
     conditions.reliability.checkpoint = Some(SimDuration::from_secs(86_400));
     let combined = trial(jobs, &policy, &conditions);
 
-    for metric in Metric::REPORTED {
+    for metric in Metric::shown_in(Place::Export) {
         assert_eq!(metric.of(&plain), metric.of(&combined), "{metric:?}");
     }
     let values = [Metric::MeanWait, Metric::MeanPending].map(|metric| metric.of(&plain).unwrap());

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use switchyard_format::csv::line;
 use switchyard_format::{counted, grouped};
 use switchyard_model::{SimTime, calendar};
 
@@ -276,7 +277,8 @@ impl Check {
         for (group, rows) in groups {
             for Row { label, jobs, recorded_s, replayed_s, .. } in rows {
                 let replayed = replayed_s.map(|secs| format!("{secs:.1}")).unwrap_or_default();
-                csv += &format!("{group},\"{label}\",{jobs},{recorded_s:.1},{replayed}\n");
+                csv += &line([group, label, &jobs.to_string(), &format!("{recorded_s:.1}"), &replayed]);
+                csv.push('\n');
             }
         }
         csv

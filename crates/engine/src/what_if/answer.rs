@@ -3,7 +3,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
-use switchyard_format::{aligned, capital};
+use switchyard_format::{Columns, aligned, capital};
 use switchyard_model::Price;
 
 use super::Study;
@@ -149,15 +149,12 @@ impl fmt::Display for Answer {
             let width =
                 priced.chain(self.labels.clone()).map(|text| text.chars().count()).fold(10, usize::max);
             let first = self.bars.iter().map(|bar| released_label(bar.metric).len()).fold(20, usize::max);
-            writeln!(f, "\n{:first$}  {before:>width$}  {after:>width$}", "")?;
+            let columns = Columns { widths: vec![first, width, width], left_aligned: 1 };
+            writeln!(f, "\n{}", columns.line(&["", before, after]))?;
             for bar in &self.bars {
                 let [before, after] = bar.texts();
                 let noise = if bar.is_noise && bar.differs() { "  within the noise" } else { "" };
-                writeln!(
-                    f,
-                    "{:first$}  {before:>width$}  {after:>width$}{noise}",
-                    released_label(bar.metric)
-                )?;
+                writeln!(f, "{}{noise}", columns.line(&[released_label(bar.metric), before, after]))?;
             }
         }
         self.recorded_sentence().iter().try_for_each(|recorded| writeln!(f, "\n{recorded}"))?;

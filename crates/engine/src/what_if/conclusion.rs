@@ -14,20 +14,8 @@ use super::teams::{self, TeamChange};
 use super::words::amount;
 use super::{Study, failures, services};
 use crate::comparison::ENOUGH;
-use crate::metric::Metric;
+use crate::metric::{Metric, Place};
 use crate::replay::{caveat, reservations_caveat};
-
-/// The metrics that are checked for getting worse, whatever the question is about.
-const WATCHED: [Metric; 8] = [
-    Metric::Served,
-    Metric::TrainingTime,
-    Metric::MeanWait,
-    Metric::P95Wait,
-    Metric::MaxWait,
-    Metric::Wasted,
-    Metric::Down,
-    Metric::Utilization,
-];
 
 fn metrics(study: &Study, change: &Change, changed: &Cluster) -> Vec<Metric> {
     let is_training = study.training_time().is_some();
@@ -101,7 +89,7 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
     let bar = |metric| Bar::of(metric, before, after);
     let bars: Vec<Bar> = metrics(study, change, changed).into_iter().map(bar).collect();
     let is_complete = stopped(before) + stopped(after) == 0;
-    let mut worse: Vec<Bar> = WATCHED.into_iter().map(bar).collect();
+    let mut worse: Vec<Bar> = Metric::shown_in(Place::WhatIf).into_iter().map(bar).collect();
     // A stopped baseline looks better than it is, so anything would seem worse next to it.
     worse.retain(|bar| bar.is_worse() && !is_side_effect(bar, runs) && stopped(before) == 0);
     let teams = Some(TeamChange::all(runs)).filter(|teams| teams.len() > 1).unwrap_or_default();

@@ -1,13 +1,12 @@
 //! The `controls` attribute: what the reader can change, one control on each line.
 
-use switchyard_format::capital;
+use switchyard_format::{capital, long_span};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_settings::values::switch;
 use switchyard_settings::{Setting, duration as durations};
 
 use super::fields::{self, Field, duration, place, quoted};
 use super::{Description, FigureError};
-use crate::words::long_span;
 
 const MOST_CONTROLS: usize = 2;
 const MOST_CHOICES: usize = 3;

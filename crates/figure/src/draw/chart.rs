@@ -1,7 +1,7 @@
 //! One value over time, next to its baseline: pending jobs, utilization, or a job's place in the queue.
 
 use switchyard_actions::words::{counted, counted_are, ordinal};
-use switchyard_format::capital;
+use switchyard_format::{capital, long_span};
 use switchyard_model::JobId;
 use switchyard_sim::JobState;
 
@@ -13,7 +13,6 @@ use crate::geometry::{Point, Rect, point};
 use crate::outlook::{Outcome, attempts};
 use crate::plot::{Axis, Plot};
 use crate::shape::Color;
-use crate::words::long_span;
 
 /// Draws the title and the axes, and leaves room for the values: beside the plot, or on a phone below it.
 pub(super) fn frame(scene: &Scene<'_>, canvas: &mut Canvas, title: &str, y: Axis, legend_rows: f64) -> Plot {

@@ -1,6 +1,7 @@
 //! Nodes as rows and jobs as bars: solid for the time used, and pale for the rest of the time limit.
 
 use switchyard_actions::words::counted;
+use switchyard_format::{long_span, short_span};
 use switchyard_model::{JobId, NodeId, Outcome, Placement, SimDuration, SimTime};
 use switchyard_sim::{Attempt, JobRecord, JobState};
 
@@ -13,7 +14,6 @@ use crate::geometry::{Rect, point};
 use crate::outlook::{attempts, placement, queue};
 use crate::plot::{Axis, Plot};
 use crate::shape::Color;
-use crate::words::{long_span, short_span};
 
 /// Room above the rows for the word "now".
 const HEADROOM: f64 = 24.0;

@@ -1,13 +1,12 @@
 //! What a Gantt chart says: when the reader's job starts, and what backfill or a shorter time limit would change.
 
-use switchyard_format::capital;
+use switchyard_format::{capital, long_span};
 use switchyard_model::{JobId, Outcome, SimTime};
 use switchyard_sim::{JobRecord, JobState};
 
 use super::Scene;
 use crate::frame::Sentence;
 use crate::outlook::{self, attempts};
-use crate::words::long_span;
 
 pub(super) fn sentence(scene: &Scene<'_>, pending: &[JobId]) -> Sentence {
     match scene.yours() {

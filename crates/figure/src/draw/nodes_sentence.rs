@@ -1,13 +1,13 @@
 //! What a figure of nodes says: the cost of a failure, or why the idle GPUs don't help a pending job.
 
 use switchyard_actions::words::{counted, counted_are};
+use switchyard_format::long_span;
 use switchyard_model::{JobId, Node, NodeId, Outcome, Placement, Shape, SimTime};
 use switchyard_sim::{JobRecord, JobState};
 
 use super::Scene;
 use crate::frame::Sentence;
 use crate::outlook::{attempts, placement};
-use crate::words::long_span;
 
 /// The node that went down last and is still down, with the job that it interrupted.
 #[derive(Debug)]

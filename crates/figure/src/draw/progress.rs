@@ -1,5 +1,6 @@
 //! How much work the reader's job has done over time, and where the rest of the time went.
 
+use switchyard_format::{long_span, short_span};
 use switchyard_model::{Outcome, SimDuration, SimTime};
 use switchyard_sim::{JobState, Stretch, StretchKind};
 
@@ -10,7 +11,6 @@ use crate::frame::{Frame, Sentence};
 use crate::geometry::{Point, point};
 use crate::plot::{Axis, Plot};
 use crate::shape::Color;
-use crate::words::{long_span, short_span};
 
 /// Checkpoints that are closer than this many pixels get no dots.
 const DOT_ROOM: f64 = 12.0;

@@ -42,8 +42,8 @@ impl Budget {
 
 pub(super) struct Grid {
     budget: Budget,
-    text: String,
-    /// Where each row ends in `text`, and how many cells it has.
+    writer: csv::Writer<Vec<u8>>,
+    /// Where each row ends in the output, and how many cells it has.
     rows: Vec<(usize, usize)>,
     /// The cells of the row that is being written.
     cells: usize,
@@ -52,7 +52,8 @@ pub(super) struct Grid {
 
 impl Grid {
     pub(super) fn new(budget: Budget) -> Grid {
-        Grid { budget, text: String::new(), rows: Vec::new(), cells: 0, width: 0 }
+        let writer = csv::WriterBuilder::new().flexible(true).from_writer(Vec::new());
+        Grid { budget, writer, rows: Vec::new(), cells: 0, width: 0 }
     }
 
     pub(super) fn row_count(&self) -> usize {
@@ -61,16 +62,16 @@ impl Grid {
 
     /// Adds a cell to the current row. Line breaks become spaces, so that messages can count rows as lines.
     pub(super) fn push(&mut self, cell: &str) -> Result<(), Problem> {
-        if self.cells > 0 {
-            self.text.push(',');
-        }
+        const BREAKS: [char; 3] = ['\n', '\r', '\0'];
+        let cell = if cell.contains(BREAKS) { &cell.replace(BREAKS, " ") } else { cell };
+        self.writer.write_field(cell).map_err(|error| error.to_string())?;
         self.cells += 1;
-        if cell.bytes().any(|byte| matches!(byte, b',' | b'"' | b'\n' | b'\r' | 0)) {
-            self.text.extend(["\"", &cell.replace('"', "\"\"").replace(['\n', '\r', '\0'], " "), "\""]);
-        } else {
-            self.text.push_str(cell);
-        }
-        self.budget.check(self.text.len() as u64)
+        self.budget.check(self.bytes_written()? as u64)
+    }
+
+    fn bytes_written(&mut self) -> Result<usize, Problem> {
+        self.writer.flush().map_err(|error| error.to_string())?;
+        Ok(self.writer.get_ref().len())
     }
 
     /// Adds a cell in this column, after empty ones for any that were left out.
@@ -85,19 +86,40 @@ impl Grid {
 
     pub(super) fn end_row(&mut self) -> Result<(), Problem> {
         self.width = self.width.max(self.cells);
-        self.rows.push((self.text.len(), std::mem::take(&mut self.cells)));
+        self.writer.write_record(None::<&str>).map_err(|error| error.to_string())?;
+        let end = self.bytes_written()?;
+        self.rows.push((end, std::mem::take(&mut self.cells)));
         self.budget.check_shape(self.rows.len() as u64, self.width)
     }
 
     /// All rows, padded to the same width.
     pub(super) fn into_csv(self) -> String {
-        let (mut csv, mut start) = (String::with_capacity(self.text.len() + self.rows.len()), 0);
+        let text = String::from_utf8_lossy(self.writer.get_ref());
+        let (mut csv, mut start) = (String::with_capacity(text.len() + self.rows.len()), 0);
         for (end, cells) in self.rows {
-            csv.push_str(&self.text[start..end]);
+            let row = text[start..end].trim_end_matches('\n');
+            // The writer marks an empty row with a pair of quotes, but readers should see a blank line.
+            csv.push_str(if row == "\"\"" { "" } else { row });
             csv.extend(std::iter::repeat_n(',', self.width.saturating_sub(cells.max(1))));
             csv.push('\n');
             start = end;
         }
         csv
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_row_is_one_line_of_the_full_width() -> Result<(), Problem> {
+        let mut grid = Grid::new(Budget::for_file(0));
+        for row in [&["a,\"b\""][..], &[], &[""], &["two\nlines", "", "é"]] {
+            row.iter().try_for_each(|cell| grid.push(cell))?;
+            grid.end_row()?;
+        }
+        assert_eq!(grid.into_csv(), "\"a,\"\"b\"\"\",,\n,,\n,,\ntwo lines,,é\n");
+        Ok(())
     }
 }

@@ -12,7 +12,8 @@ use switchyard_actions::commands::describe_command;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, minute};
 use switchyard_fabric::Hardware;
-use switchyard_model::{JobId, Outcome, ReplicaId, SimTime};
+use switchyard_format::{measured, to_the_millisecond};
+use switchyard_model::{JobId, Outcome, ReplicaId, SimDuration, SimTime};
 use switchyard_raft::Payload;
 use switchyard_sim::{
     Agent, Command, Entry, Event, Invariant, JobRecord, JobState, Op, Replica, Request, World,
@@ -191,21 +192,12 @@ impl Variable {
 impl Unit {
     /// A value as it is said, rounded to what a reader keeps.
     pub fn words(self, value: u64) -> String {
-        let rounded = |unit: u64| value.saturating_add(unit / 2) / unit;
-        let minutes = rounded(60_000_000);
         match self {
             Unit::Count => grouped(value),
-            Unit::Step => format!("{}.{:03} s", rounded(1_000) / 1_000, rounded(1_000) % 1_000),
+            Unit::Step => to_the_millisecond(SimDuration::from_micros(value)),
             Unit::Replica => ReplicaId(value as u32).letter().to_string(),
             Unit::Moment => minute(SimTime::from_micros(value), SimTime::ZERO),
-            Unit::Duration => match value {
-                0 => "0 s".to_owned(),
-                1..100_000 => format!("{} ms", rounded(1_000)),
-                100_000..10_000_000 => format!("{}.{} s", rounded(100_000) / 10, rounded(100_000) % 10),
-                10_000_000..100_000_000 => format!("{} s", rounded(1_000_000)),
-                _ if minutes < 180 => format!("{minutes} min"),
-                _ => format!("{}.{} h", rounded(360_000_000) / 10, rounded(360_000_000) % 10),
-            },
+            Unit::Duration => measured(SimDuration::from_micros(value)),
         }
     }
 }

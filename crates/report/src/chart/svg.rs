@@ -3,7 +3,7 @@
 use super::axis::{Clock, tick, ticks};
 use super::theme::{FAINT, INK, LINE, curve};
 use super::{Chart, steps};
-use crate::html::escaped;
+use switchyard_format::html::escaped;
 
 /// Of a chart; on a sheet its caption takes a row of that.
 const HEIGHT: f64 = 260.0;

@@ -4,10 +4,10 @@ use switchyard_engine::comparison::Compared;
 use switchyard_engine::metric::{Metric, MetricUnit};
 use switchyard_engine::quantity::Quantity;
 use switchyard_format::capital;
+use switchyard_format::html::{Table, escaped};
 use switchyard_scheduler::metrics::{Better, Verdict};
 
 use super::Report;
-use crate::html::escaped;
 
 /// Whether the panel has a column for it.
 fn is_shown(quantity: &Quantity) -> bool {
@@ -32,9 +32,9 @@ pub(super) fn panel(report: &Report<'_>) -> String {
         format!("<tr><th scope=\"row\">{}{}</th>{cells}</tr>", key(index), escaped(name))
     };
     let rows: String = report.names.iter().copied().enumerate().map(row).collect();
+    let table = Table { class: Some("glance"), caption: None, headings: format!("<th></th>{heads}"), rows };
     format!(
-        "<h2>Summary</h2>\n<div class=\"panel\"><table \
-         class=\"glance\"><thead><tr><th></th>{heads}</tr></thead><tbody>{rows}</tbody></table></div>\n<p class=\"small\">Below each mean is the change from the baseline ({}) on the same jobs.</p>",
+        "<h2>Summary</h2>\n<div class=\"panel\">{table}</div>\n<p class=\"small\">Below each mean is the change from the baseline ({}) on the same jobs.</p>",
         escaped(first)
     )
 }

@@ -8,13 +8,14 @@ use glance::{class, key, panel};
 use switchyard_engine::comparison::{Compared, Comparison, Row, interval, probability, signs};
 use switchyard_engine::digest;
 use switchyard_engine::teams::{Headings, TeamTable};
+use switchyard_format::html::{Table, cells, escaped};
 use switchyard_format::{capital, described, listed};
 use switchyard_scheduler::metrics::{INTERVAL_RULE, SIGN_TEST_RULE};
 pub use what_if::what_if_page;
 
 use crate::chart::theme::{declarations, variables};
 use crate::chart::{self, Chart};
-use crate::html::{Forest, Tag, escaped, term};
+use crate::html::{Forest, Tag, term};
 
 const CSS: &str = include_str!("report.css");
 const WIDTH: u32 = 920;
@@ -128,30 +129,18 @@ fn table(names: &[&str], compared: &Compared) -> String {
     let rows = names.iter().zip(&compared.rows).enumerate().filter(|(_, (_, row))| row.sample.n > 0);
     let rows: String = rows.map(|(index, (name, row))| line(compared, index, name, row, &forest)).collect();
     let better = compared.quantity.better.map(|better| format!("{} is better", better.name()));
-    let columns: String =
-        ["Policy", "Mean", "SD", "Difference", "95% interval", "", "Better/worse/equal", "p"]
-            .iter()
-            .map(|name| Tag("th").with(name))
-            .collect();
+    let headings =
+        cells("th", ["Policy", "Mean", "SD", "Difference", "95% interval", "", "Better/worse/equal", "p"]);
     let name = format!("{}{}", compared.quantity.title(), compared.unit.head());
-    format!(
-        "<div class=\"panel\"><table><caption>{} <span>{}</span></caption><thead><tr>{columns}</tr></thead>\
-         <tbody>{rows}</tbody></table></div>\n",
-        escaped(&capital(&name)),
-        better.unwrap_or_default()
-    )
+    let caption = Some(format!("{} <span>{}</span>", escaped(&capital(&name)), better.unwrap_or_default()));
+    format!("<div class=\"panel\">{}</div>\n", Table { class: None, caption, headings, rows })
 }
 
 fn teams(comparison: &Comparison<'_>) -> String {
     let table = |table: &TeamTable| {
-        let row = |tag, cells: &Vec<String>| {
-            format!("<tr>{}</tr>", cells.iter().map(|cell| Tag(tag).with(cell)).collect::<String>())
-        };
-        let head: String = table.rows.iter().take(1).map(|cells| row("th", cells)).collect();
-        let body: String = table.rows.iter().skip(1).map(|cells| row("td", cells)).collect();
         format!(
-            "<div class=\"panel\"><table>{}<thead>{head}</thead><tbody>{body}</tbody></table><p class=\"small\">{}</p></div>\n",
-            Tag("caption").with(&table.title),
+            "<div class=\"panel\">{}<p class=\"small\">{}</p></div>\n",
+            Table { caption: Some(escaped(&table.title)), ..Table::of_text(&table.rows) },
             escaped(&table.about)
         )
     };
@@ -167,7 +156,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     if comparison.metrics.is_empty() {
         return String::new();
     }
-    let heads: String = comparison.names().map(|name| Tag("th").with(name)).collect();
+    let headings = cells("th", ["Metric"].into_iter().chain(comparison.names()));
     let cell = |compared: &Compared, row: &Row| {
         let class = class(row.verdict);
         let difference = row.paired.as_ref().map(|paired| compared.unit.signed(paired.difference.mean));
@@ -186,9 +175,9 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     let (shown, same): (Vec<&Compared>, Vec<&Compared>) =
         comparison.metrics.iter().partition(|compared| compared.differs());
     let rows: String = shown.into_iter().map(line).collect();
+    let table = Table { class: Some("all"), caption: None, headings, rows };
     format!(
-        "<details class=\"panel\"><summary>All metrics: means, differences and definitions</summary><table \
-         class=\"all\"><thead><tr><th>Metric</th>{heads}</tr></thead><tbody>{rows}</tbody></table><p \
+        "<details class=\"panel\"><summary>All metrics: means, differences and definitions</summary>{table}<p \
          class=\"small\">A difference is colored if it is based on at least 5 runs and its 95% interval excludes 0. Another {} metrics are \
          the same under all policies.</p></details>\n",
         same.len()

@@ -2,13 +2,14 @@
 
 use switchyard_engine::recorded::{Check, Row};
 use switchyard_format::capital;
+use switchyard_format::html::{Table, cells, escaped};
 
 use super::WIDTH;
 use super::glance::key;
 use crate::chart::axis::{Clock, tick, ticks};
 use crate::chart::svg::{document, label, line};
 use crate::chart::theme::{LINE, curve, variables};
-use crate::html::{Tag, escaped, term};
+use crate::html::{Tag, term};
 
 const HEIGHT: f64 = 240.0;
 const LEFT: f64 = 60.0;
@@ -48,17 +49,12 @@ pub fn section(check: &Check) -> String {
     )
 }
 
-fn table(group: &str, rows: &[Row]) -> String {
-    let headings: String =
-        [group].into_iter().chain(Row::HEADINGS).map(|name| Tag("th").with(name)).collect();
+fn table(group: &str, rows: &[Row]) -> Table {
+    let headings = cells("th", [group].into_iter().chain(Row::HEADINGS));
     let row = |row: &Row| {
-        let cells: String = row.cells().iter().map(|cell| Tag("td").with(cell)).collect();
-        format!("<tr{}>{cells}</tr>", if row.matches() { "" } else { " class=\"bad\"" })
+        format!("<tr{}>{}</tr>", if row.matches() { "" } else { " class=\"bad\"" }, cells("td", row.cells()))
     };
-    format!(
-        "<table><thead><tr>{headings}</tr></thead><tbody>{}</tbody></table>",
-        rows.iter().map(row).collect::<String>()
-    )
+    Table { headings, rows: rows.iter().map(row).collect(), ..Table::default() }
 }
 
 fn chart(timeline: &[Row]) -> String {

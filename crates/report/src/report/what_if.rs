@@ -4,10 +4,11 @@ use switchyard_engine::comparison::Comparison;
 use switchyard_engine::recorded::Fit;
 use switchyard_engine::what_if::{Answer, Bar, Curve, Metric};
 use switchyard_format::described;
+use switchyard_format::html::{Table, cells, escaped};
 
 use super::{all_figures, curves, document, recorded, reproduce, setup};
 use crate::chart;
-use crate::html::{Tag, escaped, term};
+use crate::html::{Tag, term};
 
 /// The report on an answer. In `comparison`, its two sides take the place of policies; a search that found nothing has none.
 pub fn what_if_page(answer: &Answer, comparison: Option<&Comparison<'_>>, command: &str) -> String {
@@ -84,12 +85,10 @@ fn summary(answer: &Answer) -> String {
         let name = escaped(&bar.title());
         format!("<tr><th scope=\"row\">{name}</th>{before}{after}<td class=\"{class}\">{verdict}</td></tr>")
     };
-    let heads: String = answer.labels.iter().map(|label| Tag("th").with(label)).collect();
-    format!(
-        "<div class=\"panel\"><table class=\"glance\"><thead><tr><th></th>{heads}<th>Result</th></tr></thead>\
-         <tbody>{}</tbody></table></div>",
-        shown(answer).map(row).collect::<String>()
-    )
+    let headings = cells("th", ["", &answer.labels[0], &answer.labels[1], "Result"]);
+    let table =
+        Table { class: Some("glance"), caption: None, headings, rows: shown(answer).map(row).collect() };
+    format!("<div class=\"panel\">{table}</div>")
 }
 
 fn search(curve: &Curve) -> String {
@@ -103,13 +102,9 @@ fn search(curve: &Curve) -> String {
 
 /// The first row has the headings.
 fn table(rows: &[Vec<String>]) -> String {
-    let Some((headings, rows)) = rows.split_first() else { return String::new() };
-    let row = |tag, cells: &[String]| {
-        format!("<tr>{}</tr>", cells.iter().map(|cell| Tag(tag).with(cell)).collect::<String>())
-    };
-    let body: String = rows.iter().map(|cells| row("td", cells)).collect();
-    format!(
-        "<div class=\"panel\"><table><thead>{}</thead><tbody>{body}</tbody></table></div>",
-        row("th", headings)
-    )
+    if rows.is_empty() {
+        String::new()
+    } else {
+        format!("<div class=\"panel\">{}</div>", Table::of_text(rows))
+    }
 }

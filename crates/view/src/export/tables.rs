@@ -42,14 +42,7 @@ pub(super) fn metrics(world: &World, workload: &WorkloadSource) -> String {
         Some(of_gpus) => (*of_gpus, summary.utilisation) = (utilization, cpu_utilization(world, run.clone())),
         None => summary.utilisation = utilization,
     }
-    let mut header = csv::METRICS_HEADER.trim_end().to_owned();
-    let mut row =
-        csv::metrics_row(&run.policy, recipe.map(|recipe| recipe.seed), "", &trial).trim_end().to_owned();
-    for (name, value) in ledger_columns(world, &ledger) {
-        header = header + "," + &name;
-        row = row + "," + &value;
-    }
-    format!("{header}\n{row}\n")
+    csv::single_run(&run.policy, recipe.map(|recipe| recipe.seed), &trial, ledger_columns(world, &ledger))
 }
 
 /// The ledger of a GPU cluster has no CPUs, so they come from the schedule, with running attempts counted as delivered.

@@ -1,0 +1,53 @@
+//! Lists, capitals, quoting and line wrapping.
+
+use crate::grouped;
+
+/// How many items [`listed`] names before it counts the rest.
+pub const NAMED: usize = 3;
+
+/// `a, b and c`, or `a, b, c or 2 more`.
+pub fn listed(names: Vec<String>, conjunction: &str) -> String {
+    listed_up_to(NAMED, names, conjunction)
+}
+
+/// Names `most` items and counts the rest. A single remaining item is named too.
+pub fn listed_up_to(most: usize, mut names: Vec<String>, conjunction: &str) -> String {
+    if names.len() > most + 1 {
+        let more = names.drain(most..).count();
+        names.push(format!("{} more", grouped(more as u64)));
+    }
+    match names.split_last() {
+        Some((last, others @ [_, ..])) => format!("{} {conjunction} {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}
+
+/// Capitalizes the first letter.
+pub fn capital(text: &str) -> String {
+    let mut chars = text.chars();
+    chars.next().map(|first| first.to_uppercase().chain(chars).collect()).unwrap_or_default()
+}
+
+/// Quotes an argument for a POSIX shell, if it needs that.
+pub fn quoted(text: &str) -> String {
+    let plain = |c: char| c.is_ascii_alphanumeric() || "-_=./:,+@".contains(c);
+    if !text.is_empty() && text.chars().all(plain) {
+        return text.to_owned();
+    }
+    format!("'{}'", text.replace('\'', "'\\''"))
+}
+
+/// Breaks text into lines of at most `width` characters. A longer word gets its own line.
+pub fn wrap(text: &str, width: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + 1 + word.chars().count() <= width => {
+                line.push(' ');
+                line.push_str(word);
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
