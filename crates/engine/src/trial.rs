@@ -117,6 +117,7 @@ pub struct PodHours {
 
 /// The main metrics of a run, by their keys in JSON.
 #[derive(Debug, serde::Serialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema))]
 pub struct MainMetrics {
     /// Jobs that ran.
     jobs: usize,
@@ -143,14 +144,13 @@ pub struct MainMetrics {
     gpu_utilisation: Option<f64>,
     /// From the first submission to the last end.
     makespan_s: f64,
-    /// The same results under IDs that always mean the same: `mean_to_last_start_s`, `median_to_last_start_s`,
-    /// `p95_to_last_start_s`, `max_to_last_start_s`, `mean_pending_s`, `median_pending_s`, `p95_pending_s`, `max_pending_s`,
-    /// `slowdown_last_attempt`, `slowdown_all_attempts`, `cpu_allocated_share`, `gpu_allocated_share`, `cpu_effective_share`,
-    /// `gpu_effective_share` and `gpu_fragmented_share`.
+    /// The same results under IDs that always mean the same:
     #[serde(flatten)]
+    #[cfg_attr(feature = "schemars", schemars(!flatten, rename = "*by_id", with = "serde_json::Value"))]
     by_id: BTreeMap<Metric, f64>,
     /// With a price: `price_usd`, and the costs, whose keys end in `_usd`.
     #[serde(flatten)]
+    #[cfg_attr(feature = "schemars", schemars(!flatten, rename = "*costs"))]
     costs: BTreeMap<String, f64>,
 }
 

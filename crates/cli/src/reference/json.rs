@@ -1,69 +1,66 @@
-//! `docs/reference/json.md`, from the fields of the structs that `--json` serializes and their doc comments.
+//! The tables of `docs/reference/json.md`, from the schemas of the structs that `--json` serializes.
 //!
-//! `tests/all/documented.rs` checks the resulting tables against the command's real output.
+//! A field's doc comment describes its key. Two `schemars` attributes shape the tables:
+//!
+//! - `with = "serde_json::Value"` leaves out the keys inside a field.
+//! - `!flatten` with a name that starts with `*` gives a flattened field one row, labeled "Other keys".
+//!
+//! `tests/all/documented.rs` checks the tables against the command's real output.
 
 use std::collections::BTreeSet;
-use std::fs;
+
+use schemars::JsonSchema;
+use schemars::generate::SchemaSettings;
+use serde_json::Value;
+use switchyard_engine::metric::Metric;
 
 use super::{assert_current, table};
+use crate::show::{compare_json, explanation_json, replay_json};
 
-/// The lines of the fields of the struct `name`, if `source` defines it.
-fn fields<'a>(source: &'a str, name: &str) -> Option<impl Iterator<Item = &'a str>> {
-    let is_header = |line: &str| {
-        let declared = line.split_once("struct ").and_then(|(_, rest)| rest.split(['<', ' ']).next());
-        declared == Some(name)
-    };
-    let mut lines = source.lines();
-    lines.find(|line| is_header(line))?;
-    Some(lines.take_while(|line| *line != "}").map(str::trim))
+/// The path of the struct that a field holds, directly or in a list or an option.
+fn reference(field: &Value) -> Option<&str> {
+    field["$ref"].as_str().or_else(|| reference(field.get("items").or_else(|| field["anyOf"].get(0))?))
 }
 
-/// A row for each key of the struct `name`. The keys of a nested struct follow the first field that has it.
-fn rows<'a>(source: &'a str, name: &str, depth: usize, seen: &mut BTreeSet<&'a str>) -> Vec<[String; 2]> {
+/// A row for each key of `object`, with the optional ones last. A nested struct's keys follow the first field that holds it.
+fn rows<'a>(
+    root: &'a Value,
+    object: &'a Value,
+    depth: usize,
+    seen: &mut BTreeSet<&'a str>,
+) -> Vec<[String; 2]> {
+    let mut fields: Vec<_> = object["properties"].as_object().unwrap().iter().collect();
+    // Only `required` keeps the order of the struct.
+    let required = object["required"].as_array().unwrap();
+    fields.sort_by_key(|(key, _)| required.iter().position(|other| other == *key).unwrap_or(usize::MAX));
     let mut all = Vec::new();
-    let mut comment = Vec::new();
-    let mut is_flattened = false;
-    for line in fields(source, name).unwrap() {
-        if let Some(text) = line.strip_prefix("/// ") {
-            comment.push(text);
-        } else if line.starts_with("#[") {
-            assert!(!line.contains("rename"), "{name}: the manual's generator doesn't support {line}");
-            is_flattened |= line.contains("flatten");
-        } else if !line.starts_with("//") {
-            let (key, kind) = line.split_once(": ").unwrap();
-            let mut words = kind.split(|letter: char| !letter.is_alphanumeric());
-            let nested = words.find(|word| fields(source, word).is_some() && seen.insert(word));
-            if !is_flattened || nested.is_none() {
-                assert!(!comment.is_empty(), "{name}::{key} needs a doc comment for the manual");
-                let label = if is_flattened { "Other keys".to_owned() } else { format!("`{key}`") };
-                all.push([format!("{}{label}", "&emsp;".repeat(depth)), comment.join(" ")]);
-            }
-            if let Some(nested) = nested {
-                all.extend(rows(source, nested, depth + usize::from(!is_flattened), seen));
-            }
-            comment.clear();
-            is_flattened = false;
+    for (key, field) in fields {
+        let mut description = field["description"].as_str().unwrap_or_default().replace('\n', " ");
+        assert!(!description.is_empty(), "{key} needs a doc comment for the manual");
+        if key == "*by_id" {
+            description +=
+                &format!(" `{}`.", Metric::in_json().map(Metric::id).collect::<Vec<_>>().join("`, `"));
+        }
+        let label = if key.starts_with('*') { "Other keys".to_owned() } else { format!("`{key}`") };
+        all.push(["&emsp;".repeat(depth) + &label, description]);
+        if let Some(path) = reference(field).filter(|path| seen.insert(path)) {
+            all.extend(rows(root, root.pointer(path.trim_start_matches('#')).unwrap(), depth + 1, seen));
         }
     }
     all
 }
 
+fn keys<T: JsonSchema>() -> String {
+    let schema = SchemaSettings::draft2020_12().for_serialize().into_generator().into_root_schema_for::<T>();
+    table(["key", "value"], rows(schema.as_value(), schema.as_value(), 0, &mut BTreeSet::new()))
+}
+
 #[test]
 fn json_keys() {
-    let objects = [
-        (
-            "replay",
-            "ReplayJson",
-            &["show/replay_json.rs", "show/teams.rs", "../../experiment/src/trial.rs"][..],
-        ),
-        ("explain", "Told", &["show/explanation_json.rs"]),
-        ("compare", "Page", &["show/compare_json.rs"]),
+    let parts = [
+        ("replay", keys::<replay_json::ReplayJson<'_>>()),
+        ("explain", keys::<explanation_json::Told<'_>>()),
+        ("compare", keys::<compare_json::Page<'_>>()),
     ];
-    let read =
-        |file: &&str| fs::read_to_string(format!("{}/src/{file}", env!("CARGO_MANIFEST_DIR"))).unwrap();
-    let parts = objects.map(|(command, name, files)| {
-        let source: String = files.iter().map(read).collect();
-        (command, table(["key", "value"], rows(&source, name, 0, &mut BTreeSet::new())))
-    });
     assert_current("reference/json.md", &parts);
 }

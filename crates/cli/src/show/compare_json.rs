@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use schemars::JsonSchema;
 use serde::Serialize;
 use switchyard_engine::comparison::{Compared, Comparison, Row};
 use switchyard_engine::digest;
@@ -13,8 +14,8 @@ use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RUL
 use switchyard_settings::Unused;
 
 /// Times are in seconds, utilisation is a fraction of 1.
-#[derive(Serialize)]
-struct Page<'a> {
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct Page<'a> {
     /// Switchyard's version.
     version: &'a str,
     /// The workloads' description.
@@ -47,6 +48,7 @@ struct Page<'a> {
     /// utilization.
     additional_figures: Vec<Quantity<'a>>,
     /// What the keys of `runs` mean, as in `replay`.
+    #[schemars(with = "serde_json::Value")]
     definitions: BTreeMap<&'static str, Meaning>,
     /// Each policy on each workload.
     runs: Vec<Run<'a>>,
@@ -59,10 +61,11 @@ struct Page<'a> {
     not_modeled: Vec<String>,
     /// Settings that had no effect, if any.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    #[schemars(with = "serde_json::Value")]
     unused_settings: &'a [Unused],
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 struct Policy<'a> {
     /// Its name.
     name: &'a str,
@@ -74,12 +77,13 @@ struct Policy<'a> {
     placement: &'a str,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 struct Quantity<'a> {
     /// `mean_wait_s`, `p95_wait_s`, `mean_bounded_slowdown`, `utilisation` and `gpu_utilisation`; for pods and queues also
     /// `stranded_gang_gpu_h` and `lost_gpu_h`; then those of `--metrics`.
     key: &'a str,
     /// Its ID, or null for those of `--metrics`.
+    #[schemars(with = "serde_json::Value")]
     metric_id: Option<Metric>,
     /// Its unit.
     unit: &'a str,
@@ -91,7 +95,7 @@ struct Quantity<'a> {
     policies: Vec<Of<'a>>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 struct Of<'a> {
     /// Its name.
     policy: &'a str,
@@ -105,7 +109,7 @@ struct Of<'a> {
     difference: Option<Difference>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 struct Difference {
     /// Their mean.
     mean: f64,
@@ -123,7 +127,7 @@ struct Difference {
     sign_test_p: Option<f64>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 struct Run<'a> {
     /// The policy's name.
     policy: &'a str,
@@ -133,9 +137,11 @@ struct Run<'a> {
     slice: Option<u32>,
     /// The counts and metrics of `replay`.
     #[serde(flatten)]
+    #[schemars(!flatten, rename = "*metrics", with = "serde_json::Value")]
     metrics: MainMetrics,
     /// The keys of `replay` for queues, if any policy has them.
     #[serde(flatten)]
+    #[schemars(!flatten, rename = "*queues", with = "serde_json::Value")]
     queues: Option<super::teams::Json<'a>>,
 }
 

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use schemars::JsonSchema;
 use serde::Serialize;
 use switchyard_model::{NamedResources, NodeId, Outcome, SimTime};
 use switchyard_scheduler::PriorityBreakdown;
@@ -9,8 +10,8 @@ use switchyard_scheduler::PriorityBreakdown;
 use crate::commands::explain::Explanation;
 
 /// Times are in the trace's own seconds.
-#[derive(Default, Serialize)]
-struct Told<'a> {
+#[derive(Default, Serialize, JsonSchema)]
+pub(crate) struct Told<'a> {
     /// The job's ID.
     job: u64,
     /// The time in question.
@@ -24,6 +25,7 @@ struct Told<'a> {
     /// The GPU models that it accepts.
     gpu_models: &'a [Arc<str>],
     /// Its named resources per node.
+    #[schemars(with = "serde_json::Value")]
     resources: NamedResources,
     /// `waiting`, `running`, `ended` or `not submitted`.
     state: &'static str,
@@ -36,6 +38,7 @@ struct Told<'a> {
     /// The nodes that it got.
     nodes: Vec<&'a str>,
     /// How it ended.
+    #[schemars(with = "serde_json::Value")]
     outcome: Option<Outcome>,
     /// The last scheduling pass.
     last_pass_s: Option<f64>,
@@ -57,7 +60,7 @@ struct Told<'a> {
     priority: Option<Priority>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 struct Reserved<'a> {
     /// The reserved start.
     at_s: f64,
@@ -67,7 +70,7 @@ struct Reserved<'a> {
     waits_for: Vec<u64>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 struct Priority {
     /// The total.
     priority: f64,

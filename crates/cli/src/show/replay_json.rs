@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use schemars::JsonSchema;
 use serde::Serialize;
 use switchyard_engine::metric::Meaning;
 use switchyard_engine::recorded::Check;
@@ -16,8 +17,8 @@ use super::metrics::{self, DetailedMetric};
 use crate::commands::replay::{ReplayArgs, ReplayResults};
 
 /// Times are in seconds; `utilisation` is a fraction, 0 to 1.
-#[derive(Serialize)]
-struct ReplayJson<'a> {
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct ReplayJson<'a> {
     /// The workload's name.
     workload: &'a str,
     /// The policy's name.
@@ -44,6 +45,7 @@ struct ReplayJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     recorded: Option<serde_json::Value>,
     /// For each metric's key, the `metric_id`, `name`, `unit` and `definition` of its value.
+    #[schemars(with = "serde_json::Value")]
     definitions: BTreeMap<&'static str, Meaning>,
     /// The jobs that never started.
     never_started_jobs: Vec<NeverStarted>,
@@ -63,6 +65,7 @@ struct ReplayJson<'a> {
     queues: Option<super::teams::Json<'a>>,
     /// The goodput metrics, with hardware, failures or checkpoints.
     #[serde(flatten)]
+    #[schemars(!flatten, rename = "*goodput", with = "serde_json::Value")]
     goodput: Option<serde_json::Value>,
     /// With services: the results of each one, and where the GPU-hours went while they ran.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -72,14 +75,16 @@ struct ReplayJson<'a> {
     metrics_horizon: Option<&'a str>,
     /// With `--metrics`, each one's `value`, `unit`, `formula` and `source`.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "serde_json::Value")]
     metrics: Option<BTreeMap<String, DetailedMetric>>,
     /// Settings that had no effect, if any.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    #[schemars(with = "serde_json::Value")]
     unused_settings: &'a [Unused],
 }
 
 /// A job that never started, and why not.
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 struct NeverStarted {
     /// Its ID.
     job: u64,

@@ -1,5 +1,6 @@
 //! Results per team, as text and as JSON.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 use switchyard_engine::teams::{TeamResult, TeamTable};
 use switchyard_engine::trial::Trial;
@@ -9,9 +10,10 @@ use switchyard_model::JobId;
 use super::WIDTH;
 
 /// What a run adds to the JSON output if any policy has queues.
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 pub(crate) struct Json<'a> {
     /// With queues, the results of each `team`.
+    #[schemars(with = "serde_json::Value")]
     teams: &'a [TeamResult],
     /// With queues, their settings that aren't modeled.
     unmodeled_settings: &'a [String],
@@ -19,11 +21,12 @@ pub(crate) struct Json<'a> {
     eviction_loops: Vec<Loop<'a>>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 struct Loop<'a> {
     /// When it was detected.
     at_s: f64,
     /// The jobs' IDs.
+    #[schemars(with = "serde_json::Value")]
     jobs: &'a [JobId],
 }
 
