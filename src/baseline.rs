@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_actions::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
-use switchyard_engine::run_source::RunSource;
 use switchyard_model::Price;
 use switchyard_sim::Intervention;
 
@@ -13,24 +12,10 @@ use crate::browser::Browser;
 use crate::driver::{Notice, Simulation};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
-use crate::worker::{Post, Service, Worker};
+use crate::worker::Worker;
 
 /// Seconds between two requests while time passes: nobody reads figures faster.
 const EVERY: f64 = 0.25;
-
-impl Service for Replayer {
-    const NAME: &str = "baseline";
-    type Request = Request;
-    type Reply = Reply;
-
-    fn for_run(source: RunSource) -> Result<Self, String> {
-        source.world().map(Replayer::new)
-    }
-
-    fn reply(&mut self, request: Request, _: Post<'_>) -> Result<Reply, String> {
-        Ok(self.step(&request))
-    }
-}
 
 #[derive(Message)]
 pub(crate) enum BaselineMessage {

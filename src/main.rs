@@ -61,7 +61,7 @@ mod modules {
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    // A web worker runs this module too, and only answers requests.
+    // The baseline's web worker runs this module too, and only answers requests.
     if web_sys::window().is_some() {
         browser::wasm::run();
     }

@@ -1,16 +1,13 @@
 //! Connects the Forecast view with its web worker, the scene and the example.
 
 use std::sync::Arc;
-use std::time::Duration;
 
-use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_actions::intent::{Intent, NowIntent, Tab};
 use switchyard_actions::thing::Thing;
-use switchyard_engine::run_source::RunSource;
 use switchyard_view::announce::Topic;
-use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, Question, SCRIPT, SCRIPT_NAME, Step};
+use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, SCRIPT, SCRIPT_NAME};
 
 use crate::access::Announce;
 use crate::app::AppSystems;
@@ -23,31 +20,7 @@ use crate::modes::{Forecasting, SwitchState};
 use crate::redraw::RedrawState;
 use crate::scene::Selected;
 use crate::web::StateExtras;
-use crate::worker::{Post, Service, Worker};
-
-/// After this long the worker reports, and hears whether the question still stands.
-const TURN: Duration = Duration::from_millis(200);
-
-impl Service for Forecaster {
-    const NAME: &str = "now";
-    type Request = Question;
-    type Reply = Step;
-
-    fn for_run(source: RunSource) -> Result<Self, String> {
-        let live = source.live().ok_or("this run has no snapshot")?;
-        Forecaster::new(Arc::clone(live)).map_err(|error| error.0)
-    }
-
-    fn reply(&mut self, question: Question, _: Post<'_>) -> Result<Step, String> {
-        let until = Instant::now() + TURN;
-        loop {
-            let step = self.step(&question).map_err(|error| error.0)?;
-            if matches!(step, Step::Done(_)) || Instant::now() >= until {
-                return Ok(step);
-            }
-        }
-    }
-}
+use crate::worker::Worker;
 
 #[derive(Resource, Default)]
 pub(crate) struct Now {

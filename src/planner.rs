@@ -3,50 +3,35 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::intent::{File, Intent, PlannerIntent};
+use switchyard_actions::intent::{Intent, PlannerIntent};
 use switchyard_engine::planned::Refusal;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_engine::what_if::Question;
-use switchyard_engine::what_if::parallel::{Answerer, Dispatcher, News, Reply, Request, worker_count};
+use switchyard_engine::what_if::parallel::{Answerer, Dispatcher, News, worker_count};
 use switchyard_model::{Price, SimTime};
 use switchyard_panels::new_cluster_ui;
 use switchyard_view::announce::Topic;
-use switchyard_view::export::Export;
 use switchyard_view::planner::{Planner, PlannerView, Stage};
 
 use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::browser::{Browser, Command};
 use crate::camera::{Aiming, FreeRect, LookAt};
-use crate::driver::{Notice, Simulation, StartRun};
+use crate::driver::{Notice, Purpose, Simulation, StartRun};
 use crate::gui::{EguiContexts, EguiPrimaryContextPass};
 use crate::intents::Routed;
 use crate::modes::{NewClusterForm, SwitchState};
 use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
-use crate::worker::{Post, Service, Worker};
+use crate::worker::Worker;
 
 /// Workers start once the form has been left alone for this long, so that typing or dragging doesn't start dozens.
 const SETTLE_SECS: f64 = 0.3;
 
 /// Preliminary answers appear after this long, so that a quick answer doesn't flicker.
 const PRELIMINARY_SECS: f64 = 1.0;
-
-impl Service for Answerer {
-    const NAME: &str = "what-if";
-    type Request = Request;
-    type Reply = Reply;
-
-    fn for_run(source: RunSource) -> Result<Self, String> {
-        Ok(Answerer::new(&source))
-    }
-
-    fn reply(&mut self, request: Request, _: Post<'_>) -> Result<Reply, String> {
-        self.handle(request)
-    }
-}
 
 /// The workers that answer one question. Dropping it ends them all.
 struct Pool {
@@ -189,7 +174,7 @@ fn update(
         form.planner.ask(&question.to_string());
     }
     for Routed(intent) in intents.read() {
-        if let Err(why) = carry_out(intent, &mut form.planner, &mut out) {
+        if let Err(why) = carry_out(intent, &mut form.planner, &mut simulation, &mut out) {
             out.notices.write(Notice(why));
         }
         changed = true;
@@ -261,7 +246,12 @@ fn close(mut planning: ResMut<Planning>, mut simulation: ResMut<Simulation>) {
     }
 }
 
-fn carry_out(intent: &PlannerIntent, planner: &mut Planner, out: &mut Outputs) -> Result<(), String> {
+fn carry_out(
+    intent: &PlannerIntent,
+    planner: &mut Planner,
+    simulation: &mut Simulation,
+    out: &mut Outputs,
+) -> Result<(), String> {
     let refused = |(_, problem): Refusal| format!("Fix the form first: {problem}.");
     match intent {
         PlannerIntent::Set(key, text) => planner.set(key, text)?,
@@ -289,12 +279,10 @@ fn carry_out(intent: &PlannerIntent, planner: &mut Planner, out: &mut Outputs) -
                 return Err("This trace is large. Start the cluster, and then choose Export from the menu."
                     .to_owned());
             }
-            let source = source.prepared()?;
-            let export = Export::of(&source, &source.world()?);
-            let offered = export.rows(false).into_iter().flat_map(|row| row.files);
-            for file in offered.filter(|file| matches!(file, File::Scenario | File::Jobs)) {
-                let bytes = &export.bytes(*file, None)?;
-                out.browser.run(Command::Save { name: &export.name(*file), mime: file.format().1, bytes });
+            if source.is_loaded() {
+                crate::export::save_scenario(&out.browser, &source)?;
+            } else {
+                simulation.intake.request(source, Purpose::Save);
             }
             for (name, text) in planner.command_files() {
                 out.browser.run(Command::Save { name, mime: "application/json", bytes: text.as_bytes() });

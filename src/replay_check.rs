@@ -3,9 +3,8 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::compare::{Checked, Checker, Subject};
+use switchyard_actions::compare::Checker;
 use switchyard_actions::intent::{CheckIntent, Intent};
-use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_panels::replay_check_ui;
 use switchyard_view::announce::Topic;
 use switchyard_view::replay_check::{CheckState, CheckView, Effect};
@@ -21,21 +20,7 @@ use crate::panels::{Drawing, Page, PanelIntents};
 use crate::planner::Planning;
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
-use crate::worker::{Interim, Post, Service, Worker};
-
-impl Service for Checker {
-    const NAME: &str = "replay-check";
-    type Request = Option<CalibrationChoice>;
-    type Reply = Checked;
-
-    fn for_run(source: RunSource) -> Result<Self, String> {
-        Ok(Checker::new(Subject::of(&source)))
-    }
-
-    fn reply(&mut self, choice: Self::Request, post: Post<'_>) -> Result<Checked, String> {
-        self.check(choice.as_ref(), &mut |share| post(Interim::Progress(share)))
-    }
-}
+use crate::worker::Worker;
 
 #[derive(Resource, Default)]
 struct ReplayCheck {

@@ -3,10 +3,8 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::{Value, json};
-use switchyard_actions::compare::Subject;
-use switchyard_actions::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
+use switchyard_actions::compare::scoreboard::{CustomError, Scorer};
 use switchyard_actions::intent::{ScriptIntent, Tab};
-use switchyard_engine::run_source::RunSource;
 use switchyard_panels::EditorPlace;
 use switchyard_view::script::{Effect, ScriptState, Setting, sample};
 
@@ -21,21 +19,7 @@ use crate::panels::Page;
 use crate::redraw::RedrawState;
 use crate::scene::{CurrentScene, Selected};
 use crate::web::StateExtras;
-use crate::worker::{Post, Service, Worker};
-
-impl Service for Scorer {
-    const NAME: &str = "scoreboard";
-    type Request = Entry;
-    type Reply = Result<Scores, CustomError>;
-
-    fn for_run(source: RunSource) -> Result<Self, String> {
-        Ok(Scorer::new(Subject::of(&source)))
-    }
-
-    fn reply(&mut self, entry: Entry, _: Post<'_>) -> Result<Self::Reply, String> {
-        Ok(self.score(&entry))
-    }
-}
+use crate::worker::Worker;
 
 #[derive(Resource, Default)]
 pub(crate) struct Scripting {

@@ -14,8 +14,6 @@ interface Window {
     switchyard_open_link(fragment: string): string | undefined;
     /** Internal: a file of web/shell/stored.mjs. */
     switchyard_open_stored(name: string, size: number, id: number): void;
-    /** Internal: starts the worker of web/shell/classroom/service.mjs. */
-    switchyard_start_classroom(): number;
     /** Internal: between src/access and web/shell/controls.mjs. */
     switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'reveal', id: string, value: string): void;
   };

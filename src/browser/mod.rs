@@ -11,7 +11,9 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_engine::run_source::RunSource;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_view::embed::Surroundings;
+use switchyard_worker::Module;
 
 /// A handle to the browser.
 #[derive(Resource, Clone, Deref)]
@@ -35,8 +37,8 @@ pub(crate) trait Platform: Send + Sync {
     fn has_controls(&self) -> bool;
     /// Unix time and the local offset from UTC, both in seconds.
     fn clock(&self) -> (u64, i32);
-    /// A number from 0 up to, but not including, 1.
-    fn random(&self) -> f64;
+    /// Random bits for a new seed.
+    fn random(&self) -> u64;
 
     /// The link that the page starts with, or an empty string.
     fn first_link(&self) -> String;
@@ -61,13 +63,13 @@ pub(crate) trait Platform: Send + Sync {
     /// How many workers can run at the same time.
     fn cores(&self) -> usize;
     /// A failure to start arrives as a reply.
-    fn start_worker(&self, service: &str, source: &RunSource) -> Box<dyn WorkerPort>;
+    fn start_worker(&self, module: Module, service: &str, source: &RunSource) -> Box<dyn WorkerPort>;
 }
 
 /// The page's connection to a worker, which exchanges JSON. Dropping it stops the worker.
 pub(crate) trait WorkerPort: Send + Sync {
-    /// Sends a request, with the files of `source` attached.
-    fn send(&self, request: &str, source: Option<&RunSource>);
+    /// Sends a request, with the bytes of these files attached.
+    fn send(&self, request: &str, files: &[InputFile]);
     fn chunk(&self) -> Option<Vec<u8>>;
     fn progress(&self) -> Option<f32>;
     fn receive(&self) -> Option<String>;

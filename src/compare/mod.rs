@@ -5,12 +5,9 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::compare::{
-    CompareState, CompareView, Compared, Effect, Reply, Request, Runner, Stage, Subject,
-};
+use switchyard_actions::compare::{CompareState, CompareView, Compared, Effect, Request, Runner, Stage};
 use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent};
 use switchyard_actions::thing::Thing;
-use switchyard_engine::run_source::RunSource;
 use switchyard_view::announce::Topic;
 
 use crate::access::Announce;
@@ -20,21 +17,7 @@ use crate::driver::{Notice, Simulation, StartRun};
 use crate::intents::{IntentMessage, Routed};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
-use crate::worker::{Post, Service, Worker};
-
-impl Service for Runner {
-    const NAME: &str = "compare";
-    type Request = Request;
-    type Reply = Reply;
-
-    fn for_run(source: RunSource) -> Result<Self, String> {
-        Ok(Runner::new(Subject::of(&source)))
-    }
-
-    fn reply(&mut self, request: Request, _: Post<'_>) -> Result<Reply, String> {
-        self.handle(&request)
-    }
-}
+use crate::worker::Worker;
 
 #[derive(Resource, Default)]
 pub(crate) struct Comparison {

@@ -9,12 +9,14 @@ use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_actions::intent::{CompareIntent, ImportIntent, Intent, Tab};
 use switchyard_actions::intent_error::IntentError;
-use switchyard_engine::import::{Answer, Dialog, Import, Play, Request, Task};
+use switchyard_engine::import::{Answer, Play, Request};
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::scenario_file;
 use switchyard_engine::sizes::FIRST_SEED;
+use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_sim::{LateStart, World as SimWorld};
+use switchyard_view::import::{Dialog, ImportDialog};
 
 use super::new_run::{self, Start};
 use super::reading::Reading;
@@ -27,8 +29,6 @@ use crate::scene::Selected;
 
 /// The work of one frame, in seconds: half of what the last one took, within these bounds.
 const BUDGET_SECS: (f64, f64) = (0.012, 0.05);
-/// Small files are read in one frame, unless they are many.
-const SMALL_FILES: Duration = Duration::from_millis(40);
 
 thread_local! {
     static OFFERED: RefCell<Vec<InputFile>> = const { RefCell::new(Vec::new()) };
@@ -60,12 +60,14 @@ pub(crate) enum Purpose {
     Link,
     /// Its jobs are saved under this name.
     Export(String),
+    /// It is saved as a scenario with its jobs.
+    Save,
 }
 
 /// The files of this visit, and the work on them.
 #[derive(Default)]
 pub(crate) struct Intake {
-    pub(crate) import: Import,
+    pub(crate) import: ImportDialog,
     /// What came of [`Purpose::Link`].
     pub(crate) for_link: Option<Result<RunSource, String>>,
     reading: Reading,
@@ -137,37 +139,40 @@ impl Intake {
         let Some((source, purpose)) = &self.wanted else {
             let files = OFFERED.take();
             if !files.is_empty() {
-                self.import.clock = Some(browser.clock());
+                self.import.add(files, browser.clock());
             }
-            self.import.add(files);
             return self.import.request();
         };
-        let task = if matches!(purpose, Purpose::Export(_)) { Task::Export } else { Task::Prepare };
-        Some(Request { task, source: source.clone() })
+        Some(match purpose {
+            Purpose::Export(_) => Request::Export(source.clone()),
+            _ => Request::Prepare(source.clone()),
+        })
     }
 
-    /// Reads until there is something to wait for. Returns what came of `wanted`.
-    fn read(&mut self, browser: &Browser, deadline: Instant) -> Option<Result<Answer, String>> {
-        while Instant::now() < deadline + SMALL_FILES {
-            let answer = if self.reading.is_under_way() {
-                self.reading.poll(deadline)?
-            } else {
-                let request = self.next_request(browser)?;
-                self.reading.begin(browser, request)?
-            };
+    /// Takes the worker's answer and sends it the next request. Returns the answer if it is for `wanted`.
+    fn read(&mut self, browser: &Browser, deadline: Instant) -> Option<Result<Answer, Error>> {
+        if self.reading.is_under_way() {
+            let answer = self.reading.poll(deadline)?;
             if self.wanted.is_some() {
                 return Some(answer);
             }
             self.import.take(answer);
         }
+        let request = self.next_request(browser)?;
+        self.reading.begin(browser, request);
         None
     }
 
     /// Works on the world of the run that is wanted, once its files are read.
     fn build(&mut self, late: &mut Option<LateStart>, deadline: Instant) -> Result<Option<SimWorld>, String> {
         let Some((source, Purpose::Run(_))) = &self.wanted else { return Ok(None) };
-        let Some(at) = source.from else { return source.world().map(Some) };
-        let mut start = late.take().map_or_else(|| source.late_start(at), Ok)?;
+        let Some(at) = source.from else {
+            return source.loaded_world().map(Some).map_err(|error| error.to_string());
+        };
+        let mut start = late
+            .take()
+            .map_or_else(|| source.loaded()?.late_start(at), Ok)
+            .map_err(|error| error.to_string())?;
         while !start.advance().map_err(|error| error.to_string())? {
             if Instant::now() > deadline {
                 (self.reading.share, self.reading.words) =
@@ -222,10 +227,10 @@ pub(crate) fn take_files(
     let budget = (time.delta_secs_f64() / 2.0).clamp(BUDGET_SECS.0, BUDGET_SECS.1);
     let deadline = Instant::now() + Duration::from_secs_f64(budget);
     let can_build =
-        |intake: &Intake| matches!(&intake.wanted, Some((source, Purpose::Run(_))) if source.is_at_hand());
+        |intake: &Intake| matches!(&intake.wanted, Some((source, Purpose::Run(_))) if source.is_loaded());
     if !can_build(intake) {
         if let Some(answer) = intake.read(&out.browser, deadline) {
-            return hand_on(intake, answer, &mut out);
+            return hand_on(intake, answer.map_err(|error| error.to_string()), &mut out);
         }
         if let Some(file) = announce(intake, &mut out) {
             return set_demand(&mut simulation, &file, &mut out);
@@ -262,6 +267,11 @@ fn hand_on(intake: &mut Intake, answer: Result<Answer, String>, out: &mut Output
             out.browser.run(Command::Save { name: &name, mime: "application/json", bytes: &bytes });
         }
         (Purpose::Export(name), Err(why)) => out.tell(format!("Can't export {name}: {why}.")),
+        (Purpose::Save, Ok(Answer::Prepared(source))) => {
+            if let Err(why) = crate::export::save_scenario(&out.browser, &source) {
+                out.tell(why);
+            }
+        }
         (purpose, Ok(Answer::Prepared(source))) => intake.wanted = Some((*source, purpose)),
         (_, Err(why)) => refuse(intake, why, out),
         (_, Ok(_)) => {}

@@ -89,7 +89,7 @@ pub(crate) struct Simulation {
 
 impl Simulation {
     fn new(source: RunSource) -> Result<Self, IntentError> {
-        let world = source.world().map_err(IntentError::CannotRun)?;
+        let world = source.loaded_world().map_err(|error| IntentError::CannotRun(error.to_string()))?;
         Ok(Self::of(source, Timeline::new(world)))
     }
 

@@ -139,14 +139,15 @@ pub(super) fn start(
         source.from = Some(at);
         StartRun { source, at, paused: !simulation.playback.playing }
     });
-    let Some(StartRun { source, at, paused }) = requests.read().last().or(late.as_ref()) else { return };
-    if (source.from.is_some() || !source.is_at_hand()) && source.files().next().is_some() {
-        return simulation
-            .intake
-            .request(source.clone(), Purpose::Run(Start::At { at: *at, paused: *paused }));
+    let Some(&StartRun { ref source, at, paused }) = requests.read().last().or(late.as_ref()) else { return };
+    let mut source = source.clone();
+    // A planned cluster's jobs are fitted to its policy, which the request may have changed.
+    source.prepared.take_if(|_| source.planned.is_some() && late.is_none());
+    if (source.from.is_some() || !source.is_loaded()) && source.files().next().is_some() {
+        return simulation.intake.request(source, Purpose::Run(Start::At { at, paused }));
     }
-    match Simulation::new(source.clone()) {
-        Ok(next) => replace(&mut simulation, next.opening_at(*at, *paused), &mut selected),
+    match Simulation::new(source) {
+        Ok(next) => replace(&mut simulation, next.opening_at(at, paused), &mut selected),
         Err(error) => drop(notices.write(Notice(error.to_string()))),
     }
 }
@@ -229,7 +230,7 @@ pub(super) fn rerun(current: &Simulation, mut source: RunSource) -> Result<Simul
 }
 
 fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {
-    let world = source.world().map_err(IntentError::CannotRun)?;
+    let world = source.loaded_world().map_err(|error| IntentError::CannotRun(error.to_string()))?;
     Ok(Simulation::started(source, world, Start::Scenario))
 }
 
@@ -255,7 +256,7 @@ fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
     Ok(next)
 }
 
-/// Starts a run of the visitor's files: at once if they are small, so that a script's next act finds it.
+/// Starts a run of the visitor's files: at once if they have been read, and otherwise when a worker has read them.
 pub(super) fn imported(
     current: &mut Simulation,
     fleet: FleetChoice,
@@ -264,11 +265,11 @@ pub(super) fn imported(
 ) -> Result<(), IntentError> {
     let source =
         current.intake.import.source(fleet, current.world().seed()).ok_or(IntentError::NothingImported)?;
-    if matches!(start, Start::Files { to_end: true, .. }) || !source.is_at_hand() {
+    if matches!(start, Start::Files { to_end: true, .. }) || !source.is_loaded() {
         current.intake.request(source, Purpose::Run(start));
         return Ok(());
     }
-    let world = source.world().map_err(IntentError::CannotRun);
+    let world = source.loaded_world().map_err(|error| IntentError::CannotRun(error.to_string()));
     let world = world.inspect_err(|error| current.intake.import.show_problem(&error.to_string()))?;
     replace(current, Simulation::started(source, world, start), selected);
     Ok(())

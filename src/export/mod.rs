@@ -3,6 +3,7 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use switchyard_actions::intent::{ExportIntent, File};
+use switchyard_engine::run_source::RunSource;
 use switchyard_model::SimTime;
 use switchyard_panels::export::export_ui;
 use switchyard_view::export::Export;
@@ -64,7 +65,7 @@ fn carry_out(
             (ExportIntent::CopyCommand, Some(export)) => {
                 browser.run(Command::Copy(&export.command()));
             }
-            (ExportIntent::Save(File::Jobs), Some(export)) if simulation.source.is_large() => {
+            (ExportIntent::Save(File::Jobs), Some(export)) if simulation.source.needs_readers() => {
                 let source = simulation.source.clone();
                 simulation.intake.request(source, Purpose::Export(export.name(File::Jobs)));
             }
@@ -85,6 +86,17 @@ fn carry_out(
             _ => {}
         }
     }
+}
+
+/// Saves the scenario of a loaded run that hasn't started, and its jobs if they are a separate file.
+pub(crate) fn save_scenario(browser: &Browser, source: &RunSource) -> Result<(), String> {
+    let export = Export::of(source, &source.loaded_world().map_err(|error| error.to_string())?);
+    let offered = export.rows(false).into_iter().flat_map(|row| row.files);
+    for file in offered.filter(|file| matches!(file, File::Scenario | File::Jobs)) {
+        let bytes = &export.bytes(*file, None)?;
+        browser.run(Command::Save { name: &export.name(*file), mime: file.format().1, bytes });
+    }
+    Ok(())
 }
 
 fn draw(

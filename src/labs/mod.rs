@@ -254,7 +254,7 @@ fn open_incident(opener: &mut Opener, ticket: Ticket) {
 
 /// Short enough to be read out to a class.
 fn fresh_number(browser: &Browser) -> u64 {
-    (browser.random() * 9_000.0) as u64 + 1_000
+    browser.random() % 9_000 + 1_000
 }
 
 fn take_input(

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use bevy::platform::time::Instant;
 use bevy::prelude::default;
-use switchyard_engine::import::ImportView;
 use switchyard_engine::run_source::RunSource;
 use switchyard_lessons::incident::Case;
 use switchyard_lessons::lab::Lab;
 use switchyard_link::{Base, Files, Link, LinkError, Opening};
+use switchyard_view::import::ImportView;
 
 use super::address;
 use crate::browser::Browser;
@@ -109,7 +109,7 @@ impl PendingLink {
         let prepared = intake.for_link.take().filter(|_| self.has_asked).transpose()?;
         let files = Files::of(&intake.import, self.lab.as_ref());
         match prepared.map_or_else(|| self.link.origin.source(files), Ok) {
-            Ok(source) if !has_files || source.is_at_hand() => {
+            Ok(source) if !has_files || source.is_loaded() => {
                 self.opening = Some(Opening::new(self.link.clone(), source, files)?);
             }
             Ok(source) => {

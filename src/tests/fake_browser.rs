@@ -6,10 +6,11 @@ use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
 
 use switchyard_engine::run_source::RunSource;
+use switchyard_inputs::input_file::InputFile;
 use switchyard_view::embed::Surroundings;
+use switchyard_worker::{Module, Output, Server, json};
 
 use crate::browser::{Command, Download, Platform, Timeout, WorkerPort};
-use crate::worker::{Interim, Server, json};
 
 type Callback = Mutex<Option<Box<dyn FnOnce() + Send>>>;
 
@@ -81,8 +82,8 @@ impl Platform for FakeBrowser {
         (1_800_000_000, 0)
     }
 
-    fn random(&self) -> f64 {
-        0.5
+    fn random(&self) -> u64 {
+        4_500
     }
 
     fn first_link(&self) -> String {
@@ -133,8 +134,12 @@ impl Platform for FakeBrowser {
         2
     }
 
-    fn start_worker(&self, service: &str, source: &RunSource) -> Box<dyn WorkerPort> {
-        let server = Server::start(service, &json(source), &mut contents_of(Some(source))).unwrap();
+    fn start_worker(&self, module: Module, service: &str, source: &RunSource) -> Box<dyn WorkerPort> {
+        let files = &mut source.files().map(|file| file.bytes.to_vec());
+        let server = match module {
+            Module::Page => Server::baseline(&json(source), files).unwrap(),
+            Module::Engine => Server::start(service, &json(source), files).unwrap(),
+        };
         WORKERS.with_borrow_mut(|workers| {
             let id = workers.last_key_value().map_or(0, |(last, _)| last + 1);
             workers.insert(id, FakeWorker { server, chunks: VecDeque::new(), replies: VecDeque::new() });
@@ -168,13 +173,17 @@ impl Port {
 }
 
 impl WorkerPort for Port {
-    fn send(&self, request: &str, source: Option<&RunSource>) {
+    fn send(&self, request: &str, files: &[InputFile]) {
         self.with(|FakeWorker { server, chunks, replies }| {
-            replies.push_back(server.handle(request, &mut contents_of(source), &mut |interim| {
-                if let Interim::Chunk(bytes) = interim {
-                    chunks.push_back(bytes.to_vec());
-                }
-            }));
+            replies.push_back(server.handle(
+                request,
+                &mut files.iter().map(|file| file.bytes.to_vec()),
+                &mut |interim| {
+                    if let Output::Chunk(bytes) = interim {
+                        chunks.push_back(bytes.to_vec());
+                    }
+                },
+            ));
         });
     }
 
@@ -195,8 +204,4 @@ impl Drop for Port {
     fn drop(&mut self) {
         WORKERS.with_borrow_mut(|workers| workers.remove(&self.0));
     }
-}
-
-fn contents_of(source: Option<&RunSource>) -> impl Iterator<Item = Vec<u8>> {
-    source.into_iter().flat_map(RunSource::files).map(|file| file.bytes.to_vec())
 }

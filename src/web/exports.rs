@@ -9,11 +9,11 @@ use serde::Serialize;
 use switchyard_actions::intent::{ImportIntent, Intent};
 use switchyard_actions::policy::policy_wanted;
 use switchyard_actions::thing::Thing;
-use switchyard_engine::import::{FileRow, ImportView};
 use switchyard_engine::sizes::FIRST_MOMENT;
 use switchyard_model::SimTime;
 use switchyard_raft::Role;
 use switchyard_sim::Agent;
+use switchyard_view::import::{FileRow, ImportView};
 
 use crate::app::{AppSystems, InputSource};
 use crate::driver::{Notice, Simulation};
@@ -93,14 +93,14 @@ fn take_intents(
     }
     let mut waits = simulation.intake.is_busy();
     for intent in INTENTS.take() {
-        // What follows a large file, or the start of its run, is meant for that run.
+        // What follows a file, or the start of its run, is meant for that run.
         if waits && intent != Intent::Import(ImportIntent::Cancel) {
             INTENTS.with_borrow_mut(|later| later.push(intent));
             continue;
         }
         waits |= match intent {
             Intent::RunImported { fleet } => {
-                simulation.intake.import.source(fleet, 0).is_some_and(|source| !source.is_at_hand())
+                simulation.intake.import.source(fleet, 0).is_some_and(|source| !source.is_loaded())
             }
             Intent::Import(_) => true,
             _ => false,

@@ -50,10 +50,10 @@ fn renew(
     *wait_secs = EVERY_SECS;
     let world = simulation.world();
     let json = |value: Result<String, serde_json::Error>| value.unwrap_or_else(|error| error.to_string());
-    // Once per run: this may read the run's files, and a site with an initial state can be large.
+    // Once per run, because a site with an initial state can be large.
     if scenario.0 != Some(simulation.run) {
-        let full = simulation.source.full_scenario();
-        let text = full.map_or_else(|error| error, |full| json(serde_json::to_string(&full)));
+        let full = simulation.source.loaded().map(|loaded| loaded.scenario());
+        let text = full.map_or_else(|error| error.to_string(), |full| json(serde_json::to_string(&full)));
         *scenario = (Some(simulation.run), text);
     }
     let mut report = format!(

@@ -1,44 +1,45 @@
-// Downloads the WebAssembly module in as few bytes as the server allows, and shows the progress.
+// Downloads a WebAssembly module in as few bytes as the server allows.
 
-import { progress, starting } from './loading.mjs';
-import { build, fetchFile } from './site.mjs';
+import { fetchFile } from './site.mjs';
+
+/** @typedef {{ path: string, gzip?: string, bytes?: string }} ModuleFile a module, its gzipped copy, and its uncompressed size */
 
 const GZIP_FIRST_BYTE = 0x1f;
 
 /**
  * The module as a response that can be compiled while it arrives.
- * @param {string} path
- * @param {AbortSignal} signal
+ * @param {ModuleFile} file
+ * @param {{ signal?: AbortSignal, onProgress: (bytes: { current: number, total: number }) => void, onComplete?: () => void }} options
  */
-export async function downloadModule(path, signal) {
-  const response = await smallest(path, signal);
-  if (!response.ok || !response.body) throw new Error(`${path}: ${response.status} ${response.statusText}`);
-  const bytes = Number(build.bytes);
-  const total = Number(response.headers.get('Content-Length')) || bytes;
+export async function downloadModule(file, { signal, onProgress, onComplete }) {
+  const response = await smallest(file, signal);
+  if (!response.ok || !response.body) throw new Error(`${file.path}: ${response.status} ${response.statusText}`);
+  const total = Number(response.headers.get('Content-Length')) || Number(file.bytes);
+  const bytes = Number(file.bytes) || total;
   let unpacked = 0;
   const count = new TransformStream({
     transform(chunk, controller) {
       unpacked += chunk.byteLength;
-      progress({ current: (total * unpacked) / bytes, total });
+      onProgress({ current: (total * unpacked) / bytes, total });
       controller.enqueue(chunk);
     },
-    flush: starting,
+    flush: onComplete,
   });
   return new Response((await unpack(response.body)).pipeThrough(count), { headers: { 'Content-Type': 'application/wasm' } });
 }
 
 /**
  * Asks for the module itself, which a server may send with brotli. If it comes uncompressed, breaks off and takes the `.gz`.
- * @param {string} path
- * @param {AbortSignal} signal
+ * @param {ModuleFile} file
+ * @param {AbortSignal} [signal]
  */
-async function smallest(path, signal) {
+async function smallest({ path, gzip, bytes }, signal) {
   const first = new AbortController();
-  signal.addEventListener('abort', () => first.abort());
-  const response = await fetchFile(path, { signal: first.signal }, build.gzip);
-  if (!build.gzip || !('DecompressionStream' in window) || !isUncompressed(response)) return response;
+  signal?.addEventListener('abort', () => first.abort());
+  const response = await fetchFile(path, { signal: first.signal }, gzip);
+  if (!gzip || !('DecompressionStream' in window) || !isUncompressed(response, bytes)) return response;
   first.abort();
-  const packed = await fetch(build.gzip, { signal }).catch(() => undefined);
+  const packed = await fetch(gzip, { signal }).catch(() => undefined);
   // Some servers answer a missing file with their front page.
   const isThere = packed?.ok && !packed.headers.get('Content-Type')?.startsWith('text/html');
   return isThere ? packed : fetch(path, { signal });
@@ -47,9 +48,10 @@ async function smallest(path, signal) {
 /**
  * Across origins `Content-Encoding` is hidden, and only the length tells.
  * @param {Response} response
+ * @param {string} [bytes]
  */
-function isUncompressed({ ok, type, headers }) {
-  return ok && (type === 'basic' ? !headers.has('Content-Encoding') : headers.get('Content-Length') === build.bytes);
+function isUncompressed({ ok, type, headers }, bytes) {
+  return ok && (type === 'basic' ? !headers.has('Content-Encoding') : headers.get('Content-Length') === bytes);
 }
 
 /**

@@ -2,8 +2,8 @@
 
 /**
  * What the build says about its files in the `data-` attributes of the script `#app`. Under Trunk it says nothing.
- * `version`, `gzip` and `worker` come from `cargo xtask dist` alone.
- * @type {{ module?: string, bytes?: string, version?: string, gzip?: string, worker?: string }}
+ * Only `cargo xtask dist` sets more than `module` and `bytes`.
+ * @type {Partial<Record<'module' | 'bytes' | 'version' | 'gzip' | 'worker' | 'engineModule' | 'engineBytes' | 'engineGzip' | 'engineWorker', string>>}
  */
 export const build = { ...document.getElementById('app')?.dataset };
 

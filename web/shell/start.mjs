@@ -1,6 +1,7 @@
 // Fetches and starts the app. Pages that Trunk built start it themselves, with `web/loader.mjs`.
 
 import { downloadModule } from './download.mjs';
+import { progress, starting } from './loading.mjs';
 import { bindings, build } from './site.mjs';
 
 start().catch((reason) => window.switchyardShell.fail('start', reason));
@@ -9,7 +10,8 @@ async function start() {
   if (!build.module) throw new Error('The #app script has no data-module attribute');
   // The request leaves first, because trying WebGL2 can take a tenth of a second.
   const download = new AbortController();
-  const parts = Promise.all([downloadModule(build.module, download.signal), import(bindings)]);
+  const file = { path: build.module, gzip: build.gzip, bytes: build.bytes };
+  const parts = Promise.all([downloadModule(file, { signal: download.signal, onProgress: progress, onComplete: starting }), import(bindings)]);
   if (!window.switchyardShell.mayStart()) {
     parts.catch(() => {});
     download.abort();

@@ -19,9 +19,9 @@ const FOR_FIGURES = /^engine\/(load\.js|figures\.js|figures_bg\.wasm)$/;
 export function minimalFolder(published) {
   const files = new Map([...published].filter(([name]) => (name.startsWith('engine/') ? FOR_FIGURES.test(name) : !LEFT_OUT.test(name))));
   const page = String(files.get('index.html'))
-    .replace(/data-module="(.*?)"/, 'data-module="$1.gz"')
+    .replace(/(data-(?:engine-)?module=".*?)"/g, '$1.gz"')
     // These would point to files that were left out.
-    .replace(/ data-(gzip|version)=".*?"|\s*<link rel="help".*?>/g, '');
+    .replace(/ data-(gzip|engine-gzip|version)=".*?"|\s*<link rel="help".*?>/g, '');
   files.set('index.html', Buffer.from(page));
   const [figures, loader] = [files.get(FIGURES), files.get('engine/load.js')];
   if (figures && loader) {

@@ -22,27 +22,27 @@ export async function publishedPage(site, compressor, address) {
   const files = readFolder(site);
   const html = String(take(files, 'index.html'));
   const bindings = find(html, /rel="modulepreload" href="\.\/(.*?)"/);
-  const wasm = withoutNames(take(files, find(html, /data-module="\.\/(.*?)"/)));
-  const module = addAsset(files, 'switchyard-app.wasm', wasm);
+  const app = addModule(files, 'switchyard-app.wasm', take(files, find(html, /data-module="\.\/(.*?)"/)), compressor);
+  // The library in engine/ has the same module. This copy has a hashed name, so a page never gets that of another build.
+  const engine = addModule(files, 'engine.wasm', take(files, 'worker/full_bg.wasm'), compressor);
   const icon = addAsset(files, 'icon.svg', take(files, find(html, /rel="icon" href="\.\/(.*?)"/)));
   const script = addAsset(files, 'page.js', await bundle(site, ['shell/main.mjs', 'shell/start.mjs'], bindings));
-  const workerCode = Buffer.from(await bundle(site, ['shell/worker.mjs'], bindings));
-  const worker = addAsset(files, 'worker.js', workerCode);
+  const worker = addWorker(files, 'worker.js', await bundle(site, ['shell/worker.mjs'], bindings));
+  const engineWorker = addWorker(files, 'engine-worker.js', await bundle(site, ['shell/worker.mjs'], 'worker/full.js'));
   const style = addAsset(files, 'page.css', await styleSheet(html, files));
-  for (const name of files.keys()) if (name === bindings || /^(shell|fonts)\//.test(name)) files.delete(name);
+  for (const name of files.keys()) if (name === bindings || /^(shell|fonts|worker)\//.test(name)) files.delete(name);
 
   const fetched = [...files].filter(([name]) => /^(labs|incidents|snapshots)\//.test(name));
   for (const [name, bytes] of fetched) files.set(`${name}.data.js`, asScript(bytes));
-  files.set(`${worker}.data.js`, asScript(workerCode));
-  const gzip = compressor.gzip(wasm);
-  files.set(`${module}.gz`, gzip).set(`${module}.gz.data.js`, asScript(gzip));
-  const version = sha256([module, ...fetched.sort()].join()).slice(0, 16);
+  const version = sha256([app.path, ...fetched.sort()].join()).slice(0, 16);
 
   const head = [
     '<meta charset="utf-8">',
     // First and urgent, because it starts the module's download. A preload link could not be broken off in favour of the .gz.
-    `<script id="app" defer fetchpriority="high" src="${script}" data-module="${module}" data-bytes="${wasm.length}" ` +
-      `data-gzip="${module}.gz" data-worker="${worker}" data-version="${version}"></script>`,
+    `<script id="app" defer fetchpriority="high" src="${script}" data-module="${app.path}" data-bytes="${app.bytes}" ` +
+      `data-gzip="${app.path}.gz" data-worker="${worker}" data-version="${version}" ` +
+      `data-engine-module="${engine.path}" data-engine-bytes="${engine.bytes}" data-engine-gzip="${engine.path}.gz" ` +
+      `data-engine-worker="${engineWorker}"></script>`,
     `<link rel="stylesheet" href="${style}">`,
     `<link rel="icon" href="${icon}">`,
     '<link rel="license" href="licenses.txt">',
@@ -55,7 +55,7 @@ export async function publishedPage(site, compressor, address) {
     .replace(/\n\s*\n/g, '\n');
   files.set('index.html', Buffer.from(page));
   const fonts = [...files.keys()].filter((name) => name.startsWith('assets/') && FIRST_FONTS.test(name));
-  return { files, firstVisit: ['index.html', script, style, icon, ...fonts, module], version: find(html, /name="version" content="(.*?)"/) };
+  return { files, firstVisit: ['index.html', script, style, icon, ...fonts, app.path], version: find(html, /name="version" content="(.*?)"/) };
 }
 
 /**
@@ -84,6 +84,27 @@ export function openGraph(html, address) {
   // No og:url: a service would put it in place of the link that was sent, and lose the state in the fragment.
   const lines = Object.entries(tags).map(([name, content]) => `<meta property="og:${name}" content="${content}">`);
   return [...lines, '<meta name="twitter:card" content="summary_large_image">'];
+}
+
+/**
+ * Adds a WebAssembly module, with a gzipped copy for hosts that don't compress, and a script for pages that can't fetch.
+ * @param {Files} files
+ * @param {string} plainName
+ * @param {Buffer} named the module with its function names
+ * @param {Compressor} compressor
+ */
+function addModule(files, plainName, named, compressor) {
+  const wasm = withoutNames(named);
+  const [path, gzip] = [addAsset(files, plainName, wasm), compressor.gzip(wasm)];
+  files.set(`${path}.gz`, gzip).set(`${path}.gz.data.js`, asScript(gzip));
+  return { path, bytes: wasm.length };
+}
+
+/** @param {Files} files @param {string} plainName @param {string} code */
+function addWorker(files, plainName, code) {
+  const path = addAsset(files, plainName, code);
+  files.set(`${path}.data.js`, asScript(Buffer.from(code)));
+  return path;
 }
 
 /**

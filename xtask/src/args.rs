@@ -20,6 +20,7 @@ Tasks:
   check-package                 Package the crates, then install and run the command-line tool
   check-python                  Lint the Python package, then build, install and test its wheel
   check-trunk [--release]       Check that Trunk builds the same site
+  trunk-hook                    Add the engine module to Trunk's build (Trunk runs this)
   bench [SECTION]... [--print]  Run the benchmarks and update the performance page (see `bench --help`)
   measure                       Same as `bench wasm --print`
   size [--crates]               Report the download size of a first visit
@@ -64,6 +65,8 @@ pub(crate) enum Task {
         /// As it is published.
         release: bool,
     },
+    /// Add the engine module to the site that Trunk is building.
+    TrunkHook,
     /// Build the manual.
     Docs,
     /// Run the benchmarks.
@@ -126,6 +129,7 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         "serve" => Ok(Task::Serve { port, release }),
         "dist" => Ok(Task::Dist { url }),
         "engine" => Ok(Task::Engine { release }),
+        "trunk-hook" => Ok(Task::TrunkHook),
         "docs" => Ok(Task::Docs),
         "measure" => Ok(Task::Measure),
         "size" => Ok(Task::Size { crates }),

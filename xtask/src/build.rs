@@ -1,6 +1,6 @@
 //! `cargo xtask build`: the site, by cargo and wasm-bindgen.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::page::{self, App};
@@ -22,23 +22,39 @@ pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
     let app = App { folder: paths::target().join("bindgen").join(profile) };
     step("Assembling the site", "under half a minute", || {
         run(command(bindgen()).arg(format!("--out-dir={}", app.folder.display())).arg(&module))?;
+        bind_engine(release, &app.folder.join(page::WORKER))?;
         page::assemble(&paths::root(), &app, &paths::site())
     })?;
     println!("Built the site in {}.", paths::site().display());
     Ok(paths::site())
 }
 
+/// Builds the engine module, and writes `full.js` and `full_bg.wasm` to `folder`.
+pub(crate) fn engine_module(release: bool, folder: &Path) -> Outcome {
+    compile(&mut app_build(release))?;
+    bind_engine(release, folder)
+}
+
+fn bind_engine(release: bool, folder: &Path) -> Outcome {
+    let module = paths::target().join(tools::WASM).join(profile(release)).join("switchyard_js.wasm");
+    run(command(bindgen()).arg(format!("--out-dir={}", folder.display())).arg("--out-name=full").arg(module))
+}
+
 const fn profile(release: bool) -> &'static str {
     if release { "wasm-published" } else { "wasm-release" }
 }
 
-/// The cargo command that compiles the app.
+/// The cargo command that compiles the app and the engine module of its workers. In one command, they share every crate.
 pub(crate) fn app_build(release: bool) -> Command {
     cargo(&[
         "build",
         "--locked",
         "--package",
         "switchyard-app",
+        "--package",
+        "switchyard-js",
+        "--features",
+        "switchyard-js/readers",
         "--target",
         tools::WASM,
         "--profile",

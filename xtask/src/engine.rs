@@ -1,4 +1,4 @@
-//! `cargo xtask engine`: the JavaScript library, which is `web/engine/` plus two WebAssembly modules of `crates/js`.
+//! `cargo xtask engine`: the JavaScript library, which is `web/engine/` plus three WebAssembly modules of `crates/js`.
 
 use std::path::PathBuf;
 use std::process::Stdio;
@@ -20,6 +20,10 @@ pub(crate) fn build(release: bool) -> Outcome {
         page::replace_folder(&built(release), |next| {
             page::copy_folder(&paths::root().join("web/engine"), next)?;
             MODULES.into_iter().try_for_each(|(name, features)| {
+                // The published page has this module too, so it is linked only once.
+                if release && name == "full" {
+                    return build::engine_module(release, next);
+                }
                 let mut build =
                     cargo(&["build", "--locked", "--package", "switchyard-js", "--features", features]);
                 compile(build.args(["--target", tools::WASM, "--profile", profile(release)]))?;

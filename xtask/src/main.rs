@@ -65,6 +65,7 @@ fn perform(task: &Task) -> Outcome {
         Task::Serve { port, release } => serve::serve(port, release),
         Task::Dist { ref url } => dist::dist(url.as_deref()),
         Task::Engine { release } => engine::build(release),
+        Task::TrunkHook => trunk::hook(),
         Task::Docs => docs::docs(),
         Task::Bench { ref arguments } => bench::bench(arguments),
         Task::Measure => bench::measure(),

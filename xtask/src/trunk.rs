@@ -1,4 +1,4 @@
-//! `cargo xtask check-trunk`: Trunk and xtask give the same page.
+//! The hook that Trunk runs, and `cargo xtask check-trunk`, which checks that Trunk and xtask give the same page.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -6,10 +6,20 @@ use std::{env, fs, io};
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, command, run, step};
-use crate::{build, paths};
+use crate::{build, page, paths};
 
 /// The files of a site by their relative paths.
 type Site = BTreeMap<PathBuf, Vec<u8>>;
+
+/// Adds the engine module to the site that Trunk is building.
+pub(crate) fn hook() -> Outcome {
+    let site = env::var_os("TRUNK_STAGING_DIR").ok_or_else(|| {
+        Problem::new("Only Trunk runs this task. Use `trunk build` or `cargo xtask build`.")
+    })?;
+    let release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    build::compile_bindgen()?;
+    build::engine_module(release, &Path::new(&site).join(page::WORKER))
+}
 
 /// Compares with the site that was just built in the same profile, so that cargo has nothing to compile for Trunk.
 pub(crate) fn check(release: bool) -> Outcome {

@@ -44,7 +44,7 @@ pub fn record(title: &str, stops: &[Stop]) -> Result<String, String> {
         return Err("Add at least one step.".to_owned());
     };
     let mut source = first.origin.source(Files::default())?;
-    let world = source.world()?;
+    let world = source.world().map_err(|error| error.to_string())?;
     let (mut steps, mut done, mut now) = (Vec::new(), actions(first), moment(first));
     // The scenario plans what happened before the first stop.
     source.scenario.interventions.extend(done.iter().cloned());
@@ -169,7 +169,9 @@ fn stop_step(stop: &Stop, link: &Link, actions: &[Intervention], world: &World) 
 
 /// The jobs that the scenario doesn't contain, as far as the recording goes.
 fn job_lines(source: &RunSource, world: &World, end: SimTime) -> Result<Vec<String>, String> {
-    let Some(mut workload) = source.trace()? else { return Ok(Vec::new()) };
+    let Some(mut workload) = source.trace().map_err(|error| error.to_string())? else {
+        return Ok(Vec::new());
+    };
     // Jobs that the teacher submitted have the IDs after the highest, so that one stays too.
     let highest = world.jobs().iter().map(|job| job.spec.id).max();
     workload.jobs = world

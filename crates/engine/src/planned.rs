@@ -35,7 +35,7 @@ fn at<E: ToString>(setting: &'static Setting) -> impl Fn(E) -> Refusal {
 }
 
 fn conf_policy(given: &Given) -> Option<&Policy> {
-    given.site.as_ref()?.read.policy.as_ref()
+    given.site.as_ref()?.policy.as_ref()
 }
 
 /// The policy that the plan names, or else the one that its files imply.
@@ -152,7 +152,7 @@ fn without_queues(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal>
     let site = match &given.site {
         Some(files) => {
             let built = fleet.build().map_err(at(&table::NODES))?;
-            files.read.site(&built, files.fleet.is_none()).map_err(at(&table::NODES))?.0
+            files.site(&built).map_err(at(&table::NODES))?
         }
         None => Site::default(),
     };
@@ -252,7 +252,7 @@ impl RunSource {
         scenario.fleet = Some(cluster.fleet);
         let mut source = RunSource::new(scenario, jobs);
         if let Some(site) = given.site.as_ref().filter(|_| given.trace.is_some()) {
-            source.site.extend(site.files.iter().filter(|file| site.is_downtime(file)).cloned());
+            source.set_site(site.only_downtime());
         }
         // The cluster menu offers the scheduler of a slurm.conf even if the run begins with another.
         conf_policy(given)
@@ -353,10 +353,11 @@ impl RunSource {
         cluster.has_default_repair = reliability.repair == Repair::Typical && reliability.spares == 0;
         // The study applies the calibration itself, to each side's own nodes.
         let plain = self.clone().calibrated(None);
-        let original = if self.has_recorded_waits() { self.trace()? } else { None };
+        let original =
+            if self.has_recorded_waits() { self.trace().map_err(|error| error.to_string())? } else { None };
         let read = match &original {
             Some(trace) => Some(Arc::new(Prepared::of_trace(&plain, trace.clone())?)),
-            None => plain.contents()?,
+            None => plain.contents().map_err(|error| error.to_string())?,
         };
         if let Some(dated) = read.as_ref().and_then(|read| read.policy.clone()) {
             cluster.policy = dated;

@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_forecast::LiveCluster;
+use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::site_files::{SiteFiles, add_downtime, fit, give_rights};
-use switchyard_inputs::slurm_conf::SiteImport;
+use switchyard_inputs::slurm_conf::read_site_files;
 use switchyard_model::{FleetSpec, Job, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_settings::job_changes::JobChanges;
@@ -47,7 +48,7 @@ impl Prepared {
         if source.planned.is_some() {
             let (mut given, own) = (scenario.environment(), source.policy(&scenario.policy)?);
             // A planned cluster keeps only the files with downtime, and has the rest in its scenario.
-            let downtime = SiteImport::read(&source.site)?.read.downtime;
+            let downtime = read_site_files(&source.site).map_err(|error| error.to_string())?.downtime;
             let is_derived = spec.classes.iter().all(|class| class.names.is_empty());
             let notes = add_downtime(Arc::make_mut(&mut given.site), &downtime, &trace, &fleet, is_derived)
                 .map_err(|error| error.to_string())?;
@@ -61,7 +62,7 @@ impl Prepared {
             (trace, report.notes) = (fitted.workload, [notes, fitted.notes].concat());
             environment = Some(Environment { unix_start: trace.unix_start, instant: true, ..given });
         } else if !source.site.is_empty() {
-            let files = SiteImport::read(&source.site)?.read;
+            let files = read_site_files(&source.site).map_err(|error| error.to_string())?;
             let is_derived = scenario.fleet.is_none();
             let (mut site, mut notes) = files.site(&fleet, is_derived).map_err(|error| error.to_string())?;
             let downtime = add_downtime(&mut site, &files.downtime, &trace, &fleet, is_derived);
@@ -103,13 +104,13 @@ impl Prepared {
         Ok(Prepared { fleet: spec, environment, policy, origin, jobs: trace.jobs, live: None, report })
     }
 
-    pub fn of_snapshot(files: &[InputFile], clock: Option<BrowserClock>) -> Result<Prepared, String> {
+    pub fn of_snapshot(files: &[InputFile], clock: Option<BrowserClock>) -> Result<Prepared, Error> {
         let files: Vec<_> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
         let mut options = SnapshotOptions::default();
         (options.written, options.utc_offset) = clock.unzip();
-        let mut live =
-            LiveCluster::read_with(&files, SiteFiles::default(), options).map_err(|error| error.0)?;
-        live.assess_pending_jobs().map_err(|error| error.0)?;
+        let mut live = LiveCluster::read_with(&files, SiteFiles::default(), options)
+            .map_err(|error| Error::Snapshot(error.0))?;
+        live.assess_pending_jobs().map_err(|error| Error::Snapshot(error.0))?;
         Ok(Self::of_live(live))
     }
 

@@ -9,15 +9,15 @@ use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
 use switchyard_scheduler::{Conditions, Policy};
-use switchyard_sim::{Environment, Intervention, LateStart, Scenario, WorkloadSource, World};
-use switchyard_workload::{Report, Workload, drop_assumed_cpus, read};
+use switchyard_sim::{Environment, Intervention, Scenario, WorkloadSource};
+use switchyard_workload::{Report, Workload, drop_assumed_cpus};
 
 use crate::import::FleetChoice;
 use crate::planned::Planned;
 use crate::prepared::Prepared;
 use crate::recorded;
 use crate::recorded::{Calibration, History};
-use crate::sizes::{page_scenario, yard_of, yard_scenario};
+use crate::sizes::{page_scenario, yard_scenario};
 
 /// Files of more bytes in all take too long for one frame.
 const MOST_AT_ONCE: u64 = 512 << 10;
@@ -34,6 +34,8 @@ pub struct RunSource {
     pub from: Option<SimTime>,
     /// The files that describe the cluster of a trace.
     pub site: Vec<InputFile>,
+    /// What those files describe, so that the page doesn't have to read them.
+    pub site_import: Option<Arc<SiteImport>>,
     /// Whether the jobs of a trace start to the microsecond as `replay` starts them: see `Environment::instant`.
     pub instant: bool,
     /// For a snapshot that does not tell its own date or time zone.
@@ -96,6 +98,7 @@ impl RunSource {
             jobs,
             from: None,
             site: Vec::new(),
+            site_import: None,
             instant: false,
             clock: None,
             hidden: Vec::new(),
@@ -131,8 +134,8 @@ impl RunSource {
         };
         let mut source = RunSource { instant: true, ..Self::new(scenario, JobSource::File(file)) };
         if let Some(site) = site {
-            source.site.clone_from(&site.files);
-            site.read.policy.iter().for_each(|policy| source.adopt(policy));
+            source.set_site(site.clone());
+            site.policy.iter().for_each(|policy| source.adopt(policy));
         }
         source
     }
@@ -141,6 +144,12 @@ impl RunSource {
     pub fn snapshot(files: Vec<InputFile>, seed: u64) -> Self {
         let workload = WorkloadSource::Trace { file: "snapshot".into(), as_is: true };
         Self::new(Scenario { workload, fleet: None, ..page_scenario(seed) }, JobSource::Snapshot(files))
+    }
+
+    /// Sets the files that describe the cluster of a trace.
+    pub fn set_site(&mut self, site: SiteImport) {
+        self.site.clone_from(&site.files);
+        self.site_import = (!site.files.is_empty()).then(|| Arc::new(site));
     }
 
     pub fn adopt(&mut self, policy: &Policy) {
@@ -200,31 +209,25 @@ impl RunSource {
         of_jobs.iter_mut().chain(&mut self.site)
     }
 
-    /// Whether reading its files is a worker's job.
+    /// Whether its jobs may be too many to write out within a frame.
     pub fn is_large(&self) -> bool {
         self.files().any(|file| file.stored.is_some() || file.is_packed())
             || self.files().map(|file| file.size).sum::<u64>() > MOST_AT_ONCE
     }
 
-    /// Whether the page can make its world right away.
-    pub fn is_at_hand(&self) -> bool {
-        self.prepared.is_some() || !self.is_large() && !self.is_snapshot()
+    /// Whether it has files that only the engine module can read.
+    pub fn needs_readers(&self) -> bool {
+        self.files().any(|file| !file.is_inline)
+    }
+
+    /// Whether [`loaded`](Self::loaded) has all that it needs.
+    pub fn is_loaded(&self) -> bool {
+        self.prepared.is_some() || !self.needs_readers()
     }
 
     /// The snapshot, once it is read.
     pub fn live(&self) -> Option<&Arc<LiveCluster>> {
         self.prepared.as_ref()?.live.as_ref()
-    }
-
-    /// The same with its files read.
-    ///
-    /// # Errors
-    /// When they can't be.
-    pub fn prepared(self) -> Result<Self, String> {
-        Ok(match self.contents()? {
-            Some(prepared) => self.with(prepared),
-            None => self,
-        })
     }
 
     pub fn with(mut self, prepared: Arc<Prepared>) -> Self {
@@ -236,78 +239,12 @@ impl RunSource {
         RunSource { prepared: Some(prepared), ..self }
     }
 
-    /// The scenario with the site, initial state and policy that its files describe.
-    ///
-    /// # Errors
-    /// When the files can't be read.
-    pub fn full_scenario(&self) -> Result<Scenario, String> {
-        Ok(self.contents()?.map_or_else(|| self.scenario.clone(), |read| read.completed(&self.scenario)))
-    }
-
-    /// What its files hold; nothing if it has none.
-    pub fn contents(&self) -> Result<Option<Arc<Prepared>>, String> {
-        let read = match (&self.prepared, &self.jobs) {
-            (None, JobSource::File(_)) => self.trace()?.map(|trace| Prepared::of_trace(self, trace)),
-            (None, JobSource::Snapshot(files)) => Some(Prepared::of_snapshot(files, self.clock)),
-            (prepared, _) => return Ok(prepared.clone()),
-        };
-        Ok(read.transpose()?.map(Arc::new))
-    }
-
-    /// The jobs that the scenario names as a trace.
-    ///
-    /// # Errors
-    /// When the file can't be read.
-    pub fn trace(&self) -> Result<Option<Workload>, String> {
-        match &self.jobs {
-            JobSource::Scenario => Ok(None),
-            JobSource::Yard { nodes } => Ok(yard_of(*nodes, self.scenario.seed).1),
-            JobSource::Mix => self.mix_jobs().map(Some),
-            JobSource::Incident(_, jobs) => Ok(Some(jobs.workload())),
-            JobSource::File(file) => read(&file.name, &file.bytes[..], &InputFile::options())
-                .map(|(workload, report)| Some(self.for_queues(workload, &report)))
-                .map_err(|error| error.to_string()),
-            JobSource::Snapshot(_) => Ok(self.contents()?.map(|read| read.workload(&self.scenario.name))),
-        }
-    }
-
     /// A trace that was just read, without assumed CPUs if the queues have no quota for them.
     pub fn for_queues(&self, mut trace: Workload, report: &Report) -> Workload {
         if let Some(queues) = self.scenario.queues() {
             drop_assumed_cpus(&mut trace, report, &queues.objects);
         }
         trace
-    }
-
-    /// The world at its beginning.
-    ///
-    /// # Errors
-    /// When a file can't be read or the scenario makes no sense.
-    pub fn world(&self) -> Result<World, String> {
-        if let Some(at) = self.from {
-            return self.late_start(at)?.finish().map_err(|error| error.to_string());
-        }
-        let mut world = match self.contents()? {
-            Some(prepared) => prepared.world(&self.scenario),
-            None => World::from_scenario(&self.scenario, self.trace()?).map(|(world, _)| world),
-        }
-        .map_err(|error| error.to_string())?;
-        world.hide(&self.hidden);
-        Ok(world)
-    }
-
-    /// The way to a world that begins at this moment.
-    ///
-    /// # Errors
-    /// As [`world`](Self::world).
-    pub fn late_start(&self, at: SimTime) -> Result<LateStart, String> {
-        match self.contents()? {
-            Some(prepared) => prepared.late_start(&self.scenario, at),
-            None => World::from_scenario(&self.scenario, self.trace()?).and_then(|(world, _)| {
-                LateStart::new(&self.scenario, Fleet::clone(world.fleet()), world.jobs().to_vec(), at)
-            }),
-        }
-        .map_err(|error| error.to_string())
     }
 }
 

@@ -26,7 +26,7 @@ impl RunSource {
     /// # Errors
     /// When the file is invalid, or the run doesn't have exactly one service.
     pub fn with_demand(&self, file: &InputFile) -> Result<(RunSource, String), String> {
-        let (name, csv) = (&file.name, file.text()?);
+        let (name, csv) = (&file.name, file.text().map_err(|error| error.to_string())?);
         let [old] = self.scenario.services() else {
             return Err(format!(
                 "{name} is a demand curve, so it needs a run with exactly one inference service. Open \"Inference beside training\" in the cluster menu, and drop the file again."

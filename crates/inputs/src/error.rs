@@ -63,6 +63,14 @@ pub enum Error {
     /// A usage error.
     #[error("{0}")]
     Question(String),
+    /// The scenario can't be run, with the simulation's reason.
+    #[error("{0}")]
+    Scenario(String),
+    /// What a web worker reported, or why it didn't answer.
+    #[error("{0}")]
+    Worker(String),
+    #[error("the run's files haven't been read yet")]
+    NotLoaded,
     #[error("this build has no file readers")]
     NoReaders,
     #[error("the run was interrupted")]
@@ -107,8 +115,10 @@ impl Error {
             | Error::Derived { .. }
             | Error::Site(_)
             | Error::Snapshot(_)
+            | Error::Scenario(_)
+            | Error::Worker(_)
             | Error::Replay(ReplayError::DuplicateJob { .. }) => Cause::Input,
-            Error::Replay(ReplayError::ImpossiblePlan { .. }) => Cause::Bug,
+            Error::Replay(ReplayError::ImpossiblePlan { .. }) | Error::NotLoaded => Cause::Bug,
             Error::Fleet(_)
             | Error::Jobs(_)
             | Error::Demand(_)

@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::RunDigest;
 use switchyard_workload::{ReadOptions, text_of};
 
+use crate::Error;
+
 /// A larger file is refused.
 pub const MOST_BYTES: usize = 256 << 20;
 /// A larger one is stored by the browser, and only workers see its bytes.
@@ -26,6 +28,8 @@ pub struct InputFile {
     pub checksums: Checksums,
     /// Whether it is a trace with recorded waits. That is known once it has been examined.
     pub has_waits: bool,
+    /// Whether it is the job table inside a lab, which the page reads without a worker.
+    pub is_inline: bool,
 }
 
 /// Of a file's bytes as they are, and with either kind of line ending.
@@ -56,7 +60,13 @@ impl InputFile {
             stored: None,
             checksums: Checksums::default(),
             has_waits: false,
+            is_inline: false,
         }
+    }
+
+    /// The job table inside a lab.
+    pub fn inline(name: &str, bytes: &[u8]) -> Self {
+        InputFile { is_inline: true, ..Self::new(name, bytes) }
     }
 
     pub fn stored(name: &str, size: u64, id: Arc<u32>) -> Self {
@@ -68,8 +78,13 @@ impl InputFile {
         ReadOptions { skip_damaged: true, ..ReadOptions::default() }
     }
 
-    pub fn text(&self) -> Result<String, String> {
-        text_of(&self.name, &self.bytes).map_err(|error| error.to_string())
+    pub fn text(&self) -> Result<String, Error> {
+        Ok(text_of(&self.name, &self.bytes)?)
+    }
+
+    /// An error that names this file.
+    pub fn invalid(&self, problem: &impl ToString) -> Error {
+        Error::Invalid { file: self.name.to_string(), problem: problem.to_string() }
     }
 
     pub fn is_packed(&self) -> bool {

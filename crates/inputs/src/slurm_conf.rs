@@ -1,53 +1,109 @@
 //! The dropped files that describe a cluster: a `slurm.conf` with those around it, a site, a fleet.
 
+use serde::{Deserialize, Serialize};
 use switchyard_format::{count, unit, units_of};
-use switchyard_model::{Fleet, FleetSpec};
+use switchyard_model::{Fleet, FleetSpec, Site};
+use switchyard_scheduler::Policy;
 use switchyard_workload::downtime::Table;
 use switchyard_workload::{FileKind, kind_of, plain_json};
 
+use crate::Error;
 use crate::input_file::InputFile;
-use crate::site_files::{Role, SiteFiles};
+use crate::site_files::{Role, SiteError, SiteFiles, overlay};
 
-/// What they describe.
-#[derive(Clone, Debug)]
+/// What the files describe, as plain data that a worker can send to the page.
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct SiteImport {
-    /// Those of them that are used.
+    /// The files that are used.
     pub files: Vec<InputFile>,
-    /// The machines of the fleet file, else those of the `slurm.conf`; none if the trace has to tell.
+    /// The nodes of the fleet file, or else those of the `slurm.conf`. Without either, they are derived from the trace.
     pub fleet: Option<FleetSpec>,
-    /// The same in a few words.
+    /// A summary of those nodes.
     pub machines: String,
     pub fleet_file: Option<InputFile>,
-    pub read: SiteFiles,
+    /// The scheduler of the `slurm.conf`.
+    pub policy: Option<Policy>,
+    /// See [`SiteFiles::notes`].
+    pub notes: Vec<String>,
+    roles: Vec<(String, Role)>,
+    /// The partitions and licenses of the `slurm.conf`, on `fleet`.
+    conf_site: Site,
+    /// The site file's name and contents.
+    site_file: Option<(String, Site)>,
+}
+
+fn is_fleet(file: &InputFile) -> bool {
+    matches!(kind_of(&file.name, &file.bytes), Ok(FileKind::FleetJson))
+}
+
+/// Parses all of the files except fleet files.
+///
+/// # Errors
+/// With the file and line of the first mistake.
+pub fn read_site_files(files: &[InputFile]) -> Result<SiteFiles, Error> {
+    let files = files.iter().filter(|file| !is_fleet(file));
+    let texts = files.clone().map(InputFile::text).collect::<Result<Vec<_>, _>>()?;
+    let named: Vec<_> = files.zip(&texts).map(|(file, text)| (&*file.name, text.as_str())).collect();
+    Ok(SiteFiles::read(&named)?)
 }
 
 impl SiteImport {
-    /// Of several files for one role the last counts.
+    /// If several files have the same role, the last one is used.
     ///
     /// # Errors
-    /// With the file and line of the first fault.
-    pub fn read(files: &[InputFile]) -> Result<SiteImport, String> {
-        let (mut fleet_file, mut texts) = (None, Vec::new());
-        for file in files {
-            match kind_of(&file.name, &file.bytes) {
-                Ok(FileKind::FleetJson) => fleet_file = Some(file.clone()),
-                _ => texts.push((&*file.name, file.text()?)),
-            }
-        }
-        let texts: Vec<_> = texts.iter().map(|(name, text)| (*name, text.as_str())).collect();
-        let read = SiteFiles::read(&texts).map_err(|error| error.to_string())?;
-        let fleet = fleet_file.as_ref().map(fleet_of).transpose()?.or_else(|| read.fleet.clone());
+    /// With the file and line of the first mistake.
+    pub fn read(files: &[InputFile]) -> Result<SiteImport, Error> {
+        let SiteFiles { conf, fleet, policy, own, roles, notes, .. } = read_site_files(files)?;
+        let fleet_file = files.iter().rfind(|file| is_fleet(file)).cloned();
+        let fleet = fleet_file.as_ref().map(fleet_of).transpose()?.or(fleet);
         let built = fleet.as_ref().and_then(|fleet| fleet.build().ok());
         let machines = built.as_ref().map_or_else(|| "no nodes defined".to_owned(), about);
-        let mut site = SiteImport { files: Vec::new(), fleet, machines, fleet_file, read };
+        let conf_site = match (conf, built) {
+            (Some(conf), Some(fleet)) => conf.site(&fleet).0,
+            (Some(conf), None) => conf.site_on_all(),
+            (None, _) => Site::default(),
+        };
+        let mut site = SiteImport {
+            files: Vec::new(),
+            fleet,
+            machines,
+            fleet_file,
+            policy,
+            notes,
+            roles,
+            conf_site,
+            site_file: own,
+        };
         let is_used =
             |file: &&InputFile| site.fleet_file.as_ref() == Some(file) || site.role(file) != Role::Unused;
         site.files = files.iter().filter(is_used).cloned().collect();
         Ok(site)
     }
 
+    /// The site on `fleet`. If the files list nodes, `fleet` must have those nodes, in the same order.
+    ///
+    /// # Errors
+    /// When the site file doesn't fit the fleet.
+    pub fn site(&self, fleet: &Fleet) -> Result<Site, SiteError> {
+        overlay(self.conf_site.clone(), self.site_file.clone(), fleet)
+    }
+
+    /// The same without any files but those with recorded downtime.
+    pub fn only_downtime(&self) -> SiteImport {
+        let files = self.files.iter().filter(|file| self.is_downtime(file)).cloned().collect();
+        SiteImport {
+            files,
+            fleet_file: None,
+            fleet: None,
+            policy: None,
+            conf_site: Site::default(),
+            site_file: None,
+            ..self.clone()
+        }
+    }
+
     pub fn role(&self, file: &InputFile) -> Role {
-        self.read.roles.iter().find(|(name, _)| **name == *file.name).map_or(Role::Unused, |(_, role)| *role)
+        self.roles.iter().find(|(name, _)| **name == *file.name).map_or(Role::Unused, |(_, role)| *role)
     }
 
     /// Whether a file has recorded node events or reservations.
@@ -74,12 +130,12 @@ impl SiteImport {
     }
 }
 
-pub fn fleet_of(file: &InputFile) -> Result<FleetSpec, String> {
+pub fn fleet_of(file: &InputFile) -> Result<FleetSpec, Error> {
     let text = file.text()?;
     let json = plain_json(&text);
     let fleet: FleetSpec = serde_json::from_str(&json)
-        .map_err(|error| format!("{}: {}", file.name, switchyard_workload::json_message(&json, &error)))?;
-    fleet.build().map_err(|error| format!("{}: {error}", file.name))?;
+        .map_err(|error| file.invalid(&switchyard_workload::json_message(&json, &error)))?;
+    fleet.build().map_err(|error| file.invalid(&error))?;
     Ok(fleet)
 }
 

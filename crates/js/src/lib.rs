@@ -7,6 +7,8 @@ mod figure;
 mod scheduler;
 #[cfg(feature = "library")]
 mod simulation;
+#[cfg(feature = "readers")]
+mod worker;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 

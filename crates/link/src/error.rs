@@ -30,6 +30,12 @@ impl LinkError {
     }
 }
 
+impl From<switchyard_inputs::Error> for LinkError {
+    fn from(cause: switchyard_inputs::Error) -> Self {
+        cause.to_string().into()
+    }
+}
+
 impl From<String> for LinkError {
     fn from(cause: String) -> Self {
         LinkError::Run(shortened(cause.trim_end_matches('.'), CAUSE_CHARS))

@@ -47,7 +47,7 @@ pub struct Opening {
 }
 
 impl Opening {
-    /// `source` is that of the link's origin.
+    /// `source` is that of the link's origin, with its files read.
     ///
     /// # Errors
     /// When its scenario, its lab or its comparison can't be run.
@@ -63,9 +63,9 @@ impl Opening {
         }
         let retrace =
             lab.map(|lab| Retrace::new(Arc::clone(lab), source.clone(), &link.path, link.step.clone()));
-        let world = RunSource { from: None, ..source.clone() }.world()?;
+        let world = RunSource { from: None, ..source.clone() }.loaded_world()?;
         let mut opening = Opening {
-            late_start: source.from.map(|at| source.late_start(at)).transpose()?,
+            late_start: source.from.map(|at| source.loaded()?.late_start(at)).transpose()?,
             retrace: retrace.transpose()?,
             start: match source.jobs {
                 JobSource::Incident(_, jobs) => jobs.reported_at(),

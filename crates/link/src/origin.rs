@@ -129,8 +129,10 @@ pub struct Origin {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Files<'a> {
     pub traces: &'a [InputFile],
-    /// Those that may describe a cluster.
-    pub site: &'a [InputFile],
+    /// The cluster that they describe together.
+    pub site: Option<&'a SiteImport>,
+    /// The clusters that single files describe.
+    pub lone_sites: &'a [SiteImport],
     pub snapshot: Option<&'a RunSource>,
     pub scenario: Option<&'a (InputFile, Scenario)>,
     pub lab: Option<&'a (Base, Arc<Lab>)>,
@@ -143,7 +145,8 @@ impl<'a> Files<'a> {
     pub fn of(import: &'a Import, lab: Option<&'a (Base, Arc<Lab>)>) -> Self {
         Files {
             traces: import.traces(),
-            site: import.cluster_files(),
+            site: import.site(),
+            lone_sites: import.sites().map_or(&[], |sites| &sites.alone),
             snapshot: import.read_snapshot(),
             scenario: import.scenario(),
             import: Some(import),
@@ -165,8 +168,8 @@ fn snapshot_checksum(source: &RunSource) -> Option<u32> {
 }
 
 /// The one file with this checksum, read without those beside it.
-fn lone_site(files: &[InputFile], wanted: u32) -> Option<SiteImport> {
-    SiteImport::read(std::slice::from_ref(files.iter().find(|file| file.checksums.contains(wanted))?)).ok()
+fn lone_site(files: Files<'_>, wanted: u32) -> Option<&SiteImport> {
+    files.lone_sites.iter().find(|site| site.files.iter().any(|file| file.checksums.contains(wanted)))
 }
 
 fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunSource, &'static str> {
@@ -185,18 +188,18 @@ fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunS
         }
         Machines::Yard => RunSource::imported(file?, FleetChoice::Yard, None, SEED),
         Machines::SlurmConf(wanted) => {
-            let site = lone_site(files.site, wanted)
+            let site = lone_site(files, wanted)
                 .ok_or("The trace matches. Now drop the slurm.conf that the sender used.");
-            let mut source = RunSource::imported(file?, FleetChoice::Described, Some(&site?), SEED);
-            source.site.clear();
+            let mut source = RunSource::imported(file?, FleetChoice::Described, Some(site?), SEED);
+            (source.site, source.site_import) = (Vec::new(), None);
             source.scenario.policies.iter_mut().for_each(|policy| policy.preempt = None);
             source
         }
         Machines::Site(wanted) => {
-            let all = SiteImport::read(files.site).ok().filter(|site| joint_checksum(&site.files) == wanted);
-            let site = all.or_else(|| lone_site(files.site, wanted));
+            let all = files.site.filter(|site| joint_checksum(&site.files) == wanted);
+            let site = all.or_else(|| lone_site(files, wanted));
             let site = site.ok_or("The trace matches. Now drop the slurm.conf that the sender used, along with its related files.");
-            RunSource::imported(file?, FleetChoice::Described, Some(&site?), SEED)
+            RunSource::imported(file?, FleetChoice::Described, Some(site?), SEED)
         }
         Machines::Scenario(wanted) => {
             let (file, scenario) =
@@ -319,7 +322,8 @@ impl Origin {
             all.extend(class.map(|class| Machines::Sized(class.count)));
             all.extend((!source.site.is_empty()).then(|| Machines::Site(joint_checksum(&source.site))));
             all.extend(files.scenario.map(|(file, _)| Machines::Scenario(file.checksums.exact)));
-            all.extend(files.site.iter().map(|file| Machines::SlurmConf(file.checksums.exact)));
+            let lone_files = files.lone_sites.iter().flat_map(|site| &site.files);
+            all.extend(lone_files.map(|file| Machines::SlurmConf(file.checksums.exact)));
             bases.extend(all.into_iter().map(|machines| Base::Trace(trace.checksums.exact, machines)));
         } else if !matches!(source.scenario.jobs(), WorkloadSource::Trace { .. }) {
             bases.push(Base::Scenario(Arc::new(source.scenario.clone())));
@@ -329,7 +333,7 @@ impl Origin {
             snapshot.map(|read| RunSource::snapshot(source.files().cloned().collect(), SEED).with(read));
         let files = Files {
             traces: trace.map(std::slice::from_ref).unwrap_or_default(),
-            site: if source.site.is_empty() { files.site } else { &source.site },
+            site: source.site_import.as_deref().or(files.site),
             snapshot: snapshot.as_ref(),
             ..files
         };

@@ -33,9 +33,10 @@ pub(crate) fn open(text: &str) -> Result<Opening, LinkError> {
         )),
         _ => None,
     };
-    let (traces, site) = ([trace("copy.txt")], [conf("copy.conf")]);
-    let files = Files { lab: lab.as_ref(), traces: &traces, site: &site, ..Files::default() };
+    let (traces, site) = ([trace("copy.txt")], [SiteImport::read(&[conf("copy.conf")]).unwrap()]);
+    let files = Files { lab: lab.as_ref(), traces: &traces, lone_sites: &site, ..Files::default() };
     let source = link.origin.source(files).map_err(str::to_owned)?;
+    let source = if source.is_loaded() { source } else { source.prepared()? };
     let mut opening = Opening::new(link, source, files)?;
     while !opening.advance()? {}
     Ok(opening)

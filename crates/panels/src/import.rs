@@ -4,7 +4,8 @@ use egui::{Id, Label, Modal, ProgressBar, RichText, Ui, vec2};
 use switchyard_actions::compare::TO_END;
 use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent};
 use switchyard_actions::mark::Mark;
-use switchyard_engine::import::{Dialog, FileRow, FilesView, FleetOffer, Section, Standing};
+use switchyard_engine::import::FleetOffer;
+use switchyard_view::import::{Dialog, FileRow, FilesView, Section, Standing};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

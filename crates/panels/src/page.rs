@@ -8,7 +8,6 @@ use egui::{
 };
 use switchyard_actions::baseline::BaselineView;
 use switchyard_actions::thing::Thing;
-use switchyard_engine::import::Dialog;
 use switchyard_lessons::lab::LabView;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::captions::Caption;
@@ -16,6 +15,7 @@ use switchyard_view::cards::Cards;
 use switchyard_view::diagram::DiagramView;
 use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::forms::FormView;
+use switchyard_view::import::Dialog;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::LegendView;

@@ -2,6 +2,7 @@
 
 use egui::{Align, Id, Label, RichText, TextEdit, Ui};
 use switchyard_engine::import::SizeQuestion;
+use switchyard_view::import::{parse_size, size_prompt};
 
 use crate::access::Accessible;
 use crate::focus::is_entered;
@@ -29,7 +30,7 @@ pub(crate) fn real_size_ui(
         .filter(|(answer, _)| is_focused || *answer == question.answer)
         .map_or_else(answered, |kept| kept.1);
     let color = if question.answer.is_some() { colors.muted } else { colors.warn };
-    ui.add(Label::new(RichText::new(question.words()).color(color)).wrap());
+    ui.add(Label::new(RichText::new(size_prompt(question)).color(color)).wrap());
     let mut is_sent = false;
     ui.horizontal_wrapped(|ui| {
         let label = ui.label("Real number of nodes").id;
@@ -44,13 +45,13 @@ pub(crate) fn real_size_ui(
             Some(words) => ui.button(words).clicked() || is_entered(ui, &field),
             None => field.changed(),
         };
-        if let Err(problem) = question.parse(&text) {
+        if let Err(problem) = parse_size(question, &text) {
             field.with_node(|node| node.set_description(&*problem));
             ui.label(RichText::new(problem).color(colors.bad));
         }
     });
     // While the text is invalid, a dialog offers the guess again rather than the last valid digits.
-    let parsed = question.parse(&text).ok().or(button.is_none().then_some(None));
+    let parsed = parse_size(question, &text).ok().or(button.is_none().then_some(None));
     ui.data_mut(|data| data.insert_temp(id, (question.answer, text)));
     parsed.filter(|answer| is_sent && *answer != question.answer)
 }

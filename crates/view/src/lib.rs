@@ -20,6 +20,7 @@ mod glow;
 mod hardware_tests;
 mod hardware_words;
 pub mod host;
+pub mod import;
 pub mod inference;
 pub mod inspector;
 pub mod invariants;

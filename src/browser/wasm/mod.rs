@@ -17,6 +17,7 @@ use bevy::window::WindowResolution;
 use bevy::winit::{WinitPlugin, WinitSettings};
 use switchyard_engine::run_source::RunSource;
 use switchyard_view::embed::Surroundings;
+use switchyard_worker::Module;
 use tracing_wasm::WASMLayerConfigBuilder;
 
 use super::{Browser, Command, Download, Platform, Timeout, WorkerPort};
@@ -131,8 +132,9 @@ impl Platform for Shell {
         shell::has_controls()
     }
 
-    fn random(&self) -> f64 {
-        js_sys::Math::random()
+    fn random(&self) -> u64 {
+        // A seed only has to differ from the last one, so the clock will do if the browser refuses.
+        getrandom::u64().unwrap_or_else(|_| js_sys::Date::now() as u64)
     }
 
     fn first_link(&self) -> String {
@@ -175,8 +177,8 @@ impl Platform for Shell {
         shell::cores()
     }
 
-    fn start_worker(&self, service: &str, source: &RunSource) -> Box<dyn WorkerPort> {
-        Box::new(worker::Port::start(service, source))
+    fn start_worker(&self, module: Module, service: &str, source: &RunSource) -> Box<dyn WorkerPort> {
+        Box::new(worker::Port::start(module, service, source))
     }
 
     fn fetch(&self, path: &str, done: Box<dyn FnOnce(Download)>) {

@@ -123,9 +123,3 @@ extern "C" {
     #[wasm_bindgen(js_namespace = window)]
     pub(super) fn open(address: &str, target: &str, features: &str);
 }
-
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(js_name = postMessage)]
-    pub(super) fn post(message: JsValue);
-}

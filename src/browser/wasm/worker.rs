@@ -4,24 +4,28 @@
 use js_sys::Uint8Array;
 use switchyard_engine::run_source::RunSource;
 use switchyard_inputs::input_file::InputFile;
+use switchyard_worker::{Module, Server, json};
 use wasm_bindgen::prelude::*;
 
 use super::shell;
 use crate::browser::WorkerPort;
-use crate::worker::{Interim, Server, json};
 
 /// The shell's ID of a worker.
 pub(super) struct Port(u32);
 
 impl Port {
-    pub(super) fn start(service: &str, source: &RunSource) -> Self {
-        Port(shell::start(wasm_bindgen::module(), service, &json(source), attachments(source)))
+    pub(super) fn start(module: Module, service: &str, source: &RunSource) -> Self {
+        let module = match module {
+            Module::Page => wasm_bindgen::module(),
+            Module::Engine => JsValue::UNDEFINED,
+        };
+        Port(shell::start(module, service, &json(source), source.files().map(attachment).collect()))
     }
 }
 
 impl WorkerPort for Port {
-    fn send(&self, request: &str, source: Option<&RunSource>) {
-        shell::send(self.0, request, source.map(attachments).unwrap_or_default());
+    fn send(&self, request: &str, files: &[InputFile]) {
+        shell::send(self.0, request, files.iter().map(attachment).collect());
     }
 
     fn chunk(&self) -> Option<Vec<u8>> {
@@ -43,38 +47,28 @@ impl Drop for Port {
     }
 }
 
-fn attachments(source: &RunSource) -> Vec<JsValue> {
-    let content = |file: &InputFile| match &file.stored {
+fn attachment(file: &InputFile) -> JsValue {
+    match &file.stored {
         Some(id) => JsValue::from(**id),
         None => Uint8Array::from(&file.bytes[..]).into(),
-    };
-    source.files().map(content).collect()
+    }
 }
 
-/// Starts the worker that the classroom's dialogs send their requests to, and returns its ID.
-#[wasm_bindgen]
-pub fn switchyard_start_classroom() -> u32 {
-    shell::start(wasm_bindgen::module(), crate::classroom::service::NAME, "", Vec::new())
-}
-
-/// A running service, from JSON to JSON.
+/// The baseline, which is this module's only service. `crates/js` exports a class of the same name with all the others.
 #[wasm_bindgen]
 pub struct WorkerService(Server);
 
 #[wasm_bindgen]
 impl WorkerService {
-    /// Starts the service of this name for a run.
+    /// Starts the baseline of a run.
     #[wasm_bindgen(constructor)]
-    pub fn new(name: &str, source: &str, files: Vec<Uint8Array>) -> Result<WorkerService, String> {
-        Server::start(name, source, &mut files.into_iter().map(|file| file.to_vec())).map(WorkerService)
+    pub fn new(_name: &str, source: &str, files: Vec<Uint8Array>) -> Result<WorkerService, String> {
+        let server = Server::baseline(source, &mut files.iter().map(Uint8Array::to_vec));
+        server.map(WorkerService).map_err(|error| error.to_string())
     }
 
     /// Answers one request.
-    pub fn handle(&mut self, request: &str, files: Vec<Uint8Array>) -> String {
-        self.0.handle(request, &mut files.into_iter().map(|file| file.to_vec()), &mut |interim| match interim
-        {
-            Interim::Progress(share) => shell::post(share.into()),
-            Interim::Chunk(bytes) => shell::post(Uint8Array::from(bytes).into()),
-        })
+    pub fn handle(&mut self, request: &str) -> String {
+        self.0.handle(request, &mut std::iter::empty(), &mut |_| {})
     }
 }

@@ -1,4 +1,4 @@
-// Sends requests to the worker of src/classroom/service.rs, and keeps what a reload must not lose.
+// Sends requests to the worker of crates/worker/src/classroom.rs, and keeps what a reload must not lose.
 
 import { fetchFile } from '../site.mjs';
 import * as stored from '../stored.mjs';
@@ -17,7 +17,7 @@ let last = Promise.resolve();
  */
 export function ask(request, file) {
   const reply = last.then(async () => {
-    worker ||= window.wasmBindings.switchyard_start_classroom();
+    worker ||= workers.start(undefined, 'classroom', '', []);
     const files = file ? [stored.store(file)] : [];
     workers.send(worker, JSON.stringify(request), files);
     files.forEach(stored.release);

@@ -36,6 +36,7 @@ const GROUPS: [(&str, &[&str]); 3] = [
             "cli",
             "view",
             "panels",
+            "worker",
             "js",
             "python",
         ],

@@ -133,8 +133,8 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
         (None, count) => add(&["--slices", &count.to_string()]),
     }
     let of_conf = plan.policies.iter().any(|name| name == OF_CONF);
-    let site = subject.site().ok().flatten();
-    for (flag, file) in site.iter().flat_map(SiteImport::flags) {
+    let site = subject.source().site_import.as_deref();
+    for (flag, file) in site.into_iter().flat_map(SiteImport::flags) {
         add(&[flag, &path(file)]);
     }
     if of_conf && site.is_none() {

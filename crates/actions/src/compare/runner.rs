@@ -193,7 +193,10 @@ impl Work {
         let environment = match &trace {
             _ if pods.is_some() => None,
             Some(trace) if subject.file().is_some() => Prepared::of_trace(source, trace.clone())?.environment,
-            _ => source.contents()?.and_then(|read| read.environment.clone()),
+            _ => source
+                .contents()
+                .map_err(|error| error.to_string())?
+                .and_then(|read| read.environment.clone()),
         }
         .unwrap_or_else(|| source.scenario.environment());
         if environment.initial.is_some() && plan.workloads > 1 {
@@ -221,7 +224,9 @@ impl Work {
             environment,
             conditions: Some(subject.conditions()).filter(|conditions| !conditions.is_off()),
             queues: own_queues.map_or_else(|| subject.queues(), Arc::new),
-            conf: subject.site()?.and_then(|site| site.read.conf),
+            conf: switchyard_inputs::slurm_conf::read_site_files(&source.site)
+                .map_err(|error| error.to_string())?
+                .conf,
             processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
             forms: variants.iter().map(form).collect(),
             reference: None,

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use switchyard_engine::replay::has_teams;
 use switchyard_engine::run_source::{JobSource, RunSource, conditions_of};
 use switchyard_inputs::input_file::InputFile;
-use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_model::{FleetSpec, Price, SimTime};
 use switchyard_scheduler::queues::Queues;
 use switchyard_scheduler::{Conditions, NamedPolicy, Policy};
@@ -85,11 +84,6 @@ impl Subject {
 
     pub fn has_files(&self) -> bool {
         self.0.files().next().is_some()
-    }
-
-    /// What the files beside its trace describe, if there are any.
-    pub fn site(&self) -> Result<Option<SiteImport>, String> {
-        (!self.0.site.is_empty()).then(|| SiteImport::read(&self.0.site)).transpose()
     }
 
     /// Whether the jobs are neither in a file nor made by a generator alone: a scenario's list, a yard of another size.
@@ -173,11 +167,11 @@ impl Subject {
             return Ok((chosen.map_or_else(derived, Ok).map_err(|error| error.to_string())?, None));
         }
         if self.has_files()
-            && let Some(trace) = self.0.trace()?
+            && let Some(trace) = self.0.trace().map_err(|error| error.to_string())?
         {
             return Ok((chosen.unwrap_or_else(|| fleet_for(&trace)), Some(trace)));
         }
-        let world = self.0.world()?;
+        let world = self.0.world().map_err(|error| error.to_string())?;
         let nodes = world.fleet().nodes();
         let node = nodes.first().map(|node| node.capacity).unwrap_or_default();
         let fleet = chosen.unwrap_or_else(|| FleetSpec::uniform("by hand", nodes.len() as u32, node));

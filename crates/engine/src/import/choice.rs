@@ -80,7 +80,7 @@ impl Import {
 }
 
 /// Whether a text in lower case is a `slurm.conf` by itself, and not a part of one.
-pub(super) fn is_whole(file: &InputFile, text: &str) -> bool {
+pub fn is_whole(file: &InputFile, text: &str) -> bool {
     let has =
         |keys: &[&str]| text.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)));
     file.base_name() == "slurm.conf"

@@ -1,15 +1,13 @@
 //! A cluster that is guessed from a trace's jobs, and the real size that the visitor enters for it.
 
 use serde::{Deserialize, Serialize};
-use switchyard_format::{count, grouped};
 use switchyard_inputs::input_file::InputFile;
-use switchyard_inputs::slurm_conf::about;
 use switchyard_model::{FleetSpec, Resources, Shape};
 use switchyard_sim::WorkloadSource;
 use switchyard_workload::{Format, Report, Workload};
 
 use super::kind::Kind;
-use super::{FleetOffer, Import, TraceReport};
+use super::{Import, TraceReport};
 use crate::import::FleetChoice;
 use crate::run_source::{JobSource, RunSource};
 
@@ -43,11 +41,11 @@ impl Guess {
     }
 
     /// Any size is made possible: the largest job fits, and the page can hold the cluster.
-    fn clamp(self, nodes: u32) -> u32 {
+    pub fn clamp(self, nodes: u32) -> u32 {
         nodes.min(MOST_NODES).max(self.fewest_nodes)
     }
 
-    fn cluster(self, nodes: u32) -> FleetSpec {
+    pub fn cluster(self, nodes: u32) -> FleetSpec {
         FleetSpec::uniform("your cluster", self.clamp(nodes), self.node)
     }
 }
@@ -59,52 +57,6 @@ pub struct SizeQuestion {
     pub answer: Option<u32>,
 }
 
-impl SizeQuestion {
-    pub fn words(&self) -> String {
-        let Resources { cpus, gpus, .. } = self.guess.node;
-        let each = if gpus > 0 {
-            format!("{} and {}", count(gpus, "GPU"), count(cpus, "CPU"))
-        } else {
-            count(cpus, "CPU")
-        };
-        match self.answer {
-            Some(_) => format!("The trace doesn't describe its nodes, so each is assumed to have {each}."),
-            None => format!(
-                "The trace doesn't describe its cluster, and waits depend heavily on its size. The guess is \
-                 {}, each with {each}.",
-                count(self.guess.nodes, "node")
-            ),
-        }
-    }
-
-    /// An empty text keeps the guess.
-    ///
-    /// # Errors
-    /// Says which sizes are possible.
-    pub fn parse(&self, text: &str) -> Result<Option<u32>, String> {
-        match text.trim().replace(',', "").parse() {
-            _ if text.trim().is_empty() => Ok(None),
-            Ok(nodes) if self.guess.clamp(nodes) == nodes => Ok(Some(nodes)),
-            Ok(nodes) if nodes < self.guess.fewest_nodes => {
-                Err(format!("The largest job needs {}.", count(self.guess.fewest_nodes, "node")))
-            }
-            _ => Err(format!("Enter a whole number up to {}.", grouped(MOST_NODES.into()))),
-        }
-    }
-
-    /// Makes the offer to run on the trace's cluster say what that cluster really is.
-    pub(super) fn reword(&self, offer: &mut FleetOffer) {
-        let (button, title) = match self.answer {
-            Some(_) => ("Run on your cluster", "A cluster of the size that you entered"),
-            None => ("Run on a guessed cluster", "A cluster that is guessed from the jobs"),
-        };
-        (offer.button, offer.title) = (button.to_owned(), title.to_owned());
-        if let Some(fleet) = self.answer.and_then(|nodes| self.guess.cluster(nodes).build().ok()) {
-            offer.about = about(&fleet);
-        }
-    }
-}
-
 impl Import {
     pub(super) fn report_of(&self, file: &InputFile) -> Option<&TraceReport> {
         let entry = self.entries.iter().find(|entry| entry.file == *file)?;
@@ -112,7 +64,7 @@ impl Import {
     }
 
     /// About the chosen trace, if its cluster is a guess.
-    pub(super) fn size_question(&self) -> Option<SizeQuestion> {
+    pub fn size_question(&self) -> Option<SizeQuestion> {
         let guess = self.trace()?.guess?;
         let answer =
             self.real_size.filter(|(trace, _)| Some(*trace) == self.traces.last().map(|file| file.checksums));

@@ -6,6 +6,7 @@ use flate2::bufread::MultiGzDecoder;
 use serde::{Deserialize, Serialize};
 use switchyard_fabric::Hardware;
 use switchyard_incident::Incident;
+use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{InputFile, MOST_IN_PAGE};
 use switchyard_inputs::site_files::is_site_file;
 use switchyard_inputs::slurm_conf::fleet_of;
@@ -80,14 +81,13 @@ fn is_demand(text: &str) -> bool {
         && columns.any(|name| name.eq_ignore_ascii_case("replicas") || name.eq_ignore_ascii_case("requests"))
 }
 
-pub(super) fn hardware_of(file: &InputFile) -> Result<Hardware, String> {
+pub(super) fn hardware_of(file: &InputFile) -> Result<Hardware, Error> {
     let text = file.text()?;
-    Hardware::from_json(&switchyard_workload::plain_json(&text))
-        .map_err(|error| format!("{}: {error}", file.name))
+    Hardware::from_json(&switchyard_workload::plain_json(&text)).map_err(|error| file.invalid(&error))
 }
 
 /// Nothing if it is to be read as a trace.
-pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String> {
+pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, Error> {
     let (name, bytes) = (&*file.name, &*file.bytes);
     let mut head = Vec::new();
     if file.is_packed() {
@@ -123,24 +123,26 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String>
     }
     let kind = match (kind_of(name, bytes), is_site_file(name, &head)) {
         (_, true) => Kind::Site,
-        _ if scenario_file::read(name, bytes).transpose()?.is_some() => return Ok(Some(Kind::Scenario)),
+        _ if scenario_file::read(name, bytes).transpose().map_err(Error::Scenario)?.is_some() => {
+            return Ok(Some(Kind::Scenario));
+        }
         (Ok(FileKind::FleetJson), _) => fleet_of(file).map(|_| Kind::Fleet)?,
         (Ok(FileKind::FleetYaml), _) => {
-            return Err(format!(
+            return Ok(Some(Kind::Refused(format!(
                 "{name} is a YAML cluster description, which only the command line can read; convert it to JSON to use it here"
-            ));
+            ))));
         }
         (Ok(FileKind::Pods | FileKind::PodNodes), _) => {
-            return Err(format!(
+            return Ok(Some(Kind::Refused(format!(
                 "{name} is a pod or node list for GPU sharing; use switchyard pods on the command line"
-            ));
+            ))));
         }
         _ => return Ok(None),
     };
     if bytes.len() > MOST_IN_PAGE || file.text()?.len() > MOST_IN_PAGE {
-        return Err(format!(
+        return Ok(Some(Kind::Refused(format!(
             "{name} is larger than the page's 8 MB limit for cluster descriptions; use the command line"
-        ));
+        ))));
     }
     Ok(Some(kind))
 }

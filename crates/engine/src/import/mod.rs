@@ -1,9 +1,8 @@
 //! The files that the visitor has opened, in any order: what each is, and what can be run from them together.
 //!
-//! [`Import`] lives in the page and reads nothing large. It makes [`Request`]s, one at a time, for a [`Reader`].
+//! [`Import`] lives in the page and links no reader. It makes [`Request`]s, one at a time, for a [`Reader`].
 
 mod choice;
-mod dialog;
 mod guess;
 mod intent;
 mod kind;
@@ -12,34 +11,30 @@ mod queues;
 mod reader;
 mod remedy;
 mod report;
-#[cfg(test)]
-mod tests;
+mod results;
 mod transfer;
 
-use std::sync::Arc;
-
-pub use dialog::{Dialog, FileRow, FilesView, Section, Standing};
+pub use choice::is_whole;
 pub use guess::{Guess, SizeQuestion};
 pub use intent::{FleetChoice, ImportIntent};
-use kind::Kind;
-pub use kind::is_lab;
+pub use kind::{Kind, Scope, is_lab};
 pub use moments::Moments;
 pub use queues::QueueFiles;
-pub use reader::{Answer, Output, Reader, Reply, Request, Task};
+pub use reader::{Answer, Output, Reader, Reply, Request, Sites};
 pub use remedy::for_page;
-pub use report::{FleetOffer, ImportView, ReportLine, TraceReport};
-use switchyard_fabric::Hardware;
+pub use report::{FleetOffer, ReportLine, TraceReport};
+use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{Checksums, InputFile, MOST_BYTES, base_name};
-use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_sim::{Scenario, WorkloadSource};
-pub use transfer::{Receiver, jobs_file};
+pub use transfer::Receiver;
 
-use crate::given::Given;
 use crate::run_source::{BrowserClock, RunSource};
 use crate::scenario_file;
 
 /// Beyond so many files, or twice [`MOST_BYTES`] in all, the oldest are removed.
-const MOST_FILES: usize = 200;
+pub const MOST_FILES: usize = 200;
+
+const CANCELED: &str = "Reading was canceled; open \"Your files\" in the menu to continue";
 
 /// What plays without a question.
 #[derive(Debug)]
@@ -49,17 +44,18 @@ pub enum Play {
     Scenario(Box<RunSource>),
 }
 
+/// A file in the list.
 #[derive(Debug)]
-struct Entry {
-    file: InputFile,
+pub struct Entry {
+    pub file: InputFile,
     /// None until it is examined.
-    kind: Option<Kind>,
+    pub kind: Option<Kind>,
     /// Files that came together have one number, later ones a higher one.
     batch: u32,
 }
 
 impl Entry {
-    fn refusal(&self) -> Option<&str> {
+    pub fn refusal(&self) -> Option<&str> {
         if let Some(Kind::Refused(why)) = &self.kind { Some(why) } else { None }
     }
 }
@@ -71,6 +67,43 @@ struct Combined {
     offer: Option<Result<FleetOffer, String>>,
 }
 
+/// Files that are read together.
+#[derive(Debug)]
+struct FileSet<T> {
+    files: Vec<InputFile>,
+    /// Their contents or the error message, once they have been read.
+    result: Option<Result<T, String>>,
+}
+
+impl<T> Default for FileSet<T> {
+    fn default() -> Self {
+        FileSet { files: Vec::new(), result: None }
+    }
+}
+
+impl<T> FileSet<T> {
+    /// Keeps the contents if the files are the same. A failed read is tried again.
+    fn set_files(&mut self, files: Vec<InputFile>) {
+        self.result.take_if(|result| result.is_err() || self.files != files);
+        self.files = files;
+    }
+
+    const fn is_unread(&self) -> bool {
+        !self.files.is_empty() && self.result.is_none()
+    }
+}
+
+/// How much has been derived from the current list of files.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Stage {
+    #[default]
+    Examining,
+    /// The files are grouped by kind.
+    Grouped,
+    /// The cluster's files have been read, and the runs that need them are set up.
+    Combined,
+}
+
 #[derive(Debug, Default)]
 pub struct Import {
     /// The page sets it when files come.
@@ -78,15 +111,13 @@ pub struct Import {
     /// In the order in which they came.
     entries: Vec<Entry>,
     batch: u32,
-    /// The last batch that the visitor was told of.
+    /// Files of later batches are new to the visitor.
     told: u32,
-    /// Whether the next seven follow from the entries as they are now.
-    is_combined: bool,
+    stage: Stage,
     /// The chosen one comes last.
     traces: Vec<InputFile>,
-    site_files: Vec<InputFile>,
-    site: Option<Result<SiteImport, String>>,
-    queues: Option<Result<QueueFiles, String>>,
+    sites: FileSet<Box<Sites>>,
+    queues: FileSet<QueueFiles>,
     scenario: Option<(InputFile, Scenario)>,
     described: Option<Combined>,
     snapshot: Option<Combined>,
@@ -95,23 +126,16 @@ pub struct Import {
     /// Whether `scenario` has not been played, for want of its trace.
     scenario_waits: bool,
     is_busy: bool,
-    is_open: bool,
-    /// Whether the dialog outlasts the start of the next run, since it has more to say.
-    stays_open: bool,
-    problems: Vec<String>,
     revision: u32,
-    view: Arc<FilesView>,
-    report: Option<ImportView>,
 }
 
 impl Import {
-    /// Takes files that came together. Each replaces an earlier one of its name.
-    pub fn add(&mut self, files: Vec<InputFile>) {
-        if files.is_empty() {
-            return;
-        }
+    /// Adds files that were opened together. Each replaces an earlier one with the same name. Returns the files that were
+    /// removed to make room.
+    pub fn add(&mut self, files: Vec<InputFile>) -> Vec<InputFile> {
+        let mut removed = Vec::new();
+        self.begin_change();
         self.batch += 1;
-        self.problems.clear();
         for file in files {
             self.entries.retain(|entry| entry.file.name != file.name);
             let kind = (file.size > MOST_BYTES as u64).then(|| {
@@ -127,19 +151,19 @@ impl Import {
             let oldest =
                 self.entries.iter().position(|entry| !matches!(entry.kind, Some(Kind::Site | Kind::Fleet)));
             let oldest = oldest.filter(|place| self.entries[*place].batch < self.batch);
-            let name = self.entries.remove(oldest.unwrap_or(0)).file.name;
-            self.problems.push(format!(
-                "{name} was removed, because the page keeps at most {MOST_FILES} files and 512 MB."
-            ));
+            removed.push(self.entries.remove(oldest.unwrap_or(0)).file);
         }
-        self.is_open = true;
-        self.changed();
+        removed
     }
 
-    /// Those that concern the list alone. A request that is under way no longer counts.
+    /// Applies an intent that concerns only the list. The caller must drop the request that is under way.
     pub fn apply(&mut self, intent: &ImportIntent) {
+        if let ImportIntent::Show | ImportIntent::Use(_) | ImportIntent::Remove(_) | ImportIntent::Clear =
+            intent
+        {
+            self.begin_change();
+        }
         match intent {
-            ImportIntent::Show => self.is_open = true,
             ImportIntent::Use(name) => {
                 self.batch += 1;
                 self.entries
@@ -151,19 +175,17 @@ impl Import {
             ImportIntent::Clear => self.entries.clear(),
             ImportIntent::SetNodes(nodes) => {
                 self.real_size = self.traces.last().map(|file| file.checksums).zip(*nodes);
-                (self.view, self.revision) = (Arc::new(self.files_view()), self.revision + 1);
-                self.report = self.report.take().and_then(|_| self.import_view());
-                return;
+                self.revision += 1;
             }
-            _ => return,
+            _ => {}
         }
-        self.problems.clear();
-        self.changed();
     }
 
-    fn changed(&mut self) {
-        (self.is_busy, self.is_combined, self.report) = (true, false, None);
-        self.view = Arc::new(self.files_view());
+    const fn begin_change(&mut self) {
+        if !self.is_busy {
+            self.told = self.batch;
+        }
+        (self.is_busy, self.stage) = (true, Stage::Examining);
     }
 
     /// Gives up all that has not been read yet.
@@ -179,48 +201,38 @@ impl Import {
                 ))
             });
         }
-        self.combine();
-        for combined in
-            self.described.iter_mut().chain(&mut self.snapshot).filter(|one| one.source.is_large())
-        {
-            combined.offer.get_or_insert_with(|| {
-                Err("Reading was canceled; open \"Your files\" in the menu to continue".to_owned())
-            });
+        while self.request().is_some() {
+            self.take(Err(Error::Worker(CANCELED.to_owned())));
         }
-    }
-
-    pub const fn close(&mut self) {
-        (self.is_open, self.stays_open) = (false, false);
-    }
-
-    pub fn run_began(&mut self) {
-        self.is_open &= std::mem::take(&mut self.stays_open) || self.is_busy;
-    }
-
-    /// Why a run did not start.
-    pub fn show_problem(&mut self, words: &str) {
-        (self.problems, self.stays_open) = (vec![words.to_owned()], false);
-        self.view = Arc::new(self.files_view());
     }
 
     /// What has to be read next. The answer goes to [`take`](Self::take).
     pub fn request(&mut self) -> Option<Request> {
-        if let Some(Entry { file, .. }) = self.entries.iter().find(|entry| entry.kind.is_none()) {
-            return Some(Request {
-                task: Task::Examine,
-                source: RunSource::imported(file.clone(), FleetChoice::Derived, None, 0),
-            });
+        if let Some(entry) = self.entries.iter().find(|entry| entry.kind.is_none()) {
+            return Some(Request::Examine(entry.file.clone()));
         }
-        self.combine();
+        if self.stage == Stage::Examining {
+            self.group();
+        }
+        if self.sites.is_unread() {
+            return Some(Request::Sites(self.sites.files.clone()));
+        }
+        if self.queues.is_unread() {
+            return Some(Request::Queues(self.queues.files.clone()));
+        }
+        if self.stage == Stage::Grouped {
+            self.combine();
+        }
         let source = self.unread()?.source.clone();
-        Some(Request { task: if source.is_snapshot() { Task::Prepare } else { Task::Describe }, source })
+        Some(if source.is_snapshot() { Request::Prepare(source) } else { Request::Describe(source) })
     }
 
     fn unread(&mut self) -> Option<&mut Combined> {
         self.described.iter_mut().chain(&mut self.snapshot).find(|combined| combined.offer.is_none())
     }
 
-    pub fn take(&mut self, answer: Result<Answer, String>) {
+    pub fn take(&mut self, answer: Result<Answer, Error>) {
+        let answer = answer.map_err(|error| error.to_string());
         if let Some(entry) = self.entries.iter_mut().find(|entry| entry.kind.is_none()) {
             match answer {
                 Ok(Answer::Examined(checksums, kind)) => {
@@ -234,7 +246,16 @@ impl Import {
                     )));
                 }
             }
-            self.view = Arc::new(self.files_view());
+        } else if self.sites.is_unread() {
+            self.sites.result = Some(match answer {
+                Ok(Answer::Sites(sites)) => Ok(sites),
+                other => Err(other.err().unwrap_or_default()),
+            });
+        } else if self.queues.is_unread() {
+            self.queues.result = Some(match answer {
+                Ok(Answer::Queues(queues)) => Ok(queues),
+                other => Err(other.err().unwrap_or_default()),
+            });
         } else if let Some(combined) = self.unread() {
             combined.offer = Some(match answer {
                 Ok(Answer::Described(offer)) => Ok(offer),
@@ -252,23 +273,23 @@ impl Import {
         }
     }
 
-    fn combine(&mut self) {
-        if std::mem::replace(&mut self.is_combined, true) {
-            return;
-        }
+    fn group(&mut self) {
+        self.stage = Stage::Grouped;
         self.traces = self.files_by_age(|kind| matches!(kind, Kind::Trace(_)));
-        self.site_files = self.site_files();
-        self.site = (!self.site_files.is_empty()).then(|| SiteImport::read(&self.site_files));
-        let manifests = self.files_by_age(|kind| *kind == Kind::Queues);
-        self.queues = (!manifests.is_empty()).then(|| QueueFiles::read(manifests));
+        self.sites.set_files(self.site_files());
+        self.queues.set_files(self.files_by_age(|kind| *kind == Kind::Queues));
         self.scenario =
             self.by_age(|kind| *kind == Kind::Scenario).last().and_then(|Entry { file, .. }| {
                 Some((file.clone(), scenario_file::read(&file.name, &file.bytes)?.ok()?))
             });
+    }
+
+    fn combine(&mut self) {
+        self.stage = Stage::Combined;
         let described = self.site().and_then(|_| self.source(FleetChoice::Described, 0));
         renew(&mut self.described, described);
         let mut files = self.snapshot_parts();
-        let snapshot = (!files.is_empty() && !matches!(self.site, Some(Err(_)))).then(|| {
+        let snapshot = (!files.is_empty() && self.site_error().is_none()).then(|| {
             if let Some(site) = self.site() {
                 let applies =
                     |file: &&InputFile| site.fleet_file.as_ref() != Some(file) && !site.is_downtime(file);
@@ -280,37 +301,19 @@ impl Import {
             RunSource { clock: self.clock, ..RunSource::snapshot(files, 0) }
         });
         renew(&mut self.snapshot, snapshot);
-        self.view = Arc::new(self.files_view());
     }
 
-    /// Once nothing is left to read: what to say of the new files, and what among them plays.
-    pub fn finish(&mut self) -> Option<(String, Option<Play>)> {
-        if !self.is_busy || !self.is_combined || self.unread().is_some() {
+    /// Returns `None` until nothing is left to read, and then, once, the new file that plays without a question, if any.
+    pub fn finish(&mut self) -> Option<Option<Play>> {
+        if !self.is_busy || !self.is_combined() || self.unread().is_some() {
             return None;
         }
         (self.is_busy, self.revision) = (false, self.revision + 1);
-        let play = self.play();
-        if let Some(play) = &play {
-            let is_played = |entry: &&Entry| match play {
-                Play::Lab(file) | Play::Demand(file) => entry.file == *file,
-                Play::Scenario(source) => {
-                    let own = self.scenario.iter().map(|(file, _)| file);
-                    source.files().chain(own).any(|file| file.checksums == entry.file.checksums)
-                }
-            };
-            let has_more = self.fresh().any(|entry| !is_played(&entry));
-            self.is_open &= has_more;
-            self.stays_open = self.is_open;
-        }
-        self.view = Arc::new(self.files_view());
-        self.report = self.import_view();
-        let news = self.news();
-        self.told = self.batch;
-        Some((news, play))
+        Some(self.play())
     }
 
     /// Reads all that is left without a worker, and finishes.
-    pub fn read_at_once(&mut self) -> Option<(String, Option<Play>)> {
+    pub fn read_at_once(&mut self) -> Option<Option<Play>> {
         let mut reader = Reader::default();
         while let Some(request) = self.request() {
             self.take(reader.answer(&request));
@@ -318,7 +321,8 @@ impl Import {
         self.finish()
     }
 
-    fn fresh(&self) -> impl DoubleEndedIterator<Item = &Entry> {
+    /// The files that the last change added or chose.
+    pub fn fresh(&self) -> impl DoubleEndedIterator<Item = &Entry> {
         self.entries.iter().filter(|entry| entry.batch > self.told)
     }
 
@@ -336,120 +340,14 @@ impl Import {
         source.ok().map(|source| Play::Scenario(Box::new(source)))
     }
 
-    fn scenario_source(&self) -> Option<Result<RunSource, String>> {
+    /// The run of the dropped scenario, or which trace it is missing.
+    pub fn scenario_source(&self) -> Option<Result<RunSource, String>> {
         let (_, scenario) = self.scenario.as_ref()?;
         let named =
             if let WorkloadSource::Trace { file, .. } = scenario.jobs() { base_name(file) } else { "" };
         let trace = self.traces.iter().rfind(|trace| trace.base_name() == named);
         let trace = trace.map(|trace| InputFile { name: named.into(), ..trace.clone() });
         Some(scenario_file::source(scenario, trace.as_ref()))
-    }
-
-    fn site(&self) -> Option<&SiteImport> {
-        self.site.as_ref()?.as_ref().ok().filter(|site| !site.files.is_empty())
-    }
-
-    /// Of the chosen trace.
-    fn trace(&self) -> Option<&TraceReport> {
-        self.report_of(self.traces.last()?)
-    }
-
-    pub fn read_snapshot(&self) -> Option<&RunSource> {
-        self.snapshot.as_ref().map(|snapshot| &snapshot.source).filter(|source| source.live().is_some())
-    }
-
-    /// The run of the chosen files. Where none describes machines, those of the trace stand in.
-    pub fn source(&self, fleet: FleetChoice, seed: u64) -> Option<RunSource> {
-        match (fleet, &self.site) {
-            (FleetChoice::Now, _) => self.read_snapshot().cloned().map(|mut source| {
-                source.scenario.seed = seed;
-                source
-            }),
-            (FleetChoice::Described, Some(Err(_))) => None,
-            _ => {
-                let file = self.traces.last()?.clone();
-                let is_derived =
-                    fleet == FleetChoice::Derived || fleet == FleetChoice::Described && self.site().is_none();
-                let source = match self.size_question().and_then(|size| size.answer).filter(|_| is_derived) {
-                    Some(nodes) => self.sized_source(file, nodes, seed)?,
-                    None => RunSource::imported(file, fleet, self.site(), seed),
-                };
-                Some(self.queues().into_iter().fold(source, |source, queues| queues.applied_to(source)))
-            }
-        }
-    }
-
-    /// The chosen files that a planned cluster can use.
-    pub fn given(&self) -> Given {
-        let trace =
-            self.traces.last().zip(self.trace()).map(|(file, report)| (file.clone(), report.cluster.clone()));
-        Given {
-            site: self.site().cloned(),
-            snapshot: self.read_snapshot().cloned(),
-            trace,
-            size: self.size_question(),
-            accounts: self.trace().map(|report| report.accounts.clone()).unwrap_or_default(),
-            queues: self.read_snapshot().and_then(QueueFiles::of_dump).or_else(|| self.queues().cloned()),
-        }
-    }
-
-    /// The dropped queue manifests, if they can be read.
-    pub fn queues(&self) -> Option<&QueueFiles> {
-        self.queues.as_ref()?.as_ref().ok()
-    }
-
-    /// That of the newest hardware file.
-    pub fn hardware(&self) -> Option<Hardware> {
-        kind::hardware_of(&self.by_age(|kind| matches!(kind, Kind::Hardware(_))).last()?.file).ok()
-    }
-
-    /// Whether the dialog has nothing to warn of.
-    pub fn is_clean(&self) -> bool {
-        self.view.problems.is_empty() && self.view.rows.iter().all(|row| row.standing != Standing::Refused)
-    }
-
-    /// The traces that were dropped, oldest first.
-    pub fn traces(&self) -> &[InputFile] {
-        &self.traces
-    }
-
-    /// The dropped files that may describe a cluster.
-    pub fn cluster_files(&self) -> &[InputFile] {
-        &self.site_files
-    }
-
-    /// The dropped scenario, with its file.
-    pub const fn scenario(&self) -> Option<&(InputFile, Scenario)> {
-        self.scenario.as_ref()
-    }
-
-    /// From a change of the list until [`finish`](Self::finish).
-    pub const fn is_busy(&self) -> bool {
-        self.is_busy
-    }
-
-    /// Counts the changes that are finished.
-    pub const fn revision(&self) -> u32 {
-        self.revision
-    }
-
-    /// While the dialog is open.
-    pub fn view(&self) -> Option<Arc<FilesView>> {
-        self.is_open.then(|| Arc::clone(&self.view))
-    }
-
-    pub fn rows(&self) -> &[FileRow] {
-        &self.view.rows
-    }
-
-    /// While the dialog is open.
-    pub fn report(&self) -> Option<&ImportView> {
-        self.report.as_ref().filter(|_| self.is_open)
-    }
-
-    /// A script whose file was refused must not get the run of an earlier one.
-    pub const fn is_on_offer(&self) -> bool {
-        self.is_open && !matches!(self.report, Some(ImportView::Failed { .. }))
     }
 }
 

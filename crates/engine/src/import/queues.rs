@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
-use switchyard_format::count;
+use serde::{Deserialize, Serialize};
+use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{InputFile, checksum};
 use switchyard_queues::Queues;
-use switchyard_settings::quotas::team_names;
 use switchyard_workload::kubernetes::{has_queues, read_queues};
 
 use crate::run_source::RunSource;
 
 /// Queues that were read from files.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct QueueFiles {
     /// The name of the first file.
     pub name: Arc<str>,
@@ -20,11 +20,11 @@ pub struct QueueFiles {
 }
 
 impl QueueFiles {
-    pub(super) fn read(files: Vec<InputFile>) -> Result<QueueFiles, String> {
+    pub(super) fn read(files: Vec<InputFile>) -> Result<QueueFiles, Error> {
         let texts = files.iter().map(InputFile::text).collect::<Result<Vec<_>, _>>()?;
         let named: Vec<(&str, &str)> =
             files.iter().zip(&texts).map(|(file, text)| (&*file.name, &**text)).collect();
-        let queues = Arc::new(read_queues(&named).map_err(|error| error.to_string())?);
+        let queues = Arc::new(read_queues(&named)?);
         Ok(QueueFiles { name: files.first().map_or("", InputFile::base_name).into(), files, queues })
     }
 
@@ -52,15 +52,6 @@ impl QueueFiles {
         source.scenario = source.scenario.with_queues(Queues::clone(&self.queues));
         source.scenario.policy = self.policy().map_or(source.scenario.policy, Arc::from);
         source
-    }
-
-    /// "3 queues for Kueue".
-    pub(super) fn summary(&self) -> String {
-        let project = self.queues.scheduler().map_or("a scheduler", switchyard_queues::Kind::project);
-        match team_names(&self.queues).len() {
-            0 => format!("Settings for {project}"),
-            queues => format!("{} for {project}", count(queues as u64, "queue")),
-        }
     }
 }
 

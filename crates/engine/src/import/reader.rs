@@ -1,16 +1,17 @@
-//! All that takes time in proportion to a file. It runs in a web worker unless the files are small.
+//! Reads the files that a visitor has opened. On the page, it runs in a web worker.
 
 use std::io::{self, BufReader, Read};
 
 use serde::{Deserialize, Serialize};
 use switchyard_format::grouped;
+use switchyard_inputs::Error;
 use switchyard_inputs::input_file::{Checksums, InputFile, checksums};
+use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_workload::{Report, Workload, read_from};
 
 use super::kind::{Kind, other_than_trace};
 use super::transfer::{Receiver, send_jobs};
-use super::{FleetOffer, TraceReport};
-use crate::import::{FleetChoice, jobs_file};
+use super::{FleetChoice, FleetOffer, QueueFiles, TraceReport};
 use crate::prepared::Prepared;
 use crate::run_source::{JobSource, RunSource};
 
@@ -19,33 +20,49 @@ const MOST_JOBS: u64 = 2_000_000;
 /// Progress is told, and an exported file is sent, in pieces of so many bytes.
 const PIECE: usize = 256 << 10;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Task {
-    /// What is the source's only file?
-    Examine,
-    /// What does the site make of the trace?
-    Describe,
-    Prepare,
-    /// The file of jobs for an exported scenario.
-    Export,
-}
-
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Request {
-    pub task: Task,
-    pub source: RunSource,
+pub enum Request {
+    /// Finds out what kind of file this is.
+    Examine(InputFile),
+    /// Reads the files that describe a cluster.
+    Sites(Vec<InputFile>),
+    /// Reads queue manifests.
+    Queues(Vec<InputFile>),
+    /// Reports how a trace is fitted to its site.
+    Describe(RunSource),
+    /// Reads all the files of a run.
+    Prepare(RunSource),
+    /// Writes the jobs file for an exported scenario.
+    Export(RunSource),
 }
 
 impl Request {
-    /// What is going on meanwhile.
-    pub fn words(&self) -> String {
-        let name = self.source.files().next().map_or("", |file| &file.name);
-        match self.task {
-            Task::Export => "Exporting jobs…".to_owned(),
-            _ if self.source.is_snapshot() => "Reading the snapshot…".to_owned(),
-            Task::Examine => format!("Reading {name}…"),
-            Task::Describe => format!("Fitting {name} to the cluster…"),
-            Task::Prepare => format!("Loading jobs from {name}…"),
+    /// The files whose bytes are sent along with it.
+    pub fn files_mut(&mut self) -> Vec<&mut InputFile> {
+        match self {
+            Request::Examine(file) => vec![file],
+            Request::Sites(files) | Request::Queues(files) => files.iter_mut().collect(),
+            Request::Describe(source) | Request::Prepare(source) | Request::Export(source) => {
+                source.files_mut().collect()
+            }
+        }
+    }
+}
+
+/// The clusters that a set of files describes.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Sites {
+    /// All the files read together, or the error message.
+    pub together: Result<SiteImport, String>,
+    /// Each file that is valid by itself, because a link may name just one of them.
+    pub alone: Vec<SiteImport>,
+}
+
+impl Sites {
+    fn read(files: &[InputFile]) -> Sites {
+        Sites {
+            together: SiteImport::read(files).map_err(|error| error.to_string()),
+            alone: files.chunks(1).filter_map(|file| SiteImport::read(file).ok()).collect(),
         }
     }
 }
@@ -59,6 +76,8 @@ pub enum Output<'a> {
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Reply {
     Examined(Checksums, Kind),
+    Sites(Box<Sites>),
+    Queues(QueueFiles),
     Described(FleetOffer),
     Prepared(Box<Prepared>),
     /// A `LiveCluster` without its jobs.
@@ -70,6 +89,8 @@ pub enum Reply {
 #[derive(Debug)]
 pub enum Answer {
     Examined(Checksums, Kind),
+    Sites(Box<Sites>),
+    Queues(QueueFiles),
     Described(FleetOffer),
     Prepared(Box<RunSource>),
     Exported(Vec<u8>),
@@ -85,7 +106,7 @@ pub struct Reader {
 
 impl Reader {
     /// Both ends in one.
-    pub fn answer(&mut self, request: &Request) -> Result<Answer, String> {
+    pub fn answer(&mut self, request: &Request) -> Result<Answer, Error> {
         let mut receiver = Receiver::new(request.clone());
         let reply = self.handle(request, &mut |output| {
             if let Output::Chunk(chunk) = output {
@@ -95,17 +116,19 @@ impl Reader {
         receiver.finish(reply)
     }
 
-    pub fn handle(&mut self, Request { task, source }: &Request, out: Out<'_>) -> Result<Reply, String> {
-        Ok(match task {
-            Task::Examine => {
-                let file = source.files().next().ok_or("there is no file")?;
+    pub fn handle(&mut self, request: &Request, out: Out<'_>) -> Result<Reply, Error> {
+        Ok(match request {
+            Request::Examine(file) => {
                 let file = InputFile { checksums: checksums(&file.bytes), ..file.clone() };
-                Reply::Examined(file.checksums, self.examine(&file, out).unwrap_or_else(Kind::Refused))
+                let kind = self.examine(&file, out).unwrap_or_else(|error| Kind::Refused(error.to_string()));
+                Reply::Examined(file.checksums, kind)
             }
-            Task::Describe => {
+            Request::Sites(files) => Reply::Sites(Box::new(Sites::read(files))),
+            Request::Queues(files) => Reply::Queues(QueueFiles::read(files.clone())?),
+            Request::Describe(source) => {
                 Reply::Described(FleetOffer::of(FleetChoice::Described, &self.prepare(source, out)?))
             }
-            Task::Prepare => {
+            Request::Prepare(source) => {
                 let prepared = self.prepare(source, out)?;
                 send_jobs(&prepared.jobs, &mut |chunk| out(Output::Chunk(chunk)))?;
                 match &prepared.live {
@@ -113,14 +136,15 @@ impl Reader {
                     None => Reply::Prepared(Box::new(prepared)),
                 }
             }
-            Task::Export => {
-                jobs_file(source)?.as_bytes().chunks(PIECE).for_each(|chunk| out(Output::Chunk(chunk)));
+            Request::Export(source) => {
+                let jobs = source.clone().prepared()?.loaded()?.jobs_file()?;
+                jobs.as_bytes().chunks(PIECE).for_each(|chunk| out(Output::Chunk(chunk)));
                 Reply::Exported
             }
         })
     }
 
-    fn examine(&mut self, file: &InputFile, out: Out<'_>) -> Result<Kind, String> {
+    fn examine(&mut self, file: &InputFile, out: Out<'_>) -> Result<Kind, Error> {
         if let Some(kind) = other_than_trace(file)? {
             return Ok(kind);
         }
@@ -134,29 +158,28 @@ impl Reader {
         Ok(Kind::Trace(TraceReport::of(&file.name, trace, report, fleets)))
     }
 
-    fn prepare(&mut self, source: &RunSource, out: Out<'_>) -> Result<Prepared, String> {
+    fn prepare(&mut self, source: &RunSource, out: Out<'_>) -> Result<Prepared, Error> {
         let (trace, report) = match (&source.jobs, &self.last) {
             (JobSource::File(file), Some((read, trace, report))) if *read == file.checksums => {
                 (trace, report)
             }
             (JobSource::File(file), _) => self.read(file, out)?,
             (JobSource::Snapshot(files), _) => return Prepared::of_snapshot(files, source.clock),
-            _ => return Err("this run has no files".to_owned()),
+            _ => return Err(Error::Scenario("this run has no files".to_owned())),
         };
-        Prepared::of_trace(source, source.for_queues(trace.clone(), report))
+        Prepared::of_trace(source, source.for_queues(trace.clone(), report)).map_err(Error::Scenario)
     }
 
-    fn read(&mut self, file: &InputFile, out: Out<'_>) -> Result<(&Workload, &Report), String> {
+    fn read(&mut self, file: &InputFile, out: Out<'_>) -> Result<(&Workload, &Report), Error> {
         self.last = None;
         let input =
             BufReader::with_capacity(PIECE, Watched { rest: &file.bytes, all: file.bytes.len(), out });
-        let (trace, report) = read_from(&file.name, Box::new(input), &InputFile::options())
-            .map_err(|error| error.to_string())?;
+        let (trace, report) = read_from(&file.name, Box::new(input), &InputFile::options())?;
         if report.jobs > MOST_JOBS {
-            let (name, jobs, most) = (&file.name, grouped(report.jobs), grouped(MOST_JOBS));
-            return Err(format!(
-                "{name} has {jobs} jobs, which exceeds the page's limit of {most}; use the command line instead"
-            ));
+            let (jobs, most) = (grouped(report.jobs), grouped(MOST_JOBS));
+            return Err(file.invalid(&format!(
+                "it has {jobs} jobs, which exceeds the page's limit of {most}; use the command line instead"
+            )));
         }
         let (_, trace, report) = self.last.insert((file.checksums, trace, report));
         Ok((trace, report))

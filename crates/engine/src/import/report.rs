@@ -69,16 +69,6 @@ pub struct TraceReport {
     pub accounts: Vec<Arc<str>>,
 }
 
-/// What a script is told of the files that came last.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[allow(clippy::large_enum_variant, reason = "there is only one for each file")]
-pub enum ImportView {
-    /// None of them could be read.
-    Failed { file: String, sentence: String },
-    /// The trace that is chosen.
-    Read(TraceReport),
-}
-
 impl TraceReport {
     pub(super) fn of(file: &str, workload: &Workload, report: &Report, fleets: Vec<FleetOffer>) -> Self {
         let damaged = report.skipped.iter().find(|(reason, _)| *reason == SkipReason::Damaged);

@@ -4,17 +4,17 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_forecast::LiveCluster;
-use switchyard_model::{Job, JobSpec, Oracle, Profile, SimDuration, SimTime, Truth};
-use switchyard_workload::{Workload, WriteFormat, write};
+use switchyard_inputs::Error;
+use switchyard_model::{Job, JobSpec, Oracle, Profile, SimDuration, Truth};
 
-use super::reader::{Answer, Reply, Request, Task};
+use super::QueueFiles;
+use super::reader::{Answer, Reply, Request};
 use crate::prepared::Prepared;
-use crate::run_source::RunSource;
 
 const JOBS_PER_CHUNK: usize = 1_000;
 
 /// A chunk is the number of all jobs, and then some of them.
-pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(), String> {
+pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(), Error> {
     let oracle = Oracle::new();
     for some in jobs.chunks(JOBS_PER_CHUNK) {
         let mut chunk = (jobs.len() as u32).to_le_bytes().to_vec();
@@ -25,7 +25,7 @@ pub(super) fn send_jobs(jobs: &[Job], send: &mut dyn FnMut(&[u8])) -> Result<(),
                 oracle.fails(truth),
                 oracle.profile(truth),
             ));
-            chunk.extend(packed.map_err(|error| error.to_string())?);
+            chunk.extend(packed.map_err(|error| Error::Worker(error.to_string()))?);
         }
         send(&chunk);
     }
@@ -50,7 +50,7 @@ impl Receiver {
 
     /// Returns the share of the jobs that has come.
     pub fn take(&mut self, chunk: &[u8]) -> Option<f32> {
-        if self.request.task == Task::Export {
+        if matches!(self.request, Request::Export(_)) {
             self.exported.extend_from_slice(chunk);
             return None;
         }
@@ -81,40 +81,33 @@ impl Receiver {
 
     /// # Errors
     /// When jobs were lost on the way.
-    pub fn finish(self, reply: Reply) -> Result<Answer, String> {
+    pub fn finish(self, reply: Reply) -> Result<Answer, Error> {
         if self.jobs.len() != self.promised {
-            return Err("the web worker did not return all jobs".to_owned());
+            return Err(Error::Worker("the web worker did not return all jobs".to_owned()));
         }
-        let prepared = match reply {
-            Reply::Examined(checksums, kind) => return Ok(Answer::Examined(checksums, kind)),
-            Reply::Described(offer) => return Ok(Answer::Described(offer)),
-            Reply::Exported => return Ok(Answer::Exported(self.exported)),
-            Reply::Prepared(prepared) => Prepared { jobs: self.jobs, ..*prepared },
-            Reply::Snapshot(json) => Prepared::of_live(
-                LiveCluster::from_json(&json, self.jobs).map_err(|error| error.to_string())?,
-            ),
-        };
-        Ok(Answer::Prepared(Box::new(self.request.source.with(Arc::new(prepared)))))
-    }
-}
-
-/// Written anew: the page skips damaged rows, at which `switchyard run` would stop. A run with a site has its jobs as they were
-/// fitted to it.
-pub fn jobs_file(source: &RunSource) -> Result<String, String> {
-    let trace = match source.contents()?.filter(|read| read.environment.is_some()) {
-        Some(read) => {
-            let from_origin = read.jobs.first().is_some_and(|job| job.spec.submit == SimTime::ZERO);
-            Workload {
-                origin: if from_origin { read.origin } else { SimTime::ZERO },
-                ..read.workload(&source.scenario.name)
+        Ok(match (self.request, reply) {
+            (_, Reply::Examined(checksums, kind)) => Answer::Examined(checksums, kind),
+            (_, Reply::Described(offer)) => Answer::Described(offer),
+            (_, Reply::Exported) => Answer::Exported(self.exported),
+            // The files in a reply have no bytes, so they are replaced with those of the request.
+            (Request::Queues(files), Reply::Queues(queues)) => Answer::Queues(QueueFiles { files, ..queues }),
+            (Request::Sites(files), Reply::Sites(mut sites)) => {
+                for site in sites.together.iter_mut().chain(&mut sites.alone) {
+                    site.files = files.iter().filter(|file| site.files.contains(file)).cloned().collect();
+                    site.fleet_file =
+                        files.iter().find(|file| site.fleet_file.as_ref() == Some(file)).cloned();
+                }
+                Answer::Sites(sites)
             }
-        }
-        None => source.trace()?.ok_or("the scenario already contains its jobs")?,
-    };
-    // Generated jobs begin a little after 0, and a reader would move them there.
-    let starts_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
-    let more = if starts_late { ",\"from_zero\":true," } else { "," };
-    let mut bytes = Vec::new();
-    write(&trace, WriteFormat::Json, &mut bytes).map_err(|error| error.to_string())?;
-    Ok(String::from_utf8_lossy(&bytes).replacen(',', more, 1))
+            (Request::Prepare(source), Reply::Prepared(prepared)) => {
+                Answer::Prepared(Box::new(source.with(Arc::new(Prepared { jobs: self.jobs, ..*prepared }))))
+            }
+            (Request::Prepare(source), Reply::Snapshot(json)) => {
+                let live = LiveCluster::from_json(&json, self.jobs)
+                    .map_err(|error| Error::Worker(error.to_string()))?;
+                Answer::Prepared(Box::new(source.with(Arc::new(Prepared::of_live(live)))))
+            }
+            _ => return Err(Error::Worker("the web worker answered a different request".to_owned())),
+        })
+    }
 }

@@ -102,7 +102,12 @@ pub fn site_of(
         None => Default::default(),
     };
     let notes = notes.iter().map(ToString::to_string).collect();
-    let Some((file, mut own)) = own else { return Ok((site, notes)) };
+    Ok((overlay(site, own, fleet)?, notes))
+}
+
+/// Lays the site of a JSON file over that of a `slurm.conf`, after checking it against the fleet.
+pub(crate) fn overlay(site: Site, own: Option<(String, Site)>, fleet: &Fleet) -> Result<Site, SiteError> {
+    let Some((file, mut own)) = own else { return Ok(site) };
     check_site(&own, fleet).map_err(|source| SiteError::new(&file, &source))?;
     Preempt::check(&own.qos).map_err(|source| SiteError::new(&file, &source))?;
     if own.partitions.is_empty() {
@@ -111,5 +116,5 @@ pub fn site_of(
     if own.licences.is_empty() {
         own.licences = site.licences;
     }
-    Ok((own, notes))
+    Ok(own)
 }

@@ -1,5 +1,6 @@
 //! Tells which file is which in a set that somebody picked. A browser may give their names without folders.
 
+use serde::{Deserialize, Serialize};
 use switchyard_workload::downtime::{Downtime, Table};
 use switchyard_workload::{FileKind, kind_of, plain_json};
 
@@ -12,16 +13,23 @@ const OTHERS: &str =
 const SITE_MEMBERS: [&str; 6] = ["partitions", "qos", "associations", "licenses", "licences", "reservations"];
 
 /// What a file is used for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Role {
     Main,
     Included,
     Gres,
     Topology,
     Site,
-    Downtime(Table),
+    Downtime(#[serde(with = "SerializedTable")] Table),
     /// A note says why.
     Unused,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Table")]
+enum SerializedTable {
+    Events,
+    Reservations,
 }
 
 impl Role {

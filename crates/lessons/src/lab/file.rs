@@ -260,7 +260,7 @@ impl Lab {
         }
         *scenario.jobs_mut() = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
         let bytes = (self.jobs.join("\n") + "\n").into_bytes();
-        RunSource::new(scenario, JobSource::File(InputFile::new(JOBS_FILE, &bytes)))
+        RunSource::new(scenario, JobSource::File(InputFile::inline(JOBS_FILE, &bytes)))
     }
 
     fn check_step(&self, index: usize, step: &Step) -> Result<(), String> {

@@ -63,7 +63,7 @@ impl Player {
     pub(super) fn on(lab: Arc<Lab>, source: RunSource) -> Result<Self, String> {
         let mut player = Player {
             path: Vec::new(),
-            world: source.world()?,
+            world: source.loaded_world().map_err(|error| error.to_string())?,
             visits: vec![0; lab.steps.len()],
             scripts: vec![None; lab.steps.len()],
             kept: vec![None; lab.steps.len()],
@@ -225,7 +225,8 @@ impl Player {
         self.pauses.clear();
         self.visits[index] += 1;
         let Some(at) = self.step().start_at else { return self.arrive() };
-        self.approach = Some(Lookahead::new(self.source.world()?, at));
+        self.approach =
+            Some(Lookahead::new(self.source.loaded_world().map_err(|error| error.to_string())?, at));
         Ok(())
     }
 
@@ -272,7 +273,7 @@ impl Player {
             Some(run) if !run.free => Some(Lookahead::new(self.world.clone(), self.deadline)),
             None if step.columns.is_some() => {
                 let limit = if all_started(&self.world) { SimTime::MAX } else { now };
-                Some(Lookahead::new(self.source.world()?, limit))
+                Some(Lookahead::new(self.source.loaded_world().map_err(|error| error.to_string())?, limit))
             }
             _ => None,
         };

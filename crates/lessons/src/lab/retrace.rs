@@ -54,7 +54,7 @@ impl Player {
                 run_to(&mut self.world, act.at)?;
                 self.world.apply(act.command.clone()).map_err(|error| error.to_string())?;
             }
-            Move::Restart => self.world = self.source.world()?,
+            Move::Restart => self.world = self.source.loaded_world().map_err(|error| error.to_string())?,
         }
         self.path.push(next);
         Ok(())

@@ -249,7 +249,7 @@ impl SweepRuns {
             else {
                 return Ok(true);
             };
-            let world = sweep.sources[index].world()?;
+            let world = sweep.sources[index].loaded_world().map_err(|error| error.to_string())?;
             sweep.diagram.as_ref().map_or(Ok(()), |diagram| diagram.check(&world))?;
             let mut run = Lookahead::new(world, SimTime::ZERO + sweep.lasts);
             run.slice = SLICE;

@@ -50,7 +50,7 @@ fn the_exported_files_give_the_same_digest() {
         world.apply(Command::SetLimits("exact".into())).unwrap();
         // In an instant run, the consequences of a command come at the same moment.
         pass(&mut world, 0);
-        let export = Export::of(&source, &world);
+        let export = Export::of(&source.clone().prepared().unwrap(), &world);
         let scenario = Scenario::from_json(&text(&export, File::Scenario)).unwrap();
         let jobs = || {
             read(&export.name(File::Jobs), text(&export, File::Jobs).as_bytes(), &ReadOptions::default())
@@ -67,7 +67,7 @@ fn the_exported_files_give_the_same_digest() {
 #[test]
 fn tables_have_the_clock_of_the_trace_and_names_stay_text() {
     let source = RunSource { from: Some(SimTime::from_secs(100)), ..dropped("-<b>'\u{1} $(x).swf", None) };
-    let export = Export::of(&source, &source.world().unwrap());
+    let export = Export::of(&source.clone().prepared().unwrap(), &source.world().unwrap());
     let times = |row: &str| row.rsplit_once(',').unwrap().0.to_owned();
     let starts: Vec<_> = text(&export, File::Starts).lines().map(times).collect();
     assert_eq!(starts, ["job_id,submit,start,end", "1,1000,1000,1050", "2,1030,1050,"]);
@@ -81,7 +81,7 @@ fn tables_have_the_clock_of_the_trace_and_names_stay_text() {
 
 /// The cells of the exported metrics, by column.
 fn metrics_of(source: &RunSource, world: &World) -> impl Fn(&str) -> String + use<> {
-    let table = text(&Export::of(source, world), File::Metrics);
+    let table = text(&Export::of(&source.clone().prepared().unwrap(), world), File::Metrics);
     move |column| {
         let (header, row) = table.trim_end().split_once('\n').unwrap();
         assert_eq!(header.split(',').count(), row.split(',').count());

@@ -13,7 +13,7 @@ use super::{Choice, FILES, Input, QUEUES_KEY, Row, TeamTable};
 impl JobChanges<'_> {
     pub(super) fn scheduler_rows(&self) -> Vec<Row> {
         let plan = &self.planner.plan;
-        let of_conf = self.given.site.as_ref().is_some_and(|site| site.read.policy.is_some());
+        let of_conf = self.given.site.as_ref().is_some_and(|site| site.policy.is_some());
         let is_implied = plan.spec.policy.is_none() && of_conf;
         let current = if is_implied { String::new() } else { chosen_policy(plan, self.given).to_string() };
         let scheduler_of = |text: &str| {

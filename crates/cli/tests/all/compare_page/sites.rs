@@ -32,7 +32,7 @@ fn picked(files: &[(&str, &str)], choice: FleetChoice) -> RunSource {
     let mut import = Import::default();
     import.add(files.iter().map(|(name, text)| InputFile::new(name, text.as_bytes())).collect());
     import.read_at_once();
-    import.source(choice, 1).unwrap_or_else(|| panic!("{:?}", import.view()))
+    import.source(choice, 1).unwrap_or_else(|| panic!("{:?}", import.entries()))
 }
 
 fn described(conf: &str, beside: &[(&str, &str)]) -> RunSource {
@@ -52,7 +52,12 @@ fn starts(source: &RunSource) -> Vec<String> {
         world.run_until(world.now() + SimDuration::from_secs(20), u64::MAX);
     }
     assert!(world.violations().is_empty());
-    sorted(&String::from_utf8(Export::of(source, &world).bytes(File::Starts, None).unwrap()).unwrap())
+    sorted(
+        &String::from_utf8(
+            Export::of(&source.clone().prepared().unwrap(), &world).bytes(File::Starts, None).unwrap(),
+        )
+        .unwrap(),
+    )
 }
 
 fn assert_export_repeats(mut saved: Saved, source: &RunSource) {
@@ -61,7 +66,7 @@ fn assert_export_repeats(mut saved: Saved, source: &RunSource) {
     pass(&mut world);
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
     pass(&mut world);
-    let export = Export::of(source, &world);
+    let export = Export::of(&source.clone().prepared().unwrap(), &world);
     for file in [File::Scenario, File::Jobs] {
         fs::write(saved.folder.join(export.name(file)), export.bytes(file, None).unwrap()).unwrap();
     }

@@ -1,7 +1,5 @@
 //! Connects the app to the teacher's and the student's dialogs, which are HTML: see `web/shell/classroom/`.
 
-pub(crate) mod service;
-
 use bevy::prelude::*;
 use switchyard_lessons::lab::Move;
 use switchyard_link::write_moves;

@@ -7,10 +7,10 @@ use switchyard_classroom::Gradebook;
 use switchyard_engine::import::Reader;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::parallel::Answerer;
-use switchyard_view::now::Forecaster;
+use switchyard_forecast::Forecaster;
+use switchyard_inputs::input_file::InputFile;
 
-use super::{Post, Service, json, parse};
-use crate::classroom::service as classroom;
+use crate::{Failure, Post, Service, classroom, json, parse};
 
 /// The contents of the files that are attached to a message. They are copied one at a time, because they can be large.
 type Files<'a> = &'a mut dyn Iterator<Item = Vec<u8>>;
@@ -18,54 +18,63 @@ type Files<'a> = &'a mut dyn Iterator<Item = Vec<u8>>;
 type Handler = dyn FnMut(&str, Files<'_>, Post<'_>) -> String;
 
 /// A running service, from JSON to JSON.
-pub(crate) struct Server(Box<Handler>);
+pub struct Server(Box<Handler>);
 
 impl Server {
     /// Starts the service of this name for a run.
-    pub(crate) fn start(name: &str, source: &str, files: Files<'_>) -> Result<Server, String> {
+    pub fn start(name: &str, source: &str, files: Files<'_>) -> Result<Server, Failure> {
         if name == classroom::NAME {
             let mut book = Gradebook::default();
             return Ok(Server(Box::new(move |request, files, _| {
                 classroom::reply(&mut book, request, files.next().as_deref())
             })));
         }
-        let mut source: RunSource = parse(source)?;
-        fill(&mut source, files);
+        let mut source = receive_run(source, files)?;
         if source.is_snapshot() {
             source = source.prepared()?;
         }
         match name {
             Reader::NAME => start::<Reader>(source),
-            Replayer::NAME => start::<Replayer>(source),
+            Replayer::NAME => start::<Replayer>(source.prepared()?),
             Runner::NAME => start::<Runner>(source),
             Checker::NAME => start::<Checker>(source),
             Scorer::NAME => start::<Scorer>(source),
             Forecaster::NAME => start::<Forecaster>(source),
             Answerer::NAME => start::<Answerer>(source),
-            _ => Err(format!("unknown worker service {name}")),
+            _ => Err(format!("unknown worker service {name}").into()),
         }
     }
 
+    /// Starts the baseline of a run that needs no readers.
+    pub fn baseline(source: &str, files: Files<'_>) -> Result<Server, Failure> {
+        start::<Replayer>(receive_run(source, files)?)
+    }
+
     /// Answers one request.
-    pub(crate) fn handle(&mut self, request: &str, files: Files<'_>, post: Post<'_>) -> String {
+    pub fn handle(&mut self, request: &str, files: Files<'_>, post: Post<'_>) -> String {
         self.0(request, files, post)
     }
 }
 
-fn start<S: Service>(source: RunSource) -> Result<Server, String> {
+fn start<S: Service>(source: RunSource) -> Result<Server, Failure> {
     let mut service = S::for_run(source)?;
     Ok(Server(Box::new(move |request, files, post| {
-        json(&parse(request).and_then(|mut request| {
-            if let Some(source) = S::source_in(&mut request) {
-                fill(source, files);
-            }
+        let reply = parse(request).and_then(|mut request| {
+            fill(S::files_in(&mut request), files);
             service.reply(request, post)
-        }))
+        });
+        json(&reply.map_err(|error| error.to_string()))
     })))
 }
 
-fn fill(source: &mut RunSource, contents: Files<'_>) {
-    for (file, content) in source.files_mut().zip(contents) {
+fn receive_run(source: &str, files: Files<'_>) -> Result<RunSource, Failure> {
+    let mut source: RunSource = parse(source)?;
+    fill(source.files_mut(), files);
+    Ok(source)
+}
+
+fn fill<'a>(files: impl IntoIterator<Item = &'a mut InputFile>, contents: Files<'_>) {
+    for (file, content) in files.into_iter().zip(contents) {
         file.bytes = content.into();
     }
 }

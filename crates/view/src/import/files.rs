@@ -3,15 +3,18 @@
 use std::sync::Arc;
 
 use serde::Serialize;
+use switchyard_engine::import::{
+    Entry, FleetChoice, FleetOffer, Kind, QueueFiles, ReportLine, Scope, SizeQuestion, TraceReport, for_page,
+    is_whole,
+};
 use switchyard_format::count;
-use switchyard_incident::Incident;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::site_files::Role;
+use switchyard_lessons::incident::Incident;
+use switchyard_settings::quotas::team_names;
 
-use super::choice::is_whole;
-use super::kind::{Kind, Scope};
-use super::{Entry, FleetOffer, Import, ImportView, ReportLine, SizeQuestion, TraceReport, for_page};
-use crate::import::FleetChoice;
+use super::ImportDialog;
+use super::size::describe_offer;
 
 /// A notice tells of so many files.
 const MOST_TOLD: usize = 4;
@@ -46,7 +49,7 @@ pub struct FileRow {
     pub standing: Standing,
     /// What it is, or why it is left out.
     pub role: String,
-    /// The word for [`Use`](super::ImportIntent::Use), where that would change something.
+    /// The word for [`Use`](switchyard_engine::import::ImportIntent::Use), where that would change something.
     #[serde(skip)]
     pub action: Option<&'static str>,
 }
@@ -66,6 +69,16 @@ pub struct Section {
     pub lines: Vec<String>,
 }
 
+/// What a script is told of the files that came last.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[allow(clippy::large_enum_variant, reason = "there is only one for each file")]
+pub enum ImportView {
+    /// None of them could be read.
+    Failed { file: String, sentence: String },
+    /// The trace that is chosen.
+    Read(TraceReport),
+}
+
 impl FilesView {
     /// What the list holds, for a screen that shows only its top.
     pub fn tally(&self) -> String {
@@ -81,32 +94,32 @@ impl FilesView {
 
 type Said = (Standing, String, Option<&'static str>);
 
-impl Import {
+impl ImportDialog {
     pub(super) fn files_view(&self) -> FilesView {
-        let rows: Vec<FileRow> = self.entries.iter().map(|entry| self.row(entry)).collect();
+        let rows: Vec<FileRow> = self.entries().iter().map(|entry| self.row(entry)).collect();
         let mut problems = self.problems.clone();
-        if self.is_busy {
+        if self.is_busy() {
             return FilesView { problems, rows, ..FilesView::default() };
         }
-        let combined =
-            || self.snapshot.iter().chain(&self.described).filter_map(|combined| combined.offer.as_ref());
-        let of_site = self.site.iter().filter_map(|site| site.as_ref().err());
-        for why in of_site.chain(combined().filter_map(|offer| offer.as_ref().err())).map(|why| for_page(why))
+        let of_site = self.site_error().into_iter();
+        for why in of_site
+            .chain(self.combined_offers().filter_map(|offer| offer.as_ref().err()))
+            .map(|why| for_page(why))
         {
             if !problems.contains(&why) && rows.iter().all(|row| row.role != why) {
                 problems.push(why);
             }
         }
         let plain = self.trace().into_iter().flat_map(|trace| &trace.fleets);
-        let mut offers: Vec<FleetOffer> = combined().flatten().chain(plain).cloned().collect();
+        let mut offers: Vec<FleetOffer> = self.combined_offers().flatten().chain(plain).cloned().collect();
         let is_derived = |offer: &FleetOffer| offer.choice == FleetChoice::Derived;
         let size = self.size_question();
         if let Some((size, offer)) = size.zip(offers.iter_mut().find(|offer| is_derived(offer))) {
-            size.reword(offer);
+            describe_offer(&size, offer);
         }
         let size = size.filter(|_| offers.first().is_some_and(is_derived));
-        let hint = match &self.site {
-            Some(Err(_)) => "Add the missing or corrected file, or remove the one that can't be read.",
+        let hint = match self.site_error() {
+            Some(_) => "Add the missing or corrected file, or remove the one that can't be read.",
             _ if self.site().is_some() => {
                 "Add a job trace or a queue snapshot, or generate jobs for this cluster."
             }
@@ -127,16 +140,16 @@ impl Import {
     }
 
     fn row(&self, Entry { file, kind, .. }: &Entry) -> FileRow {
-        let in_snapshot = self.snapshot.iter().any(|one| one.source.files().any(|part| part == file));
+        let in_snapshot = self.is_in_snapshot(file);
         let unused = |words: &str, action| (Standing::Unused, words.to_owned(), action);
         let (standing, role, action) = match kind {
             None => (Standing::Unread, "Not loaded yet.".to_owned(), None),
-            Some(Kind::Refused(why)) if !self.site_files.contains(file) => {
+            Some(Kind::Refused(why)) if !self.cluster_files().contains(file) => {
                 (Standing::Refused, for_page(why), None)
             }
-            Some(Kind::Trace(trace)) if !self.is_combined => unused(&trace.headline, None),
-            _ if !self.is_combined => unused("Loaded.", None),
-            Some(Kind::Trace(trace)) if self.traces.last() == Some(file) => {
+            Some(Kind::Trace(trace)) if !self.is_combined() => unused(&trace.headline, None),
+            _ if !self.is_combined() => unused("Loaded.", None),
+            Some(Kind::Trace(trace)) if self.traces().last() == Some(file) => {
                 let role = if in_snapshot { "Job history for the snapshot" } else { "Job trace" };
                 (Standing::Used, format!("{role}. {}", trace.headline), None)
             }
@@ -149,29 +162,26 @@ impl Import {
                 };
                 match scope {
                     _ if in_snapshot => (Standing::Used, format!("{what}."), None),
-                    _ if matches!(self.site, Some(Err(_))) => {
+                    _ if self.site_error().is_some() => {
                         unused(&format!("{what}. It can't be used until the configuration is fixed."), None)
                     }
                     Scope::Detail => unused(&format!("{what}. Add the queue and node files."), None),
                     _ => unused(&format!("{what}. Another file is used instead."), Some("Use")),
                 }
             }
-            Some(Kind::Scenario) => match self
-                .scenario
-                .as_ref()
-                .filter(|(own, _)| own == file)
-                .and_then(|_| self.scenario_source())
-            {
-                Some(Err(missing)) => unused(&missing, None),
-                _ => unused("A scenario.", Some("Play")),
-            },
+            Some(Kind::Scenario) => {
+                match self.scenario().filter(|(own, _)| own == file).and_then(|_| self.scenario_source()) {
+                    Some(Err(missing)) => unused(&missing, None),
+                    _ => unused("A scenario.", Some("Play")),
+                }
+            }
             Some(Kind::Lab) if Incident::is_incident(&file.bytes) => unused("An incident.", Some("Play")),
             Some(Kind::Lab) => unused("A lab.", Some("Play")),
             Some(Kind::Demand) => unused("The demand curve of an inference service.", Some("Play")),
-            Some(Kind::Queues) => match &self.queues {
-                Some(Ok(queues)) => (Standing::Used, format!("{}.", queues.summary()), None),
-                Some(Err(why)) => (Standing::Refused, for_page(why), None),
-                None => unused("Loaded.", None),
+            Some(Kind::Queues) => match (self.queues(), self.queues_error()) {
+                (Some(queues), _) => (Standing::Used, format!("{}.", queue_summary(queues)), None),
+                (_, Some(why)) => (Standing::Refused, for_page(why), None),
+                _ => unused("Loaded.", None),
             },
             Some(Kind::Hardware(title)) => {
                 (Standing::Used, format!("Hardware for a new cluster: {title}."), None)
@@ -182,9 +192,9 @@ impl Import {
     }
 
     fn site_row(&self, file: &InputFile) -> Said {
-        let site = match &self.site {
-            Some(Ok(site)) => site,
-            Some(Err(why)) if self.site_files.contains(file) => {
+        let site = match (self.sites().map(|sites| &sites.together), self.site_error()) {
+            (Some(Ok(site)), _) => site,
+            (_, Some(why)) if self.cluster_files().contains(file) => {
                 let place = why.split([',', ':']).next().map(switchyard_inputs::input_file::base_name);
                 return match place == Some(file.base_name()) {
                     true => (Standing::Refused, for_page(why), None),
@@ -207,7 +217,7 @@ impl Import {
             Role::Site => "Site file: QOS, limits and reservations.".to_owned(),
             Role::Downtime(table) => format!("Recorded {}s, for replaying a trace.", table.noun()),
             Role::Unused => {
-                return set_aside(file, site.read.notes.iter().find_map(|note| why_unused(note, file)));
+                return set_aside(file, site.notes.iter().find_map(|note| why_unused(note, file)));
             }
         };
         (Standing::Used, words, None)
@@ -241,11 +251,8 @@ impl Import {
         // The assumptions of a snapshot have these notes among them.
         if let Some(site) = self.site().filter(|_| self.read_snapshot().is_none()) {
             let in_no_row =
-                |note: &&String| self.site_files.iter().all(|file| why_unused(note, file).is_none());
-            add(
-                "Notes on slurm.conf".to_owned(),
-                site.read.notes.iter().filter(in_no_row).cloned().collect(),
-            );
+                |note: &&String| self.cluster_files().iter().all(|file| why_unused(note, file).is_none());
+            add("Notes on slurm.conf".to_owned(), site.notes.iter().filter(in_no_row).cloned().collect());
         }
         for offer in offers {
             let title = match offer.choice {
@@ -262,11 +269,11 @@ impl Import {
 
     /// Of the files that came last.
     pub(super) fn news(&self) -> String {
-        let fresh = self.entries.iter().zip(&self.view.rows).filter(|(entry, _)| entry.batch > self.told);
+        let fresh = self.fresh().map(|entry| (entry, self.row(entry)));
         let said = fresh.filter(|(_, row)| row.action != Some("Play")).map(|(entry, row)| {
             match (&entry.kind, row.standing) {
                 (Some(Kind::Trace(trace)), Standing::Used) => trace.news.clone(),
-                (Some(Kind::Scenario), _) | (_, Standing::Refused) => row.role.clone(),
+                (Some(Kind::Scenario), _) | (_, Standing::Refused) => row.role,
                 _ => format!("{}: {}", row.name, row.role),
             }
         });
@@ -279,7 +286,8 @@ impl Import {
     }
 
     pub(super) fn import_view(&self) -> Option<ImportView> {
-        let is_refused = |entry: &Entry| entry.refusal().is_some() && !self.site_files.contains(&entry.file);
+        let is_refused =
+            |entry: &Entry| entry.refusal().is_some() && !self.cluster_files().contains(&entry.file);
         if let Some(last) = self.fresh().next_back().filter(|_| self.fresh().all(is_refused)) {
             return Some(ImportView::Failed {
                 file: last.file.name.to_string(),
@@ -302,4 +310,13 @@ fn set_aside(file: &InputFile, why: Option<&str>) -> Said {
     let can_be_chosen = is_whole(file, &text) || text.trim_start().starts_with('{');
     let why = why.filter(|_| !can_be_chosen).unwrap_or("another file is used instead.");
     (Standing::Unused, format!("Not used: {why}"), can_be_chosen.then_some("Use"))
+}
+
+/// "3 queues for Kueue".
+fn queue_summary(files: &QueueFiles) -> String {
+    let project = files.queues.scheduler().map_or("a scheduler", switchyard_queues::Kind::project);
+    match team_names(&files.queues).len() {
+        0 => format!("Settings for {project}"),
+        queues => format!("{} for {project}", count(queues as u64, "queue")),
+    }
 }

@@ -1,11 +1,14 @@
 //! Files in any order and company are each what they are.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+use switchyard_engine::import::{FleetChoice, Output, Reader, Receiver, TraceReport};
+
 use super::Standing::{Refused, Unused, Used};
 use super::*;
 
 type File<'a> = (&'a str, &'a str);
 
+const CLOCK: BrowserClock = (1_767_620_000, -18_000);
 const SWF: &str = "; MaxProcs: 16\n\
     1 0 5 100 8 -1 -1 8 200 -1 1 3 1 -1 1 -1 -1 -1\n\
     2 10 5 -1 8 -1 -1 8 200 -1 5 3 1 -1 1 -1 -1 -1\n\
@@ -23,27 +26,42 @@ fn unread(files: &[File<'_>]) -> Vec<InputFile> {
     files.iter().map(|(name, text)| InputFile::unexamined(name, text.as_bytes().into())).collect()
 }
 
-fn add(import: &mut Import, files: &[File<'_>]) -> (String, Option<Play>) {
-    import.add(unread(files));
-    import.read_at_once().unwrap()
+/// Each reply goes through JSON, as it does on its way from a worker.
+fn read(import: &mut ImportDialog) -> (String, Option<Play>) {
+    while let Some(request) = import.request() {
+        let mut receiver = Receiver::new(request.clone());
+        let reply = Reader::default().handle(&request, &mut |output| {
+            if let Output::Chunk(chunk) = output {
+                receiver.take(chunk);
+            }
+        });
+        let json = reply.map(|reply| serde_json::to_string(&reply).unwrap());
+        import.take(json.and_then(|json| receiver.finish(serde_json::from_str(&json).unwrap())));
+    }
+    import.finish().unwrap()
 }
 
-fn of(files: &[File<'_>]) -> Import {
-    let mut import = Import { clock: Some((1_767_620_000, -18_000)), ..Import::default() };
+fn add(import: &mut ImportDialog, files: &[File<'_>]) -> (String, Option<Play>) {
+    import.add(unread(files), CLOCK);
+    read(import)
+}
+
+fn of(files: &[File<'_>]) -> ImportDialog {
+    let mut import = ImportDialog::default();
     add(&mut import, files);
     import
 }
 
-fn apply(import: &mut Import, intent: &ImportIntent) {
+fn apply(import: &mut ImportDialog, intent: &ImportIntent) {
     import.apply(intent);
-    import.read_at_once().unwrap();
+    read(import);
 }
 
-fn standings(import: &Import) -> Vec<Standing> {
+fn standings(import: &ImportDialog) -> Vec<Standing> {
     import.rows().iter().map(|row| row.standing).collect()
 }
 
-fn machines(import: &Import) -> &str {
+fn machines(import: &ImportDialog) -> &str {
     import.view.offers[0].about.split_once(", ").unwrap().1
 }
 
@@ -67,7 +85,7 @@ fn a_trace_is_reported_by_reason_and_offered_two_fleets() {
         ["1 rack, 2 nodes, 16 CPUs", "8 racks, 32 nodes, 256 GPUs"]
     );
     assert!(fleets[0].changed.is_empty() && !fleets[1].changed.is_empty());
-    let (news, _) = add(&mut Import::default(), &[("t.swf", &SWF.replace("5 -1 8", "5 x 8"))]);
+    let (news, _) = add(&mut ImportDialog::default(), &[("t.swf", &SWF.replace("5 -1 8", "5 x 8"))]);
     assert!(
         news.starts_with("t.swf: read 2 jobs. Skipped 1 row with errors: t.swf, line 3, field 4"),
         "{news}"
@@ -82,9 +100,9 @@ fn a_guessed_cluster_is_called_a_guess_and_takes_its_real_size() {
     let mut import = of(&[("wide.csv", "submit,runtime,nodes,gpus\n0,60,3,24\n")]);
     let size = import.view.size.unwrap();
     assert_eq!(import.view.offers[0].button, "Run on a guessed cluster");
-    assert_eq!(size.parse("2"), Err("The largest job needs 3 nodes.".to_owned()));
-    assert_eq!([size.parse("1,024"), size.parse(" ")], [Ok(Some(1_024)), Ok(None)]);
-    assert!(size.parse("many").is_err() && size.parse("20000").is_err());
+    assert_eq!(parse_size(&size, "2"), Err("The largest job needs 3 nodes.".to_owned()));
+    assert_eq!([parse_size(&size, "1,024"), parse_size(&size, " ")], [Ok(Some(1_024)), Ok(None)]);
+    assert!(parse_size(&size, "many").is_err() && parse_size(&size, "20000").is_err());
 
     import.apply(&ImportIntent::SetNodes(Some(10)));
     assert_eq!(import.view.offers[0].button, "Run on your cluster");
@@ -94,7 +112,7 @@ fn a_guessed_cluster_is_called_a_guess_and_takes_its_real_size() {
     assert_eq!((world.fleet().nodes().len(), world.jobs()[0].spec.shape.parts().0), (10, 3));
     assert_eq!(import.size_question_for(&source).unwrap().answer, Some(10));
     assert_eq!(import.size_question_for(&import.source(FleetChoice::Yard, 1).unwrap()), None);
-    let planned = RunSource::planned(&Default::default(), &import.given()).unwrap();
+    let planned = crate::planner::Planner::new(&source, 32, &import).source().unwrap();
     assert_eq!(planned.world().unwrap().fleet().nodes().len(), 10);
 
     add(&mut import, &[JOBS]);
@@ -105,7 +123,7 @@ fn a_guessed_cluster_is_called_a_guess_and_takes_its_real_size() {
 fn the_order_of_files_and_whether_they_come_together_change_nothing() {
     for order in (0..120).step_by(5) {
         let (mut left, mut code) = (vec![JOBS, MAIN, NODES, GRES, NOTES], order);
-        let (mut files, mut apart) = (Vec::new(), Import::default());
+        let (mut files, mut apart) = (Vec::new(), ImportDialog::default());
         for count in (1..=5).rev() {
             files.push(left.remove(code % count));
             add(&mut apart, &files[5 - count..]);
@@ -194,12 +212,12 @@ fn a_scenario_finds_its_trace_among_others_and_a_refusal_outlasts_its_start() {
 #[test]
 fn too_large_is_refused_unread_and_cancelling_keeps_what_was_read() {
     let mut import = of(&[JOBS]);
-    import.add(vec![
-        InputFile::stored("huge", 257 << 20, 0.into()),
-        InputFile::stored("large", 99 << 20, 1.into()),
-    ]);
+    import.add(
+        vec![InputFile::stored("huge", 257 << 20, 0.into()), InputFile::stored("large", 99 << 20, 1.into())],
+        CLOCK,
+    );
     let request = import.request().unwrap();
-    assert_eq!((&*request.words(), request.source.is_large()), ("Reading large…", true));
+    assert_eq!(progress_label(&request), "Reading large…");
     import.cancel();
     assert!(import.request().is_none());
     assert!(import.finish().unwrap().0.starts_with("huge is 257 MB"));
@@ -209,7 +227,7 @@ fn too_large_is_refused_unread_and_cancelling_keeps_what_was_read() {
 #[test]
 fn the_oldest_traces_make_room() {
     let mut import = of(&[GRES, JOBS]);
-    import.add((1..MOST_FILES).map(|number| InputFile::new(&number.to_string(), b"")).collect());
+    import.add((1..MOST_FILES).map(|number| InputFile::new(&number.to_string(), b"")).collect(), CLOCK);
     assert_eq!(
         import.problems,
         ["jobs.csv was removed, because the page keeps at most 200 files and 512 MB."]
@@ -220,7 +238,9 @@ fn the_oldest_traces_make_room() {
 fn a_page_without_the_bytes_gets_the_same_jobs_in_chunks() {
     let rows: String = (0..2_500).map(|n| format!("{n},{},1,u{}\n", 1 + n % 50, n % 7)).collect();
     let import = of(&[("j.csv", &format!("submit,runtime,procs,user\n{rows}")), MAIN, NODES]);
-    let request = Request { task: Task::Prepare, source: import.source(FleetChoice::Described, 1).unwrap() };
+    let unread = import.source(FleetChoice::Described, 1).unwrap();
+    assert!(matches!(unread.loaded_world(), Err(Error::NotLoaded)));
+    let request = Request::Prepare(unread.clone());
     let without_bytes = serde_json::from_str(&serde_json::to_string(&request).unwrap()).unwrap();
     let (mut receiver, mut shares) = (Receiver::new(without_bytes), Vec::new());
     let reply = Reader::default().handle(&request, &mut |output| {
@@ -231,7 +251,7 @@ fn a_page_without_the_bytes_gets_the_same_jobs_in_chunks() {
     assert_eq!(shares, [0.4, 0.8, 1.0]);
     let reply = serde_json::from_str(&serde_json::to_string(&reply.unwrap()).unwrap()).unwrap();
     let Ok(Answer::Prepared(source)) = receiver.finish(reply) else { panic!() };
-    let [here, there] = [&*source, &request.source].map(|source| source.world().unwrap());
+    let [here, there] = [source.loaded_world().unwrap(), unread.world().unwrap()];
     assert!(
         here.jobs()
             .iter()
@@ -281,4 +301,18 @@ fn the_offer_warns_of_work_that_the_partitions_time_limit_cuts_off() {
     let on_limits: Vec<_> = notes.filter(|line| line.contains("no time limit")).collect();
     assert!(on_limits[0].contains("unless the partition sets a limit"), "{on_limits:?}");
     insta::assert_snapshot!(on_limits[1], @"2 jobs have no time limit, so they get their partition's limit.");
+}
+
+#[test]
+fn a_canceled_cluster_is_read_when_the_dialog_opens_again() {
+    let mut import = of(&[JOBS, MAIN, NODES, GRES]);
+    import.apply(&ImportIntent::Remove(GRES.0.into()));
+    assert!(matches!(import.request(), Some(Request::Sites(_))));
+    import.cancel();
+    assert!(import.finish().unwrap().0.starts_with("Reading was canceled"));
+    assert!(import.source(FleetChoice::Described, 1).is_none());
+    apply(&mut import, &ImportIntent::Show);
+    assert!(import.is_clean() && machines(&import).starts_with("4 nodes"));
+    import.apply(&ImportIntent::Show);
+    assert!(import.request().is_none(), "unchanged files aren't read again");
 }

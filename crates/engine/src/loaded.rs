@@ -1,0 +1,130 @@
+//! Starts a run whose files have already been read. The page links this instead of the readers.
+
+use std::sync::Arc;
+
+use switchyard_inputs::Error;
+use switchyard_inputs::input_file::InputFile;
+use switchyard_model::{Fleet, SimTime};
+use switchyard_sim::{LateStart, Scenario, World};
+use switchyard_workload::{Workload, WriteFormat, fleet_for, read, write};
+
+use crate::prepared::{Prepared, with_legacy_environment};
+use crate::run_source::{JobSource, RunSource};
+use crate::sizes::yard_of;
+
+/// A run together with the contents of its files.
+pub struct Loaded<'a> {
+    source: &'a RunSource,
+    /// `None` if the run has no files.
+    pub contents: Option<Arc<Prepared>>,
+}
+
+impl RunSource {
+    /// # Errors
+    /// When it isn't [loaded](Self::is_loaded), or a lab's job table is invalid.
+    pub fn loaded(&self) -> Result<Loaded<'_>, Error> {
+        let contents = match (&self.prepared, &self.jobs) {
+            _ if !self.is_loaded() => return Err(Error::NotLoaded),
+            (None, JobSource::File(table)) => Some(Arc::new(self.lab_contents(table)?)),
+            (prepared, _) => prepared.clone(),
+        };
+        Ok(Loaded { source: self, contents })
+    }
+
+    /// The world at its beginning.
+    ///
+    /// # Errors
+    /// As [`loaded`](Self::loaded), and when the scenario is invalid.
+    pub fn loaded_world(&self) -> Result<World, Error> {
+        let loaded = self.loaded()?;
+        if let Some(at) = self.from {
+            return loaded.late_start(at)?.finish().map_err(invalid);
+        }
+        let mut world = match loaded.contents {
+            Some(contents) => contents.world(&self.scenario).map_err(invalid)?,
+            None => self.generated_world()?,
+        };
+        world.hide(&self.hidden);
+        Ok(world)
+    }
+
+    fn generated_world(&self) -> Result<World, Error> {
+        Ok(World::from_scenario(&self.scenario, self.named_jobs()?).map_err(invalid)?.0)
+    }
+
+    fn lab_contents(&self, table: &InputFile) -> Result<Prepared, Error> {
+        let trace = self.read_trace(table)?;
+        let scenario = with_legacy_environment(self.scenario.clone(), &table.name, &table.bytes)?;
+        let (fleet, origin) = (scenario.fleet.clone().unwrap_or_else(|| fleet_for(&trace)), trace.origin);
+        let (Workload { jobs, .. }, report) = scenario.fit(trace, &fleet.build()?).map_err(invalid)?;
+        let environment = scenario.has_environment().then(|| scenario.environment());
+        Ok(Prepared { fleet, environment, policy: None, origin, jobs, live: None, report })
+    }
+
+    /// The jobs that the scenario names as a trace, unless they are in a snapshot.
+    pub(crate) fn named_jobs(&self) -> Result<Option<Workload>, Error> {
+        Ok(match &self.jobs {
+            JobSource::Scenario | JobSource::Snapshot(_) => None,
+            JobSource::Yard { nodes } => yard_of(*nodes, self.scenario.seed).1,
+            JobSource::Mix => Some(self.mix_jobs().map_err(invalid)?),
+            JobSource::Incident(_, jobs) => Some(jobs.workload()),
+            JobSource::File(file) => Some(self.read_trace(file)?),
+        })
+    }
+
+    pub(crate) fn read_trace(&self, file: &InputFile) -> Result<Workload, Error> {
+        let (trace, report) = read(&file.name, &file.bytes, &InputFile::options())?;
+        Ok(self.for_queues(trace, &report))
+    }
+}
+
+impl Loaded<'_> {
+    /// The scenario with the site, initial state and policy that the files describe.
+    pub fn scenario(&self) -> Scenario {
+        let scenario = &self.source.scenario;
+        self.contents.as_ref().map_or_else(|| scenario.clone(), |contents| contents.completed(scenario))
+    }
+
+    /// Prepares a world that begins at this moment.
+    ///
+    /// # Errors
+    /// When the scenario is invalid.
+    pub fn late_start(&self, at: SimTime) -> Result<LateStart, Error> {
+        let scenario = &self.source.scenario;
+        if let Some(contents) = &self.contents {
+            return contents.late_start(scenario, at).map_err(invalid);
+        }
+        let world = self.source.generated_world()?;
+        LateStart::new(scenario, Fleet::clone(world.fleet()), world.jobs().to_vec(), at).map_err(invalid)
+    }
+
+    /// The jobs file for an exported scenario. The original trace won't do, because the page skips damaged rows that would
+    /// stop `switchyard run`. If the run has a site, the jobs are already fitted to it.
+    ///
+    /// # Errors
+    /// When the scenario doesn't name a trace.
+    pub fn jobs_file(&self) -> Result<String, Error> {
+        let trace = match self.contents.as_ref().filter(|read| read.environment.is_some()) {
+            Some(read) => {
+                let from_origin = read.jobs.first().is_some_and(|job| job.spec.submit == SimTime::ZERO);
+                Workload {
+                    origin: if from_origin { read.origin } else { SimTime::ZERO },
+                    ..read.workload(&self.source.scenario.name)
+                }
+            }
+            None => {
+                self.source.named_jobs()?.ok_or_else(|| invalid("the scenario already contains its jobs"))?
+            }
+        };
+        // Generated jobs begin a little after 0, and a reader would move them there.
+        let starts_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
+        let more = if starts_late { ",\"from_zero\":true," } else { "," };
+        let mut bytes = Vec::new();
+        write(&trace, WriteFormat::Json, &mut bytes).map_err(invalid)?;
+        Ok(String::from_utf8_lossy(&bytes).replacen(',', more, 1))
+    }
+}
+
+fn invalid(problem: impl std::fmt::Display) -> Error {
+    Error::Scenario(problem.to_string())
+}

@@ -1,0 +1,154 @@
+//! The "Your files" dialog: when it is open, and what it shows.
+
+mod files;
+mod size;
+#[cfg(test)]
+mod tests;
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+pub use files::{Dialog, FileRow, FilesView, ImportView, Section, Standing};
+pub use size::{parse_size, size_prompt};
+use switchyard_engine::import::{Answer, Import, ImportIntent, MOST_FILES, Play, Request};
+use switchyard_engine::run_source::{BrowserClock, RunSource};
+use switchyard_inputs::Error;
+use switchyard_inputs::input_file::InputFile;
+
+/// The opened files with their dialog. It lends the files read-only, so that every change also updates the dialog.
+#[derive(Debug, Default)]
+pub struct ImportDialog {
+    import: Import,
+    is_open: bool,
+    /// Whether it stays open when the next run starts, because it has more to say.
+    stays_open: bool,
+    problems: Vec<String>,
+    view: Arc<FilesView>,
+    report: Option<ImportView>,
+}
+
+impl Deref for ImportDialog {
+    type Target = Import;
+
+    fn deref(&self) -> &Import {
+        &self.import
+    }
+}
+
+impl ImportDialog {
+    /// Adds files that were opened together at this time, and opens the dialog.
+    pub fn add(&mut self, files: Vec<InputFile>, clock: BrowserClock) {
+        self.import.clock = Some(clock);
+        let explain = |InputFile { name, .. }| {
+            format!("{name} was removed, because the page keeps at most {MOST_FILES} files and 512 MB.")
+        };
+        self.problems = self.import.add(files).into_iter().map(explain).collect();
+        self.is_open = true;
+        self.refresh();
+    }
+
+    /// See [`Import::apply`].
+    pub fn apply(&mut self, intent: &ImportIntent) {
+        self.import.apply(intent);
+        self.is_open |= *intent == ImportIntent::Show;
+        if self.is_busy() {
+            self.problems.clear();
+        }
+        self.refresh();
+    }
+
+    /// See [`Import::request`].
+    pub fn request(&mut self) -> Option<Request> {
+        self.import.request()
+    }
+
+    pub fn take(&mut self, answer: Result<Answer, Error>) {
+        self.import.take(answer);
+        self.refresh();
+    }
+
+    /// See [`Import::cancel`].
+    pub fn cancel(&mut self) {
+        self.import.cancel();
+    }
+
+    /// Once nothing is left to read, returns a notice about the new files, and the one that plays without a question.
+    pub fn finish(&mut self) -> Option<(String, Option<Play>)> {
+        let play = self.import.finish()?;
+        if let Some(play) = &play {
+            let has_more = self.fresh().any(|entry| !self.is_played(play, &entry.file));
+            self.is_open &= has_more;
+            self.stays_open = self.is_open;
+        }
+        self.refresh();
+        Some((self.news(), play))
+    }
+
+    fn is_played(&self, play: &Play, file: &InputFile) -> bool {
+        match play {
+            Play::Lab(played) | Play::Demand(played) => played == file,
+            Play::Scenario(source) => {
+                let scenario = self.scenario().map(|(file, _)| file);
+                source.files().chain(scenario).any(|played| played.checksums == file.checksums)
+            }
+        }
+    }
+
+    fn refresh(&mut self) {
+        self.view = Arc::new(self.files_view());
+        self.report = if self.is_busy() { None } else { self.import_view() };
+    }
+
+    pub const fn close(&mut self) {
+        (self.is_open, self.stays_open) = (false, false);
+    }
+
+    pub fn run_began(&mut self) {
+        self.is_open &= std::mem::take(&mut self.stays_open) || self.is_busy();
+    }
+
+    /// Shows why a run didn't start.
+    pub fn show_problem(&mut self, message: &str) {
+        (self.problems, self.stays_open) = (vec![message.to_owned()], false);
+        self.refresh();
+    }
+
+    /// Whether it has no warnings.
+    pub fn is_clean(&self) -> bool {
+        self.view.problems.is_empty() && self.view.rows.iter().all(|row| row.standing != Standing::Refused)
+    }
+
+    /// `None` while it is closed.
+    pub fn view(&self) -> Option<Arc<FilesView>> {
+        self.is_open.then(|| Arc::clone(&self.view))
+    }
+
+    pub fn rows(&self) -> &[FileRow] {
+        &self.view.rows
+    }
+
+    /// `None` while it is closed.
+    pub fn report(&self) -> Option<&ImportView> {
+        self.report.as_ref().filter(|_| self.is_open)
+    }
+
+    /// A script whose file was refused must not get the run of an earlier file.
+    pub const fn is_on_offer(&self) -> bool {
+        self.is_open && !matches!(self.report, Some(ImportView::Failed { .. }))
+    }
+}
+
+/// The label of the progress bar while a request is under way.
+pub fn progress_label(request: &Request) -> String {
+    let trace =
+        |source: &RunSource| source.files().next().map(|file| Arc::clone(&file.name)).unwrap_or_default();
+    match request {
+        Request::Examine(file) => format!("Reading {}…", file.name),
+        Request::Sites(_) => "Reading the cluster's configuration…".to_owned(),
+        Request::Queues(_) => "Reading the queues…".to_owned(),
+        Request::Describe(source) => format!("Fitting {} to the cluster…", trace(source)),
+        Request::Prepare(source) if source.is_snapshot() => "Reading the snapshot…".to_owned(),
+        Request::Prepare(source) => format!("Loading jobs from {}…", trace(source)),
+        Request::Export(_) => "Exporting jobs…".to_owned(),
+    }
+}
