@@ -3,10 +3,10 @@
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::compare::Checker;
 use switchyard_actions::intent::{CheckIntent, Intent};
 use switchyard_panels::replay_check_ui;
 use switchyard_view::announce::Topic;
+use switchyard_view::compare::Checker;
 use switchyard_view::replay_check::{CheckState, CheckView, Effect};
 
 use crate::access::Announce;

@@ -3,8 +3,8 @@
 use bevy::prelude::*;
 use bevy_window::Window;
 use serde_json::{Value, json};
-use switchyard_actions::compare::scoreboard::{CustomError, Scorer};
 use switchyard_actions::intent::{ScriptIntent, Tab};
+use switchyard_engine::compare::scoreboard::{CustomError, Scorer};
 use switchyard_panels::EditorPlace;
 use switchyard_view::script::{Effect, ScriptState, Setting, sample};
 

@@ -5,10 +5,11 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_actions::compare::{CompareState, CompareView, Compared, Effect, Request, Runner, Stage};
 use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent};
 use switchyard_actions::thing::Thing;
+use switchyard_engine::compare::Compared;
 use switchyard_view::announce::Topic;
+use switchyard_view::compare::{CompareState, CompareView, Effect, Request, Runner, Stage};
 
 use crate::access::Announce;
 use crate::app::{AppSystems, InputSource};
@@ -56,13 +57,7 @@ impl Comparison {
     fn carry_out(&mut self, effect: Option<Effect>, out: &mut Outputs) {
         match effect {
             Some(Effect::Start(source, plan)) => {
-                self.worker = Some(Worker::start(&out.browser, &source));
-                self.carry_out(Some(Effect::Repeat(plan)), out);
-            }
-            Some(Effect::Repeat(plan)) => {
-                // All at once, so that the worker never waits for a frame.
-                let (runs, request) = (plan.runs(), Request::Next(plan));
-                self.worker.iter().for_each(|worker| (0..runs).for_each(|_| worker.send(&request)));
+                self.worker.insert(Worker::start(&out.browser, &source)).send(&Request::Run(plan));
             }
             Some(Effect::Fetch(download)) => {
                 self.worker.iter().for_each(|worker| worker.send(&Request::Save(download)));
@@ -124,6 +119,10 @@ fn update(
             Ok(effect) => comparison.carry_out(effect, &mut out),
             Err(why) => drop(out.notices.write(Notice(why))),
         }
+        changed = true;
+    }
+    if let Some(replays) = comparison.worker.as_ref().and_then(Worker::progress) {
+        comparison.state.progress(replays as usize);
         changed = true;
     }
     while let Some(reply) = comparison.worker.as_ref().and_then(Worker::receive) {

@@ -57,12 +57,11 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   await visited.act('pause');
   await visited.key('8');
 
-  // A worker that hears only its first requests can't finish before it is canceled.
+  // The page only hears of the first two replays, so the comparison can't finish before it is canceled.
   const restore = await page.evaluateHandle(() => {
     const { workers } = Object(window.switchyardShell);
-    let sent = 0;
-    const send = (/** @type {unknown[]} */ ...request) => sent++ < 2 && workers.send(...request);
-    Object.assign(window.switchyardShell, { workers: { ...workers, send } });
+    const progress = (/** @type {number} */ id) => (workers.progress(id) >= 2 ? 2 : undefined);
+    Object.assign(window.switchyardShell, { workers: { ...workers, progress, receive: () => undefined } });
     return () => void Object.assign(window.switchyardShell, { workers });
   });
   await visited.press('Run comparison');

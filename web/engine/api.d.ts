@@ -7,6 +7,9 @@ export function jobs(settings: Settings): Promise<Jobs>;
 export function replay(settings: Settings): Promise<Replay>;
 /** Runs the same jobs under several policies, like `switchyard compare`. */
 export function compare(settings: CompareSettings): Promise<Comparison>;
+
+/** Runs the same jobs with and without some changes, like `switchyard compare --what-if`. */
+export function whatIf(settings: WhatIfSettings): Promise<WhatIf>;
 /** Predicts when the pending jobs of a real cluster will start, like `switchyard now`. */
 export function forecast(settings: ForecastSettings): Promise<Forecast>;
 /** Builds a live cluster at time zero, from the settings of a replay or from a `scenario`. */
@@ -40,6 +43,11 @@ interface CommonSettings {
 export interface Settings extends CommonSettings {
   /** Replaces parts of the policy. */
   scheduler?: Priority | Scheduler;
+}
+
+export interface WhatIfSettings extends Settings {
+  /** One or more of `KEY=VALUE`, such as `'nodes=+8'`. A file that a change names must be among `files`. */
+  changes: string | string[];
 }
 
 export interface CompareSettings extends CommonSettings {
@@ -156,6 +164,22 @@ export interface Replay extends WithNotes {
   /** One row for each attempt of a job. Only the jobs of a kubectl dump have names. */
   jobs: (JobRow & { name?: string; nodes: number; start_s: number; wait_s: number; node_list: string })[];
   neverStarted: { job_id: number; reason: string }[];
+}
+
+export interface WhatIf extends WithNotes {
+  /** The answer, followed by any reasons not to take it at face value. */
+  headline: string;
+  /** What was changed. After a search, it is the value that was found, if any. */
+  change: string | null;
+  /** One row for each metric that matters to the question. The difference has a 95% interval from `low` to `high`. */
+  summary: {
+    metric: string;
+    baseline: number;
+    changed: number;
+    low: number | null;
+    high: number | null;
+    is_clear: boolean;
+  }[];
 }
 
 export interface Comparison extends WithNotes {

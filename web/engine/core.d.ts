@@ -10,6 +10,7 @@ export class Simulation {
   jobs(): string;
   replay(): string;
   compare(): string;
+  whatIf(changes: string[]): string;
   forecast(): string;
   cluster(): Cluster;
   free(): void;

@@ -30,6 +30,14 @@ export function compare(settings) {
   });
 }
 
+/** @type {typeof Api.whatIf} */
+export function whatIf({ changes = [], ...settings }) {
+  return run(settings, (simulation) => {
+    const answer = JSON.parse(simulation.whatIf([changes].flat().map(String)));
+    return { ...answer, summary: rows(answer.summary) };
+  });
+}
+
 /** @type {typeof Api.forecast} */
 export function forecast(settings) {
   return run(settings, (simulation) => {

@@ -8,7 +8,7 @@ pub mod accounts;
 pub mod baseline;
 pub mod camera;
 pub mod commands;
-pub mod compare;
+
 pub mod daemons;
 pub mod entry;
 pub mod events;

@@ -14,7 +14,7 @@ static OUTPUTS: OnceLock<Vec<(&'static str, PathBuf)>> = OnceLock::new();
 /// The files that a command names to be read.
 pub(crate) fn read_by<'a>(input: &'a InputArgs, settings: &'a SettingArgs) -> Vec<&'a Path> {
     let inputs = input.trace.iter().chain(&input.scheduler_config).chain(input.slurm.files());
-    let inputs = inputs.chain(&input.events).chain(&input.reservations);
+    let inputs = inputs.chain(&input.scenario).chain(&input.events).chain(&input.reservations);
     inputs.map(PathBuf::as_path).chain(settings.files()).collect()
 }
 

@@ -8,7 +8,6 @@ use crate::{paths, show};
 
 /// A session that prints each note once, and refuses to read a file that this call writes.
 pub(crate) fn new() -> Session {
-    let guard =
-        |path: &Path| paths::check_found(path).map_err(|failure| Error::Question(failure.to_string()));
+    let guard = |path: &Path| paths::check_found(path).map_err(|failure| Error::Usage(failure.to_string()));
     Session::default().with_listener(show::say).with_guard(guard)
 }

@@ -1,55 +1,16 @@
-//! The fleet that the command line describes.
+//! Named clusters, and clusters that are sized to fit a workload.
 
 use std::path::Path;
 
 use switchyard_fabric::Hardware;
 pub use switchyard_format::described;
 use switchyard_inputs::{Error, Session, open, refuse};
-use switchyard_model::{FleetSpec, Resources, Shape};
-use switchyard_settings::RunSpec;
+use switchyard_model::{FleetSpec, Shape};
 pub use switchyard_settings::job_changes::AMPLE_MEMORY_MIB;
 use switchyard_workload::{Workload, fleet_for, read_fleet_yaml};
 
-const SEVERAL: &str = "--fleet, --procs and --nodes each describe the whole cluster; use only one of them";
-
-/// The fleet of the options; `None` where they don't describe one.
-pub fn described_by(spec: &RunSpec, session: &Session) -> Result<Option<FleetSpec>, Error> {
-    let uniform = |name: String, count, cpus, gpus| {
-        Some(FleetSpec::uniform(&name, count, Resources { cpus, gpus, memory_mib: AMPLE_MEMORY_MIB }))
-    };
-    Ok(match (&spec.fleet, spec.procs, spec.nodes, spec.cpus, spec.gpus) {
-        (None, None, None, None, None) => None,
-        (Some(name), None, None, None, None) => Some(named(Path::new(name), session)?),
-        (None, Some(procs), None, None, None) => uniform(format!("{procs} processors"), procs, 1, 0),
-        (None, None, Some(nodes), Some(cpus), gpus) => {
-            uniform(format!("{nodes} nodes"), nodes, cpus, gpus.unwrap_or(0))
-        }
-        (None, None, Some(_), None, _) => {
-            return refuse!(
-                "--nodes requires --cpus, the number of CPUs per node, as in --nodes 16 --cpus 8, or a preset such as --hardware dgx-h100"
-            );
-        }
-        (None, None, None, _, _) => {
-            return refuse!("--cpus and --gpus are per node, so they require --nodes");
-        }
-        _ => return refuse!("{SEVERAL}"),
-    })
-}
-
-/// Like [`described_by`], for a cluster that is made of `hardware`.
-pub fn made_of(hardware: &Hardware, spec: &RunSpec, session: &Session) -> Result<Option<FleetSpec>, Error> {
-    if spec.cpus.is_some() || spec.gpus.is_some() || spec.procs.is_some() {
-        return refuse!(
-            "--hardware already describes each node; use --nodes without --cpus, --gpus or --procs"
-        );
-    }
-    Ok(match (&spec.fleet, spec.nodes) {
-        (None, None) => None,
-        (None, Some(nodes)) => Some(hardware.fleet(nodes)?),
-        (Some(name), None) => Some(named(Path::new(name), session)?),
-        (Some(_), Some(_)) => return refuse!("{SEVERAL}"),
-    })
-}
+/// The name of the page's built-in cluster.
+pub const YARD: &str = "yard";
 
 /// The cluster that is sized to fit the workload, with `spares` more nodes.
 pub fn sized_for(workload: &Workload, hardware: Option<&Hardware>, spares: u32) -> Result<FleetSpec, Error> {

@@ -78,6 +78,10 @@ impl Given {
         })
     }
 
+    pub fn conf_policy(&self) -> Option<&switchyard_scheduler::Policy> {
+        self.site.as_ref()?.policy.as_ref()
+    }
+
     /// The nodes that the files list.
     pub fn fleet(&self) -> Option<&FleetSpec> {
         let of_snapshot = || Some(&self.snapshot.as_ref()?.live()?.fleet_spec);

@@ -3,12 +3,13 @@
 #![allow(missing_docs, reason = "internal; many fields need no more than their names")]
 
 mod attempts;
+pub mod cluster;
+pub mod compare;
 pub mod comparison;
-pub mod conditions;
 pub mod cost;
 pub mod difference;
 pub mod digest;
-pub mod experiment;
+pub mod executor;
 pub mod fleet;
 pub mod given;
 pub mod import;
@@ -18,28 +19,30 @@ pub mod notes;
 mod overload;
 pub mod planned;
 pub mod pods;
-pub mod policy;
 pub mod prepared;
 pub mod quantity;
 mod reading;
 pub mod recorded;
 pub mod replay;
 pub mod replicate;
+mod request;
+pub mod resolve;
 pub mod run_source;
 pub mod scenario;
 pub mod scenario_file;
 mod service_edits;
 pub mod services;
-pub mod setting;
-pub mod site;
 pub mod sizes;
 pub mod snapshot;
+pub mod source_request;
 pub mod teams;
 pub mod trial;
 pub mod unused;
 pub mod waits;
 pub mod what_if;
 
+pub use request::RunRequest;
+pub use resolve::ResolvedRun;
 pub use switchyard_inputs::Error;
 
 /// The version of this build with its commit, as in `0.3.0+1a2b3c4`. The commit is left out if it isn't known.

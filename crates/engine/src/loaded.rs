@@ -66,7 +66,7 @@ impl RunSource {
         Ok(match &self.jobs {
             JobSource::Scenario | JobSource::Snapshot(_) => None,
             JobSource::Yard { nodes } => yard_of(*nodes, self.scenario.seed).1,
-            JobSource::Mix => Some(self.mix_jobs().map_err(invalid)?),
+            JobSource::Mix => Some(self.mix_jobs()?),
             JobSource::Incident(_, jobs) => Some(jobs.workload()),
             JobSource::File(file) => Some(self.read_trace(file)?),
         })

@@ -7,8 +7,8 @@ use switchyard_scheduler::metrics::{CutOff, Resource};
 use switchyard_scheduler::{Reason, Run, Stopped};
 
 use crate::replay::{Replayed, caveat, reservations_caveat};
+use crate::resolve::SingleRun;
 use crate::services::{eviction_advice, size_warning};
-use crate::setting::Setting;
 use crate::trial::Trial;
 
 /// The job, its reason with the evidence, and an option that helps, if there is one.
@@ -71,35 +71,35 @@ pub fn given_up(stopped: Option<Stopped>) -> Option<String> {
 }
 
 /// What a reader must know about the policy of a replay.
-pub fn before_replay(setting: &Setting, session: &mut Session) {
-    if let Some(note) =
-        caveat(&setting.policy).or_else(|| reservations_caveat(&setting.policy, &setting.site))
+pub fn before_replay(single: &SingleRun, session: &mut Session) {
+    if let Some(note) = caveat(&single.instance.policy)
+        .or_else(|| reservations_caveat(&single.instance.policy, &single.instance.site))
     {
         session.say(note);
     }
 }
 
 /// What a reader must know about a finished replay.
-pub fn after_replay(setting: &Setting, replayed: &Replayed, session: &mut Session) {
-    let (Setting { fleet, workload, pods, .. }, run) = (setting, &replayed.run);
+pub fn after_replay(single: &SingleRun, replayed: &Replayed, session: &mut Session) {
+    let (fleet, workload, pods, run) =
+        (&single.run.fleet, &single.instance.workload, single.run.pods(), &replayed.run);
     if let Some(why) = given_up(replayed.stopped) {
         session.say(why);
     } else if replayed.stopped.is_none() {
-        say_never_started(run, &setting.names, pods.is_some(), session);
-        let has_spares =
-            setting.conditions.as_ref().is_some_and(|conditions| conditions.reliability.spares > 0);
+        say_never_started(run, &single.names, pods.is_some(), session);
+        let has_spares = single.run.cluster.conditions.reliability.spares > 0;
         if !run.never_started.is_empty() && has_spares {
             session.say(
                 "Hot spares are taken from the cluster's nodes, and count as out of service until they are needed.".to_owned(),
             );
         }
     }
-    say_faults_ran_out(setting, run, session);
-    if let Some((serving, conditions)) = replayed.serving.as_ref().zip(setting.conditions.as_ref()) {
-        let services = conditions.services.iter().zip(&serving.services);
+    say_faults_ran_out(single, run, session);
+    if let Some(serving) = &replayed.serving {
+        let services = single.run.cluster.conditions.services.iter().zip(&serving.services);
         let warnings =
             services.filter_map(|(service, result)| size_warning(service, result, fleet.capacity().gpus));
-        warnings.chain(eviction_advice(serving, &setting.policy)).for_each(|note| session.say(note));
+        warnings.chain(eviction_advice(serving, &single.instance.policy)).for_each(|note| session.say(note));
     }
     if let Some(warning) = cut_off(&workload.name, &replayed.ledger.cut_off, fleet) {
         session.say(warning);
@@ -107,18 +107,18 @@ pub fn after_replay(setting: &Setting, replayed: &Replayed, session: &mut Sessio
 }
 
 /// How a replay treated the queues of Kueue, Volcano or KAI.
-pub fn about_queues(setting: &Setting, trial: &Trial, session: &mut Session) {
+pub fn about_queues(single: &SingleRun, trial: &Trial, session: &mut Session) {
     let notes = &trial.queue_notes;
     notes
-        .translation(&setting.policy.name)
+        .translation(&single.instance.policy.name)
         .into_iter()
         .chain(notes.loops())
         .for_each(|note| session.say(note));
 }
 
 /// A run that is much longer than its fault trace looks more reliable than the cluster was.
-fn say_faults_ran_out(setting: &Setting, run: &Run, session: &mut Session) {
-    let faults = setting.conditions.iter().flat_map(|conditions| &conditions.reliability.fault_trace);
+fn say_faults_ran_out(single: &SingleRun, run: &Run, session: &mut Session) {
+    let faults = single.run.cluster.conditions.reliability.fault_trace.iter();
     let (Some(last), Some(end)) =
         (faults.map(|fault| fault.end).max(), run.spans.iter().map(|span| span.end).max())
     else {

@@ -4,17 +4,16 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_forecast::LiveCluster;
-use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
-use switchyard_inputs::site_files::{SiteFiles, add_downtime, fit, give_rights};
-use switchyard_inputs::slurm_conf::read_site_files;
+use switchyard_inputs::site_files::SiteFiles;
+use switchyard_inputs::{Error, Session};
 use switchyard_model::{FleetSpec, Job, SimTime};
 use switchyard_scheduler::Policy;
-use switchyard_settings::job_changes::JobChanges;
 use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::snapshot::SnapshotOptions;
 use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, fleet_for, kind_of, text_of};
 
+use crate::replicate::Replicate;
 use crate::run_source::{BrowserClock, RunSource};
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -38,43 +37,24 @@ pub struct Prepared {
 
 impl Prepared {
     /// `trace` is what the source's file of jobs holds.
-    pub fn of_trace(source: &RunSource, mut trace: Workload) -> Result<Prepared, String> {
+    pub fn of_trace(source: &RunSource, mut trace: Workload) -> Result<Prepared, Error> {
         let scenario = &source.scenario;
         let spec = scenario.fleet.clone().unwrap_or_else(|| fleet_for(&trace));
-        let fleet = spec.build().map_err(|error| error.to_string())?;
+        let fleet = spec.build()?;
         let (origin, mut report, mut policy) = (trace.origin, Report::default(), None);
         let recorded = source.calibration.as_ref().map(|choice| (choice, trace.clone()));
         let mut environment;
-        if source.planned.is_some() {
-            let (mut given, own) = (scenario.environment(), source.policy(&scenario.policy)?);
-            // A planned cluster keeps only the files with downtime, and has the rest in its scenario.
-            let downtime = read_site_files(&source.site).map_err(|error| error.to_string())?.downtime;
-            let is_derived = spec.classes.iter().all(|class| class.names.is_empty());
-            let notes = add_downtime(Arc::make_mut(&mut given.site), &downtime, &trace, &fleet, is_derived)
-                .map_err(|error| error.to_string())?;
-            let fitted = fit(trace, &source.planned_form(), None, &fleet, &given.site, own)
-                .map_err(|error| error.to_string())?;
-            if source.grants_preemption() {
-                give_rights(Arc::make_mut(&mut given.site), &fitted.workload.jobs, &fitted.policy);
-            }
-            // A policy that follows the calendar has been given that of these jobs.
-            policy = Policy::named(&fitted.policy.name).is_err().then_some(fitted.policy);
-            (trace, report.notes) = (fitted.workload, [notes, fitted.notes].concat());
-            environment = Some(Environment { unix_start: trace.unix_start, instant: true, ..given });
-        } else if !source.site.is_empty() {
-            let files = read_site_files(&source.site).map_err(|error| error.to_string())?;
-            let is_derived = scenario.fleet.is_none();
-            let (mut site, mut notes) = files.site(&fleet, is_derived).map_err(|error| error.to_string())?;
-            let downtime = add_downtime(&mut site, &files.downtime, &trace, &fleet, is_derived);
-            notes.extend(downtime.map_err(|error| error.to_string())?);
-            let own = files.policy.clone().map_or_else(|| Policy::named(&scenario.policy), Ok);
-            let own = own.map_err(|error| error.to_string())?;
-            let fitted = fit(trace, &JobChanges::default(), files.conf.as_ref(), &fleet, &site, own);
-            let fitted = fitted.map_err(|error| error.to_string())?;
-            (trace, policy, report.notes) =
-                (fitted.workload, files.policy.and(Some(fitted.policy)), [notes, fitted.notes].concat());
+        if source.planned.is_some() || !source.site.is_empty() {
+            // The scheduler of a slurm.conf needs the calendar of the jobs, even if the run begins with another policy.
+            let of_conf = source.site_import.as_ref().and_then(|site| site.policy.as_ref());
+            let (name, mut session) =
+                (of_conf.map_or(&scenario.policy, |policy| &policy.name), Session::default());
+            let run = source.with_inputs(Some(trace), |inputs| source.resolve(name, inputs, &mut session))?;
+            let instance = run.instance(&run.variant(), &Replicate::Whole)?;
+            policy = Policy::named(name).is_err().then_some(instance.policy);
+            (trace, report.notes) = (instance.workload, [session.into_notes(), instance.notes].concat());
             environment = Some(Environment {
-                site: Arc::new(site),
+                site: instance.site,
                 unix_start: trace.unix_start,
                 instant: true,
                 initial: None,
@@ -82,10 +62,10 @@ impl Prepared {
         } else {
             let mut scenario = scenario.clone();
             if let Some(file) = source.files().next() {
-                scenario = with_legacy_environment(scenario, &file.name, &file.bytes)
-                    .map_err(|error| error.to_string())?;
+                scenario = with_legacy_environment(scenario, &file.name, &file.bytes)?;
             }
-            (trace, report) = scenario.fit(trace, &fleet).map_err(|error| error.to_string())?;
+            (trace, report) =
+                scenario.fit(trace, &fleet).map_err(|error| Error::Scenario(error.to_string()))?;
             let instant =
                 Environment { unix_start: trace.unix_start, instant: true, ..Environment::default() };
             environment = scenario
@@ -96,7 +76,7 @@ impl Prepared {
         if let Some((choice, recorded)) = recorded {
             let site = Arc::make_mut(&mut environment.get_or_insert_default().site);
             if let Some(history) = source.history(&recorded, &fleet, site) {
-                choice.of(&history).apply(&mut trace, site, &fleet);
+                history.calibration_without(&choice.excluded).apply(&mut trace, site, &fleet);
             }
         }
         // The world would do it, but within a frame.

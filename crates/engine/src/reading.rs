@@ -27,9 +27,7 @@ impl RunSource {
     /// When a file can't be read.
     pub fn contents(&self) -> Result<Option<Arc<Prepared>>, Error> {
         let read = match (&self.prepared, &self.jobs) {
-            (None, JobSource::File(file)) => {
-                Prepared::of_trace(self, self.read_trace(file)?).map_err(Error::Scenario)?
-            }
+            (None, JobSource::File(file)) => Prepared::of_trace(self, self.read_trace(file)?)?,
             (None, JobSource::Snapshot(files)) => Prepared::of_snapshot(files, self.clock)?,
             (prepared, _) => return Ok(prepared.clone()),
         };

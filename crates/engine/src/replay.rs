@@ -462,7 +462,7 @@ impl From<Error> for crate::Error {
             Error::Pods(error) => error.into(),
             Error::Interrupted => crate::Error::Interrupted,
             Error::PartFaultsOfPods { .. } | Error::ServicesOfPods { .. } => {
-                crate::Error::Question(error.to_string())
+                crate::Error::Usage(error.to_string())
             }
         }
     }

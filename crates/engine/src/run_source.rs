@@ -5,18 +5,20 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 pub use switchyard_forecast::LiveCluster;
 use switchyard_incident::{Case, Jobs, Ticket};
+use switchyard_inputs::Error;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_inputs::slurm_conf::SiteImport;
 use switchyard_model::{Fleet, FleetSpec, SimTime, Site};
-use switchyard_scheduler::{Conditions, Policy};
+use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Intervention, Scenario, WorkloadSource};
 use switchyard_workload::{Report, Workload, drop_assumed_cpus};
 
 use crate::import::FleetChoice;
-use crate::planned::Planned;
+use crate::planned::{PlanFiles, Planned};
 use crate::prepared::Prepared;
 use crate::recorded;
-use crate::recorded::{Calibration, History};
+use crate::recorded::History;
+use crate::resolve::start_with;
 use crate::sizes::{page_scenario, yard_scenario};
 
 /// Files of more bytes in all take too long for one frame.
@@ -44,6 +46,8 @@ pub struct RunSource {
     pub hidden: Vec<Intervention>,
     /// The New cluster form that describes it.
     pub planned: Option<Arc<Planned>>,
+    /// The files of that form, for the run's request.
+    pub plan_files: Option<Arc<PlanFiles>>,
     /// If the jobs of a trace run with the outages and holds that its recorded waits suggest.
     pub calibration: Option<CalibrationChoice>,
     /// What came of all files, once they are read.
@@ -65,12 +69,6 @@ impl CalibrationChoice {
             Ok(index) => drop(self.excluded.remove(index)),
             Err(index) => self.excluded.insert(index, outage),
         }
-    }
-
-    pub fn of(&self, history: &History) -> Calibration {
-        let (mut calibration, mut indexes) = (history.calibration().clone(), 0..);
-        calibration.stops.retain(|_| indexes.next().is_some_and(|index| !self.excluded.contains(&index)));
-        calibration
     }
 }
 
@@ -103,6 +101,7 @@ impl RunSource {
             clock: None,
             hidden: Vec::new(),
             planned: None,
+            plan_files: None,
             calibration: None,
             prepared: None,
         }
@@ -135,7 +134,7 @@ impl RunSource {
         let mut source = RunSource { instant: true, ..Self::new(scenario, JobSource::File(file)) };
         if let Some(site) = site {
             source.set_site(site.clone());
-            site.policy.iter().for_each(|policy| source.adopt(policy));
+            site.policy.iter().for_each(|policy| start_with(&mut source.scenario, policy));
         }
         source
     }
@@ -152,9 +151,10 @@ impl RunSource {
         self.site_import = (!site.files.is_empty()).then(|| Arc::new(site));
     }
 
-    pub fn adopt(&mut self, policy: &Policy) {
-        self.scenario.policy = Arc::clone(&policy.name);
-        self.scenario.policies.extend(Policy::named(&policy.name).is_err().then(|| policy.clone()));
+    /// The scenario's own policy of this name, or else the published one.
+    pub fn policy(&self, name: &str) -> Result<Policy, Error> {
+        let own = self.scenario.policies.iter().find(|own| *own.name == *name).cloned();
+        Ok(own.map_or_else(|| Policy::named(name), Ok)?)
     }
 
     pub const fn is_snapshot(&self) -> bool {
@@ -234,7 +234,7 @@ impl RunSource {
         if let (Some(live), None) = (&prepared.live, &self.scenario.fleet) {
             (self.scenario.name, self.scenario.fleet) =
                 (Arc::clone(&live.name), Some(live.fleet_spec.clone()));
-            self.adopt(&live.scene_policy());
+            start_with(&mut self.scenario, &live.scene_policy());
         }
         RunSource { prepared: Some(prepared), ..self }
     }
@@ -251,17 +251,4 @@ impl RunSource {
 /// Where time axes begin: of the time before a snapshot nothing is known.
 pub fn axis_begin(environment: &Environment) -> SimTime {
     environment.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at)
-}
-
-/// The hardware, failures, queues and services that a replay of the scenario needs.
-pub fn conditions_of(scenario: &Scenario) -> Conditions {
-    let mut conditions = Conditions::default();
-    conditions.hardware = scenario.hardware().cloned();
-    conditions.profiles = scenario.profiles().cloned().unwrap_or_default();
-    conditions.aborts_on_nic_failure = !scenario.has_nic_failover();
-    conditions.reliability = scenario.reliability().cloned().unwrap_or_default();
-    conditions.queues = scenario.queues().cloned().unwrap_or_default();
-    conditions.services = scenario.services().to_vec();
-    conditions.seed = scenario.seed;
-    conditions
 }

@@ -1,12 +1,12 @@
 //! Reports the settings and the columns of a trace that have no effect on a command's runs.
 
 use switchyard_inputs::Session;
-use switchyard_inputs::options::InputArgs;
 use switchyard_inputs::site_files::weighs_qos;
-use switchyard_model::Fleet;
-use switchyard_scheduler::{Conditions, Policy};
-use switchyard_settings::{RunSpec, Unused, Usage};
+use switchyard_scheduler::Policy;
+use switchyard_settings::{Unused, Usage};
 use switchyard_workload::{Report, Workload};
+
+use crate::ResolvedRun;
 
 const PRIORITY: &str = "priority";
 
@@ -51,31 +51,21 @@ impl PriorityColumn {
     }
 }
 
-/// One of a command's runs.
-pub struct Run<'a> {
-    pub spec: &'a RunSpec,
-    pub policy: &'a Policy,
-    pub conditions: Option<&'a Conditions>,
-    pub fleet: &'a Fleet,
-}
-
-/// Says what has no effect on any of the runs, and returns it for the JSON output.
-pub fn report(
-    input: &InputArgs,
-    priorities: PriorityColumn,
-    runs: &[Run<'_>],
-    session: &mut Session,
-) -> Vec<Unused> {
-    let none = Conditions::default();
-    let usages: Vec<Usage<'_>> = runs
-        .iter()
-        .map(|run| {
-            let conditions = run.conditions.unwrap_or(&none);
-            Usage::new(run.spec, run.policy, conditions, input.origin(run.spec), run.fleet.has_gpus())
-        })
-        .collect();
-    let mut unused = Unused::find(&usages);
-    unused.extend(priorities.unused(runs.iter().map(|run| run.policy)));
+/// Says what has no effect on any of these policies in their runs, and returns it for the JSON output.
+pub fn report(runs: &[(&ResolvedRun, &Policy)], session: &mut Session) -> Vec<Unused> {
+    let usages = runs.iter().map(|(run, policy)| {
+        let spec = &run.request.spec;
+        Usage::new(
+            spec,
+            policy,
+            &run.cluster.conditions,
+            run.request.input.origin(spec),
+            run.fleet.has_gpus(),
+        )
+    });
+    let mut unused = Unused::find(&usages.collect::<Vec<_>>());
+    let trace = runs.first().and_then(|(run, _)| run.trace.as_ref());
+    unused.extend(trace.and_then(|trace| trace.priorities.unused(runs.iter().map(|(_, policy)| *policy))));
     say(&unused, session);
     unused
 }

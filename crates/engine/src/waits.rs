@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use switchyard_format::{counted, grouped};
-use switchyard_model::{Job, JobSpec};
-use switchyard_scheduler::Run;
+use switchyard_model::{Job, JobId, JobSpec, SimDuration};
+
+use crate::compare::Breakdown;
 
 /// The jobs of one group under one policy.
 #[derive(Clone, Copy, Debug, Default)]
@@ -48,30 +49,40 @@ impl fmt::Display for JobSize {
 
 /// For each group, a tally for each policy.
 pub struct GroupWaits<K> {
-    group_of: fn(&JobSpec) -> K,
-    policies: usize,
     groups: BTreeMap<K, Vec<Tally>>,
 }
 
-impl<K: Ord> GroupWaits<K> {
-    pub const fn new(policies: usize, group_of: fn(&JobSpec) -> K) -> Self {
-        GroupWaits { group_of, policies, groups: BTreeMap::new() }
-    }
-
-    /// Counts a run of the policy with this index. `run` comes from [`Replayed::waits`](crate::replay::Replayed::waits).
-    pub fn add(&mut self, policy: usize, run: &Run, jobs: &[Job]) {
-        let mut waits = BTreeMap::new();
-        waits.extend(run.spans.iter().map(|span| (span.job, span.start.since(span.submit))));
+impl<K: Ord + Clone> GroupWaits<K> {
+    /// The groups of one replay.
+    pub fn of(jobs: &[Job], waits: &BTreeMap<JobId, SimDuration>, group_of: fn(&JobSpec) -> K) -> Self {
+        let mut groups = BTreeMap::new();
         for job in jobs {
-            let group = self.groups.entry((self.group_of)(&job.spec));
-            let tallies = group.or_insert_with(|| vec![Tally::default(); self.policies]);
-            let Some(tally) = tallies.get_mut(policy) else { continue };
+            let tally = &mut groups.entry(group_of(&job.spec)).or_insert_with(|| vec![Tally::default()])[0];
             tally.jobs += 1;
             if let Some(wait) = waits.get(&job.spec.id) {
                 tally.started += 1;
                 tally.waited_secs += wait.as_secs_f64();
             }
         }
+        GroupWaits { groups }
+    }
+
+    /// Adds up the replays of each policy.
+    pub fn total(by_policy: &[Vec<Breakdown>], part: fn(&Breakdown) -> &Self) -> Self {
+        let mut groups = BTreeMap::new();
+        for (policy, replays) in by_policy.iter().enumerate() {
+            for (group, tallies) in replays.iter().flat_map(|replay| &part(replay).groups) {
+                let total = &mut groups
+                    .entry(group.clone())
+                    .or_insert_with(|| vec![Tally::default(); by_policy.len()])[policy];
+                for tally in tallies {
+                    total.jobs += tally.jobs;
+                    total.started += tally.started;
+                    total.waited_secs += tally.waited_secs;
+                }
+            }
+        }
+        GroupWaits { groups }
     }
 
     /// The groups in their own order.

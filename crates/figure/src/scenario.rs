@@ -1,11 +1,11 @@
 //! Turns a description into an ordinary scenario, which the 3D app can open too.
 
-use std::sync::Arc;
-
-use switchyard_model::{FleetSpec, NodeClass, Reliability, ReplicaId, Resources, SimTime};
-use switchyard_scheduler::Policy;
+use switchyard_engine::resolve::Parsed;
+use switchyard_engine::{ResolvedRun, RunRequest};
+use switchyard_inputs::{Error, Session};
+use switchyard_model::{FleetSpec, NodeClass, ReplicaId, Resources, SimTime};
 use switchyard_settings::job_changes::JobChanges;
-use switchyard_settings::{FrontEnd, Group, PolicySpec, RunSpec, Setting, Source};
+use switchyard_settings::{FrontEnd, Group, RunSpec, Setting, Source};
 use switchyard_sim::{Command, Environment, Intervention, Scenario, Timing, WorkloadSource};
 
 use crate::description::{Description, FigureError, JobLine, Kind};
@@ -50,35 +50,31 @@ pub(crate) fn build(description: &Description, until: SimTime) -> Result<Scenari
         WorkloadSource::DetailedJobs(description.jobs.iter().map(JobLine::listed).collect());
     scenario.replicas = description.replicas;
 
-    let policy = spec.policy.clone().unwrap_or_else(|| PolicySpec::named(&scenario.policy));
-    let mut variant = policy.variant(None, JobChanges::default()).map_err(refuse)?;
-    variant.apply(&[&spec]).map_err(refuse)?;
-    if variant.form != JobChanges::default() {
+    // The description has already turned these into nodes.
+    (spec.nodes, spec.gpus) = (None, None);
+    let mut inputs = Parsed { scenario: Some(&scenario), ..Parsed::default() };
+    let run = ResolvedRun::new(
+        RunRequest { spec, ..RunRequest::default() },
+        &Ok,
+        &mut inputs,
+        &mut Session::default(),
+    )
+    .map_err(|error| match error {
+        Error::Reliability(error) => refuse(error.to_string()),
+        Error::Value { problem, .. } => refuse(problem),
+        _ => refuse(error.to_string()),
+    })?;
+    if run.cluster.form != JobChanges::default() {
         return Err(refuse(
             "a figure lists its jobs, so its policy can't change their limits or load".to_owned(),
         ));
     }
-    scenario.policy = Arc::clone(&variant.policy.name);
-    if Policy::named(&scenario.policy).is_err() {
-        scenario.policies.push(variant.policy);
+    let reliability = &run.cluster.conditions.reliability;
+    let failures = reliability.failure_rate * (1.0 + reliability.lemon_share * reliability.lemon_factor);
+    if failures / 1_000.0 * f64::from(description.nodes) * until.as_secs_f64() / 86_400.0 > 200.0 {
+        return Err(FigureError::new("settings, failure-rate", &"a figure can show at most 200 failures"));
     }
-    if spec.has_any(Group::Failures) {
-        let mut reliability = Reliability::default();
-        spec.apply_to_reliability(&mut reliability);
-        let failures = reliability.failure_rate * (1.0 + reliability.lemon_share * reliability.lemon_factor);
-        if failures / 1_000.0 * f64::from(description.nodes) * until.as_secs_f64() / 86_400.0 > 200.0 {
-            return Err(FigureError::new(
-                "settings, failure-rate",
-                &"a figure can show at most 200 failures",
-            ));
-        }
-        scenario = scenario.with_reliability(reliability);
-    }
-    if spec.has_any(Group::Queues) {
-        let mut queues = scenario.queues().map(|queues| (**queues).clone()).unwrap_or_default();
-        spec.apply_to_queues(&mut queues).map_err(|(_, problem)| refuse(problem))?;
-        scenario = scenario.with_queues(queues);
-    }
+    scenario = run.describe(scenario);
     if description.kind == Kind::Raft {
         scenario.timing = slow_motion();
         scenario

@@ -14,14 +14,14 @@ pub fn complete(services: &mut [Service], session: &Session) -> Result<(), Error
             let name = Arc::clone(name);
             let path = Path::new(&*name);
             if !session.exists(path) {
-                return Err(Error::Question(format!(
+                return Err(Error::Usage(format!(
                     "service \"{}\": demand: there is no file \"{name}\"; use day, a CSV file, or points such as 0h:4/7h:20/21h:4",
                     service.name
                 )));
             }
             service.read_demand(&session.text_of(path)?).map_err(|problem| Error::invalid(path, &problem))?;
         }
-        service.check().map_err(|error| Error::Question(error.to_string()))?;
+        service.check().map_err(|error| Error::Usage(error.to_string()))?;
     }
     Ok(())
 }

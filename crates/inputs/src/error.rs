@@ -4,8 +4,9 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use switchyard_fabric::HardwareError;
-use switchyard_model::FleetError;
+use switchyard_model::{FleetError, ReliabilityError};
 use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
+use switchyard_settings::{Setting, table};
 use switchyard_workload::generate::TooManyJobs;
 use switchyard_workload::slurm_conf::SlurmConfError;
 use switchyard_workload::{FleetYamlError, InflateError, LimitModelError, ReadError, TransformError};
@@ -60,9 +61,17 @@ pub enum Error {
     Snapshot(String),
     #[error(transparent)]
     Kubernetes(#[from] switchyard_workload::kubernetes::KubernetesError),
-    /// A usage error.
+    /// Another error, with the setting that would fix it.
+    #[error("{source}")]
+    At { setting: &'static Setting, source: Box<Error> },
+    /// A setting's value doesn't fit the rest of the run.
+    #[error("--{setting}: {problem}")]
+    Value { setting: &'static Setting, problem: String },
+    #[error("{} {}", flag_of(.0), .0.problem)]
+    Reliability(#[from] ReliabilityError),
+    /// The settings don't fit together.
     #[error("{0}")]
-    Question(String),
+    Usage(String),
     /// The scenario can't be run, with the simulation's reason.
     #[error("{0}")]
     Scenario(String),
@@ -92,7 +101,7 @@ pub enum Cause {
 /// A usage error, written as with `format!`.
 #[macro_export]
 macro_rules! refuse {
-    ($($text:tt)*) => { Err($crate::Error::Question(format!($($text)*))) };
+    ($($text:tt)*) => { Err($crate::Error::Usage(format!($($text)*))) };
 }
 
 impl Error {
@@ -101,8 +110,24 @@ impl Error {
         Error::Invalid { file: crate::open::name_of(path), problem: problem.to_string() }
     }
 
+    /// Blames an error on a setting, as in `.map_err(Error::at(&table::NODES))`.
+    pub fn at<E: Into<Error>>(setting: &'static Setting) -> impl Fn(E) -> Error {
+        move |source| Error::At { setting, source: Box::new(source.into()) }
+    }
+
+    /// The setting that would fix it, and the problem as a form shows it next to that setting.
+    pub fn blamed(&self) -> Option<(&'static Setting, String)> {
+        match self {
+            Error::At { setting, source } => Some((setting, source.to_string())),
+            Error::Value { setting, problem } => Some((setting, problem.clone())),
+            Error::Reliability(error) => Some((setting_of(error), format!("this {}", error.problem))),
+            _ => None,
+        }
+    }
+
     pub const fn cause(&self) -> Cause {
         match self {
+            Error::At { source, .. } => source.cause(),
             Error::Open { .. }
             | Error::TooLarge { .. }
             | Error::Trace(_)
@@ -128,10 +153,24 @@ impl Error {
             | Error::Setting(_)
             | Error::Limits(_)
             | Error::Hardware(_)
-            | Error::Question(_)
+            | Error::Usage(_)
+            | Error::Value { .. }
+            | Error::Reliability(_)
             | Error::NoReaders
             | Error::Replay(_) => Cause::Usage,
             Error::Interrupted => Cause::Interrupted,
         }
     }
+}
+
+fn setting_of(error: &ReliabilityError) -> &'static Setting {
+    if error.field.starts_with("lemon") {
+        return &table::LEMONS;
+    }
+    Setting::named(error.field.trim_end_matches("_secs")).unwrap_or(&table::FAILURE_RATE)
+}
+
+fn flag_of(error: &ReliabilityError) -> String {
+    let part = error.field.strip_prefix("lemon_").map(|part| format!("the {part} in "));
+    format!("{}--{}", part.unwrap_or_default(), setting_of(error))
 }

@@ -184,7 +184,7 @@ fn trace(
     let nodes = |machines| match machines {
         Some(Machines::Nodes(nodes)) => Ok(nodes),
         Some(Machines::Fleet(fleet)) => Ok(PodTrace::nodes_of(&fleet.build()?)),
-        None => Err(Error::Question(NO_NODES.to_owned())),
+        None => Err(Error::Usage(NO_NODES.to_owned())),
     };
     Ok(match (work, machines) {
         (Work::Jobs(workload), Some(Machines::Nodes(nodes))) => {

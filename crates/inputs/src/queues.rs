@@ -1,4 +1,4 @@
-//! From the command line to the queues of Kueue, Volcano and KAI.
+//! Reads the queues of Kueue, Volcano and KAI.
 
 use std::path::Path;
 
@@ -9,15 +9,12 @@ use switchyard_workload::{plain_json, text_of};
 
 use crate::{Error, Session, open};
 
-/// The queues that the options describe. `own` are those of the dump that is replayed, which `--queues` adds to or overrides.
+/// The queues in the files of `--queues`, on top of `own`, which are those of a dump or a scenario.
 pub fn of(spec: &RunSpec, own: Queues, session: &Session) -> Result<Queues, Error> {
-    let mut queues = match &spec.queues {
+    Ok(match &spec.queues {
         Some(paths) => merged(own, read(paths, session)?),
         None => own,
-    };
-    spec.apply_to_queues(&mut queues)
-        .map_err(|(setting, problem)| Error::Question(format!("--{setting}: {problem}")))?;
-    Ok(queues)
+    })
 }
 
 fn read(paths: &[String], session: &Session) -> Result<Queues, Error> {

@@ -71,6 +71,10 @@ impl Session {
         }
     }
 
+    pub fn say_all(&mut self, notes: impl IntoIterator<Item = String>) {
+        notes.into_iter().for_each(|note| self.say(note));
+    }
+
     pub fn into_notes(self) -> Vec<String> {
         self.notes
     }

@@ -37,7 +37,7 @@ pub fn parse_value<T>(
     }
     parse(value).map_err(|problem| {
         let hint = if inlined.is_some() { ", or use the path of a file" } else { "" };
-        Error::Question(format!("invalid value \"{value}\" for {label}: {problem}{hint}"))
+        Error::Usage(format!("invalid value \"{value}\" for {label}: {problem}{hint}"))
     })
 }
 
@@ -49,8 +49,8 @@ pub fn assign(
     value: &str,
     session: &Session,
 ) -> Result<(), Error> {
-    let (setting, _) = Setting::resolve(key).map_err(Error::Question)?;
-    setting.check_support(front_end).map_err(Error::Question)?;
+    let (setting, _) = Setting::resolve(key).map_err(Error::Usage)?;
+    setting.check_support(front_end).map_err(Error::Usage)?;
     let label = if front_end == FrontEnd::Vary { format!("--vary {key}") } else { format!("--{key}") };
     parse_value(Some(setting), value, |text| spec.assign(front_end, key, text).map(drop), &label, session)
 }

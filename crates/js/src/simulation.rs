@@ -55,6 +55,11 @@ impl Simulation {
         text(&(replay.policy(), replay.metrics(), jobs, never_started, replay.notes()))
     }
 
+    #[wasm_bindgen(js_name = whatIf)]
+    pub fn what_if(&self, changes: Vec<String>) -> Result<String, JsValue> {
+        text(&self.0.what_if(changes).map_err(exception)?)
+    }
+
     pub fn compare(&self) -> Result<String, JsValue> {
         text(&self.0.compare().map_err(exception)?)
     }

@@ -4,12 +4,12 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use switchyard_actions::baseline::{Swap, visitor_acts};
-use switchyard_actions::compare::Subject;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::resolve::known;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::timeline::{Timeline, is_flooded};
 use switchyard_actions::words::span;
+use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_lessons::lab::{Retrace, Session};
 use switchyard_model::SimTime;

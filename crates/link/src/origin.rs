@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::compare::Subject;
 use switchyard_actions::intent::FleetChoice;
+use switchyard_engine::compare::Subject;
 use switchyard_engine::import::{Import, QueueFiles};
 use switchyard_engine::planned::Planned;
 use switchyard_engine::run_source::{BrowserClock, CalibrationChoice, JobSource, RunSource};

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::compare::Plan;
 use switchyard_actions::pace;
+use switchyard_engine::compare::Plan;
 use switchyard_engine::given::{FileChecksums, Given};
 use switchyard_engine::planned::Planned;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};

@@ -2,9 +2,9 @@
 #![allow(clippy::unwrap_used)]
 
 use proptest::prelude::*;
-use switchyard_actions::compare::Subject;
 use switchyard_actions::intent::FleetChoice;
 use switchyard_actions::timeline::{StopCondition, is_flooded};
+use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::{Checksums, InputFile, checksum};
 use switchyard_inputs::slurm_conf::SiteImport;

@@ -1,10 +1,10 @@
 //! The dialog of the visitor's files: what each is, what was left out, and what can be run.
 
 use egui::{Id, Label, Modal, ProgressBar, RichText, Ui, vec2};
-use switchyard_actions::compare::TO_END;
 use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent};
 use switchyard_actions::mark::Mark;
 use switchyard_engine::import::FleetOffer;
+use switchyard_view::compare::TO_END;
 use switchyard_view::import::{Dialog, FileRow, FilesView, Section, Standing};
 
 use crate::access::Accessible;

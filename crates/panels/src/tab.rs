@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_actions::compare::CompareView;
 use switchyard_actions::events::EventsView;
 use switchyard_actions::intent::Tab;
 use switchyard_actions::timeline::Timeline;
 use switchyard_terminal::{Session, TerminalView};
 use switchyard_view::automation::AutomationView;
 use switchyard_view::charts::ChartsView;
+use switchyard_view::compare::CompareView;
 use switchyard_view::gantt::GanttView;
 use switchyard_view::inference::InferenceView;
 use switchyard_view::inspector::InspectorView;

@@ -40,6 +40,10 @@ impl Simulation {
         self.caller.run(py, || self.inner.replay()).map(Replay)
     }
 
+    fn what_if(&self, py: Python<'_>, changes: Vec<String>) -> PyResult<String> {
+        json(&self.caller.run(py, || self.inner.what_if(changes))?)
+    }
+
     fn compare(&self, py: Python<'_>) -> PyResult<String> {
         json(&self.caller.run(py, || self.inner.compare())?)
     }

@@ -1,7 +1,6 @@
 //! Turns the settings of a [`RunSpec`] into the parts of a run.
 
 use switchyard_fabric::Hardware;
-use switchyard_model::{Reliability, Service, SimTime};
 use switchyard_queues::Queues;
 use switchyard_scheduler::Conditions;
 use switchyard_workload::LoadScale;
@@ -9,7 +8,7 @@ use switchyard_workload::LoadScale;
 use super::{Group, RunSpec, Setting};
 use crate::job_changes::JobChanges;
 use crate::mix::Mix;
-use crate::quotas::{set_borrowing, set_quota, team_names};
+use crate::{Effect, PolicyStep};
 
 impl RunSpec {
     pub fn hardware(&self) -> Option<&Hardware> {
@@ -34,13 +33,17 @@ impl RunSpec {
     }
 
     /// The changes to make to the jobs before they run.
-    pub fn form(&self) -> JobChanges {
-        JobChanges {
-            load: self.load,
-            shake: self.shake,
-            scale: false,
-            limits: self.limits.unwrap_or_default(),
-            speedup: self.speedup.as_ref().and_then(|speedup| speedup.on(self.hardware())),
+    pub fn job_changes(&self) -> JobChanges {
+        let mut changes = JobChanges::default();
+        self.apply_to_jobs(&mut changes);
+        changes
+    }
+
+    pub fn apply_to_jobs(&self, changes: &mut JobChanges) {
+        for setting in self.given() {
+            if let Effect::Jobs(apply) = setting.effect {
+                apply(self, changes);
+            }
         }
     }
 
@@ -54,71 +57,32 @@ impl RunSpec {
         })
     }
 
-    /// Overrides the values that this spec sets. The caller reads the fault trace, if there is one.
-    pub fn apply_to_reliability(&self, reliability: &mut Reliability) {
-        if self.sets_failures() {
-            reliability.failure_rate = self.failure_rate.unwrap_or(0.0);
-            reliability.fault_trace.clear();
-        }
-        reliability.repair = self.repair.unwrap_or(reliability.repair);
-        reliability.spares = self.spares.unwrap_or(reliability.spares);
-        reliability.checkpoint = self.checkpoint.unwrap_or(reliability.checkpoint);
-        reliability.checkpoint_write = self.checkpoint_write.unwrap_or(reliability.checkpoint_write);
-        reliability.restart = self.restart.unwrap_or(reliability.restart);
-        if let Some(lemons) = self.lemons {
-            reliability.lemon_share = lemons.share;
-            reliability.lemon_factor = lemons.factor.unwrap_or(reliability.lemon_factor);
-        }
-    }
-
-    /// Overrides the values that this spec sets, except for the queues.
+    /// Overrides the values that this spec sets, except for the queues and the contents of files.
     pub fn apply_to_conditions(&self, conditions: &mut Conditions) {
-        if let Some(hardware) = &self.hardware {
-            conditions.hardware.clone_from(hardware);
-        }
-        if let Some(profiles) = &self.profiles {
-            conditions.profiles.clone_from(profiles);
-        }
-        self.apply_to_reliability(&mut conditions.reliability);
-        conditions.seed = self.failure_seed.unwrap_or(conditions.seed);
-        conditions.until = self.stop_after.map(|length| SimTime::ZERO + length).or(conditions.until);
-        self.apply_to_services(&mut conditions.services);
-    }
-
-    /// Adds the services, or changes those with the same names. The caller reads their demand files.
-    pub fn apply_to_services(&self, services: &mut Vec<Service>) {
-        for edit in self.services.iter().flatten() {
-            // The fields were checked when they were set, so only a service beyond the limit can fail. It is left out.
-            drop(Service::edit(services, edit));
+        for setting in self.given() {
+            if let Effect::Conditions(apply) = setting.effect {
+                apply(self, conditions);
+            }
         }
     }
 
-    /// Adds the teams, or changes the queues with their names if there are any queues already. Then applies the quotas,
-    /// borrowing limits and reclaim. The caller reads the queue files.
-    ///
     /// # Errors
     /// Names the setting that refers to a missing team, or to a quota that can't be changed.
     pub fn apply_to_queues(&self, queues: &mut Queues) -> Result<(), (&'static Setting, String)> {
-        use super::table::{BORROW, QUOTA, TEAM};
-        let has_queues = !team_names(queues).is_empty();
-        for team in self.teams.iter().flatten() {
-            if has_queues {
-                set_quota(queues, &team.name, team.quota)
-                    .and_then(|()| set_borrowing(queues, &team.name, team.borrow))
-                    .map_err(|problem| (&TEAM, problem))?;
-            } else {
-                queues.teams.push(team.clone());
-            }
+        self.given().try_for_each(|setting| match setting.effect {
+            Effect::Queues(apply) => apply(self, queues).map_err(|problem| (setting, problem)),
+            _ => Ok(()),
+        })
+    }
+
+    /// The policy settings of one step, as the keys and values of modifiers.
+    pub fn policy_modifiers(&self, step: PolicyStep) -> Vec<(String, String)> {
+        if step == PolicyStep::Parameter {
+            return self.params.clone().unwrap_or_default();
         }
-        for (team, quota) in self.quotas.iter().flatten() {
-            set_quota(queues, team, *quota).map_err(|problem| (&QUOTA, problem))?;
-        }
-        for (team, limit) in self.borrowing.iter().flatten() {
-            set_borrowing(queues, team, *limit).map_err(|problem| (&BORROW, problem))?;
-        }
-        queues.reclaim = self.reclaim.or(queues.reclaim);
-        queues.grace_secs = self.grace.map(|grace| grace.as_secs_f64() as u32).or(queues.grace_secs);
-        Ok(())
+        let settings =
+            Setting::all().filter(|setting| matches!(setting.effect, Effect::Policy(own) if own == step));
+        settings.filter_map(|setting| Some((setting.key.to_owned(), self.get(setting)?))).collect()
     }
 
     /// A warning if the load is a valid factor, but was probably meant as a percentage.

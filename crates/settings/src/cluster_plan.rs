@@ -1,7 +1,7 @@
 //! The settings of the New cluster form, and how links and kept runs store them.
 //!
-//! The settings table parses and prints every value. This adapter adds what belongs to the stored format: its defaults, its key
-//! names, and the limits that keep a run small enough for a browser.
+//! The settings table parses and prints every value. This adapter adds what belongs to the stored format: its key
+//! names and the limits that keep a run small enough for a browser.
 
 use std::collections::BTreeMap;
 
@@ -9,11 +9,11 @@ use serde::{Deserialize, Serialize};
 use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{Reliability, Repair, SimDuration};
 use switchyard_queues::Team;
+use switchyard_scheduler::Conditions;
 use switchyard_workload::LoadScale;
 
-use crate::job_changes::JobChanges;
 use crate::mix::{Mix, MixKind};
-use crate::{FrontEnd, PolicySpec, RunSpec, Setting, duration, table, values};
+use crate::{Defaults, FrontEnd, PolicySpec, RunSpec, Setting, duration, table, values};
 
 /// The largest cluster that the form generates.
 pub const MOST_NODES: u32 = 2_048;
@@ -26,7 +26,6 @@ pub const DEFAULT_POLICY: &str = "easy-machine";
 /// The seed of the first screen: its queue answers within seconds when backfill is switched off.
 pub const FIRST_SEED: u64 = 56;
 
-const DEFAULT_SEED: u64 = 56;
 const MAX_DURATION: SimDuration = SimDuration::from_secs(365 * 86_400);
 
 /// A cluster, its workload and its failures. A setting without a value is left to the visitor's files.
@@ -36,22 +35,9 @@ pub struct ClusterPlan {
     pub spec: RunSpec,
 }
 
-/// Links and kept runs leave these values out, so they belong to those formats and must never change.
 impl Default for ClusterPlan {
     fn default() -> Self {
-        let mut spec = RunSpec::default();
-        spec.hardware = Some(None);
-        spec.nic_failover = Some(true);
-        spec.mix = Some(MixKind::Research);
-        spec.run_days = Some(30);
-        spec.failure_rate = Some(0.0);
-        spec.checkpoint = Some(None);
-        spec.checkpoint_write = Some(SimDuration::from_secs(60));
-        spec.restart = Some(SimDuration::from_secs(600));
-        spec.repair = Some(Repair::Typical);
-        spec.spares = Some(0);
-        spec.seed = Some(DEFAULT_SEED);
-        ClusterPlan { spec }
+        ClusterPlan { spec: Defaults::LinkV1.spec() }
     }
 }
 
@@ -67,11 +53,7 @@ pub fn stored_key(setting: &Setting) -> String {
 impl ClusterPlan {
     /// The cluster of a new visit.
     pub fn first() -> Self {
-        let mut plan = Self::default();
-        plan.spec.hardware = Some(Hardware::preset("dgx-h100"));
-        plan.spec.nic_failover = Some(false);
-        plan.spec.seed = Some(FIRST_SEED);
-        plan
+        ClusterPlan { spec: Defaults::NewVisit.spec() }
     }
 
     /// The GPU count and the failure rate of Llama 3's training (arXiv 2407.21783). The rest is assumed.
@@ -112,7 +94,7 @@ impl ClusterPlan {
     }
 
     pub fn seed(&self) -> u64 {
-        self.spec.seed.unwrap_or(DEFAULT_SEED)
+        self.spec.seed.unwrap_or(FIRST_SEED)
     }
 
     pub fn teams(&self) -> &[Team] {
@@ -134,15 +116,10 @@ impl ClusterPlan {
         self.spec.load = (!is_default).then_some(LoadScale::GpuPercent(percent.into()));
     }
 
-    /// The changes to make to the jobs. They leave out the load, because a mix is generated for it and a trace keeps its own.
-    pub fn form(&self) -> JobChanges {
-        JobChanges { load: None, ..self.spec.form() }
-    }
-
     pub fn reliability(&self) -> Reliability {
-        let mut reliability = Reliability::default();
-        self.spec.apply_to_reliability(&mut reliability);
-        reliability
+        let mut conditions = Conditions::default();
+        self.spec.apply_to_conditions(&mut conditions);
+        conditions.reliability
     }
 
     /// Chooses a policy, or leaves it to the files, and drops the changes that were made to the previous one.

@@ -12,12 +12,13 @@
 //! # Ok::<(), String>(())
 //! ```
 //!
-//! To add a setting, add a field to [`RunSpec`] and an entry to the table, and use the field where runs are built.
+//! To add a setting, add a field to [`RunSpec`] and a row to the table. The row holds its default and its [`Effect`].
 
 #![allow(missing_docs, reason = "internal; many fields need no more than their names")]
 
 mod apply;
 pub mod cluster_plan;
+mod defaults;
 pub mod duration;
 pub mod job_changes;
 pub mod list;
@@ -33,8 +34,9 @@ mod tests;
 mod unused;
 pub mod values;
 
+pub use defaults::Defaults;
 pub use policy::{CONFIGURED_POLICY, PolicySpec, Variant, modify_policy};
-pub use setting::{FrontEnd, Group, Setting, Source};
+pub use setting::{Effect, FrontEnd, Group, PolicyStep, Setting, Source};
 use switchyard_fabric::{Hardware, Profiles};
 use switchyard_model::{Price, Repair, SimDuration};
 use switchyard_queues::Team;
@@ -132,6 +134,11 @@ impl RunSpec {
 
     pub fn clear(&mut self, setting: &Setting) {
         (setting.field.clear)(self);
+    }
+
+    /// Clears every setting for which `is_dropped` is true.
+    pub fn clear_if(&mut self, is_dropped: impl Fn(&Setting) -> bool) {
+        Setting::all().filter(|setting| is_dropped(setting)).for_each(|setting| self.clear(setting));
     }
 
     /// The settings that have a value, in the order of the table.

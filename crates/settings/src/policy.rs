@@ -7,8 +7,8 @@ use switchyard_queues::Kind;
 use switchyard_scheduler::{PodPolicy, Policy, SettingError, SettingNote};
 
 use super::{RunSpec, Setting, table, values};
-use crate::OF_CONF;
 use crate::job_changes::JobChanges;
+use crate::{OF_CONF, PolicyStep};
 
 /// The names of the policy that `--scheduler-config` defines.
 pub const CONFIGURED_POLICY: [&str; 2] = ["kube-scheduler-own", "K0-own"];
@@ -32,13 +32,15 @@ impl PolicySpec {
         CONFIGURED_POLICY.contains(&self.base.as_str())
     }
 
-    /// Builds the policy. `conf_policy` is what the name `slurm-conf` stands for, and `form` is what modifiers such as `limits` change.
+    /// Builds the policy. `defined` is a policy from a `slurm.conf` or a scenario, and `form` is what modifiers such as `limits` change.
     ///
     /// # Errors
     /// When a name is unknown, or a modifier doesn't fit the policy.
-    pub fn variant(&self, conf_policy: Option<&Policy>, form: JobChanges) -> Result<Variant, String> {
-        let base = if self.base == OF_CONF {
-            conf_policy.cloned().ok_or("the slurm-conf policy requires a slurm.conf (--slurm-conf FILE)")?
+    pub fn variant(&self, defined: Option<&Policy>, form: JobChanges) -> Result<Variant, String> {
+        let base = if let Some(policy) = defined.filter(|policy| *policy.name == *self.base) {
+            policy.clone()
+        } else if self.base == OF_CONF {
+            defined.cloned().ok_or("the slurm-conf policy requires a slurm.conf (--slurm-conf FILE)")?
         } else {
             let name = if self.needs_config() { "kube-scheduler" } else { &self.base };
             let policy = Policy::named(name).map_err(|error| error.to_string())?;
@@ -112,33 +114,21 @@ impl Variant {
     /// # Errors
     /// When a setting is given twice or doesn't fit the policy.
     pub fn apply(&mut self, specs: &[&RunSpec]) -> Result<(), String> {
-        self.apply_each(specs, &[&table::ORDER, &table::DISCIPLINE, &table::PLACEMENT])?;
-        self.apply_each(specs, &[&table::PREEMPT])?;
-        for (key, value) in specs.iter().flat_map(|spec| spec.params.iter().flatten()) {
-            self.modify_policy(key, value)?;
+        for step in PolicyStep::ALL {
+            // The form keeps its weights while the user tries policies that have none.
+            if step == PolicyStep::Weight && self.policy.order.multifactor().is_none() {
+                continue;
+            }
+            for (key, value) in specs.iter().flat_map(|spec| spec.policy_modifiers(step)) {
+                self.modify_policy(&key, &value)?;
+            }
         }
-        // The form keeps its weights while the user tries policies that have none.
-        if self.policy.order.multifactor().is_some() {
-            self.apply_each(specs, &WEIGHTS.map(|(setting, _)| setting))?;
-        }
-        self.apply_each(specs, &[&table::BACKFILL])?;
         self.policy = match specs.iter().rev().find_map(|spec| spec.script.clone()) {
             Some(script) => self.policy.clone().with_script(script),
             // A new order removes a script that the policy had.
             None => self.policy.clone().following_hooks(),
         };
         self.policy.check().map_err(|error| error.to_string())
-    }
-
-    fn apply_each(&mut self, specs: &[&RunSpec], settings: &[&Setting]) -> Result<(), String> {
-        for spec in specs {
-            for setting in settings {
-                if let Some(value) = spec.get(setting) {
-                    self.modify_policy(setting.key, &value)?;
-                }
-            }
-        }
-        Ok(())
     }
 
     /// Applies one `+KEY=VALUE` modifier.
@@ -150,9 +140,7 @@ impl Variant {
         self.record(setting.key)?;
         let mut spec = RunSpec::default();
         spec.set(setting, value)?;
-        self.form.limits = spec.limits.unwrap_or(self.form.limits);
-        self.form.load = spec.load.or(self.form.load);
-        self.form.shake = spec.shake.or(self.form.shake);
+        spec.apply_to_jobs(&mut self.form);
         Ok(())
     }
 

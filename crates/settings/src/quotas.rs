@@ -132,3 +132,15 @@ pub fn translation_note(original: Kind, policy: &str) -> String {
         original.project()
     )
 }
+
+/// Adds the teams. If there are queues already, it changes the ones with these names instead.
+pub fn set_teams(queues: &mut Queues, teams: &[Team]) -> Result<(), String> {
+    if team_names(queues).is_empty() {
+        queues.teams.extend_from_slice(teams);
+        return Ok(());
+    }
+    teams.iter().try_for_each(|team| {
+        set_quota(queues, &team.name, team.quota)?;
+        set_borrowing(queues, &team.name, team.borrow)
+    })
+}

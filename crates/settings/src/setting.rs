@@ -2,7 +2,12 @@
 
 use std::fmt;
 
+use switchyard_queues::Queues;
+use switchyard_scheduler::Conditions;
+
 use super::{RunSpec, Usage, policy, table};
+use crate::Defaults;
+use crate::job_changes::JobChanges;
 
 /// A place where users enter settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,6 +86,38 @@ pub(super) struct Field {
     pub(super) clear: fn(&mut RunSpec),
 }
 
+/// What a setting does to a run. Effects of one kind apply in the order of the table.
+#[derive(Clone, Copy, Debug)]
+pub enum Effect {
+    /// It describes the nodes, together with the other settings of this kind.
+    Nodes,
+    /// It chooses something that the run starts from, such as a file, the base policy or the seed.
+    Input,
+    /// It changes the hardware model, the failures, the checkpoints or the services.
+    Conditions(fn(&RunSpec, &mut Conditions)),
+    /// It changes the jobs before they run.
+    Jobs(fn(&RunSpec, &mut JobChanges)),
+    /// It changes the queues, and fails if it names a team that they don't have.
+    Queues(fn(&RunSpec, &mut Queues) -> Result<(), String>),
+    /// It works like the policy modifier `+KEY=VALUE`.
+    Policy(PolicyStep),
+}
+
+/// When a policy modifier applies. A parameter needs the part that it belongs to, so parts come first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PolicyStep {
+    Part,
+    Preemption,
+    Parameter,
+    Weight,
+    Backfill,
+}
+
+impl PolicyStep {
+    pub const ALL: [PolicyStep; 5] =
+        [Self::Part, Self::Preemption, Self::Parameter, Self::Weight, Self::Backfill];
+}
+
 /// One row of the [`table`].
 #[non_exhaustive]
 pub struct Setting {
@@ -96,6 +133,9 @@ pub struct Setting {
     pub choices: fn() -> Vec<&'static str>,
     /// A valid value, as [`RunSpec::get`] prints it.
     pub example: &'static str,
+    /// Its value in each set of defaults that has its own, in the order of [`Defaults`].
+    pub defaults: &'static [(Defaults, &'static str)],
+    pub effect: Effect,
     pub source: Source,
     /// Separates the items of a list. Such a setting's flag can be repeated.
     pub separator: Option<char>,

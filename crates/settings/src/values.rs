@@ -42,7 +42,7 @@ pub(super) fn seed(text: &str) -> Result<u64, String> {
     text.parse().map_err(|_| "enter a whole number, such as 56".to_owned())
 }
 
-pub(super) fn path(text: &str) -> Result<String, String> {
+pub fn path(text: &str) -> Result<String, String> {
     if text.is_empty() { Err("expected the path of a file".to_owned()) } else { Ok(text.to_owned()) }
 }
 

@@ -2,11 +2,11 @@
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_engine::comparison;
+use switchyard_engine::compare::{self, Compare, Keep, Runs};
 use switchyard_engine::comparison::Row;
-use switchyard_engine::experiment::compare;
-use switchyard_engine::experiment::compare::{Request, Runs, Task};
-use switchyard_engine::setting::MachineOptions;
+use switchyard_engine::executor::in_order;
+use switchyard_engine::resolve::Files;
+use switchyard_engine::{RunRequest, comparison};
 use switchyard_inputs::options::{InputArgs, ReplicateArgs};
 use switchyard_scheduler::metrics::Verdict;
 use switchyard_settings::{FrontEnd, PolicySpec, Variant, list};
@@ -48,8 +48,9 @@ impl Simulation {
             ));
         }
         let mut session = options.session;
-        let machines = MachineOptions::read(&input, &spec, &mut session)?;
-        let mut variants = compare::variants(&policies, &spec, &input, &machines, &session)?;
+        let request = RunRequest { policies, replicates, slowdown, ..RunRequest::new(spec, input) };
+        let mut files = Files::open(&request.input, &mut session)?;
+        let mut variants = compare::variants(&request, &files, &session)?;
         let plain: Vec<Variant> =
             variants.iter().filter(|variant| variant.policy.script().is_none()).cloned().collect();
         for custom in &self.schedulers {
@@ -57,15 +58,12 @@ impl Simulation {
                 compare::with_custom_copies(plain.clone(), &|policy| custom.replace_in(policy))?;
             variants.extend(with_copies.into_iter().skip(plain.len()));
         }
-        let request = Request {
-            input: &input,
-            replicates: &replicates,
-            slowdown: &slowdown,
-            curves: false,
-            metrics: false,
-        };
-        let mut in_turn = |count, task: Task<'_>| (0..count).map(task).collect();
-        let runs = compare::run(&request, machines, variants, &mut in_turn, &mut session)?;
+        compare::check_at_least_two(&variants)?;
+        let runs = Compare::new(request, variants, &mut files, &mut session)?.run(
+            Keep::default(),
+            &mut in_order,
+            &mut session,
+        )?;
         let compared = comparison::Comparison::new(&runs.design, &runs.trials);
         say_recorded(runs.recorded.as_ref(), &mut session);
         [compared.unmodeled_settings(), compared.cautions(), runs.design.not_modeled.clone()]
@@ -76,7 +74,7 @@ impl Simulation {
     }
 }
 
-fn replicates(options: &mut Options, input: &InputArgs) -> Result<ReplicateArgs, Error> {
+pub(crate) fn replicates(options: &mut Options, input: &InputArgs) -> Result<ReplicateArgs, Error> {
     let replicates = ReplicateArgs {
         seeds: options.parse("seeds", list::seeds)?,
         slices: options.count("slices", 1..=10_000)?,
@@ -85,7 +83,7 @@ fn replicates(options: &mut Options, input: &InputArgs) -> Result<ReplicateArgs,
     };
     if replicates.repeats.is_some() && (replicates.seeds.is_some() || replicates.slices.is_some()) {
         return Err(Error::setting("repeats can't be combined with seeds or slices"));
-    } else if replicates.slices.is_some() && input.trace.is_empty() {
+    } else if replicates.slices.is_some() && input.generate.is_some() {
         return Err(Error::setting("slices requires a trace; to generate several workloads, use seeds"));
     }
     Ok(replicates)

@@ -2,7 +2,8 @@
 
 use serde::Serialize;
 use serde_json::Value;
-use switchyard_engine::setting::prepare;
+use switchyard_engine::RunRequest;
+use switchyard_engine::resolve::SingleRun;
 use switchyard_workload::{WriteFormat, write};
 
 use crate::options::Options;
@@ -28,11 +29,11 @@ impl Simulation {
         let mut options = Options::new(self, "jobs");
         let input = options.input()?;
         let spec = options.spec_with_policy(&input)?;
-        let setting = prepare(&input, &spec, &Ok, &mut options.session)?;
+        let single = SingleRun::open(RunRequest::new(spec, input), &Ok, &mut options.session)?;
         let internal = |error: &dyn std::error::Error| Error::new(ErrorKind::Internal, error.to_string());
         let mut text = Vec::new();
-        let report =
-            write(&setting.workload, WriteFormat::Csv, &mut text).map_err(|error| internal(&error))?;
+        let report = write(&single.instance.workload, WriteFormat::Csv, &mut text)
+            .map_err(|error| internal(&error))?;
         // The first line counts the jobs, and the others say what the table has no column for.
         report.to_string().lines().skip(1).for_each(|note| options.session.say(note.to_owned()));
         let table = table_of(&text).map_err(|error| internal(&error))?;

@@ -18,6 +18,7 @@
 //! | load or generate jobs | [`Simulation::jobs`] | `switchyard convert`, `switchyard generate` |
 //! | run jobs under one policy | [`Simulation::replay`] | `switchyard replay` |
 //! | run them under several | [`Simulation::compare`] | `switchyard compare` |
+//! | change something | [`Simulation::what_if`] | `switchyard compare --what-if` |
 //! | predict start times on a real cluster | [`Simulation::forecast`] | `switchyard now` |
 //! | step a live cluster and inject faults | [`Simulation::cluster`] | `switchyard run` |
 //!
@@ -53,6 +54,7 @@ mod options;
 mod replay;
 mod simulation;
 mod table;
+mod what_if;
 
 pub use cluster::{Cluster, State};
 pub use compare::Comparison;
@@ -65,6 +67,7 @@ pub use simulation::Simulation;
 pub use switchyard_model::{JobId, NodeId};
 pub use switchyard_scheduler::{ClusterView, CustomError, CustomScheduler, Hooks, JobView, NodeView};
 pub use table::Table;
+pub use what_if::WhatIf;
 
 /// The version of this build with its commit, as in `0.3.0+1a2b3c4`.
 pub const VERSION: &str = switchyard_engine::VERSION;

@@ -15,6 +15,7 @@ use crate::table::text;
 use crate::{Error, Simulation, Table};
 
 const DEFAULT_POLICY: &str = "easy";
+pub(crate) const SCENARIO_FILE: &str = "the scenario setting";
 /// What messages call a table of jobs.
 const TABLE_FILE: &str = "table";
 
@@ -35,7 +36,9 @@ impl Options {
     }
 
     pub(crate) fn take(&mut self, key: &'static str) -> Option<Value> {
-        self.known.push(key);
+        if !self.known.contains(&key) {
+            self.known.push(key);
+        }
         let index = self.left.iter().position(|(given, _)| given.replace('-', "_") == key)?;
         Some(self.left.remove(index).1)
     }
@@ -100,6 +103,8 @@ impl Options {
             scale: self.flag("scale")?,
             calibrate: self.flag("calibrate")?,
             slurm: self.slurm()?,
+            scenario: self.scenario(),
+            resize: self.count("resize", 1..=switchyard_settings::MOST_NODES)?,
             events: self.path("events"),
             reservations: self.path("reservations"),
             scheduler_config: self.path("scheduler_config"),
@@ -116,7 +121,7 @@ impl Options {
         input.format.keep_running = self.flag("keep_running")?;
         input.format.skip_damaged = self.flag("skip_damaged")?;
         let has_mix = self.left.iter().any(|(key, _)| Setting::named(key) == Some(&table::MIX));
-        let sources = [!input.trace.is_empty(), input.generate.is_some(), has_mix];
+        let sources = [!input.trace.is_empty(), input.generate.is_some(), has_mix, input.scenario.is_some()];
         if sources.iter().filter(|is_given| **is_given).count() != 1 {
             return Err(Error::setting(format!(
                 "{} needs exactly one of trace, generate and mix",
@@ -124,6 +129,16 @@ impl Options {
             )));
         }
         Ok(input)
+    }
+
+    /// The path of the scenario. One that is given as JSON becomes a file in memory.
+    pub(crate) fn scenario(&mut self) -> Option<PathBuf> {
+        let given = text(&self.take("scenario")?);
+        if !given.trim_start().starts_with('{') {
+            return Some(given.into());
+        }
+        self.session.add_file(SCENARIO_FILE.into(), given.into_bytes().into());
+        Some(SCENARIO_FILE.into())
     }
 
     fn trace(&mut self) -> Result<Vec<PathBuf>, Error> {
@@ -184,7 +199,7 @@ impl Options {
     /// Like [`spec`](Self::spec), for a single run of `input`.
     pub(crate) fn spec_with_policy(&mut self, input: &InputArgs) -> Result<RunSpec, Error> {
         let mut spec = self.spec(FrontEnd::Replay)?;
-        if spec.policy.is_none() && input.slurm.slurm_conf.is_none() {
+        if spec.policy.is_none() && input.slurm.slurm_conf.is_none() && input.scenario.is_none() {
             spec.policy = Some(PolicySpec::named(DEFAULT_POLICY));
         }
         Ok(spec)
@@ -202,7 +217,7 @@ impl Options {
 }
 
 /// A value as it would follow a flag, with one string for each item of a list or map.
-fn items(value: &Value) -> Vec<String> {
+pub(crate) fn items(value: &Value) -> Vec<String> {
     match value {
         Value::Bool(is_on) => vec![if *is_on { "on" } else { "off" }.to_owned()],
         Value::Array(list) => list.iter().flat_map(items).collect(),

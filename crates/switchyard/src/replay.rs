@@ -5,10 +5,10 @@ use std::fmt;
 
 use serde_json::{Map, Value};
 use switchyard_engine::metric::Metric;
-use switchyard_engine::notes;
 use switchyard_engine::recorded::Check;
-use switchyard_engine::setting::prepare;
+use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
+use switchyard_engine::{RunRequest, notes};
 use switchyard_inputs::Session;
 use switchyard_model::{Names, Outcome, SimTime};
 use switchyard_scheduler::{Run, Span};
@@ -35,25 +35,24 @@ impl Simulation {
         let mut options = Options::new(self, "replay");
         let (input, slowdown) = (options.input()?, options.slowdown()?);
         let spec = options.spec_with_policy(&input)?;
-        let (custom, mut session) = (self.only_scheduler()?, options.session);
-        let customize = |policy| match custom {
-            Some(custom) => custom.add_to(policy),
-            None => Ok(policy),
-        };
-        let mut setting = prepare(&input, &spec, &customize, &mut session)?;
-        notes::before_replay(&setting, &mut session);
-        let (replayed, recorded) = setting.replay(&input, &mut |_| ())?;
-        let trial = replayed.trial(slowdown.rule(input.generate.as_ref())).priced(spec.price);
-        notes::after_replay(&setting, &replayed, &mut session);
-        notes::about_queues(&setting, &trial, &mut session);
+        let mut session = options.session;
+        let mut single =
+            SingleRun::open(RunRequest::new(spec, input), &|policy| self.customize(policy), &mut session)?;
+        notes::before_replay(&single, &mut session);
+        let (replayed, recorded) = single.replay(&mut |_| (), &mut session)?;
+        let trial = replayed
+            .trial(slowdown.rule(single.run.request.input.generate.as_ref()))
+            .priced(single.run.cluster.price);
+        notes::after_replay(&single, &replayed, &mut session);
+        notes::about_queues(&single, &trial, &mut session);
         trial.queue_notes.not_modeled().into_iter().for_each(|note| session.say(note));
         say_recorded(recorded.as_ref(), &mut session);
         Ok(Replay {
             metrics: metrics_of(&trial),
             notes: session.into_notes(),
             run: replayed.run,
-            workload: setting.workload,
-            names: setting.names,
+            workload: single.instance.workload,
+            names: single.names,
         })
     }
 }

@@ -8,8 +8,6 @@ use serde_json::Value;
 use switchyard_inputs::{Error as SetupError, Session};
 use switchyard_scheduler::{CustomScheduler, Policy};
 
-use crate::Error;
-
 /// The jobs, the cluster and the policy of a run. Nothing is read or checked until one of its methods runs it.
 #[derive(Clone, Default)]
 #[must_use]
@@ -65,11 +63,12 @@ impl Simulation {
         self
     }
 
-    /// The custom scheduler of a single run.
-    pub(crate) fn only_scheduler(&self) -> Result<Option<&Named>, Error> {
+    /// Adds the custom scheduler of a single run to its policy.
+    pub(crate) fn customize(&self, policy: Policy) -> Result<Policy, SetupError> {
         match &self.schedulers[..] {
-            [_, _, ..] => Err(Error::setting("only compare can run more than one scheduler")),
-            schedulers => Ok(schedulers.first()),
+            [] => Ok(policy),
+            [only] => only.add_to(policy),
+            _ => Err(SetupError::Usage("only compare can run more than one scheduler".to_owned())),
         }
     }
 }
@@ -90,9 +89,7 @@ pub(crate) struct Named {
 impl Named {
     pub(crate) fn add_to(&self, policy: Policy) -> Result<Policy, SetupError> {
         if policy.script().is_some() {
-            return Err(SetupError::Question(
-                "a run can have a script or a scheduler, but not both".to_owned(),
-            ));
+            return Err(SetupError::Usage("a run can have a script or a scheduler, but not both".to_owned()));
         }
         let policy = self.replace_in(policy);
         policy.check()?;

@@ -10,6 +10,7 @@ pub mod automation;
 pub mod captions;
 pub mod cards;
 pub mod charts;
+pub mod compare;
 pub mod diagram;
 pub mod embed;
 pub mod export;

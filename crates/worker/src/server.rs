@@ -1,14 +1,14 @@
 //! The worker's end: starts a service by its name, and passes requests to it.
 
 use switchyard_actions::baseline::Replayer;
-use switchyard_actions::compare::scoreboard::Scorer;
-use switchyard_actions::compare::{Checker, Runner};
 use switchyard_classroom::Gradebook;
+use switchyard_engine::compare::scoreboard::Scorer;
 use switchyard_engine::import::Reader;
 use switchyard_engine::run_source::RunSource;
 use switchyard_engine::what_if::parallel::Answerer;
 use switchyard_forecast::Forecaster;
 use switchyard_inputs::input_file::InputFile;
+use switchyard_view::compare::{Checker, Runner};
 
 use crate::{Failure, Post, Service, classroom, json, parse};
 

@@ -4,13 +4,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use switchyard_actions::baseline::{self, Replayer};
-use switchyard_actions::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
-use switchyard_actions::compare::{self, Checked, Checker, Runner, Subject};
+use switchyard_engine::compare::Subject;
+use switchyard_engine::compare::scoreboard::{CustomError, Entry, Scorer, Scores};
 use switchyard_engine::import::{self, Reader};
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_engine::what_if::parallel::{self, Answerer};
 use switchyard_forecast::{Forecaster, Question, Step};
 use switchyard_inputs::input_file::InputFile;
+use switchyard_view::compare;
+use switchyard_view::compare::{Checked, Checker, Runner};
 use web_time::Instant;
 
 use crate::{Failure, Module, Output, Post, Service};
@@ -64,8 +66,8 @@ impl Service for Runner {
         Ok(Runner::new(Subject::of(&source)))
     }
 
-    fn reply(&mut self, request: Self::Request, _: Post<'_>) -> Result<Self::Reply, Failure> {
-        Ok(self.handle(&request)?)
+    fn reply(&mut self, request: Self::Request, post: Post<'_>) -> Result<Self::Reply, Failure> {
+        Ok(self.handle(&request, &mut |replays| post(Output::Progress(replays as f32)))?)
     }
 }
 

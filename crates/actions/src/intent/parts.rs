@@ -143,6 +143,8 @@ pub enum Download {
     Starts(usize),
     Jobs,
     Fleet,
+    /// One of the other files that the command reads.
+    Input(usize),
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

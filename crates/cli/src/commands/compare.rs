@@ -1,14 +1,15 @@
 //! `switchyard compare`: policies side by side on the same workloads.
 
 mod what_if;
-mod what_if_report;
 
 use std::path::PathBuf;
 
+use switchyard_engine::RunRequest;
+use switchyard_engine::compare::{self, Compare, Keep};
 use switchyard_engine::comparison::Comparison;
-use switchyard_engine::experiment::compare;
-use switchyard_engine::experiment::compare::{Request, Task};
-use switchyard_engine::setting::MachineOptions;
+use switchyard_engine::executor::Task;
+use switchyard_engine::resolve::Files;
+use switchyard_inputs::Error;
 use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
 use switchyard_report::report;
 use switchyard_settings::PolicySpec;
@@ -66,25 +67,41 @@ pub(crate) struct CompareArgs {
     pub(crate) slowdown: SlowdownArgs,
 }
 
-pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
-    paths::check(&paths::read_by(&args.input, &args.settings), &[("--html", args.html.as_deref())])?;
-    let spec = args.settings.spec()?;
-    if let Some(question) = &args.what_if.what_if {
-        return what_if::run(args, &spec, question);
+impl CompareArgs {
+    const fn keep(&self) -> Keep {
+        Keep { curves: self.html.is_some(), metrics: self.metrics, breakdowns: false }
     }
-    let CompareArgs { input, replicates, slowdown, .. } = args;
-    let mut session = session::new();
-    let machine_options = MachineOptions::read(input, &spec, &mut session)?;
-    let variants = compare::variants(&args.policies, &spec, input, &machine_options, &session)?;
-    let request = Request { input, replicates, slowdown, curves: args.html.is_some(), metrics: args.metrics };
-    let mut execute = |count, task: Task<'_>| {
+
+    /// Runs a batch of replays on threads, with a progress bar.
+    fn execute<T: Send>(&self, count: usize, task: Task<'_, T>) -> Result<Vec<T>, Error> {
         let mut runs = Runs::new(count);
-        let trials = pool::map(pool::threads(replicates.jobs), count, task, || runs.tick())?;
+        let results = pool::map(pool::threads(self.replicates.jobs), count, task, || runs.tick());
         runs.clear();
-        Ok(trials)
+        results
+    }
+}
+
+pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
+    paths::check(
+        &[paths::read_by(&args.input, &args.settings), args.what_if.files()].concat(),
+        &[("--html", args.html.as_deref())],
+    )?;
+    let request = RunRequest {
+        policies: args.policies.clone(),
+        replicates: args.replicates.clone(),
+        slowdown: args.slowdown.clone(),
+        ..RunRequest::new(args.settings.spec()?, args.input.clone())
     };
-    let compare::Runs { design, trials, recorded, unused } =
-        compare::run(&request, machine_options, variants, &mut execute, &mut session)?;
+    if !args.what_if.what_if.is_empty() {
+        return what_if::run(args, request);
+    }
+    let mut session = session::new();
+    let mut files = Files::open(&request.input, &mut session)?;
+    let variants = compare::variants(&request, &files, &session)?;
+    compare::check_at_least_two(&variants)?;
+    let compare = Compare::new(request, variants, &mut files, &mut session)?;
+    let compare::Runs { design, trials, recorded, .. } =
+        compare.run(args.keep(), &mut |count, task| args.execute(count, task), &mut session)?;
     let nothing_ran = trials.iter().flatten().all(|trial| trial.summary.jobs == 0);
     if nothing_ran && !args.json {
         show::say("No job could run, so there is nothing to compare.");
@@ -96,7 +113,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
         crate::output::replace(path, page)?;
     }
     show::result(&if args.json {
-        show::json(&compare_json::object(&comparison, &unused))
+        show::json(&compare_json::object(&comparison, &compare.unused))
     } else {
         show::recorded::around(&compare_table::page(&comparison), recorded.as_ref())
     })?;

@@ -7,7 +7,8 @@ use std::path::Path;
 use std::sync::Arc;
 
 use clap::{Arg, ArgGroup};
-use switchyard_engine::setting::{Setting, prepare};
+use switchyard_engine::RunRequest;
+use switchyard_engine::resolve::SingleRun;
 use switchyard_inputs::options::InputArgs;
 use switchyard_model::{Job, JobId, SimTime};
 use switchyard_scheduler::{Snapshot, StepwiseReplay};
@@ -88,7 +89,7 @@ fn point(text: &str) -> Result<Point, String> {
 
 /// A job and the cluster's state at the requested time.
 pub(crate) struct Explanation<'a> {
-    pub(crate) setting: &'a Setting,
+    pub(crate) single: &'a SingleRun,
     pub(crate) job: &'a Job,
     pub(crate) snapshot: &'a Snapshot,
 }
@@ -103,42 +104,47 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
         show::result(&snapshot::page(args)?)?;
         return Ok(Exit::Ok);
     };
-    let mut setting = prepare(&args.input, &args.settings.spec()?, &Ok, &mut crate::session::new())?;
-    let whole_jobs = setting.policy.discipline.with_whole_jobs();
-    if whole_jobs != setting.policy.discipline {
-        setting.policy.discipline = whole_jobs;
+    let mut session = crate::session::new();
+    let mut single =
+        SingleRun::open(RunRequest::new(args.settings.spec()?, args.input.clone()), &Ok, &mut session)?;
+    if single.run.has_initial_state() {
+        return refuse!("explain can't start from a scenario's initial state; use `switchyard run`");
+    }
+    let whole_jobs = single.instance.policy.discipline.with_whole_jobs();
+    if whole_jobs != single.instance.policy.discipline {
+        single.instance.policy.discipline = whole_jobs;
         show::say(
             "As in the scene, a job's pods wait for each other here, so the results may differ from those of replay.",
         );
     }
-    if setting.pods.is_some() && setting.policy.discipline.is_kubernetes() {
+    if single.run.pods().is_some() && single.instance.policy.discipline.is_kubernetes() {
         show::say(
             "explain treats each gang as a job with whole CPUs and no pod affinity, so its results may differ from those of replay.",
         );
     }
     if args.input.calibrate {
         let (_, check) =
-            with_replay_bar(setting.workload.jobs.len(), |tell| setting.replay(&args.input, tell))?;
+            with_replay_bar(single.instance.workload.jobs.len(), |tell| single.replay(tell, &mut session))?;
         check.and_then(|check| check.calibration_note()).inspect(|note| show::say(note));
     }
-    let at = moment(point, &setting.workload)?;
-    let job = find(&setting, &args.job)?;
-    let Setting { fleet, workload, policy, .. } = &setting;
+    let at = moment(point, &single.instance.workload)?;
+    let job = find(&single, &args.job)?;
+    let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
     let snapshot = with_replay_bar(workload.jobs.len(), |tell| {
-        let options = setting.options(&args.input, tell);
-        match &setting.conditions {
+        let options = single.run.options(&single.instance, Some(tell));
+        match &single.conditions() {
             Some(conditions) => {
                 StepwiseReplay::under(Arc::clone(fleet), &workload.jobs, policy, options, conditions)?
                     .snapshot(at)
             }
             None => {
                 let mut replay = StepwiseReplay::new(Arc::clone(fleet), &workload.jobs, policy, options)?;
-                replay.set_queues(Arc::clone(&setting.queues), setting.seed)?;
+                replay.set_queues(Arc::clone(&single.run.cluster.conditions.queues), single.instance.seed)?;
                 replay.snapshot(at)
             }
         }
     })?;
-    let explanation = Explanation { setting: &setting, job, snapshot: &snapshot };
+    let explanation = Explanation { single: &single, job, snapshot: &snapshot };
     show::result(&if args.json {
         explanation_json::page(&explanation)
     } else {
@@ -166,11 +172,11 @@ fn moment(point: Point, workload: &Workload) -> Result<SimTime, Failure> {
     }
 }
 
-fn find<'a>(setting: &'a Setting, name: &str) -> Result<&'a Job, Failure> {
+fn find<'a>(single: &'a SingleRun, name: &str) -> Result<&'a Job, Failure> {
     let Some((id, task)) = job_number(name) else {
-        return find_by_name(setting, name);
+        return find_by_name(single, name);
     };
-    let jobs = &setting.workload.jobs;
+    let jobs = &single.instance.workload.jobs;
     let named = |job: &&Job| match task {
         None => job.spec.id == id,
         Some(index) => job.spec.terms.array.is_some_and(|own| own.array == id && own.index == index),
@@ -181,23 +187,23 @@ fn find<'a>(setting: &'a Setting, name: &str) -> Result<&'a Job, Failure> {
     let ids = || jobs.iter().map(|job| job.spec.id);
     let (first, last) = (ids().min().unwrap_or(id), ids().max().unwrap_or(id));
     let job = task.map_or_else(|| id.to_string(), |index| format!("{id}_{index}"));
-    Err(Failure::NoJob { job, workload: setting.workload.name.to_string(), first, last })
+    Err(Failure::NoJob { job, workload: single.instance.workload.name.to_string(), first, last })
 }
 
 /// The job of a dump that is called `name`, with or without its namespace. If that name was used several times, it is the newest.
-fn find_by_name<'a>(setting: &'a Setting, name: &str) -> Result<&'a Job, Failure> {
+fn find_by_name<'a>(single: &'a SingleRun, name: &str) -> Result<&'a Job, Failure> {
     let is_named = |full: &str| full == name || full.split_once('/').is_some_and(|(_, own)| own == name);
     let named: BTreeSet<JobId> =
-        setting.names.jobs().filter(|(_, full)| is_named(full)).map(|(id, _)| id).collect();
-    let full_names: BTreeSet<String> = named.iter().map(|id| setting.names.job(*id)).collect();
+        single.names.jobs().filter(|(_, full)| is_named(full)).map(|(id, _)| id).collect();
+    let full_names: BTreeSet<String> = named.iter().map(|id| single.names.job(*id)).collect();
     if full_names.len() > 1 {
         return refuse!(
             "several jobs are called {name}; choose one of {}",
             Vec::from_iter(full_names).join(", ")
         );
     }
-    match setting.workload.jobs.iter().rfind(|job| named.contains(&job.spec.id)) {
+    match single.instance.workload.jobs.iter().rfind(|job| named.contains(&job.spec.id)) {
         Some(job) => Ok(job),
-        None => refuse!("job {name} is not among the replayed jobs of {}", setting.workload.name),
+        None => refuse!("job {name} is not among the replayed jobs of {}", single.instance.workload.name),
     }
 }

@@ -2,11 +2,11 @@
 
 use std::path::PathBuf;
 
-use switchyard_engine::notes;
 use switchyard_engine::recorded::Check;
 use switchyard_engine::replay::{Replayed, has_teams};
-use switchyard_engine::setting::{Setting, prepare};
+use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::trial::Trial;
+use switchyard_engine::{RunRequest, notes};
 use switchyard_inputs::options::InputArgs;
 use switchyard_report::csv;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
@@ -21,7 +21,7 @@ use crate::{output, paths, session};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("policy", |arg| arg.required_unless_present("slurm_conf")))]
+#[command(mut_arg("policy", |arg| arg.required_unless_present_any(["slurm_conf", "scenario"])))]
 pub(crate) struct ReplayArgs {
     /// Print the results as JSON
     ///
@@ -68,19 +68,19 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let outputs = outputs.map(|(option, path)| (option, path.as_deref()));
     paths::check(&paths::read_by(&args.input, &args.settings), &outputs)?;
     let mut session = session::new();
-    let spec = args.settings.spec()?;
-    let mut setting = prepare(&args.input, &spec, &Ok, &mut session)?;
-    notes::before_replay(&setting, &mut session);
+    let mut single =
+        SingleRun::open(RunRequest::new(args.settings.spec()?, args.input.clone()), &Ok, &mut session)?;
+    notes::before_replay(&single, &mut session);
     let (replayed, recorded) =
-        with_replay_bar(setting.workload.jobs.len(), |tell| setting.replay(&args.input, tell))?;
-    let Setting { fleet, workload, policy, .. } = &setting;
+        with_replay_bar(single.instance.workload.jobs.len(), |tell| single.replay(tell, &mut session))?;
+    let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
     let run = &replayed.run;
-    notes::after_replay(&setting, &replayed, &mut session);
+    notes::after_replay(&single, &replayed, &mut session);
     if !run.spans.is_empty() {
         if let Some(path) = &args.starts {
-            output::write(path, |out| csv::starts(out, workload.origin, run, &setting.names))?;
+            output::write(path, |out| csv::starts(out, workload.origin, run, &single.names))?;
         }
-        pictures::write(args, &setting, &replayed)?;
+        pictures::write(args, &single, &replayed)?;
     } else if outputs.iter().any(|(_, path)| path.is_some()) {
         show::say("No job ran, so no files were written.");
     }
@@ -89,17 +89,17 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     } else {
         Exit::Ok
     };
-    let slowdown = args.metric_args.slowdown.rule(args.input.generate.as_ref());
+    let slowdown = args.metric_args.slowdown.rule(single.run.request.input.generate.as_ref());
     let options = MetricsOptions { slowdown, horizon: args.metric_args.horizon.horizon(), size: None };
     let metrics = args.metric_args.metrics.then(|| replayed.metrics(fleet, &workload.jobs, options));
     let teams = if has_teams([policy]) { replayed.teams(&workload.jobs) } else { Vec::new() };
-    let trial = Trial { teams, ..replayed.trial(slowdown) }.priced(spec.price);
-    notes::about_queues(&setting, &trial, &mut session);
+    let trial = Trial { teams, ..replayed.trial(slowdown) }.priced(single.run.cluster.price);
+    notes::about_queues(&single, &trial, &mut session);
     let results = ReplayResults { trial, replayed, metrics, recorded };
     let page = if args.json {
-        replay_json::page(args, &setting, &results)
+        replay_json::page(args, &single, &results)
     } else {
-        show::recorded::around(&replay_table::page(args, &setting, &results), results.recorded.as_ref())
+        show::recorded::around(&replay_table::page(args, &single, &results), results.recorded.as_ref())
     };
     show::result(&page)?;
     Ok(exit)

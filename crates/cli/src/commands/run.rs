@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use switchyard_actions::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_engine::fleet::described;
+use switchyard_engine::resolve::LiveRun;
 use switchyard_engine::scenario;
-use switchyard_engine::scenario::Prepared;
 use switchyard_engine::scenario_file::node_name_warning;
 use switchyard_model::SimTime;
 use switchyard_scheduler::ReplayError;
@@ -96,8 +96,8 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         // Harm may come late: with the last job.
         scenario.until = until;
     }
-    let Prepared { scenario, world: first, fitted, unused } =
-        scenario::prepare(scenario, path, &spec, None, &mut session::new())?;
+    let LiveRun { scenario, world: first, fitted, unused } =
+        LiveRun::of_scenario(scenario, path, &spec, &Ok, &mut session::new())?;
     let begin = |scenario: &Scenario| {
         let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());
         match args.from {

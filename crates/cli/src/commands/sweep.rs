@@ -4,17 +4,17 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use switchyard_engine::experiment::Experiment;
-use switchyard_engine::experiment::trial::Wanted;
-use switchyard_engine::replay::{caveat, reservations_caveat};
-use switchyard_engine::setting::MachineOptions;
-use switchyard_engine::unused;
+use switchyard_engine::compare::{Experiment, Wanted};
+use switchyard_engine::recorded::Calibration;
+use switchyard_engine::replay::{caveat, has_teams, reservations_caveat};
+use switchyard_engine::resolve::Files;
+use switchyard_engine::{ResolvedRun, RunRequest, unused};
 use switchyard_format::counted;
 use switchyard_inputs::Session;
 use switchyard_inputs::options::{InputArgs, ReplicateArgs, SlowdownArgs};
 use switchyard_inputs::site_files::weighs_qos;
 use switchyard_inputs::values::file_named;
-use switchyard_settings::table;
+use switchyard_settings::{Variant, table};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -121,36 +121,38 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
         submit::check(args)?;
     }
     let mut session = crate::session::new();
-    let Points { points, machines } = Points::of(args, &mut session)?;
+    let mut files = Files::open(&args.input, &mut session)?;
+    let Points { points, machines } = Points::of(args, &files, &mut session)?;
     let policies = || points.iter().map(|point| &point.variant.policy);
-    switchyard_engine::policy::check_config_is_used(&args.input, policies())?;
+    switchyard_engine::resolve::check_config_is_used(&args.input, policies())?;
     if let Some(note) = policies().find_map(caveat) {
         session.say(note);
     }
-    let mut experiments = experiments(args, machines, &mut session)?;
+    let experiments = experiments(args, machines, has_teams(policies()), &mut files, &mut session)?;
     for point in &points {
-        if let Some(note) = reservations_caveat(&point.variant.policy, &experiments[point.machines].site) {
+        if let Some(note) =
+            reservations_caveat(&point.variant.policy, &experiments[point.machines].run.cluster.site)
+        {
             session.say(note);
         }
     }
+    let mut calibration = Calibration::default();
     if let Some(first) = points.first().filter(|_| args.input.calibrate) {
-        let calibration = experiments[first.machines].calibrate(
+        calibration = experiments[first.machines].calibrate(
             &first.variant,
             &policies().collect::<Vec<_>>(),
             &mut session,
         )?;
-        experiments.iter_mut().for_each(|experiment| experiment.calibration = calibration.clone());
     }
     let runs: Vec<_> =
-        points.iter().map(|point| experiments[point.machines].run_of(&point.variant.policy)).collect();
-    let priorities = experiments.first().map(|first| first.machine_options.priorities).unwrap_or_default();
-    unused::report(&args.input, priorities, &runs, &mut session);
+        points.iter().map(|point| (&experiments[point.machines].run, &point.variant.policy)).collect();
+    unused::report(&runs, &mut session);
     if args.vary.iter().any(|axis| *axis.setting == table::HARDWARE)
-        && runs.iter().all(|run| run.spec.speedup.is_none())
+        && runs.iter().all(|(run, _)| run.request.spec.speedup.is_none())
     {
         show::say(SAME_RUNTIMES);
     }
-    let plan = Plan::new(&experiments, &args.vary, &points, args.metrics);
+    let plan = Plan::new(&experiments, &args.vary, &points, args.metrics, calibration);
     if let Some(submit) = args.spread.submit {
         show::result(&submit::page(args, submit, &plan))?;
         return Ok(Exit::Ok);
@@ -166,31 +168,27 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
 }
 
 /// One for each set of machines, all with the same workloads.
-fn experiments<'a>(
-    args: &'a SweepArgs,
-    machines: Vec<MachineOptions>,
+fn experiments(
+    args: &SweepArgs,
+    machines: Vec<(RunRequest, Variant)>,
+    uses_queues: bool,
+    files: &mut Files,
     session: &mut Session,
-) -> Result<Vec<Experiment<'a>>, Failure> {
-    let mut all: Vec<Experiment<'a>> = Vec::with_capacity(machines.len());
-    for machine_options in machines {
-        let next = match all.first() {
-            None => {
-                let SweepArgs { input, replicates, slowdown, .. } = args;
-                Experiment::prepare(machine_options, input, replicates, slowdown, session)?
-            }
-            Some(first) => first.on(machine_options, &args.replicates, session)?,
-        };
-        all.push(next);
+) -> Result<Vec<Experiment>, Failure> {
+    let mut all = Vec::with_capacity(machines.len());
+    for (request, variant) in machines {
+        let run = ResolvedRun::with_policy(request, variant, uses_queues, files, session)?;
+        all.push(Experiment::new(run, all.first(), session)?);
     }
     let follows = args.input.generate.filter(|recipe| recipe.generator.usual_procs().is_some());
-    let sizes: BTreeSet<u32> = all.iter().map(|experiment| experiment.fleet.capacity().cpus).collect();
+    let sizes: BTreeSet<u32> = all.iter().map(|experiment| experiment.run.fleet.capacity().cpus).collect();
     if let Some(recipe) = follows.filter(|_| sizes.len() > 1) {
         session.say(format!(
             "{} sizes its jobs for each cluster, so the jobs differ between runs. To use the same jobs everywhere, save them with `switchyard generate` and sweep that file.",
             recipe.generator
         ));
     }
-    if sizes.len() > 1 && all.iter().any(|experiment| experiment.machine_options.spec.mix.is_some()) {
+    if sizes.len() > 1 && all.iter().any(|experiment| experiment.run.request.spec.mix.is_some()) {
         session.say(
             "A mix is generated for each cluster, so the jobs differ between runs. To keep the same jobs, use `switchyard compare --what-if`."
                 .to_owned(),
@@ -204,12 +202,9 @@ fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
         let Some((point, experiment, replicate)) = plan.run(run) else {
             return Ok((String::new(), (None, None, Vec::new())));
         };
-        let wanted = Wanted {
-            metrics: args.metrics,
-            teams: experiment.machine_options.has_teams(),
-            ..Wanted::default()
-        };
-        let trial = experiment.run(&point.variant, replicate, wanted)?;
+        let wanted = Wanted { metrics: args.metrics, teams: experiment.run.has_teams, ..Wanted::default() };
+        let trial =
+            experiment.measure(&experiment.replay(&point.variant, replicate, &plan.calibration)?, wanted);
         let (row, given_up) =
             (plan.row(run, &trial), switchyard_engine::notes::given_up(trial.stopped).map(|why| (run, why)));
         let notes = &trial.queue_notes;

@@ -15,10 +15,10 @@ pub(crate) fn page(explanation: &Explanation<'_>) -> String {
     let mut rows: Rows = vec![
         ("job", spec.id.to_string()),
         ("at", explanation.time(explanation.snapshot.at)),
-        ("policy", explanation.setting.policy.name.to_string()),
+        ("policy", explanation.single.instance.policy.name.to_string()),
         ("asks for", asks_for(spec)),
     ];
-    let name = explanation.setting.names.job(spec.id);
+    let name = explanation.single.names.job(spec.id);
     if name != spec.id.to_string() {
         rows.insert(1, ("name", name));
     }
@@ -53,12 +53,12 @@ pub(crate) fn clock(workload: &Workload, own: SimTime) -> String {
 impl Explanation<'_> {
     /// By the trace's own clock, and as reasons say it.
     fn time(&self, at: SimTime) -> String {
-        let own = at + self.setting.workload.origin.since(SimTime::ZERO);
-        format!("{} ({at} after the first submission)", clock(&self.setting.workload, own))
+        let own = at + self.single.instance.workload.origin.since(SimTime::ZERO);
+        format!("{} ({at} after the first submission)", clock(&self.single.instance.workload, own))
     }
 
     pub(crate) fn seconds(&self, at: SimTime) -> String {
-        super::seconds(at + self.setting.workload.origin.since(SimTime::ZERO))
+        super::seconds(at + self.single.instance.workload.origin.since(SimTime::ZERO))
     }
 
     pub(crate) fn waiting(&self) -> Option<&Waiting> {
@@ -70,7 +70,7 @@ impl Explanation<'_> {
         rows.push(("started", self.time(running.start)));
         rows.push(("waited", running.start.since(self.job.spec.submit).to_string()));
         rows.push(("ends by", format!("{}, its time limit", self.time(running.expected_end))));
-        rows.push(("on", names(&self.setting.fleet, running.placement.nodes())));
+        rows.push(("on", names(&self.single.run.fleet, running.placement.nodes())));
     }
 
     fn ended(&self, span: &Span, rows: &mut Rows) {
@@ -78,7 +78,7 @@ impl Explanation<'_> {
         rows.push(("started", self.time(span.start)));
         rows.push(("waited", span.start.since(span.submit).to_string()));
         rows.push(("ended", self.time(span.end)));
-        rows.push(("on", names(&self.setting.fleet, span.placement.nodes())));
+        rows.push(("on", names(&self.single.run.fleet, span.placement.nodes())));
         if span.backfilled {
             rows.push((
                 "backfilled",
@@ -114,7 +114,7 @@ impl Explanation<'_> {
         if let Some(kept) = self.snapshot.plan.reservations.iter().find(|kept| kept.job == id) {
             rows.push(("reservation", self.time(kept.at)));
             if !kept.nodes.is_empty() {
-                rows.push(("  on", names(&self.setting.fleet, kept.nodes.iter().copied())));
+                rows.push(("  on", names(&self.single.run.fleet, kept.nodes.iter().copied())));
             }
             if !kept.waits_for.is_empty() {
                 rows.push(("  after", jobs(&kept.waits_for)));

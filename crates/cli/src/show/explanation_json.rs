@@ -99,16 +99,17 @@ pub(crate) fn page(explanation: &Explanation<'_>) -> String {
 }
 
 fn told<'a>(explanation: &Explanation<'a>) -> Told<'a> {
-    let Explanation { setting, job, snapshot } = *explanation;
-    let (spec, own) = (&job.spec, |at: SimTime| at.as_secs_f64() + setting.workload.origin.as_secs_f64());
+    let Explanation { single, job, snapshot } = *explanation;
+    let (spec, own) =
+        (&job.spec, |at: SimTime| at.as_secs_f64() + single.instance.workload.origin.as_secs_f64());
     let id = spec.id;
     let names = |nodes: &mut dyn Iterator<Item = NodeId>| {
-        nodes.filter_map(|node| setting.fleet.node(node)).map(|node| &*node.name).collect::<Vec<_>>()
+        nodes.filter_map(|node| single.run.fleet.node(node)).map(|node| &*node.name).collect::<Vec<_>>()
     };
     let mut told = Told {
         job: id.0,
         at_s: own(snapshot.at),
-        policy: &setting.policy.name,
+        policy: &single.instance.policy.name,
         submit_s: own(spec.submit),
         time_limit_s: spec.limit.as_secs_f64(),
         gpu_models: &spec.terms.gpu_models,

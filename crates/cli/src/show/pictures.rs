@@ -2,7 +2,7 @@
 
 use switchyard_engine::fleet::described;
 use switchyard_engine::replay::Replayed;
-use switchyard_engine::setting::Setting;
+use switchyard_engine::resolve::SingleRun;
 use switchyard_model::SimTime;
 use switchyard_report::chart::{Chart, gantt, sheet};
 use switchyard_scheduler::Run;
@@ -15,11 +15,11 @@ use crate::picture;
 const WIDTH: u32 = 1200;
 
 /// Writes those that are asked for.
-pub(crate) fn write(args: &ReplayArgs, setting: &Setting, replayed: &Replayed) -> Result<(), Failure> {
-    let Setting { workload, fleet, policy, .. } = setting;
+pub(crate) fn write(args: &ReplayArgs, single: &SingleRun, replayed: &Replayed) -> Result<(), Failure> {
+    let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
     if let Some(path) = &args.curves {
         let curves = replayed.curves(&workload.jobs);
-        picture::write(path, &sheet(&panels(setting, &curves, &replayed.run), &[], WIDTH))?;
+        picture::write(path, &sheet(&panels(single, &curves, &replayed.run), &[], WIDTH))?;
     }
     if let Some(path) = &args.gantt {
         let caption = format!("{} on {}, {}", workload.name, described(fleet), policy.name);
@@ -28,9 +28,9 @@ pub(crate) fn write(args: &ReplayArgs, setting: &Setting, replayed: &Replayed) -
     Ok(())
 }
 
-fn panels<'a>(setting: &Setting, curves: &'a Curves, run: &Run) -> Vec<Chart<'a>> {
+fn panels<'a>(single: &SingleRun, curves: &'a Curves, run: &Run) -> Vec<Chart<'a>> {
     let until = run.spans.iter().map(|span| span.end).max().unwrap_or(SimTime::ZERO);
-    let all = setting.fleet.capacity();
+    let all = single.run.fleet.capacity();
     let panel = |what: &str, series: &'a Series, whole: Option<f64>| Chart {
         title: what.to_owned(),
         curves: vec![series],
@@ -40,7 +40,7 @@ fn panels<'a>(setting: &Setting, curves: &'a Curves, run: &Run) -> Vec<Chart<'a>
     };
     let mut panels = vec![
         panel(
-            &format!("{}, {}: pending jobs", setting.workload.name, setting.policy.name),
+            &format!("{}, {}: pending jobs", single.instance.workload.name, single.instance.policy.name),
             &curves.pending,
             None,
         ),

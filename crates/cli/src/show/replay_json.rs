@@ -6,8 +6,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use switchyard_engine::metric::Meaning;
 use switchyard_engine::recorded::Check;
+use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::services;
-use switchyard_engine::setting::Setting;
 use switchyard_engine::trial::{MainMetrics, Trial};
 use switchyard_model::JobId;
 use switchyard_scheduler::{P95_RULE, Reason};
@@ -107,8 +107,8 @@ impl NeverStarted {
     }
 }
 
-pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &ReplayResults) -> String {
-    let Setting { workload, fleet, policy, .. } = setting;
+pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, computed: &ReplayResults) -> String {
+    let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
     let (all, options, metrics) =
         (fleet.capacity(), computed.trial.summary.options, computed.metrics.as_ref());
     let results = ReplayJson {
@@ -117,7 +117,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &ReplayResult
         order: policy.order.name(),
         discipline: policy.discipline.name(),
         placement: policy.placement.name(),
-        limits: setting.limits.to_string(),
+        limits: single.run.cluster.form.limits.to_string(),
         overrun: args.input.overrun.name(),
         nodes: fleet.nodes().len(),
         cpus: all.cpus,
@@ -132,7 +132,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &ReplayResult
         utilisation_rule: options.utilisation.definition(),
         usage: super::ledger::json(&computed.replayed.ledger, fleet, computed.trial.price),
         queues: super::teams::Json::of(&computed.trial),
-        goodput: setting.conditions.as_ref().zip(computed.replayed.goodput.as_ref()).map(
+        goodput: single.conditions().as_ref().zip(computed.replayed.goodput.as_ref()).map(
             |(conditions, goodput)| {
                 super::goodput::json(conditions, goodput, computed.replayed.stopped, computed.trial.price)
             },
@@ -140,7 +140,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &ReplayResult
         inference: computed.replayed.serving.as_ref().map(services::details),
         metrics_horizon: metrics.map(|metrics| metrics.options.horizon.definition()),
         metrics: metrics.map(|metrics| metrics::by_key(metrics, &computed.trial, &workload.jobs)),
-        unused_settings: &setting.unused,
+        unused_settings: &single.unused,
     };
     super::json(&results)
 }

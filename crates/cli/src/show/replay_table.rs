@@ -2,15 +2,15 @@
 
 use switchyard_engine::fleet::described;
 use switchyard_engine::metric::{Metric, MetricUnit, Place, ReleasedKey};
-use switchyard_engine::setting::Setting;
+use switchyard_engine::resolve::SingleRun;
 use switchyard_engine::teams::{Headings, TeamTable};
 use switchyard_model::{JobId, SimDuration};
 
 use super::{goodput, ledger, metrics, services, teams};
 use crate::commands::replay::{ReplayArgs, ReplayResults};
 
-pub(crate) fn page(args: &ReplayArgs, setting: &Setting, results: &ReplayResults) -> String {
-    let Setting { workload, fleet, policy, .. } = setting;
+pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResults) -> String {
+    let (fleet, workload, policy) = (&single.run.fleet, &single.instance.workload, &single.instance.policy);
     let (summary, price) = (&results.trial.summary, results.trial.price);
     let (slowdown, utilisation) = (summary.options.slowdown, summary.options.utilisation);
     let mut rows = vec![
@@ -20,7 +20,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, results: &ReplayResults
         ("  order", policy.order.name().to_owned()),
         ("  discipline", policy.discipline.name().to_owned()),
         ("  placement", policy.placement.name().to_owned()),
-        ("time limits", setting.limits.to_string()),
+        ("time limits", single.run.cluster.form.limits.to_string()),
         ("overrun", args.input.overrun.name().to_owned()),
         ("jobs", summary.jobs.to_string()),
         ("never started", never_started(results)),
@@ -55,7 +55,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, results: &ReplayResults
     if let Some(by_team) = TeamTable::of_policy(&[&results.trial.teams], Headings::Released, price) {
         table += &format!("\n\n{}", teams::table(&by_team));
     }
-    if let (Some(conditions), Some(measured)) = (&setting.conditions, &results.replayed.goodput) {
+    if let (Some(conditions), Some(measured)) = (&single.conditions(), &results.replayed.goodput) {
         table +=
             &format!("\n\n{}", goodput::page(conditions, measured, results.replayed.stopped, fleet, price));
     }

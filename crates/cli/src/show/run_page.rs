@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::Value;
 use switchyard_actions::baseline::BaselineView;
 use switchyard_engine::metric::{Meaning, Metric, ReleasedKey};
-use switchyard_engine::run_source::conditions_of;
+use switchyard_engine::resolve::conditions_of;
 use switchyard_format::counted;
 use switchyard_model::{Price, SimDuration};
 use switchyard_settings::Unused;

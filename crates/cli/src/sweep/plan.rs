@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_engine::experiment::Experiment;
+use switchyard_engine::compare::Experiment;
 use switchyard_engine::metric::{Metric, Place};
+use switchyard_engine::recorded::Calibration;
 use switchyard_engine::replicate::Replicate;
 use switchyard_engine::teams::TeamMetric;
 use switchyard_engine::trial::Trial;
@@ -63,7 +64,7 @@ static ONLY_IN_DIGEST: &[&Setting] =
 /// All runs: each point on each of the workloads, which change fastest.
 pub(crate) struct Plan<'a> {
     /// One for each set of machines.
-    experiments: &'a [Experiment<'a>],
+    experiments: &'a [Experiment],
     axes: &'a [Axis],
     points: &'a [Point],
     /// The same in all rows.
@@ -74,18 +75,21 @@ pub(crate) struct Plan<'a> {
     /// The teams that get columns, if any policy has queues.
     teams: Option<Vec<&'a str>>,
     pub(crate) digest: String,
+    /// The inferred outages and holds that every run gets.
+    pub(crate) calibration: Calibration,
 }
 
 impl<'a> Plan<'a> {
     pub(crate) fn new(
-        experiments: &'a [Experiment<'a>],
+        experiments: &'a [Experiment],
         axes: &'a [Axis],
         points: &'a [Point],
         metrics: bool,
+        calibration: Calibration,
     ) -> Plan<'a> {
         let first = experiments.first();
         let trace = first.and_then(|first| first.trace.as_deref()).map(digest::of_jobs);
-        let machines = |on: &Experiment<'_>| [on.fleet_digest(), digest::of(&on.site)];
+        let machines = |on: &Experiment| [on.fleet_digest(), digest::of(&on.run.cluster.site)];
         let metrics = first.filter(|_| metrics).map(Experiment::metric_keys);
         let mut plan = Plan {
             experiments,
@@ -94,29 +98,31 @@ impl<'a> Plan<'a> {
             input_digest: trace.unwrap_or_default(),
             machine_digests: experiments.iter().map(machines).collect(),
             metrics: metrics.unwrap_or_default(),
-            teams: first.filter(|first| first.machine_options.has_teams()).map(|_| teams(experiments)),
+            teams: first.filter(|first| first.run.has_teams).map(|_| teams(experiments)),
             digest: String::new(),
+            calibration,
         };
         let mut digest = RunDigest::default();
         digest.absorb(plan.header().as_bytes());
         for run in 0..plan.runs() {
             digest.absorb(table::line(&plan.identity(run)).as_bytes());
         }
-        for conditions in experiments.iter().filter_map(|experiment| experiment.conditions.as_ref()) {
-            let Conditions { hardware, profiles, reliability, seed, until, services, .. } = conditions;
+        for experiment in experiments.iter().filter(|experiment| experiment.run.has_conditions()) {
+            let Conditions { hardware, profiles, reliability, seed, until, services, .. } =
+                &experiment.run.cluster.conditions;
             digest.absorb(digest::of(&(hardware, profiles, reliability, seed, until)).as_bytes());
             services.iter().for_each(|service| digest.absorb(service.to_string().as_bytes()));
         }
         for experiment in experiments.iter().filter(|_| plan.teams.is_some()) {
-            digest.absorb(digest::of(&experiment.machine_options.queues).as_bytes());
+            digest.absorb(digest::of(&experiment.run.cluster.conditions.queues).as_bytes());
         }
-        for spec in experiments.iter().map(|experiment| &experiment.machine_options.spec) {
+        for spec in experiments.iter().map(|experiment| &experiment.run.request.spec) {
             for setting in ONLY_IN_DIGEST.iter().filter(|setting| spec.has(setting)) {
                 digest.absorb(format!("{setting}={}", spec.get(setting).unwrap_or_default()).as_bytes());
             }
         }
         // The input and the first run, which are in the digest already, determine the calibration.
-        if first.is_some_and(|first| !first.calibration.is_empty()) {
+        if !plan.calibration.is_empty() {
             digest.absorb(b"calibrated");
         }
         plan.digest = digest.to_string();
@@ -128,17 +134,17 @@ impl<'a> Plan<'a> {
     }
 
     fn has_conditions(&self) -> bool {
-        self.experiments.iter().any(|experiment| experiment.conditions.is_some())
+        self.experiments.iter().any(|experiment| experiment.run.has_conditions())
     }
 
     /// The metrics of services, if any run has a service.
     fn service_metrics(&self) -> Vec<Metric> {
-        let has_services = |experiment: &Experiment<'_>| experiment.machine_options.spec.services.is_some();
+        let has_services = |experiment: &Experiment| !experiment.run.cluster.conditions.services.is_empty();
         if self.experiments.iter().any(has_services) { Metric::shown_in(Place::Services) } else { Vec::new() }
     }
 
     fn has_price(&self) -> bool {
-        self.experiments.iter().any(|experiment| experiment.machine_options.spec.price.is_some())
+        self.experiments.iter().any(|experiment| experiment.run.cluster.price.is_some())
     }
 
     /// There are as many on all machines.
@@ -147,7 +153,7 @@ impl<'a> Plan<'a> {
     }
 
     /// What is run, on which machines and which workload.
-    pub(crate) fn run(&self, run: usize) -> Option<(&'a Point, &'a Experiment<'a>, &'a Replicate)> {
+    pub(crate) fn run(&self, run: usize) -> Option<(&'a Point, &'a Experiment, &'a Replicate)> {
         let per_point = self.replicates().len().max(1);
         let point = self.points.get(run / per_point)?;
         let experiment = self.experiments.get(point.machines)?;
@@ -245,13 +251,13 @@ impl<'a> Plan<'a> {
             self.input_digest.clone(),
             number(replicate.seed().map(|seed| seed.to_string())),
             number(replicate.part()),
-            experiment.input.selection.describe(),
+            experiment.run.request.input.selection.describe(),
             form.load.map_or_else(|| "1".to_owned(), |load| load.to_string()),
             form.shake.map(|shake| shake.to_string()).unwrap_or_default(),
             form.limits.to_string(),
-            experiment.input.overrun.name().to_owned(),
-            experiment.input.scale.to_string(),
-            machines(&experiment.fleet),
+            experiment.run.request.input.overrun.name().to_owned(),
+            experiment.run.request.input.scale.to_string(),
+            machines(&experiment.run.fleet),
             fleet_digest,
             site_digest,
             experiment.slowdown.definition(),
@@ -293,13 +299,14 @@ impl<'a> Plan<'a> {
 }
 
 /// The teams of all experiments, in the order in which they are declared.
-fn teams<'a>(experiments: &'a [Experiment<'a>]) -> Vec<&'a str> {
+fn teams(experiments: &[Experiment]) -> Vec<&str> {
     let mut seen = BTreeSet::new();
-    let names = experiments.iter().flat_map(|experiment| team_names(&experiment.machine_options.queues));
+    let names =
+        experiments.iter().flat_map(|experiment| team_names(&experiment.run.cluster.conditions.queues));
     names.filter(|name| seen.insert(*name)).collect()
 }
 
-fn workload_name(experiment: &Experiment<'_>, replicate: &Replicate) -> String {
+fn workload_name(experiment: &Experiment, replicate: &Replicate) -> String {
     match (replicate, &experiment.trace) {
         (Replicate::Seed(recipe), _) => recipe.to_string(),
         (Replicate::Mix(kind, _), _) => kind.to_string(),

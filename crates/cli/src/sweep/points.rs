@@ -1,15 +1,11 @@
 //! The combinations of a sweep: the policy of each one, and the cluster that it runs on.
 
-use std::sync::Arc;
-
-use switchyard_engine::policy;
-use switchyard_engine::replay::has_teams;
-use switchyard_engine::setting::MachineOptions;
+use switchyard_engine::RunRequest;
+use switchyard_engine::resolve::{Files, Inputs};
+use switchyard_inputs::Session;
 use switchyard_inputs::values::assign;
-use switchyard_inputs::{Session, conf};
-use switchyard_settings::job_changes::JobChanges;
 use switchyard_settings::{FrontEnd, Group, RunSpec, Setting, Variant, table};
-use switchyard_workload::{LimitModel, SlurmConf};
+use switchyard_workload::LimitModel;
 
 use crate::commands::sweep::SweepArgs;
 use crate::failure::{Failure, refuse};
@@ -31,33 +27,40 @@ pub(crate) struct Point {
 /// All combinations in order, and the distinct clusters that they run on.
 pub(crate) struct Points {
     pub(crate) points: Vec<Point>,
-    pub(crate) machines: Vec<MachineOptions>,
+    /// The request for each cluster, with the first policy that runs on it.
+    pub(crate) machines: Vec<(RunRequest, Variant)>,
 }
 
 impl Points {
     /// Checks every combination, and prints the notes about their parameters.
-    pub(crate) fn of(args: &SweepArgs, session: &mut Session) -> Result<Points, Failure> {
+    pub(crate) fn of(args: &SweepArgs, files: &Files, session: &mut Session) -> Result<Points, Failure> {
         let flags = args.settings.spec()?;
-        let conf = conf::read(&args.input.slurm, session)?.map(Arc::new);
-        check(args, &flags, conf.is_some())?;
+        check(args, &flags, files.conf().is_some() || files.scenario().is_some())?;
+        let request = RunRequest {
+            replicates: args.replicates.clone(),
+            slowdown: args.slowdown.clone(),
+            ..RunRequest::new(flags.clone(), args.input.clone())
+        }
+        .with_first_seed();
+        let mut nodes = 0;
         let mut known: Vec<Vec<&str>> = Vec::new();
         let mut all = Points { points: Vec::new(), machines: Vec::new() };
         for values in axis::combinations(&args.vary) {
             let axes = || args.vary.iter().zip(values.iter().copied());
             let varied =
                 assigned(RunSpec::default(), axes().filter(|(axis, _)| is_of_variant(axis.setting)))?;
-            let variant = variant(args, &flags, &varied, conf.as_deref())?;
+            let variant = variant(&request, &varied, files)?;
             variant.notes.iter().cloned().chain(varied.load_warning()).for_each(|note| session.say(note));
             let of_cluster: Vec<&str> =
                 axes().filter(|(axis, _)| !is_of_variant(axis.setting)).map(|(_, value)| value).collect();
             let machines = match known.iter().position(|other| *other == of_cluster) {
                 Some(index) => index,
                 None => {
-                    all.machines.push(MachineOptions::new(
-                        conf.clone(),
-                        assigned(flags.clone(), axes())?,
-                        session,
-                    )?);
+                    let own = RunRequest { spec: assigned(flags.clone(), axes())?, ..request.clone() };
+                    let classes =
+                        own.described_nodes(files, session)?.into_iter().flat_map(|fleet| fleet.classes);
+                    nodes += classes.map(|class| u64::from(class.count)).sum::<u64>();
+                    all.machines.push((own, variant.clone()));
                     known.push(of_cluster);
                     known.len() - 1
                 }
@@ -65,9 +68,7 @@ impl Points {
             let values = values.into_iter().map(str::to_owned).collect();
             all.points.push(Point { values, variant, machines });
         }
-        let uses_queues = has_teams(all.points.iter().map(|point| &point.variant.policy));
-        all.machines.iter_mut().for_each(|options| options.use_queues(uses_queues));
-        let nodes: u64 = all.machines.iter().map(MachineOptions::nodes).sum();
+
         if all.machines.len() > 1 && nodes > MAX_NODES {
             return refuse!(
                 "the clusters in this sweep have {nodes} nodes in total, and the limit is {MAX_NODES}; use fewer or smaller clusters"
@@ -93,7 +94,7 @@ fn assigned<'a>(
 }
 
 /// Refuses a sweep that is too large, or that sets something twice.
-fn check(args: &SweepArgs, flags: &RunSpec, has_conf: bool) -> Result<(), Failure> {
+fn check(args: &SweepArgs, flags: &RunSpec, has_policy_file: bool) -> Result<(), Failure> {
     let combinations = args.vary.iter().fold(1usize, |all, axis| all.saturating_mul(axis.values.len()));
     let repeats = args.replicates.repeats.unwrap_or(1) as usize;
     let runs =
@@ -121,7 +122,10 @@ fn check(args: &SweepArgs, flags: &RunSpec, has_conf: bool) -> Result<(), Failur
             return refuse!("{key} is set by both --vary and --{setting}; remove one of them");
         }
     }
-    if flags.policy.is_none() && !has_conf && args.vary.iter().all(|axis| *axis.setting != table::POLICY) {
+    if flags.policy.is_none()
+        && !has_policy_file
+        && args.vary.iter().all(|axis| *axis.setting != table::POLICY)
+    {
         return refuse!(
             "no policy specified; add --policy NAME, --vary policy=NAME,... or --slurm-conf FILE"
         );
@@ -129,24 +133,12 @@ fn check(args: &SweepArgs, flags: &RunSpec, has_conf: bool) -> Result<(), Failur
     Ok(())
 }
 
-fn variant(
-    args: &SweepArgs,
-    flags: &RunSpec,
-    varied: &RunSpec,
-    conf: Option<&SlurmConf>,
-) -> Result<Variant, Failure> {
-    let name = varied.policy.as_ref().or(flags.policy.as_ref());
+fn variant(request: &RunRequest, varied: &RunSpec, files: &Files) -> Result<Variant, Failure> {
+    let name = varied.policy.as_ref().or(request.spec.policy.as_ref());
     let mut modified =
         name.iter().flat_map(|name| &name.modifiers).filter_map(|(key, _)| Setting::named(key));
     if let Some(setting) = modified.find(|setting| varied.has(setting)) {
         return refuse!("the parameter {setting} is set more than once");
     }
-    let form = args.input.form(flags);
-    let form = JobChanges {
-        load: varied.load.or(form.load),
-        shake: varied.shake.or(form.shake),
-        limits: varied.limits.unwrap_or(form.limits),
-        ..form
-    };
-    Ok(policy::build(name, &[flags, varied], form, &args.input, conf, &crate::session::new())?)
+    Ok(request.variant(name, varied, files, &crate::session::new())?)
 }

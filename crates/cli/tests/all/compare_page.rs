@@ -9,17 +9,18 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
-use switchyard_actions::compare::{CompareState, Effect, Finished, Request, Runner, Stage, Subject};
 use switchyard_actions::intent::CompareIntent;
+use switchyard_engine::compare::Subject;
 use switchyard_engine::metric::{Metric, ReleasedKey};
 use switchyard_engine::run_source::{JobSource, RunSource};
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::FleetSpec;
 use switchyard_sim::{Scenario, WorkloadSource};
+use switchyard_view::compare::{CompareState, Effect, Finished, Request, Runner, Stage};
 use switchyard_workload::LimitModel::AsGiven;
 
 /// What a command line prints in this folder.
-fn shell(folder: &Path, line: &str) -> String {
+pub(crate) fn shell(folder: &Path, line: &str) -> String {
     let script = format!("switchyard() {{ \"$0\" \"$@\"; }}; {line}");
     let output = Command::new("sh")
         .args(["-c", &script, env!("CARGO_BIN_EXE_switchyard")])
@@ -31,14 +32,14 @@ fn shell(folder: &Path, line: &str) -> String {
 }
 
 /// The tab's results, and a folder with all files that it offers.
-struct Saved {
-    finished: Finished,
-    folder: PathBuf,
+pub(crate) struct Saved {
+    pub(crate) finished: Finished,
+    pub(crate) folder: PathBuf,
 }
 
 impl Saved {
     /// The last of the intents starts the runs.
-    fn of(test: &str, source: &RunSource, intents: &[CompareIntent]) -> Saved {
+    pub(crate) fn of(test: &str, source: &RunSource, intents: &[CompareIntent]) -> Saved {
         let mut state = CompareState::default();
         state.follow(source, None);
         let policy = if source.site.is_empty() { "slurm" } else { &source.scenario.policy };
@@ -46,9 +47,7 @@ impl Saved {
             intents.iter().filter_map(|intent| state.apply(intent, policy, AsGiven).unwrap()).collect();
         let Some(Effect::Start(source, plan)) = effects.pop() else { panic!() };
         let mut runner = Runner::new(Subject::of(&source));
-        for _ in 0..plan.runs() {
-            state.receive(Ok(runner.handle(&Request::Next(plan.clone())).unwrap()));
-        }
+        state.receive(Ok(runner.handle(&Request::Run(plan), &mut drop).unwrap()));
         let Some(Stage::Done(finished)) = state.view().stage else { panic!() };
         let folder = crate::common::scratch(test);
         drop(fs::remove_dir_all(&folder));
@@ -58,9 +57,9 @@ impl Saved {
         }
         for item in &finished.save.items {
             let Ok(Some(Effect::Fetch(download))) = state.apply(&item.intent, "", AsGiven) else { panic!() };
-            let Some(Effect::Save { name, text, .. }) =
-                state.receive(runner.handle(&Request::Save(download)))
-            else {
+            let Some(Effect::Save { name, text, .. }) = state.receive(
+                runner.handle(&Request::Save(download), &mut drop).map_err(|error| error.to_string()),
+            ) else {
                 panic!()
             };
             fs::write(folder.join(name), text).unwrap();
@@ -68,11 +67,11 @@ impl Saved {
         Saved { finished, folder }
     }
 
-    fn shell(&self, more: &str) -> String {
+    pub(crate) fn shell(&self, more: &str) -> String {
         shell(&self.folder, &format!("{} {more}", self.finished.command))
     }
 
-    fn read(&self, name: &str) -> String {
+    pub(crate) fn read(&self, name: &str) -> String {
         fs::read_to_string(self.folder.join(name)).unwrap()
     }
 
@@ -163,4 +162,14 @@ fn to_the_end_has_the_schedule_of_replay() {
     let saved = Saved::of("page-end", &dropped(None), &[CompareIntent::ToEnd]);
     saved.shell("--starts cli.csv");
     assert_eq!(saved.read("switchyard-starts-slurm.csv"), saved.read("cli.csv"));
+}
+
+#[test]
+fn a_scenario_with_hardware_and_failures_is_passed_as_a_file() {
+    let json = r#"{"version": 1, "name": "failing", "seed": 3, "hardware": "dgx-h100", "nodes": 10,
+        "reliability": {"failure_rate": 300}, "workload": {"generate": {"name": "yard", "jobs": 60, "seed": 2}}}"#;
+    let source = RunSource::new(Scenario::from_json(json).unwrap(), JobSource::Scenario);
+    let saved = Saved::of("page-scenario", &source, &[CompareIntent::Workloads(5), CompareIntent::Run]);
+    assert!(saved.finished.command.contains(" --scenario "), "{}", saved.finished.command);
+    saved.assert_same_report();
 }

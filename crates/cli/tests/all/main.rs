@@ -41,3 +41,4 @@ mod slurm;
 mod sweep;
 mod tables;
 mod usage;
+mod what_if;

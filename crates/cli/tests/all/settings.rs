@@ -1,5 +1,7 @@
 //! Runs every entry of the settings table through every front end, and requires the same result from each.
 
+mod compare;
+
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
@@ -133,7 +135,7 @@ fn check_what_if(folder: &Folder, setting: &Setting, replay: &Value) {
     let before = match setting.key {
         "team" => return check_team_what_if(folder, setting),
         // A mix is generated for the baseline's nodes, so only a what-if that keeps them has the jobs of the replay.
-        "nodes" | "cpus" | "gpus" | "hardware" => with_example(setting),
+        "nodes" | "cpus" | "gpus" | "hardware" | "fleet" | "site" | "queues" => with_example(setting),
         _ => baseline(setting),
     };
     let line =

@@ -167,7 +167,7 @@ impl Reader {
             (JobSource::Snapshot(files), _) => return Prepared::of_snapshot(files, source.clock),
             _ => return Err(Error::Scenario("this run has no files".to_owned())),
         };
-        Prepared::of_trace(source, source.for_queues(trace.clone(), report)).map_err(Error::Scenario)
+        Prepared::of_trace(source, source.for_queues(trace.clone(), report))
     }
 
     fn read(&mut self, file: &InputFile, out: Out<'_>) -> Result<(&Workload, &Report), Error> {

@@ -119,6 +119,13 @@ impl History {
         &self.inferred
     }
 
+    /// The same without some of its outages, which are counted from 0.
+    pub fn calibration_without(&self, excluded: &[u32]) -> Calibration {
+        let (mut calibration, mut indexes) = (self.inferred.clone(), 0..);
+        calibration.stops.retain(|_| indexes.next().is_some_and(|index| !excluded.contains(&index)));
+        calibration
+    }
+
     /// Compares uncalibrated replays with the record. Of several policies, the one that comes closest is judged.
     pub fn check(&self, replays: &[Waits]) -> Check {
         self.closest(replays, None)
@@ -152,7 +159,7 @@ impl History {
     }
 
     /// The check of the calibrated `replays` if they fit better, or else the `plain` one with a note that they didn't.
-    pub fn better(&self, plain: &Check, calibration: &Calibration, replays: &[Waits]) -> Check {
+    fn better(&self, plain: &Check, calibration: &Calibration, replays: &[Waits]) -> Check {
         let check = self.closest(replays, Some((calibration, plain.overall.replayed_s.unwrap_or(0.0))));
         if check.distance() < plain.distance() && check.not_started <= plain.not_started {
             return check;

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use switchyard_inputs::Error;
 use switchyard_model::{Fleet, Job, JobOption, Parallelism, Reliability, Repair, Shape, SimDuration};
 use switchyard_scheduler::{PlacementRule, Policy};
 use switchyard_workload::Workload;
 
 use super::Study;
-use super::cluster::Cluster;
 use super::question::Question;
+use crate::cluster::Cluster;
 
 /// Whether the workload is a single job that can't run while any node is down.
 ///
@@ -24,7 +25,7 @@ pub fn needs_every_node(fleet: &Fleet, workload: &Workload) -> bool {
 
 impl Study {
     /// The study that answers a question, and a note for each assumption that it adds.
-    pub(super) fn assuming(&self, question: &Question) -> Result<(Study, Vec<String>), String> {
+    pub(super) fn assuming(&self, question: &Question) -> Result<(Study, Vec<String>), Error> {
         let (mut cluster, mut notes) = (self.cluster.baseline_for(question), Vec::new());
         if cluster.conditions.reliability != self.cluster.conditions.reliability {
             let rate = Reliability::RSC1_RATE;

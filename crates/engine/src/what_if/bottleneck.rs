@@ -3,14 +3,15 @@
 use std::sync::Arc;
 
 use switchyard_format::{count, grouped};
+use switchyard_inputs::Error;
 use switchyard_model::{Limits, Quotas};
 
 use super::answer::mean;
-use super::cluster::Cluster;
 use super::measure::{Measures, applicable, mean_of};
 use super::question::Change;
 use super::words::rounded;
 use super::{Executor, Study};
+use crate::cluster::Cluster;
 use crate::metric::Metric;
 
 /// A shorter mean wait leaves nothing to gain.
@@ -50,7 +51,7 @@ impl Study {
         changed: &Cluster,
         [before, after]: [&[Measures]; 2],
         executor: Executor<'_>,
-    ) -> Result<Option<String>, String> {
+    ) -> Result<Option<String>, Error> {
         if after.iter().any(Measures::is_stopped) {
             return Ok(None);
         }
@@ -93,7 +94,7 @@ impl Study {
         cluster: &Cluster,
         runs: &[Measures],
         executor: Executor<'_>,
-    ) -> Result<Option<String>, String> {
+    ) -> Result<Option<String>, Error> {
         let metric = applicable(Metric::MeanWait, runs);
         let wait = mean_of(metric, runs);
         if wait < NO_WAIT_SECS {

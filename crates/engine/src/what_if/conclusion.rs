@@ -6,13 +6,13 @@ use switchyard_settings::Group;
 use super::answer::{Answer, cost_metric, mean};
 use super::bar::Bar;
 use super::caveats::stopped;
-use super::cluster::Cluster;
 use super::labels::{label, opening};
 use super::measure::{Measures, mean_of};
 use super::question::Change;
 use super::teams::{self, TeamChange};
 use super::words::amount;
 use super::{Study, failures, services};
+use crate::cluster::Cluster;
 use crate::comparison::ENOUGH;
 use crate::metric::{Metric, Place};
 use crate::replay::{caveat, reservations_caveat};
@@ -115,7 +115,8 @@ pub(super) fn of_change(study: &Study, change: &Change, changed: &Cluster, runs:
 
     let mut labels = sides.map(|cluster| label(cluster, change));
     match change {
-        Change::Setting(_) => labels[1] = change.to_string(),
+        Change::Setting(_) | Change::File(..) => labels[1] = change.to_string(),
+        Change::Several(all) => labels[1] = format!("{} changes", all.len()),
         Change::Policy(policy) => labels[1] = policy.to_string(),
         _ => {}
     }
@@ -220,8 +221,7 @@ fn notes_on_models(change: &Change, sides: [&Cluster; 2], runs: [&[Measures]; 2]
                 .to_owned(),
         );
     }
-    match change {
-        Change::Hardware(_) if sides[0].has_measured_speedup(sides[1]) => {
+    match change.parts().iter().find(|part| matches!(part, Change::Hardware(_))).unwrap_or(change) { Change::Hardware(_) if sides[0].has_measured_speedup(sides[1]) => {
             notes.push("GPU jobs run at the speedup that you measured.".to_owned());
         }
         Change::Hardware(hardware) => notes.push(format!(

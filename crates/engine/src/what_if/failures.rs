@@ -7,9 +7,9 @@ use super::Study;
 use super::answer::{cost_metric, mean};
 use super::bar::Bar;
 use super::caveats::stopped;
-use super::cluster::Cluster;
 use super::measure::{Measures, mean_of, price_of};
 use super::words::{amount, rounded};
+use crate::cluster::Cluster;
 use crate::metric::Metric;
 
 /// The parts of the training time.

@@ -4,15 +4,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_fabric::Hardware;
+use switchyard_inputs::Error;
 use switchyard_model::Profile;
 use switchyard_settings::job_changes::{scaled, stretch};
 use switchyard_workload::Workload;
 
-use super::cluster::Cluster;
+use crate::cluster::Cluster;
 
 /// Moves jobs to other hardware. Each keeps its GPUs and its work, so its runtime and limit follow its step time,
 /// unless the user has measured the speedup.
-pub(super) fn port(workload: &mut Workload, from: &Cluster, to: &Cluster) -> Result<(), String> {
+pub(super) fn port(workload: &mut Workload, from: &Cluster, to: &Cluster) -> Result<(), Error> {
     let hardware = from.conditions.hardware.as_ref().zip(to.conditions.hardware.as_ref());
     let Some((old, new)) = hardware.filter(|(old, new)| old != new) else { return Ok(()) };
     let (old_pool, new_pool) = (from.pool()?, to.pool()?);

@@ -3,9 +3,9 @@
 use switchyard_format::{count, counted};
 use switchyard_workload::LoadScale;
 
-use super::cluster::Cluster;
 use super::question::Change;
 use super::words::amount;
+use crate::cluster::Cluster;
 
 /// What a cluster is called next to its bars.
 pub(super) fn label(cluster: &Cluster, change: &Change) -> String {
@@ -19,7 +19,7 @@ pub(super) fn label(cluster: &Cluster, change: &Change) -> String {
             .map(|hardware| hardware.title.to_string())
             .unwrap_or_default(),
         Change::Policy(policy) if !policy.modifiers.is_empty() => cluster.policy.name.to_string(),
-        Change::Setting(_) => "Baseline".to_owned(),
+        Change::Setting(_) | Change::File(..) | Change::Several(_) => "Baseline".to_owned(),
         Change::Policy(_) => cluster.policy.name.split('+').next().unwrap_or_default().to_owned(),
         Change::Backfill(_) => {
             if cluster.policy.has_backfill() { "Backfill" } else { "No backfill" }.to_owned()
@@ -75,6 +75,8 @@ pub(super) fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) ->
         }
         Change::Hardware(hardware) => format!("On {}", hardware.title),
         Change::Policy(policy) => format!("With {policy}"),
+        Change::File(_, path) => format!("With {path}"),
+        Change::Several(_) => format!("With {change}"),
         Change::Setting(spec) => match spec.load {
             Some(LoadScale::Times(factor)) => {
                 let way = if factor < 1.0 { "less" } else { "more" };

@@ -4,8 +4,8 @@ use switchyard_model::{Job, Oracle, Resources};
 use switchyard_settings::pool::Pool;
 use switchyard_workload::Workload;
 
-use super::cluster::Cluster;
 use super::{Jobs, Study};
+use crate::cluster::Cluster;
 
 /// How much of a resource the jobs would keep busy on average. `None` if they arrive as one batch rather than over time.
 fn demand(jobs: &[Job], amount: &dyn Fn(Resources) -> u32) -> Option<f64> {

@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_inputs::Error;
 use switchyard_model::{Job, JobId, Oracle, Outcome, Price, Reliability, SimDuration, SimTime};
 use switchyard_scheduler::metrics::Resource;
 use switchyard_scheduler::{ReplayOptions, Run, SlowdownRule, Stopped};
 use switchyard_settings::mix::TRAINING_JOB;
 use switchyard_workload::Workload;
 
-use super::cluster::Cluster;
+use crate::cluster::Cluster;
 use crate::metric::{Metric, ReleasedKey};
 use crate::recorded::Waits;
 use crate::replay::replay_under;
@@ -123,7 +124,7 @@ impl Measures {
         seed: u64,
         until: Option<SimTime>,
         wanted: Wanted,
-    ) -> Result<Measures, String> {
+    ) -> Result<Measures, Error> {
         let mut conditions = cluster.conditions.clone();
         (conditions.seed, conditions.until) = (seed, until.or(conditions.until));
         let options = ReplayOptions {
@@ -132,8 +133,7 @@ impl Measures {
             ..ReplayOptions::default()
         };
         let replayed =
-            replay_under(&Arc::new(cluster.build()?), workload, None, &cluster.policy, options, &conditions)
-                .map_err(|error| error.to_string())?;
+            replay_under(&Arc::new(cluster.build()?), workload, None, &cluster.policy, options, &conditions)?;
         let (run, trial) = (&replayed.run, replayed.trial(SlowdownRule::CLASSICAL));
         // Jobs that were waiting when a replay stopped might still have started.
         let never_started = if replayed.stopped.is_some() { &[][..] } else { &run.never_started };

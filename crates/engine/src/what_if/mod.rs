@@ -1,13 +1,13 @@
-//! What-if questions: the same jobs and failures, replayed with one thing changed.
+//! What-if questions: the same jobs and failures, replayed with something changed.
 //!
-//! The page's New cluster form and `switchyard compare --what-if` both build a [`Study`] and call [`Study::answer`].
+//! Every front end gets a [`Study`] from a resolved run, and calls [`Study::answer`].
 
 mod answer;
 mod assumptions;
 mod bar;
 mod bottleneck;
 mod caveats;
-mod cluster;
+mod change;
 mod conclusion;
 mod failures;
 mod jobs;
@@ -18,7 +18,7 @@ mod measure;
 pub mod parallel;
 mod question;
 mod recorded;
-mod resize;
+mod request;
 mod search;
 mod services;
 mod teams;
@@ -31,11 +31,12 @@ use std::sync::Arc;
 pub use answer::{Answer, Curve, Point};
 pub use assumptions::needs_every_node;
 pub use bar::Bar;
-pub use cluster::Cluster;
 pub use measure::Measures;
 use measure::Wanted;
 pub use question::{Change, Question};
 pub use recorded::Recorded;
+pub use request::WhatIf;
+use switchyard_inputs::Error;
 use switchyard_inputs::site_files::{dated, give_rights, shift_downtime};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_settings::job_changes::JobChanges;
@@ -43,6 +44,7 @@ use switchyard_settings::mix::Mix;
 use switchyard_workload::{Shake, Workload};
 pub use teams::TeamChange;
 
+pub use crate::cluster::Cluster;
 pub use crate::metric::Metric;
 use crate::replay::has_teams;
 
@@ -73,11 +75,7 @@ pub struct Study {
     pub recorded: Option<Arc<Recorded>>,
 }
 
-/// One replay, by its index in a batch.
-pub type Task<'a> = &'a (dyn Fn(usize) -> Result<Measures, String> + Sync);
-
-/// Runs a batch of this many replays, in any order or in parallel, and returns their results in order.
-pub type Executor<'a> = &'a mut dyn FnMut(usize, Task<'_>) -> Result<Vec<Measures>, String>;
+pub type Executor<'a> = crate::executor::Executor<'a, Measures>;
 
 impl Study {
     /// A study of jobs without recorded waits.
@@ -104,7 +102,7 @@ impl Study {
 
     /// # Errors
     /// When the change is impossible on this cluster, or a replay fails.
-    pub fn answer(&self, question: &Question, executor: Executor<'_>) -> Result<Answer, String> {
+    pub fn answer(&self, question: &Question, executor: Executor<'_>) -> Result<Answer, Error> {
         self.conclude(question, true, executor)
     }
 
@@ -121,12 +119,7 @@ impl Study {
             .ok()
     }
 
-    fn conclude(
-        &self,
-        question: &Question,
-        is_final: bool,
-        executor: Executor<'_>,
-    ) -> Result<Answer, String> {
+    fn conclude(&self, question: &Question, is_final: bool, executor: Executor<'_>) -> Result<Answer, Error> {
         let (mut study, assumptions) = self.assuming(question)?;
         let check = study.calibrate(question, executor)?;
         let mut answer = match question {
@@ -147,7 +140,7 @@ impl Study {
         change: &Change,
         is_final: bool,
         executor: Executor<'_>,
-    ) -> Result<Answer, String> {
+    ) -> Result<Answer, Error> {
         let changed = self.cluster.changed(change)?;
         let both = self.measure_all(&[&self.cluster, &changed], executor)?;
         let runs = [&both[0][..], &both[1]];
@@ -178,12 +171,17 @@ impl Study {
     }
 
     /// The jobs of one run, with the changes that `side` asks for, as they are on the baseline's nodes.
-    fn workload(&self, side: &Cluster, run: usize) -> Result<Workload, String> {
+    fn workload(&self, side: &Cluster, run: usize) -> Result<Workload, Error> {
         let seed = self.seeds[run];
         let mut form = side.form.clone();
-        let workload = match &self.jobs {
-            Jobs::Mix(mix) => mix.take_load(&mut form)?.generate(&self.cluster.pool()?, seed)?,
-            Jobs::PerSeed(all) => Workload::clone(all.get(run).ok_or("a seed has no workload")?),
+        let workload = match side.own_jobs.as_ref().unwrap_or(&self.jobs) {
+            Jobs::Mix(mix) => {
+                let pool = self.cluster.pool()?;
+                mix.take_load(&mut form).and_then(|mix| mix.generate(&pool, seed)).map_err(Error::Usage)?
+            }
+            Jobs::PerSeed(all) => Workload::clone(
+                all.get(run).ok_or_else(|| Error::Usage("a seed has no workload".to_owned()))?,
+            ),
             Jobs::Trace(trace) => {
                 let mut trace = Workload::clone(trace);
                 if run > 0 {
@@ -196,14 +194,14 @@ impl Study {
             return Ok(workload);
         }
         let changed = form.apply(workload, &self.cluster.build()?, &self.cluster.site);
-        changed.map(|(workload, _)| workload).map_err(|error| error.to_string())
+        changed.map(|(workload, _)| workload).map_err(Error::from)
     }
 
     /// The cluster and the jobs of one run on `side`, which is the baseline or a changed copy of it.
     ///
     /// # Errors
     /// When the jobs can't be generated or changed.
-    pub fn inputs(&self, side: &Cluster, run: usize) -> Result<(Cluster, Workload), String> {
+    pub fn inputs(&self, side: &Cluster, run: usize) -> Result<(Cluster, Workload), Error> {
         let mut workload = self.workload(side, run)?;
         jobs::port(&mut workload, &self.cluster, side)?;
         let mut cluster = side.clone();
@@ -227,12 +225,12 @@ impl Study {
     }
 
     /// Replays the baseline's jobs and failures on `cluster`, once for each seed.
-    fn measure(&self, cluster: &Cluster, executor: Executor<'_>) -> Result<Vec<Measures>, String> {
+    fn measure(&self, cluster: &Cluster, executor: Executor<'_>) -> Result<Vec<Measures>, Error> {
         self.measure_teams(cluster, has_teams([&cluster.policy]), executor)
     }
 
     /// The same for several clusters, in one batch that goes seed by seed. Its beginning is then enough for a first answer.
-    fn measure_all(&self, sides: &[&Cluster], executor: Executor<'_>) -> Result<Vec<Vec<Measures>>, String> {
+    fn measure_all(&self, sides: &[&Cluster], executor: Executor<'_>) -> Result<Vec<Vec<Measures>>, Error> {
         let wanted = Wanted { teams: has_teams(sides.iter().map(|side| &side.policy)), waits: false };
         let replay = |index: usize| self.replay(sides[index % sides.len()], index / sides.len(), wanted);
         let mut by_side = vec![Vec::new(); sides.len()];
@@ -248,11 +246,11 @@ impl Study {
         side: &Cluster,
         by_team: bool,
         executor: Executor<'_>,
-    ) -> Result<Vec<Measures>, String> {
+    ) -> Result<Vec<Measures>, Error> {
         executor(self.seeds.len(), &|run| self.replay(side, run, Wanted { teams: by_team, waits: false }))
     }
 
-    fn replay(&self, side: &Cluster, run: usize, wanted: Wanted) -> Result<Measures, String> {
+    fn replay(&self, side: &Cluster, run: usize, wanted: Wanted) -> Result<Measures, Error> {
         let (cluster, workload) = self.inputs(side, run)?;
         let until = self.training_time().and(cluster.conditions.until);
         let measures = Measures::of(&cluster, &workload, self.seeds[run], until, wanted)?;

@@ -5,11 +5,16 @@ use std::str::FromStr;
 
 use switchyard_fabric::Hardware;
 use switchyard_model::SimDuration;
-use switchyard_settings::{FrontEnd, MOST_NODES, PolicySpec, RunSpec, Setting, duration, table, values};
+use switchyard_settings::{
+    FrontEnd, MOST_NODES, PolicySpec, RunSpec, Setting, Source, duration, table, values,
+};
 
+const SLURM_CONF: &str = "slurm-conf";
+/// Separates several changes in one question.
+const AND: &str = " and ";
 const MAX_EARLY: SimDuration = SimDuration::from_secs(7 * 86_400);
 
-/// The one thing that differs from the baseline.
+/// What differs from the baseline.
 ///
 /// The settings that have a variant of their own get an answer that is worded for them. Any other is a [`Change::Setting`].
 #[derive(Clone, Debug, PartialEq)]
@@ -37,6 +42,10 @@ pub enum Change {
     Early(SimDuration),
     /// A spec that has exactly one setting.
     Setting(Box<RunSpec>),
+    /// Another input file: its flag without the dashes, and its path.
+    File(&'static str, String),
+    /// Two or more changes, in the order in which they apply.
+    Several(Vec<Change>),
 }
 
 impl Change {
@@ -61,12 +70,31 @@ impl Change {
         }
     }
 
+    /// The single changes that it consists of.
+    pub fn parts(&self) -> &[Change] {
+        if let Change::Several(all) = self { all } else { std::slice::from_ref(self) }
+    }
+
+    /// Files come first, and then the settings in the order of their table, so the order of typing doesn't matter.
+    fn rank(&self) -> Option<usize> {
+        let spec = if let Change::MoreNodes(_) = self { Change::Nodes(1).spec() } else { self.spec() };
+        let place = Setting::all().position(|setting| spec.has(setting));
+        (!matches!(self, Change::File(..))).then_some(place.unwrap_or(usize::MAX))
+    }
+
     /// The setting that it changes, with its new value. Empty for the changes that depend on the cluster.
     pub fn spec(&self) -> RunSpec {
         let mut spec = RunSpec::default();
         match self.clone() {
             Change::Nodes(nodes) => spec.nodes = Some(nodes),
-            Change::MoreNodes(_) | Change::FixedSplit | Change::Early(_) => {}
+            Change::MoreNodes(_) | Change::FixedSplit | Change::Early(_) | Change::File(..) => {}
+            Change::Several(all) => {
+                for own in all.iter().map(Change::spec) {
+                    // The values were checked when they were parsed.
+                    own.given()
+                        .for_each(|setting| drop(spec.set(setting, &own.get(setting).unwrap_or_default())));
+                }
+            }
             Change::Hardware(hardware) => spec.hardware = Some(Some(hardware)),
             Change::Policy(policy) => spec.policy = Some(policy),
             Change::Backfill(on) => spec.backfill = Some(on),
@@ -86,6 +114,10 @@ impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Change::MoreNodes(more) => return write!(f, "nodes={more:+}"),
+            Change::File(key, path) => return write!(f, "{key}={path}"),
+            Change::Several(all) => {
+                return f.write_str(&all.iter().map(ToString::to_string).collect::<Vec<_>>().join(AND));
+            }
             Change::FixedSplit => return f.write_str("split=fixed"),
             Change::Early(early) => return write!(f, "early={}", duration::print(*early)),
             _ => {}
@@ -109,6 +141,47 @@ pub enum Question {
 }
 
 impl Question {
+    /// Splits `nodes=+8 and checkpoint=1h` into its changes. An "and" inside a value doesn't count.
+    pub fn each(text: &str) -> Vec<&str> {
+        let starts_change = |rest: &str| {
+            let (key, value) = Question::split(rest);
+            !value.is_empty()
+                && key.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_".contains(letter))
+        };
+        let (mut parts, mut start) = (Vec::new(), 0);
+        for (end, _) in text.match_indices(AND).filter(|(end, _)| starts_change(&text[end + AND.len()..])) {
+            parts.push(&text[start..end]);
+            start = end + AND.len();
+        }
+        parts.push(&text[start..]);
+        parts
+    }
+
+    /// One question that makes all of these changes at once.
+    ///
+    /// # Errors
+    /// When there are none, one of several is a search, or two change the same thing.
+    pub fn all_of(questions: Vec<Question>) -> Result<Question, String> {
+        if questions.len() < 2 {
+            return questions.into_iter().next().map_or_else(|| "".parse(), Ok);
+        }
+        let key = |change: &Change| change.to_string().rsplit_once('=').map(|(key, _)| key.to_owned());
+        let is_list = |change: &Change| change.spec().given().all(|setting| setting.separator.is_some());
+        let mut all: Vec<Change> = Vec::new();
+        for question in questions {
+            let Question::Change(change) = question else {
+                return Err(format!("{question} is a search, so it can't be combined with other changes"));
+            };
+            if let Some(other) = all.iter().find(|other| {
+                key(other) == key(&change) || other.rank() == change.rank() && !is_list(&change)
+            }) {
+                return Err(format!("{other} and {change} change the same thing; remove one of them"));
+            }
+            all.insert(all.partition_point(|other| other.rank() <= change.rank()), change);
+        }
+        Ok(Question::Change(Change::Several(all)))
+    }
+
     /// Splits a question into its key and its value. Links use a colon instead of the equals sign.
     pub fn split(text: &str) -> (&str, &str) {
         let (key, value) = text.split_once(['=', ':']).unwrap_or((text, ""));
@@ -130,6 +203,9 @@ impl FromStr for Question {
 
     /// Parses a search, a relative number of nodes, or `KEY=VALUE` for any setting.
     fn from_str(text: &str) -> Result<Self, String> {
+        if let several @ [_, _, ..] = &Question::each(text)[..] {
+            return Question::all_of(several.iter().map(|part| part.parse()).collect::<Result<_, _>>()?);
+        }
         let (key, value) = Question::split(text);
         let more_nodes = |count: &str, sign: i32| {
             let count = values::whole(count, 1, MOST_NODES)?;
@@ -139,6 +215,7 @@ impl FromStr for Question {
             ("", _) => Err("expected KEY=VALUE, such as nodes=+8 or checkpoint=1h".to_owned()),
             ("nodes", Some(("+", count))) => more_nodes(count, 1),
             ("nodes", Some(("-", count))) => more_nodes(count, -1),
+            (SLURM_CONF, _) => Ok(Question::Change(Change::File(SLURM_CONF, values::path(value)?))),
             ("more-nodes", _) => more_nodes(value, 1),
             ("checkpoint", _) if value.eq_ignore_ascii_case("best") => Ok(Question::BestCheckpoint),
             ("split", _) if value.eq_ignore_ascii_case("fixed") => Ok(Question::Change(Change::FixedSplit)),
@@ -154,8 +231,11 @@ impl FromStr for Question {
             }
             _ => {
                 let mut spec = RunSpec::default();
-                spec.assign(FrontEnd::WhatIf, key, value)?;
-                Ok(Question::Change(Change::of(spec)))
+                let setting = spec.assign(FrontEnd::WhatIf, key, value)?;
+                Ok(Question::Change(match setting.source {
+                    Source::Path => Change::File(setting.key, value.to_owned()),
+                    _ => Change::of(spec),
+                }))
             }
         }
     }

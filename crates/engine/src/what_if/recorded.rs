@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_format::capital;
+use switchyard_inputs::Error;
 use switchyard_workload::Workload;
 
 use super::answer::Answer;
@@ -28,7 +29,7 @@ impl Study {
         &mut self,
         question: &Question,
         executor: Executor<'_>,
-    ) -> Result<Option<Check>, String> {
+    ) -> Result<Option<Check>, Error> {
         let Some(recorded) = self.recorded.clone() else { return Ok(None) };
         let other = match question {
             Question::Change(change) => self.cluster.changed(change)?.policy,
@@ -44,7 +45,7 @@ impl Study {
                 // The first run of a trace has its jobs as they were recorded.
                 let runs = executor(1, &|run| whole.replay(&side, run, wanted))?;
                 let jobs = runs.into_iter().flat_map(|run| run.waits).collect();
-                Ok::<_, String>(((), vec![Waits { policy: Arc::clone(&side.policy.name), jobs }]))
+                Ok::<_, Error>(((), vec![Waits { policy: Arc::clone(&side.policy.name), jobs }]))
             })?;
         self.cluster.calibration = Arc::new(verified.calibration);
         Ok(Some(verified.check))

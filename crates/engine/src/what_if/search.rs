@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use switchyard_format::{count, counted};
+use switchyard_inputs::{Error, refuse};
 use switchyard_model::SimDuration;
 use switchyard_settings::MOST_NODES;
 
@@ -37,7 +38,7 @@ impl NodeSearch<'_> {
         self.tried.get(&nodes)?.as_ref().filter(|runs| stopped(runs) == 0 && never(runs) <= never(baseline))
     }
 
-    fn meets_target(&mut self, nodes: u32, executor: Executor<'_>) -> Result<bool, String> {
+    fn meets_target(&mut self, nodes: u32, executor: Executor<'_>) -> Result<bool, Error> {
         if !self.tried.contains_key(&nodes) {
             let cluster = self.study.cluster.changed(&Change::Nodes(nodes)).ok();
             let runs = cluster.map(|cluster| self.study.measure(&cluster, executor)).transpose()?;
@@ -48,7 +49,7 @@ impl NodeSearch<'_> {
 
     /// Steps away from the current size in growing strides, then bisects. Small clusters have long queues and replay slowly,
     /// so it tries none that is far below the answer.
-    fn find(&mut self, executor: Executor<'_>) -> Result<Option<u32>, String> {
+    fn find(&mut self, executor: Executor<'_>) -> Result<Option<u32>, Error> {
         let now = self.study.cluster.nodes();
         let most = now.saturating_mul(MOST_GROWTH).min(MOST_NODES);
         let (mut too_few, mut enough, mut stride) = (now, now, now.div_ceil(8));
@@ -82,7 +83,7 @@ pub(super) fn fewest_nodes(
     study: &Study,
     wait: SimDuration,
     executor: Executor<'_>,
-) -> Result<Answer, String> {
+) -> Result<Answer, Error> {
     let (now, target) = (study.cluster.nodes(), wait.as_secs_f64());
     let baseline = study.measure(&study.cluster, executor)?;
     let mut search = NodeSearch { study, target, tried: BTreeMap::from([(now, Some(baseline.clone()))]) };
@@ -145,11 +146,11 @@ pub(super) fn fewest_nodes(
     )))
 }
 
-pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<Answer, String> {
+pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<Answer, Error> {
     let reliability = &study.cluster.conditions.reliability;
     if reliability.checkpoint_write.is_zero() {
-        return Err(
-            "set the checkpoint write time first; if checkpoints take no time, the shortest interval is always best".to_owned()
+        return refuse!(
+            "set the checkpoint write time first; if checkpoints take no time, the shortest interval is always best"
         );
     }
     let intervals = INTERVALS.map(|minutes| SimDuration::from_secs(minutes * 60));
@@ -170,12 +171,13 @@ pub(super) fn best_checkpoint(study: &Study, executor: Executor<'_>) -> Result<A
     }
     let best = (0..tried.len())
         .min_by(|a, b| mean_of(metric, &tried[*a].1).total_cmp(&mean_of(metric, &tried[*b].1)));
-    let best = best.ok_or(if awaits_repairs {
+    let problem = if awaits_repairs {
         "no interval helps, because too many nodes are under repair for the largest job to restart; add nodes or hot spares, or \
          shorten the repair time"
     } else {
         "the jobs don't finish with any interval; lower the failure rate, the write time or the restart time"
-    })?;
+    };
+    let Some(best) = best else { return refuse!("{problem}") };
     let (interval, runs) = &tried[best];
     let is_as_good = |(_, other): &&(SimDuration, Vec<Measures>)| !Bar::of(metric, runs, other).is_clear;
     let shortest =

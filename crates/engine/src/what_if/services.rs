@@ -1,17 +1,18 @@
 //! Questions about inference services: what sharing the cluster gains over a fixed split, and how late they can scale up.
 
 use switchyard_format::{capital, count, counted};
+use switchyard_inputs::{Error, refuse};
 use switchyard_model::{Service, ServicePlan, SimDuration, WHOLE_REPLICA, with_cost};
 
 use super::answer::{Answer, Curve, Point};
 use super::bar::Bar;
-use super::cluster::Cluster;
 use super::conclusion::of_change;
 use super::labels::label;
 use super::measure::{Measures, mean_of, price_of};
 use super::question::Change;
 use super::words::{amount, rounded};
 use super::{Executor, Study};
+use crate::cluster::Cluster;
 use crate::metric::Metric;
 use crate::services::SERVED_TARGET;
 
@@ -41,13 +42,13 @@ fn reserved_gpus(services: &[Service]) -> u32 {
 
 impl Cluster {
     /// Applies the changes that concern all services.
-    pub(super) fn change_services(&mut self, change: &Change) -> Result<(), String> {
+    pub(super) fn change_services(&mut self, change: &Change) -> Result<(), Error> {
         let services = &self.conditions.services;
         match *change {
-            Change::FixedSplit | Change::Early(_) if services.is_empty() => return Err(NO_SERVICE.to_owned()),
+            Change::FixedSplit | Change::Early(_) if services.is_empty() => return refuse!("{NO_SERVICE}"),
             Change::FixedSplit => {
                 if let Some(problem) = self.too_few_gpus()? {
-                    return Err(format!("a fixed split is impossible, because {problem}"));
+                    return refuse!("a fixed split is impossible, because {problem}");
                 }
                 self.conditions.services.iter_mut().for_each(|service| service.min = service.max);
             }
@@ -60,7 +61,7 @@ impl Cluster {
     }
 
     /// A clause, if the services don't fit at their maximum.
-    fn too_few_gpus(&self) -> Result<Option<String>, String> {
+    fn too_few_gpus(&self) -> Result<Option<String>, Error> {
         let (needed, all) = (reserved_gpus(&self.conditions.services), self.build()?.capacity().gpus);
         let [needed_text, all_text] = [needed, all].map(|gpus| count(gpus, "GPU"));
         Ok((needed > all).then(|| {
@@ -162,7 +163,7 @@ struct EarlySearch<'a> {
 }
 
 impl EarlySearch<'_> {
-    fn meets_target(&mut self, early: u64, executor: Executor<'_>) -> Result<bool, String> {
+    fn meets_target(&mut self, early: u64, executor: Executor<'_>) -> Result<bool, Error> {
         let runs =
             self.study.measure(&self.study.cluster.changed(&Change::Early(minutes(early)))?, executor)?;
         let is_met = meets_target(&runs);
@@ -171,7 +172,7 @@ impl EarlySearch<'_> {
     }
 
     /// Starts at the time to evict and to load, doubles that until it is enough, and then bisects.
-    fn find(&mut self, executor: Executor<'_>) -> Result<Option<u64>, String> {
+    fn find(&mut self, executor: Executor<'_>) -> Result<Option<u64>, Error> {
         if self.meets_target(0, executor)? {
             return Ok(Some(0));
         }
@@ -195,7 +196,7 @@ impl EarlySearch<'_> {
 }
 
 /// Searches for the least that all services must scale up early to serve [`SERVED_TARGET`] of their demand.
-pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<Answer, String> {
+pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<Answer, Error> {
     let mut search = EarlySearch { study, tried: Vec::new() };
     let found = search.find(executor)?;
     let known = search.tried.iter().find(|(early, _)| Some(minutes(*early)) == study.cluster.early());
@@ -216,8 +217,9 @@ pub(super) fn latest_scale_up(study: &Study, executor: Executor<'_>) -> Result<A
         chosen,
         target: Some(SERVED_TARGET),
     });
-    let (early, runs) =
-        chosen.map_or(search.tried.last(), |index| search.tried.get(index)).ok_or(NO_SERVICE)?;
+    let (early, runs) = chosen
+        .map_or(search.tried.last(), |index| search.tried.get(index))
+        .ok_or_else(|| Error::Usage(NO_SERVICE.to_owned()))?;
     let (change, target) = (Change::Early(minutes(*early)), Metric::Served.text(SERVED_TARGET));
     let changed = study.cluster.changed(&change)?;
     if found.is_none() {
@@ -251,7 +253,7 @@ fn obstacle(
     cluster: &Cluster,
     runs: &[Measures],
     executor: Executor<'_>,
-) -> Result<String, String> {
+) -> Result<String, Error> {
     if let Some(problem) = demand_above_maximum(study, cluster)? {
         return Ok(problem);
     } else if let Some(problem) = cluster.too_few_gpus()? {
@@ -271,12 +273,12 @@ fn obstacle(
 }
 
 /// Names the service that has the most demand above its maximum, if such demand alone breaks the target.
-fn demand_above_maximum(study: &Study, side: &Cluster) -> Result<Option<String>, String> {
+fn demand_above_maximum(study: &Study, side: &Cluster) -> Result<Option<String>, Error> {
     let (cluster, workload) = study.inputs(side, 0)?;
     let plan =
         ServicePlan::new(&cluster.conditions.services, &cluster.build()?, &cluster.site, &workload.jobs);
     let (mut total, mut excess, mut worst) = (0.0, 0.0, (0.0, None));
-    for planned in plan.map_err(|error| error.to_string())?.services() {
+    for planned in plan.map_err(|error| Error::Usage(error.to_string()))?.services() {
         let (Service { name, gpus, max, .. }, mut own, mut peak) = (&planned.service, 0.0, 0);
         for [(from, demand), (to, _)] in planned.demand.array_windows() {
             let weight = f64::from(*gpus) * to.since(*from).as_secs_f64();

@@ -13,7 +13,7 @@ use crate::pod_input::PodArgs;
 
 #[derive(Clone, Debug, Default)]
 #[cfg_attr(feature = "clap", derive(clap::Args))]
-#[cfg_attr(feature = "clap", command(group = clap::ArgGroup::new("workload").required(true).args(["trace", "generate", "mix"])))]
+#[cfg_attr(feature = "clap", command(group = clap::ArgGroup::new("workload").required(true).args(["trace", "generate", "mix", "scenario"])))]
 pub struct InputArgs {
     /// Job trace (sacct, SWF, CSV or JSON) or kubectl dump, or `-` for standard input
     ///
@@ -34,6 +34,10 @@ pub struct InputArgs {
     /// and lublin generators size their jobs for the cluster's CPUs, or for 4096 and 128 CPUs if no cluster is given.
     #[cfg_attr(feature = "clap", arg(long, value_name = "SPEC", help_heading = "Workload"))]
     pub generate: Option<Recipe>,
+
+    /// Use the cluster, jobs and policies of a scenario file, without its interventions
+    #[cfg_attr(feature = "clap", arg(long, value_name = "FILE.json", help_heading = "Workload"))]
+    pub scenario: Option<PathBuf>,
 
     /// What to do with a job that exceeds its time limit
     #[cfg_attr(feature = "clap", arg(long, value_enum, default_value = "kill", help_heading = "Workload"))]
@@ -62,6 +66,10 @@ pub struct InputArgs {
     #[cfg_attr(feature = "clap", command(flatten, next_help_heading = "Cluster"))]
     pub slurm: SlurmArgs,
 
+    /// Resize the cluster from the input files to N nodes
+    #[cfg_attr(feature = "clap", arg(long, value_name = "N", help_heading = "Cluster"))]
+    pub resize: Option<u32>,
+
     /// Take nodes out of service as recorded in this output of `sacctmgr show event`
     ///
     /// The default is an events.txt next to the file of --slurm-conf.
@@ -82,12 +90,14 @@ pub struct InputArgs {
 impl InputArgs {
     /// Refuses the options that don't apply to this kind of input.
     pub fn check_options(&self, spec: &RunSpec, has_pods: bool) -> Result<(), Error> {
-        let has_jobs = !self.trace.is_empty() || self.generate.is_some();
+        let has_jobs = !self.trace.is_empty() || self.generate.is_some() || self.scenario.is_some();
         let selects = self.selection.slice.is_some() || !self.selection.partitions.is_empty();
         let problem = if has_jobs == spec.mix.is_some() {
             "choose exactly one workload: a trace, --generate or --mix"
         } else if spec.mix.is_some() && (selects || self.scale) {
             "a mix is generated to fit the cluster, so it can't be combined with --slice, --partitions or --scale"
+        } else if has_pods && self.resize.is_some() {
+            "--resize needs a job trace, not pods"
         } else if has_pods && self.scale {
             "--scale can't resize pods; use a cluster that they fit on"
         } else if has_pods && spec.speedup.is_some() {
@@ -100,18 +110,18 @@ impl InputArgs {
         } else {
             return Ok(());
         };
-        Err(Error::Question(problem.to_owned()))
+        Err(Error::Usage(problem.to_owned()))
     }
 
     /// Whether a replay can be compared with the recorded waits, because it runs the same work to the end.
     pub fn keeps_recorded_jobs(&self, spec: &RunSpec) -> bool {
-        let form = self.form(spec);
+        let form = self.job_changes(spec);
         form.load.is_none() && form.speedup.is_none() && !form.scale && spec.stop_after.is_none()
     }
 
     /// The changes to make to the jobs.
-    pub fn form(&self, spec: &RunSpec) -> JobChanges {
-        JobChanges { scale: self.scale, ..spec.form() }
+    pub fn job_changes(&self, spec: &RunSpec) -> JobChanges {
+        JobChanges { scale: self.scale, ..spec.job_changes() }
     }
 
     /// The seed of a single run, which is also the first seed of several.

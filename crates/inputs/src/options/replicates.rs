@@ -14,10 +14,10 @@ pub struct ReplicateArgs {
     #[cfg_attr(feature = "clap", arg(long, value_name = "SEEDS", value_parser = switchyard_settings::list::seeds))]
     pub seeds: Option<Seeds>,
 
-    /// Split the trace into N workloads with the same number of jobs
+    /// Split the trace or the mix into N workloads with the same number of jobs
     ///
     /// Each one starts on an empty cluster.
-    #[cfg_attr(feature = "clap", arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with_all = ["generate", "mix"]))]
+    #[cfg_attr(feature = "clap", arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with = "generate"))]
     pub slices: Option<u32>,
 
     /// Run the same jobs N times, varying only the failures and the scheduler's random choices

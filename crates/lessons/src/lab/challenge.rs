@@ -5,8 +5,8 @@
 use std::sync::Arc;
 
 use serde::Deserialize;
-use switchyard_actions::compare::Subject;
-use switchyard_actions::compare::scoreboard::{Entry, METRICS, RIVALS, Score, Scorer, Scores};
+use switchyard_engine::compare::Subject;
+use switchyard_engine::compare::scoreboard::{Entry, METRICS, RIVALS, Score, Scorer, Scores};
 use switchyard_engine::run_source::RunSource;
 use switchyard_scheduler::{CustomError, CustomScheduler as _, Script};
 use switchyard_sim::{Policies, WorkloadSource};

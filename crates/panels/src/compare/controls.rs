@@ -4,8 +4,8 @@ use egui::{
     Atom, AtomExt, Button, Id, Popup, PopupCloseBehavior, Rect, TextWrapMode, Ui, Vec2, WidgetInfo,
     WidgetType, vec2,
 };
-use switchyard_actions::compare::{CompareView, Menu, Stage, TO_END};
 use switchyard_actions::intent::{CompareIntent, Intent};
+use switchyard_view::compare::{CompareView, Menu, Stage, TO_END};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

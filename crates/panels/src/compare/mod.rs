@@ -9,8 +9,8 @@ pub(crate) mod tests;
 use controls::{choice, controls_ui, dropdown};
 use egui::{Color32, Id, Label, ProgressBar, RichText, ScrollArea, Ui};
 use plot::{plot_ui, variant_button};
-use switchyard_actions::compare::{CompareView, Finished, Stage, curve_colours};
 use switchyard_actions::intent::{CompareIntent, Intent};
+use switchyard_view::compare::{CompareView, Finished, Stage, curve_colours};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

@@ -4,11 +4,11 @@ use egui::{
     Align2, CursorIcon, EventFilter, Key, Rect, Response, RichText, Sense, Shape, Stroke, Ui, WidgetInfo,
     pos2, vec2,
 };
-use switchyard_actions::compare::axis::{Clock, tick, ticks};
-use switchyard_actions::compare::{Finished, Plot};
 use switchyard_actions::intent::{CompareIntent, Intent};
 use switchyard_actions::words::moment;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_view::compare::axis::{Clock, tick, ticks};
+use switchyard_view::compare::{Finished, Plot};
 
 use super::{Shown, variant_colour};
 use crate::access::{self, Accessible};

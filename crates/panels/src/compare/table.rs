@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use egui::text::LayoutJob;
 use egui::{Align, Galley, Rect, Sense, Stroke, Ui, Vec2, pos2, vec2};
-use switchyard_actions::compare::Table;
+use switchyard_view::compare::Table;
 
 use super::variant_colour;
 use crate::access::Accessible;

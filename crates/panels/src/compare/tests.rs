@@ -4,10 +4,11 @@
 use egui::{Shape, Ui, UiBuilder, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use switchyard_actions::compare::{CompareState, Effect, Request, Runner, Subject};
 use switchyard_actions::intent::CompareIntent;
+use switchyard_engine::compare::Subject;
 use switchyard_engine::run_source::RunSource;
 use switchyard_sim::WorkloadSource;
+use switchyard_view::compare::{CompareState, Effect, Request, Runner};
 use switchyard_view::embed::Surroundings;
 
 use crate::{Outbox, SetUp, Theme};
@@ -65,7 +66,7 @@ fn compared() -> CompareState {
     {
         if let Some(Effect::Start(source, plan)) = state.apply(&intent, "easy", Default::default()).unwrap() {
             let mut runner = Runner::new(Subject::of(&source));
-            (0..plan.runs()).for_each(|_| drop(state.receive(runner.handle(&Request::Next(plan.clone())))));
+            state.receive(runner.handle(&Request::Run(plan), &mut drop).map_err(|error| error.to_string()));
         }
     }
     state

@@ -56,6 +56,20 @@ class Replay:
 
 
 @dataclass(frozen=True)
+class WhatIf:
+    """The result of `what_if`."""
+
+    headline: str
+    """The answer, followed by any reasons not to take it at face value."""
+    change: str | None
+    """What was changed. After a search, it is the value that was found, if any."""
+    summary: Table = field(repr=False)
+    """One row for each metric that matters to the question, with its mean on both sides."""
+    notes: list[str]
+    """The trade-off, the bottleneck, the method, and what was assumed, skipped or ignored."""
+
+
+@dataclass(frozen=True)
 class Comparison:
     """The result of `compare`."""
 
@@ -116,6 +130,28 @@ def compare(
     """
     given = {"trace": trace, "policies": policies, **settings}
     return Comparison(**json.loads(simulation(given, scheduler).compare()))
+
+
+def what_if(
+    trace: Trace | None = None,
+    *,
+    changes: str | Iterable[str],
+    scheduler: AnyScheduler | None = None,
+    **settings: object,
+) -> WhatIf:
+    """Run the same jobs with and without some changes, like `switchyard compare --what-if`.
+
+    Args:
+        trace: As in `replay`.
+        changes: One or more of `KEY=VALUE`, such as `"nodes=+8"` or `"slurm_conf=new.conf"`.
+        scheduler: As in `replay`.
+        **settings: The command's flags, which describe the baseline.
+    """
+    if isinstance(changes, dict):
+        raise TypeError('changes must be a string or a list of strings, such as ["nodes=+8"]')
+    listed = [changes] if isinstance(changes, str) else list(changes)
+    given = {"trace": trace, **settings}
+    return WhatIf(**json.loads(simulation(given, scheduler).what_if(listed)))
 
 
 def forecast(snapshot: Paths, **settings: object) -> Forecast:

@@ -1,13 +1,20 @@
 //! The settings that describe the nodes.
 
-use super::{FILES_ARE_DROPPED, SCENARIO_HAS_CLUSTER, SCENARIO_HAS_JOBS, WHAT_IF_READS_NO_FILES, setting};
+use super::{FILES_ARE_DROPPED, SCENARIO_HAS_CLUSTER, SCENARIO_HAS_JOBS, setting};
+use crate::Defaults::{Command, LinkV1, NewVisit};
 use crate::Group::Cluster;
-use crate::{FrontEnd, Setting, Source, values};
+use crate::{Effect, FrontEnd, Setting, Source, values};
 
 pub static HARDWARE: Setting = Setting {
     help: "Hardware preset (dgx-a100, dgx-h100, dgx-b200, gb200-nvl72, pcie), hardware file, or none\n\n\
            Use --nodes to choose the size of the cluster. Jobs with a profile run at the speed that their placement allows.",
     example: "dgx-b200",
+    defaults: &[(Command, "none"), (NewVisit, "dgx-h100")],
+    effect: effect!(Conditions, |hardware, run| {
+        // A scenario's own hardware keeps its NIC failover, but new hardware starts without it.
+        run.aborts_on_nic_failure |= run.hardware.is_none();
+        run.hardware.clone_from(hardware);
+    }),
     source: Source::TextOrFile,
     ..setting(
         Cluster,
@@ -21,6 +28,7 @@ pub static PROFILES: Setting = Setting {
     help: "How jobs communicate: mixed, data-parallel, tensor-parallel, moe, trace, off, a list of rules, or a file\n\n\
            Only has an effect with --hardware. The default, trace, only uses the trace's profile column.",
     example: "off",
+    effect: effect!(Conditions, |profiles, run| run.profiles.clone_from(profiles)),
     source: Source::TextOrFile,
     ignored: |run| {
         if run.policy.discipline.is_per_pod() {
@@ -36,6 +44,8 @@ const ONLY_NODES_FAIL: &str = "only whole nodes fail there; to fail a NIC, use a
 pub static NIC_FAILOVER: Setting = Setting {
     help: "Whether other NICs take over from a failed one, so that its jobs don't abort [default: off, or that of a scenario with hardware]",
     example: "on",
+    defaults: &[(Command, "off"), (LinkV1, "on"), (NewVisit, "off")],
+    effect: effect!(Conditions, |nic_failover, run| run.aborts_on_nic_failure = !nic_failover),
     exceptions: &[
         (FrontEnd::Replay, ONLY_NODES_FAIL),
         (FrontEnd::Vary, ONLY_NODES_FAIL),
@@ -59,6 +69,9 @@ pub static SPEEDUP: Setting = Setting {
            Runtimes and time limits are divided by the factor. A factor with a name only applies on that hardware; use commas for \
            more. In a what-if about that hardware, it replaces the estimate from peak TFLOP/s.",
     example: "1.5",
+    effect: Effect::Jobs(|spec, jobs| {
+        jobs.speedup = spec.speedup.as_ref().and_then(|speedup| speedup.on(spec.hardware()));
+    }),
     separator: Some(','),
     exceptions: &[SCENARIO_HAS_JOBS],
     ignored: |run| {
@@ -72,14 +85,16 @@ pub static SPEEDUP: Setting = Setting {
 };
 
 pub static NODES: Setting = Setting {
-    help: "Number of identical nodes (requires --cpus or --hardware)",
+    help: "Number of identical nodes (requires --cpus, --hardware or --fleet yard)",
     example: "6",
+    effect: Effect::Nodes,
     ..setting(Cluster, "nodes", "N", field!(nodes, values::positive))
 };
 
 pub static CPUS: Setting = Setting {
     help: "CPUs per node",
     example: "4",
+    effect: Effect::Nodes,
     exceptions: &[SCENARIO_HAS_CLUSTER],
     ..setting(Cluster, "cpus", "C", field!(cpus, values::positive))
 };
@@ -87,6 +102,7 @@ pub static CPUS: Setting = Setting {
 pub static GPUS: Setting = Setting {
     help: "GPUs per node [default: 0]",
     example: "4",
+    effect: Effect::Nodes,
     exceptions: &[SCENARIO_HAS_CLUSTER],
     ..setting(Cluster, "gpus", "G", field!(gpus, values::count))
 };
@@ -94,6 +110,7 @@ pub static GPUS: Setting = Setting {
 pub static PROCS: Setting = Setting {
     help: "Simulate P nodes with one CPU each",
     example: "64",
+    effect: Effect::Nodes,
     exceptions: &[
         SCENARIO_HAS_CLUSTER,
         (FrontEnd::WhatIf, "use nodes to change the size of the cluster"),
@@ -106,8 +123,9 @@ pub static FLEET: Setting = Setting {
     help: "Built-in cluster (yard, seed-lab, k8s-lab, k8s-lab-homogeneous) or a cluster description file\n\n\
            The file is either JSON, like the `fleet` key of a scenario, or YAML in the format of k8s-gpu-scheduler-lab.",
     example: "yard",
+    effect: Effect::Nodes,
     source: Source::Path,
-    exceptions: &[SCENARIO_HAS_CLUSTER, WHAT_IF_READS_NO_FILES, FILES_ARE_DROPPED],
+    exceptions: &[SCENARIO_HAS_CLUSTER, FILES_ARE_DROPPED],
     ..setting(Cluster, "fleet", "NAME|FILE", field!(fleet, values::path))
 };
 
@@ -115,7 +133,7 @@ pub static SITE: Setting = Setting {
     help: "Read partitions, QOS, associations, licenses and reservations from this file, overriding --slurm-conf",
     example: "site.json",
     source: Source::Path,
-    exceptions: &[SCENARIO_HAS_CLUSTER, WHAT_IF_READS_NO_FILES, FILES_ARE_DROPPED],
+    exceptions: &[SCENARIO_HAS_CLUSTER, FILES_ARE_DROPPED],
     ..setting(Cluster, "site", "FILE.json", field!(site, values::path))
 };
 

@@ -1,6 +1,9 @@
 //! The settings for node failures and checkpoints.
 
-use super::{WHAT_IF_READS_NO_FILES, setting};
+use switchyard_model::SimTime;
+
+use super::setting;
+use crate::Defaults::{Command, LinkV1};
 use crate::Group::Failures;
 use crate::{FrontEnd, Setting, Source, duration, values};
 
@@ -9,6 +12,11 @@ const NO_FAILURES: &str = "no node fails (--failure-rate or --fault-trace)";
 pub static FAILURE_RATE: Setting = Setting {
     help: "Node failures per 1,000 node-days, such as 6.5, or llama3 for the rate seen in Llama 3 training (3.79)",
     example: "900",
+    defaults: &[(Command, "0")],
+    effect: effect!(Conditions, |failure_rate, run| {
+        run.reliability.failure_rate = *failure_rate;
+        run.reliability.fault_trace.clear();
+    }),
     ..setting(Failures, "failure-rate", "RATE", field!(failure_rate, values::failure_rate))
 };
 
@@ -18,16 +26,15 @@ pub static FAULT_TRACE: Setting = Setting {
            The file has the columns node, start_day and end_day, and optionally level and class.",
     example: "faults.csv",
     source: Source::Path,
-    exceptions: &[
-        WHAT_IF_READS_NO_FILES,
-        (FrontEnd::Page, "it names a file; put the faults in a scenario instead"),
-    ],
+    exceptions: &[(FrontEnd::Page, "it names a file; put the faults in a scenario instead")],
     ..setting(Failures, "fault-trace", "FILE.csv", field!(fault_trace, values::path))
 };
 
 pub static CHECKPOINT: Setting = Setting {
     help: "Checkpoint interval (in compute time), such as 1h, or off\n\nA bare number means seconds.",
     example: "10min",
+    defaults: &[(Command, "off")],
+    effect: effect!(Conditions, |checkpoint, run| run.reliability.checkpoint = *checkpoint),
     ..setting(
         Failures,
         "checkpoint",
@@ -39,6 +46,8 @@ pub static CHECKPOINT: Setting = Setting {
 pub static CHECKPOINT_WRITE: Setting = Setting {
     help: "Time that a job is blocked while it writes a checkpoint [default: 0]\n\nA bare number means seconds.",
     example: "90s",
+    defaults: &[(Command, "0s"), (LinkV1, "1min")],
+    effect: effect!(Conditions, |checkpoint_write, run| run.reliability.checkpoint_write = *checkpoint_write),
     ignored: |run| {
         run.conditions.reliability.checkpoint.is_none().then_some("jobs write no checkpoints (--checkpoint)")
     },
@@ -53,6 +62,8 @@ pub static CHECKPOINT_WRITE: Setting = Setting {
 pub static RESTART: Setting = Setting {
     help: "Time that an interrupted job holds its nodes before it resumes work [default: 0]\n\nA bare number means seconds.",
     example: "5min",
+    defaults: &[(Command, "0s"), (LinkV1, "10min")],
+    effect: effect!(Conditions, |restart, run| run.reliability.restart = *restart),
     ignored: |run| {
         let can_preempt = run.policy.preempt.is_some() || run.policy.discipline.binds_pods();
         (!run.has_failures() && !can_preempt).then_some("no node fails and the policy doesn't preempt")
@@ -71,6 +82,8 @@ pub static REPAIR: Setting = Setting {
            replaces failed nodes immediately, and is the default in a replay of a single job that needs every node. A bare number \
            means seconds.",
     example: "median:1h",
+    defaults: &[(Command, "typical")],
+    effect: effect!(Conditions, |repair, run| run.reliability.repair = *repair),
     ignored: |run| (!run.has_failures()).then_some(NO_FAILURES),
     ..setting(
         Failures,
@@ -83,6 +96,10 @@ pub static REPAIR: Setting = Setting {
 pub static LEMONS: Setting = Setting {
     help: "Make a fraction of the nodes fail FACTOR times as often, such as 2% or 2%:5 [default factor: 10]",
     example: "0.5:5",
+    effect: effect!(Conditions, |lemons, run| {
+        run.reliability.lemon_share = lemons.share;
+        run.reliability.lemon_factor = lemons.factor.unwrap_or(run.reliability.lemon_factor);
+    }),
     ignored: |run| {
         (run.conditions.reliability.failure_rate <= 0.0).then_some("no failure rate is set (--failure-rate)")
     },
@@ -92,12 +109,15 @@ pub static LEMONS: Setting = Setting {
 pub static SPARES: Setting = Setting {
     help: "Set aside N of the cluster's nodes as hot spares that replace failed nodes",
     example: "1",
+    defaults: &[(Command, "0")],
+    effect: effect!(Conditions, |spares, run| run.reliability.spares = *spares),
     ..setting(Failures, "spares", "N", field!(spares, values::count))
 };
 
 pub static FAILURE_SEED: Setting = Setting {
     help: "Seed for the failures; the seed of a generated workload or repeat is added to it [default: 0]",
     example: "7",
+    effect: effect!(Conditions, |failure_seed, run| run.seed = *failure_seed),
     exceptions: &[
         (FrontEnd::WhatIf, "both sides need the same failures"),
         (FrontEnd::Page, "use seed, which also seeds the failures"),
@@ -109,6 +129,7 @@ pub static FAILURE_SEED: Setting = Setting {
 pub static STOP_AFTER: Setting = Setting {
     help: "Stop the run at this simulated time, such as 54d\n\nA bare number means seconds.",
     example: "3h",
+    effect: effect!(Conditions, |stop_after, run| run.until = Some(SimTime::ZERO + *stop_after)),
     ..setting(
         Failures,
         "stop-after",

@@ -15,6 +15,10 @@ pub static SERVICE: Setting = Setting {
            The other fields are peak, capacity, until, priority, queue, partition and qos. Naming a service again changes it, and a \
            sweep can vary one field, as in service:chat:early.",
     example: "chat:gpus=1,max=2",
+    effect: effect!(Conditions, |services, run| for edit in services {
+        // The fields were checked when they were set, so only a service beyond the limit can fail. It is left out.
+        drop(Service::edit(&mut run.services, edit));
+    }),
     separator: Some(';'),
     ..setting(Inference, "service", "NAME:FIELD=VALUE,...", field!(services, edits, |all| all.join(";")))
 };

@@ -22,6 +22,20 @@ macro_rules! field {
     };
 }
 
+/// An [`Effect`] that is given the value of one field, if that is set.
+macro_rules! effect {
+    (Queues, |$name:ident, $queues:ident| $apply:expr) => {
+        $crate::Effect::Queues(|spec, $queues| spec.$name.as_ref().map_or(Ok(()), |$name| $apply))
+    };
+    ($kind:ident, |$name:ident, $target:ident| $apply:expr) => {
+        $crate::Effect::$kind(|spec, $target| {
+            if let Some($name) = &spec.$name {
+                $apply;
+            }
+        })
+    };
+}
+
 mod cluster;
 mod failures;
 mod inference;
@@ -36,7 +50,7 @@ pub use policy::*;
 pub use queues::*;
 pub use workload::*;
 
-use super::setting::{Field, FrontEnd, Group, Setting, Source};
+use super::setting::{Effect, Field, FrontEnd, Group, Setting, Source};
 
 /// Every setting. Links list their keys in this order, so existing entries must not be reordered.
 pub(super) static ALL: &[&Setting] = &[
@@ -98,6 +112,8 @@ const fn setting(group: Group, key: &'static str, value_name: &'static str, fiel
         help: "",
         choices: Vec::new,
         example: "",
+        defaults: &[],
+        effect: Effect::Input,
         source: Source::Text,
         separator: None,
         exceptions: &[],
@@ -113,5 +129,3 @@ const SCENARIO_HAS_JOBS: (FrontEnd, &str) =
     (FrontEnd::Run, "the scenario describes the jobs; edit it, or use `switchyard replay`");
 const FILES_ARE_DROPPED: (FrontEnd, &str) =
     (FrontEnd::Page, "it names a file; drop the file on the page instead");
-const WHAT_IF_READS_NO_FILES: (FrontEnd, &str) =
-    (FrontEnd::WhatIf, "it names an input file; use `switchyard sweep --vary` to compare files");

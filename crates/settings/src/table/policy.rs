@@ -5,7 +5,7 @@ use switchyard_scheduler::{Discipline, NamedPolicy, Order, PlacementRule, Script
 use super::setting;
 use crate::Group::Policy;
 use crate::policy::part_name;
-use crate::{Setting, Source, Usage, values};
+use crate::{Effect, PolicyStep, Setting, Source, Usage, values};
 
 const PREEMPTION_TYPES: [&str; 4] = ["qos", "partition", "none", "never"];
 
@@ -22,6 +22,7 @@ pub static ORDER: Setting = Setting {
     help: "Override the policy's queue order",
     choices: || Order::NAMES.into_iter().chain(["multifactor"]).collect(),
     example: "shortest",
+    effect: Effect::Policy(PolicyStep::Part),
     ignored: |run| run.policy.hooks().priority.then_some("the script's priority function orders the queue"),
     ..setting(Policy, "order", "NAME", field!(order, |name| part_name("order", name)))
 };
@@ -30,6 +31,7 @@ pub static DISCIPLINE: Setting = Setting {
     help: "Override the policy's backfill rule",
     choices: || Discipline::NAMES.to_vec(),
     example: "strict",
+    effect: Effect::Policy(PolicyStep::Part),
     ignored: with_schedule,
     ..setting(Policy, "discipline", "NAME", field!(discipline, |name| part_name("discipline", name)))
 };
@@ -38,6 +40,7 @@ pub static PLACEMENT: Setting = Setting {
     help: "Override how the policy selects nodes",
     choices: || PlacementRule::all().map(PlacementRule::name).collect(),
     example: "best-fit",
+    effect: Effect::Policy(PolicyStep::Part),
     ignored: |run| {
         run.policy.hooks().node_score.then_some("the script's node_score function places the jobs")
     },
@@ -47,6 +50,7 @@ pub static PLACEMENT: Setting = Setting {
 pub static BACKFILL: Setting = Setting {
     help: "Turn the policy's backfill on or off",
     example: "off",
+    effect: Effect::Policy(PolicyStep::Backfill),
     ignored: with_schedule,
     ..setting(Policy, "backfill", "on|off", field!(backfill, values::switch, |on| values::print_switch(*on)))
 };
@@ -64,6 +68,7 @@ pub static PREEMPT: Setting = Setting {
     help: "Preemption type: qos, partition (by priority tier) or none (requires the slurm discipline)\n\n\
            Without --site, a QOS can preempt any QOS with a lower priority. For kube-scheduler, never turns preemption off.",
     example: "qos",
+    effect: Effect::Policy(PolicyStep::Preemption),
     ..setting(Policy, "preempt", "TYPE", field!(preempt, preemption_type))
 };
 
@@ -73,6 +78,7 @@ pub static PARAM: Setting = Setting {
            PriorityWeightAge=1000 need the multifactor order. Preemption options such as PreemptMode=CANCEL or GraceTime=300 \
            need --preempt. kube-scheduler takes gangs=wait, preempt=never, queue=1.32, speed=N and attempt=MS.",
     example: "bf_max_job_test=1",
+    effect: Effect::Policy(PolicyStep::Parameter),
     separator: Some('+'),
     ..setting(
         Policy,
@@ -87,6 +93,7 @@ pub static PARAM: Setting = Setting {
 pub static WEIGHT_AGE: Setting = Setting {
     help: "Weight of a job's age in multifactor priority (PriorityWeightAge)",
     example: "7",
+    effect: Effect::Policy(PolicyStep::Weight),
     ignored: without_multifactor,
     ..setting(Policy, "weight-age", "N", field!(weight_age, weight))
 };
@@ -94,6 +101,7 @@ pub static WEIGHT_AGE: Setting = Setting {
 pub static WEIGHT_FAIRSHARE: Setting = Setting {
     help: "Weight of fair share in multifactor priority (PriorityWeightFairshare)",
     example: "7",
+    effect: Effect::Policy(PolicyStep::Weight),
     ignored: without_multifactor,
     ..setting(Policy, "weight-fairshare", "N", field!(weight_fairshare, weight))
 };
@@ -101,6 +109,7 @@ pub static WEIGHT_FAIRSHARE: Setting = Setting {
 pub static WEIGHT_SIZE: Setting = Setting {
     help: "Weight of a job's size in multifactor priority (PriorityWeightJobSize)",
     example: "900000",
+    effect: Effect::Policy(PolicyStep::Weight),
     ignored: without_multifactor,
     ..setting(Policy, "weight-size", "N", field!(weight_size, weight))
 };

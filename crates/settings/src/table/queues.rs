@@ -2,8 +2,9 @@
 
 use switchyard_model::SimDuration;
 
-use super::{FILES_ARE_DROPPED, WHAT_IF_READS_NO_FILES, setting};
+use super::{FILES_ARE_DROPPED, setting};
 use crate::Group::Queues;
+use crate::quotas::{set_borrowing, set_quota, set_teams};
 use crate::{JobOrigin, Setting, Source, Usage, duration, values};
 
 pub static QUEUES: Setting = Setting {
@@ -14,7 +15,7 @@ pub static QUEUES: Setting = Setting {
     example: "queues.json",
     source: Source::Path,
     separator: Some('\n'),
-    exceptions: &[WHAT_IF_READS_NO_FILES, FILES_ARE_DROPPED],
+    exceptions: &[FILES_ARE_DROPPED],
     ignored: without_queues_or_mix,
     ..setting(
         Queues,
@@ -30,6 +31,7 @@ pub static TEAM: Setting = Setting {
            The team can borrow up to BORROW idle GPUs, or any number if BORROW is omitted. Repeat the option or use commas for \
            more teams. If --queues has a queue with this name, that queue is changed instead.",
     example: "a=16+0",
+    effect: effect!(Queues, |teams, queues| set_teams(queues, teams)),
     separator: Some(','),
     ignored: without_queues_or_mix,
     ..setting(
@@ -43,6 +45,9 @@ pub static TEAM: Setting = Setting {
 pub static QUOTA: Setting = Setting {
     help: "Change the GPU quota of a team or queue (can be repeated)",
     example: "a=24",
+    effect: effect!(Queues, |quotas, queues| {
+        quotas.iter().try_for_each(|(team, gpus)| set_quota(queues, team, *gpus))
+    }),
     separator: Some(','),
     ignored: without_queues,
     ..setting(
@@ -60,6 +65,9 @@ pub static QUOTA: Setting = Setting {
 pub static BORROW: Setting = Setting {
     help: "Change how many GPUs a team or queue can borrow, or use any for no limit (can be repeated)",
     example: "a=0",
+    effect: effect!(Queues, |borrowing, queues| {
+        borrowing.iter().try_for_each(|(team, limit)| set_borrowing(queues, team, *limit))
+    }),
     separator: Some(','),
     ignored: without_queues,
     ..setting(
@@ -77,6 +85,10 @@ pub static BORROW: Setting = Setting {
 pub static RECLAIM: Setting = Setting {
     help: "Whether a team evicts borrowers to get its quota back [default: from --queues, otherwise on for KAI and off for the others]",
     example: "on",
+    effect: effect!(Queues, |reclaim, queues| {
+        queues.reclaim = Some(*reclaim);
+        Ok(())
+    }),
     ignored: without_queues,
     ..setting(Queues, "reclaim", "on|off", field!(reclaim, values::switch, |on| values::print_switch(*on)))
 };
@@ -85,6 +97,10 @@ pub static GRACE: Setting = Setting {
     help: "How long an evicted job keeps its GPUs [default: 0]\n\n\
            With --checkpoint, the job saves its work in that time if the write fits. For Slurm, use --param GraceTime=SECONDS.",
     example: "20min",
+    effect: effect!(Queues, |grace, queues| {
+        queues.grace_secs = Some(grace.as_secs_f64() as u32);
+        Ok(())
+    }),
     ignored: without_queues,
     ..setting(Queues, "grace", "DURATION", field!(grace, grace_period, |grace| duration::print(*grace)))
 };

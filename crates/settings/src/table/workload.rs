@@ -1,6 +1,7 @@
 //! The settings that generate jobs or change them.
 
 use super::{SCENARIO_HAS_JOBS, setting};
+use crate::Defaults::{Command, LinkV1};
 use crate::Group::Workload;
 use crate::mix::{Mix, MixKind};
 use crate::{FrontEnd, JobOrigin, MOST_NODES, Setting, Usage, duration, values};
@@ -13,6 +14,7 @@ pub static MIX: Setting = Setting {
     help: "Generate jobs to fit the cluster: research, training, distributed or small\n\n\
            These are the workloads in the web page's New cluster form. Set their load with --load, as in --load 90%gpu.",
     example: "small",
+    defaults: &[(LinkV1, "research")],
     exceptions: &[SCENARIO_HAS_JOBS, NEEDS_THE_SAME_JOBS],
     ..setting(Workload, "mix", "NAME", field!(mix, values::from_str))
 };
@@ -22,6 +24,7 @@ pub static LOAD: Setting = Setting {
            A plain number multiplies the arrival rate. A percentage sets the offered load, as a share of the cluster's CPUs or, \
            with the suffix gpu, of its GPUs.",
     example: "90%gpu",
+    effect: effect!(Jobs, |load, jobs| jobs.load = Some(*load)),
     exceptions: &[SCENARIO_HAS_JOBS],
     ..setting(Workload, "load", "LOAD", field!(load, values::from_str))
 };
@@ -37,6 +40,7 @@ pub static RUN_NODES: Setting = Setting {
 pub static RUN_DAYS: Setting = Setting {
     help: "Days of compute time for the large job in --mix training [default: 30]",
     example: "2",
+    defaults: &[(Command, "30")],
     exceptions: &[SCENARIO_HAS_JOBS, NEEDS_THE_SAME_JOBS],
     ignored: without_training_run,
     ..setting(
@@ -52,6 +56,7 @@ pub static LIMITS: Setting = Setting {
            MODEL is as-given, exact, padded:F (F times the runtime), synthetic:SEED (random, about 3 times the runtime) or \
            f:F:SEED (random, up to F + 1 times the runtime).",
     example: "exact",
+    effect: effect!(Jobs, |limits, jobs| jobs.limits = *limits),
     exceptions: &[SCENARIO_HAS_JOBS],
     ..setting(Workload, "limits", "MODEL", field!(limits, values::from_str))
 };
@@ -60,6 +65,7 @@ pub static SHAKE: Setting = Setting {
     help: "Shift each submit time randomly by up to this long, to test how robust a result is\n\n\
            A bare number means seconds.",
     example: "600:1",
+    effect: effect!(Jobs, |shake, jobs| jobs.shake = Some(*shake)),
     exceptions: &[SCENARIO_HAS_JOBS],
     ..setting(Workload, "shake", "DURATION[:SEED]", field!(shake, values::shake))
 };
@@ -67,6 +73,7 @@ pub static SHAKE: Setting = Setting {
 pub static SEED: Setting = Setting {
     help: "Random seed for failures and for the jobs of --mix [default: 0]",
     example: "7",
+    defaults: &[(Command, "0"), (LinkV1, "56")],
     exceptions: &[
         (FrontEnd::Vary, "seeds have their own option, --seeds"),
         (FrontEnd::WhatIf, "both sides are averaged over the same seeds"),

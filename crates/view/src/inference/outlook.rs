@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_engine::run_source::conditions_of;
+use switchyard_engine::resolve::conditions_of;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_scheduler::metrics::{Serving, Window};

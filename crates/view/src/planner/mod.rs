@@ -1,7 +1,5 @@
 //! The New cluster form: what has been entered, what is impossible about it, and the what-if question that is being answered.
 
-mod command;
-
 mod other;
 
 #[cfg(test)]
@@ -309,6 +307,11 @@ impl Planner {
         let mix = plan.mix();
         let spec = change.spec();
         match change {
+            Change::Several(all) => {
+                for part in all {
+                    plan = Planner { plan, ..self.clone() }.plan_with(part)?;
+                }
+            }
             Change::Nodes(_) | Change::MoreNodes(_) => {
                 // The same jobs are a smaller share of a larger cluster.
                 let before = cluster.pool().ok()?;
@@ -443,8 +446,12 @@ impl Planner {
 
     /// The command that gives the same answer.
     pub fn command(&self) -> Option<String> {
-        let line = command::line(&self.plan, &self.given(), &self.cluster().ok()?, &self.question().ok()?);
-        Some(line + if self.calibration().is_some() { " --calibrate" } else { "" })
+        let (cluster, question) = (self.cluster().ok()?, self.question().ok()?);
+        let mut request = planned::request(&self.plan, &self.given());
+        let unused = cluster.unused(&request.spec, &question, request.input.origin(&request.spec));
+        request.spec.clear_if(|setting| unused.iter().any(|unused| unused.setting == setting.key));
+        request.input.calibrate = self.calibration().is_some();
+        Some(request.command("compare", Some(&question)))
     }
 
     /// The answer and the command as text, for an email.
@@ -455,7 +462,7 @@ impl Planner {
 
     /// The files that the command reads, other than the visitor's own.
     pub fn command_files(&self) -> Vec<(&'static str, String)> {
-        command::files(&self.plan, &self.given())
+        self.source().map(|source| source.request_files()).unwrap_or_default()
     }
 }
 
@@ -463,6 +470,6 @@ impl Planner {
 ///
 /// # Errors
 /// When the question can't be asked of this run.
-pub fn answer(source: &RunSource, question: &Question) -> Result<Answer, String> {
-    source.study()?.answer(question, &mut |count, task| (0..count).map(task).collect())
+pub fn answer(source: &RunSource, question: &Question) -> Result<Answer, switchyard_inputs::Error> {
+    source.study()?.answer(question, &mut switchyard_engine::executor::in_order)
 }

@@ -42,8 +42,11 @@ fn in_parallel(
         let mut busy: Vec<_> = workers.iter_mut().filter(|(_, queue)| !queue.is_empty()).collect();
         let next = (step * step * pace / 3) % busy.len();
         let (answerer, queue) = &mut busy[next];
-        match dispatcher.receive(answerer.handle(serde_json::from_str(&queue.pop_front().unwrap()).unwrap()))
-        {
+        match dispatcher.receive(
+            answerer
+                .handle(serde_json::from_str(&queue.pop_front().unwrap()).unwrap())
+                .map_err(|error| error.to_string()),
+        ) {
             Some(News::Done(answer)) => return (preliminaries, answer.map(|answer| *answer)),
             Some(News::Preliminary(preliminary)) => preliminaries.push(*preliminary),
             None => assert!(dispatcher.progress() < 1.0),
@@ -64,7 +67,7 @@ fn the_answer_does_not_depend_on_the_workers_or_their_pace() {
         work(&[], "nodes=-9"),
     ];
     for case in &cases {
-        let expected = answer(&case.0, &case.1);
+        let expected = answer(&case.0, &case.1).map_err(|error| error.to_string());
         assert_eq!(expected.is_err(), case.1.to_string() == "nodes=-9", "{expected:?}");
         for (workers, pace) in [(1, 0), (2, 1), (4, 5)] {
             assert_eq!(in_parallel(case, workers, pace).1, expected, "{} on {workers} workers", case.1);

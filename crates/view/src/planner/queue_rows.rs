@@ -2,7 +2,7 @@
 
 use switchyard_actions::kubernetes::{SCHEDULERS, scheduler_name};
 use switchyard_actions::policy::policy_title;
-use switchyard_engine::planned::{chosen_policy, variant};
+use switchyard_engine::planned::{request, variant};
 use switchyard_queues::Kind;
 use switchyard_scheduler::{Policy, check_queues};
 use switchyard_settings::table;
@@ -15,7 +15,11 @@ impl JobChanges<'_> {
         let plan = &self.planner.plan;
         let of_conf = self.given.site.as_ref().is_some_and(|site| site.policy.is_some());
         let is_implied = plan.spec.policy.is_none() && of_conf;
-        let current = if is_implied { String::new() } else { chosen_policy(plan, self.given).to_string() };
+        let current = if is_implied {
+            String::new()
+        } else {
+            request(plan, self.given).spec.get(&table::POLICY).unwrap_or_default()
+        };
         let scheduler_of = |text: &str| {
             let name = text.split('+').next().unwrap_or_default();
             Policy::named(name).map_or("Slurm", |policy| scheduler_name(&policy))

@@ -1,6 +1,6 @@
 //! A trace with recorded waits in the form: the Calibrate switch, and what the replay check hands over.
 
-use switchyard_engine::planned::{Refusal, keeps_recorded_jobs};
+use switchyard_engine::planned::{Refusal, request};
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_format::counted;
 use switchyard_settings::table;
@@ -11,9 +11,10 @@ pub(super) const CALIBRATE_KEY: &str = "calibrate";
 
 impl Planner {
     fn can_calibrate(&self) -> bool {
+        let request = request(&self.plan, &self.given());
         self.uses_trace
             && self.files.trace.as_ref().is_some_and(|(file, _)| file.has_waits)
-            && keeps_recorded_jobs(&self.plan)
+            && request.input.keeps_recorded_jobs(&request.spec)
     }
 
     /// The calibration that answers try.

@@ -320,7 +320,7 @@ fn a_what_if_takes_over_the_policy_and_calibration_of_the_replay_check() {
     let mut planner = form(&[("log.swf", &trace)], &[]);
     let is_calibrated = |planner: &mut Planner| {
         let (source, question) = planner.work().unwrap();
-        planner.receive(answer(&source, &question));
+        planner.receive(answer(&source, &question).map_err(|error| error.to_string()));
         planner.scene_source().unwrap().calibration.is_some()
     };
     assert!(is_calibrated(&mut planner));

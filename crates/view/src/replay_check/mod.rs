@@ -9,12 +9,13 @@ use std::sync::Arc;
 
 pub use chart::{Chart, Miss, Outage, Period};
 pub use state::{CheckState, Effect};
-use switchyard_actions::compare::Checked;
 use switchyard_actions::policy::policy_title;
 use switchyard_actions::words::counted;
 use switchyard_engine::import::SizeQuestion;
 pub use switchyard_engine::recorded::{Calibrated, Fit, Gap, Missing, Row, Verdict};
 use switchyard_engine::run_source::RunSource;
+
+use crate::compare::Checked;
 
 #[derive(Clone, Debug)]
 pub struct CheckView {

@@ -2,15 +2,16 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::compare::{Checked, Subject};
 use switchyard_actions::intent::CheckIntent;
 use switchyard_actions::words::moment;
+use switchyard_engine::compare::Subject;
 use switchyard_engine::import::SizeQuestion;
 use switchyard_engine::run_source::{CalibrationChoice, RunSource};
 use switchyard_model::SimTime;
 use switchyard_workload::LimitModel;
 
 use super::{Calibrated, CheckView, Results};
+use crate::compare::Checked;
 
 /// What the app has to do.
 #[derive(Debug)]

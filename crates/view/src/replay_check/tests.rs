@@ -1,14 +1,15 @@
 //! The replay check on a history whose waits can be worked out on paper.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-use switchyard_actions::compare::{Checker, Subject};
 use switchyard_actions::intent::{CheckIntent, FleetChoice};
+use switchyard_engine::compare::Subject;
 use switchyard_engine::import::Import;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::JobState;
 
 use super::*;
+use crate::compare::Checker;
 
 const DAY: u64 = 86_400;
 
@@ -39,7 +40,7 @@ fn after(state: &mut CheckState, intents: &[CheckIntent]) -> Arc<Results> {
     intents.iter().for_each(|intent| drop(state.apply(*intent, &|| SimTime::ZERO)));
     let mut worker = Checker::new(Subject::of(state.source()));
     while let Some(choice) = state.request().cloned() {
-        state.receive(worker.check(choice.as_ref(), &mut |_| {}));
+        state.receive(worker.check(choice.as_ref(), &mut |_| {}).map_err(|error| error.to_string()));
     }
     state.view().results.unwrap()
 }

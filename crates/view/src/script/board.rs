@@ -1,8 +1,8 @@
 //! What the Scheduler view shows, as the JSON that `web/shell/script/main.mjs` describes.
 
 use serde_json::{Value, json};
-use switchyard_actions::compare::scoreboard::{BASELINE, METRICS, RIVALS, Score};
 use switchyard_actions::words::counted;
+use switchyard_engine::compare::scoreboard::{BASELINE, METRICS, RIVALS, Score};
 use switchyard_engine::metric::Metric;
 use switchyard_lessons::lab::Challenge;
 use switchyard_scheduler::Script;

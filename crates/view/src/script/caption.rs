@@ -1,10 +1,10 @@
 //! The headline about a script: what it does to the waits, or why it didn't run.
 
-use switchyard_actions::compare::scoreboard::{BASELINE, RIVALS, Scores};
 use switchyard_actions::intent::{Intent, ScriptIntent};
 use switchyard_actions::policy::{policy_title, policy_wanted};
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::counted;
+use switchyard_engine::compare::scoreboard::{BASELINE, RIVALS, Scores};
 use switchyard_format::{amount, rounded};
 use switchyard_sim::{Command, World};
 

@@ -12,10 +12,10 @@ mod tests;
 use std::sync::Arc;
 
 pub use caption::sample;
-use switchyard_actions::compare::scoreboard::{Entry, Scores};
 use switchyard_actions::intent::{Intent, LabIntent, ScriptIntent, Tab};
 use switchyard_actions::policy::policy_asked;
 use switchyard_actions::switch::backfill_wanted;
+use switchyard_engine::compare::scoreboard::{Entry, Scores};
 use switchyard_engine::run_source::RunSource;
 use switchyard_lessons::lab::{Challenge, Task, challenge_entry};
 use switchyard_scheduler::{CustomError, Script};

@@ -1,9 +1,9 @@
 //! Drives the Scheduler view on a real world, with a worker that answers at once.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_actions::compare::Subject;
-use switchyard_actions::compare::scoreboard::Scorer;
 use switchyard_actions::testing::pass;
+use switchyard_engine::compare::Subject;
+use switchyard_engine::compare::scoreboard::Scorer;
 use switchyard_engine::run_source::JobSource;
 use switchyard_model::JobId;
 

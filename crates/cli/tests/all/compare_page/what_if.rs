@@ -144,3 +144,17 @@ fn a_trace_with_recorded_waits() {
     assert!(!check(&guessed, &[("nodes", "1")]).unwrap().is_guess);
     assert_eq!(check(&declared, &[("other", "stop-after=5d")]), None);
 }
+
+#[test]
+fn the_compare_tab_splits_a_mix_as_the_command_does() {
+    let mut planner = Planner::new(&RunSource::first(), 32, &Import::default());
+    for (key, text) in [("hardware", "none"), ("nodes", "6"), ("load", "70"), ("placement", "topology")] {
+        planner.set(key, text).unwrap();
+    }
+    Saved::of(
+        "planned-parts",
+        &planner.source().unwrap(),
+        &[CompareIntent::Workloads(5), CompareIntent::Run],
+    )
+    .assert_same_report();
+}

@@ -1,5 +1,7 @@
 //! A worker's part: repeats the study with the results that it knows, up to the first batch that it doesn't know.
 
+use switchyard_inputs::Error;
+
 use super::{Preliminary, Replayed, Reply, Request, Task};
 use crate::run_source::RunSource;
 use crate::what_if::{Measures, Question, Study};
@@ -9,7 +11,7 @@ type Outcome = Result<Measures, String>;
 /// Answers the requests of one [`Dispatcher`](super::Dispatcher).
 #[derive(Debug)]
 pub struct Answerer {
-    study: Result<Study, String>,
+    study: Result<Study, Error>,
     /// By batch, then by the index in the batch.
     known: Vec<Vec<Option<Outcome>>>,
 }
@@ -22,21 +24,27 @@ impl Answerer {
 
     /// # Errors
     /// When the question can't be asked of this run, or a replay that the answer needs has failed.
-    pub fn handle(&mut self, request: Request) -> Result<Reply, String> {
+    pub fn handle(&mut self, request: Request) -> Result<Reply, Error> {
         for Replayed { batch, index, packed } in request.known {
             self.known.resize_with(self.known.len().max(batch + 1), Vec::new);
             let results = &mut self.known[batch];
             results.resize_with(results.len().max(index + 1), || None);
-            results[index] = Some(unpack(&packed).ok_or("a worker sent an invalid result")?);
+            results[index] =
+                Some(unpack(&packed).ok_or_else(|| relayed(&"a worker sent an invalid result"))?);
         }
-        let (study, question) = (self.study.as_ref().map_err(String::clone)?, request.question.parse()?);
+        let (study, question) =
+            (self.study.as_ref().map_err(relayed)?, request.question.parse().map_err(Error::Usage)?);
         let (mut sizes, mut reply) = (Vec::new(), None);
         let answer = study.answer(&question, &mut |size, replay| {
             let batch = sizes.len();
             sizes.push(size);
             reply = Some(match (request.task, self.first(batch, size)) {
                 (Task::Replay { batch: wanted, index }, _) if wanted == batch && index < size => {
-                    Reply::Replayed(Replayed { batch, index, packed: pack(&replay(index))? })
+                    Reply::Replayed(Replayed {
+                        batch,
+                        index,
+                        packed: pack(&replay(index).map_err(|error| error.to_string()))?,
+                    })
                 }
                 (_, Some(results)) => return results,
                 (_, None) => Reply::Missing {
@@ -47,7 +55,7 @@ impl Answerer {
                 },
             });
             // An error is the only way to leave the study here. Nobody sees it.
-            Err(String::new())
+            Err(Error::Interrupted)
         });
         if let (Task::Conclude { wants_preliminary: true }, Some(Reply::Missing { preliminary, .. })) =
             (request.task, &mut reply)
@@ -58,9 +66,12 @@ impl Answerer {
     }
 
     /// The first `count` results of a batch, if they are all known.
-    fn first(&self, batch: usize, count: usize) -> Option<Result<Vec<Measures>, String>> {
+    fn first(&self, batch: usize, count: usize) -> Option<Result<Vec<Measures>, Error>> {
         let results = self.known.get(batch)?.get(..count)?;
-        results.iter().all(Option::is_some).then(|| results.iter().flatten().cloned().collect())
+        results
+            .iter()
+            .all(Option::is_some)
+            .then(|| results.iter().flatten().map(|result| result.clone().map_err(Error::Worker)).collect())
     }
 
     /// `sizes` are those of the batches so far.
@@ -71,14 +82,18 @@ impl Answerer {
         let done = self.known.get(main)?.iter().take_while(|result| result.is_some()).count();
         let (runs, mut batches) = (done * total_runs / sizes[main], 0..);
         let answer = study.preliminary(question, runs, &mut |size, _| {
-            batches.next().and_then(|batch| self.first(batch, size)).unwrap_or(Err(String::new()))
+            batches.next().and_then(|batch| self.first(batch, size)).unwrap_or(Err(Error::Interrupted))
         })?;
         Some(Preliminary { answer, runs, total_runs })
     }
 }
 
-fn pack(outcome: &Outcome) -> Result<String, String> {
-    let bytes = postcard::to_stdvec(outcome).map_err(|error| error.to_string())?;
+fn relayed(error: &impl ToString) -> Error {
+    Error::Worker(error.to_string())
+}
+
+fn pack(outcome: &Outcome) -> Result<String, Error> {
+    let bytes = postcard::to_stdvec(outcome).map_err(|error| relayed(&error))?;
     let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
     Ok(digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect())
 }

@@ -50,7 +50,9 @@ fn training() -> Study {
 }
 
 fn try_to_ask(study: &Study, question: &str) -> Result<Answer, String> {
-    study.answer(&question.parse()?, &mut |count, task| (0..count).map(task).collect())
+    study
+        .answer(&question.parse()?, &mut |count, task| (0..count).map(task).collect())
+        .map_err(|error| error.to_string())
 }
 
 fn ask(study: &Study, question: &str) -> Answer {
@@ -160,7 +162,7 @@ fn a_slurm_conf_keeps_its_partitions_when_nodes_come_and_go() {
     };
     assert_eq!([members(12, 1), members(8, 1)], ["gpu1 gpu2 gpu3 gpu4 new1 new2", "gpu1 gpu2"]);
     assert_eq!([members(12, 0), members(8, 0)], ["cpu1 cpu2 cpu3 cpu4 cpu5 cpu6"; 2]);
-    assert!(cluster.resized(6).unwrap_err().contains("at least 7 nodes"));
+    assert!(cluster.resized(6).unwrap_err().to_string().contains("at least 7 nodes"));
     assert_eq!(cluster.pool().unwrap().partition.as_deref(), Some("gpu"));
     let jobs = Jobs::Mix(Mix { run_days: 1, ..Mix::new(MixKind::Training) });
     let answer = ask(&Study::new(cluster, jobs, vec![1]), "nodes=+4");

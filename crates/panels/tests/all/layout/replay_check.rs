@@ -2,12 +2,13 @@
 
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use switchyard_actions::compare::{Checker, Subject};
 use switchyard_actions::intent::{CheckIntent, FleetChoice};
+use switchyard_engine::compare::Subject;
 use switchyard_engine::import::Import;
 use switchyard_inputs::input_file::InputFile;
 use switchyard_model::SimTime;
 use switchyard_panels::{Outbox, SetUp, Theme, replay_check_ui};
+use switchyard_view::compare::Checker;
 use switchyard_view::replay_check::{CheckState, CheckView};
 
 use crate::layout::check::{SIZES, text_defects};
@@ -30,7 +31,7 @@ fn views(header: &str) -> Vec<CheckView> {
         state.apply(CheckIntent::Calibrate(on), &|| SimTime::ZERO);
         let choice = state.request().cloned().unwrap();
         views.push(state.view());
-        state.receive(worker.check(choice.as_ref(), &mut |_| {}));
+        state.receive(worker.check(choice.as_ref(), &mut |_| {}).map_err(|error| error.to_string()));
         views.push(state.view());
     }
     views

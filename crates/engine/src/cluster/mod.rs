@@ -1,0 +1,120 @@
+//! The nodes, site, policy and conditions of a resolved run.
+
+mod resize;
+
+use std::sync::Arc;
+
+use switchyard_format::count;
+use switchyard_inputs::{Error, refuse};
+use switchyard_model::{Fleet, FleetSpec, Price, Site};
+use switchyard_queues::QueueStatus;
+use switchyard_scheduler::{Conditions, Policy, check_queues};
+use switchyard_settings::job_changes::JobChanges;
+use switchyard_settings::pool::Pool;
+use switchyard_settings::quotas::team_names;
+use switchyard_settings::{MOST_NODES, Speedup};
+
+use self::resize::resize;
+use crate::recorded::Calibration;
+use crate::what_if::Jobs;
+
+/// Everything about a run except for its jobs and its seed.
+#[derive(Clone, Debug)]
+pub struct Cluster {
+    pub fleet: FleetSpec,
+    pub site: Site,
+    pub policy: Policy,
+    pub conditions: Conditions,
+    /// The policy that the name `slurm-conf` stands for.
+    pub conf_policy: Option<Policy>,
+    /// The changes that are still to be made to the jobs.
+    pub form: JobChanges,
+    /// See [`switchyard_settings::Variant::grants_preemption`].
+    pub grants_preemption: bool,
+    /// The user's measurements. The study's jobs and `form` already include the factor for this cluster's hardware.
+    pub speedup: Speedup,
+    /// Whether the user has chosen neither a repair time nor spares, so that a study may assume immediate replacement.
+    pub has_default_repair: bool,
+    /// Whether tensor-parallel groups that span several nodes are kept in one NVLink domain.
+    pub keeps_groups: bool,
+    /// The inferred outages and holds that every run gets.
+    pub calibration: Arc<Calibration>,
+    /// What a GPU-hour costs. Answers only report it.
+    pub price: Option<Price>,
+    /// In a what-if about other files: the cluster of the second request.
+    pub alternative: Option<Arc<Cluster>>,
+    /// In that cluster: the study's jobs, fitted to its own site.
+    pub own_jobs: Option<Jobs>,
+}
+
+impl Cluster {
+    pub fn new(fleet: FleetSpec, site: Site, policy: Policy, conditions: Conditions) -> Cluster {
+        Cluster {
+            fleet,
+            site,
+            policy,
+            conditions,
+            conf_policy: None,
+            form: JobChanges::default(),
+            grants_preemption: false,
+            speedup: Speedup::default(),
+            has_default_repair: false,
+            keeps_groups: false,
+            calibration: Arc::default(),
+            price: None,
+            alternative: None,
+            own_jobs: None,
+        }
+    }
+
+    pub fn nodes(&self) -> u32 {
+        self.fleet.classes.iter().map(|class| class.count).sum()
+    }
+
+    pub fn build(&self) -> Result<Fleet, Error> {
+        self.fleet.build().map_err(Error::from)
+    }
+
+    /// The nodes that generated jobs are made for.
+    pub fn pool(&self) -> Result<Pool, Error> {
+        Ok(Pool::of(&self.build()?, &self.site)
+            .with_queues(&self.conditions.queues, &self.conditions.services))
+    }
+
+    /// The teams' queues on the idle cluster. Empty if its scheduler has no queues, or one queue takes all jobs.
+    pub fn teams(&self) -> Vec<QueueStatus> {
+        let (queues, names) = (&self.conditions.queues, team_names(&self.conditions.queues));
+        let kind = self.policy.discipline.queue_kind().filter(|_| !names.is_empty());
+        let scheduler = kind.and_then(|kind| check_queues(kind, queues, &self.build().ok()?).ok());
+        let mut all = scheduler.map(|scheduler| scheduler.status()).unwrap_or_default();
+        all.retain(|queue| queue.is_leaf && names.contains(&&*queue.name));
+        all
+    }
+
+    /// Whether any team evicts borrowers to get its quota back.
+    pub fn reclaims(&self) -> bool {
+        self.teams().iter().any(|team| team.reclaims)
+    }
+
+    /// Whether its nodes are just those of its hardware, rather than described by a file.
+    pub(crate) fn is_generated(&self) -> bool {
+        let generated =
+            self.conditions.hardware.as_ref().and_then(|hardware| hardware.fleet(self.nodes()).ok());
+        generated.is_some_and(|fleet| fleet == self.fleet) && self.site.is_plain()
+    }
+
+    /// The same cluster with this many nodes.
+    pub fn resized(&self, nodes: u32) -> Result<Cluster, Error> {
+        if !(1..=MOST_NODES).contains(&nodes) {
+            return refuse!("a cluster needs between 1 and {}", count(MOST_NODES, "node"));
+        }
+        let mut resized = self.clone();
+        match &self.conditions.hardware {
+            Some(hardware) if self.is_generated() => {
+                resized.fleet = hardware.fleet(nodes)?;
+            }
+            _ => resize(&mut resized.fleet, &mut resized.site, nodes)?,
+        }
+        Ok(resized)
+    }
+}

@@ -1,0 +1,161 @@
+//! A resolved run with its workloads, on which comparisons and sweeps try their policies.
+
+use std::sync::Arc;
+
+use switchyard_inputs::site_files::weighs_qos;
+use switchyard_inputs::{Error, Session};
+use switchyard_model::{Fleet, Job, Repair, SimDuration};
+use switchyard_scheduler::metrics::{CutOff, Metrics, MetricsOptions, Resource, Row, SizeOf};
+use switchyard_scheduler::{Overrun, Policy, Run, SlowdownRule};
+use switchyard_settings::Variant;
+use switchyard_workload::Workload;
+
+use crate::recorded::{Calibration, Waits};
+use crate::replay::Replayed;
+use crate::replicate::Replicate;
+use crate::trial::Trial;
+use crate::{ResolvedRun, digest, notes};
+
+/// What to keep of a replay, besides its summary.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Wanted {
+    /// The detailed metrics.
+    pub metrics: bool,
+    /// The queue and the utilization over time.
+    pub curves: bool,
+    /// The results of each account.
+    pub teams: bool,
+    /// Each job's wait.
+    pub waits: bool,
+}
+
+impl Wanted {
+    pub fn trial(self, replayed: &Replayed, fleet: &Fleet, jobs: &[Job], options: MetricsOptions) -> Trial {
+        Trial {
+            metrics: if self.metrics { replayed.metrics(fleet, jobs, options).rows() } else { Vec::new() },
+            curves: self.curves.then(|| replayed.curves(jobs)),
+            teams: if self.teams { replayed.teams(jobs) } else { Vec::new() },
+            waits: if self.waits { Waits::of(replayed) } else { Waits::default() },
+            ..replayed.trial(options.slowdown)
+        }
+    }
+}
+
+pub struct Experiment {
+    pub run: ResolvedRun,
+    pub replicates: Vec<Replicate>,
+    /// The jobs that the workloads share, unless each one is generated.
+    pub trace: Option<Arc<Workload>>,
+    pub slowdown: SlowdownRule,
+    /// What makes a job large in the metrics.
+    size: SizeOf,
+    /// See [`ResolvedRun::assume_repairs`].
+    assumes_repairs: bool,
+}
+
+impl Experiment {
+    /// In a sweep, the `first` cluster decides what is assumed for the others, so that their rows are comparable.
+    pub fn new(
+        mut run: ResolvedRun,
+        first: Option<&Experiment>,
+        session: &mut Session,
+    ) -> Result<Experiment, Error> {
+        let (replicates, trace) = run.replicates()?;
+        let sample = replicates.first().filter(|_| trace.is_none()).unwrap_or(&Replicate::Whole);
+        let instance = run.instance(&run.variant(), sample)?;
+        run.say_about(&instance, session);
+        if run.request.input.overrun.rule() != Overrun::Extend {
+            let cut_off =
+                CutOff::of(&instance.workload.jobs, &instance.site, Resource::main(&run.fleet.capacity()));
+            session.say_all(notes::cut_off(&instance.workload.name, &cut_off, &run.fleet));
+        }
+        let assumes_repairs = match first {
+            Some(first) => first.assumes_repairs,
+            None => trace.as_ref().is_some_and(|trace| run.assume_repairs(trace, session)),
+        };
+        if assumes_repairs {
+            run.cluster.conditions.reliability.repair = Repair::Fixed(SimDuration::ZERO);
+        }
+        let size = first.map_or_else(|| SizeOf::natural(&run.fleet), |first| first.size);
+        let slowdown = run.request.slowdown.rule(run.request.input.generate.as_ref());
+        Ok(Experiment { run, replicates, trace, slowdown, size, assumes_repairs })
+    }
+
+    /// Says the same notes about QOS, preemption and priorities as a replay of this policy would.
+    pub fn say_about_qos(&self, variant: &Variant, session: &mut Session) -> Result<(), Error> {
+        if variant.grants_preemption || weighs_qos(&variant.policy) {
+            let sample =
+                self.replicates.first().filter(|_| self.trace.is_none()).unwrap_or(&Replicate::Whole);
+            session.say_all(self.run.instance(variant, sample)?.notes);
+        }
+        Ok(())
+    }
+
+    /// Replays one policy on one workload, and returns the jobs as they ran.
+    pub fn replay(
+        &self,
+        variant: &Variant,
+        replicate: &Replicate,
+        calibration: &Calibration,
+    ) -> Result<(Workload, Replayed), Error> {
+        let mut instance = self.run.instance(variant, replicate)?;
+        instance.calibrate(calibration, &self.run.fleet);
+        let replayed = self.run.replay(&instance, None, None)?;
+        Ok((instance.workload, replayed))
+    }
+
+    /// The results of a [replay](Self::replay).
+    pub fn measure(&self, (workload, replayed): &(Workload, Replayed), wanted: Wanted) -> Trial {
+        let options =
+            MetricsOptions { slowdown: self.slowdown, size: Some(self.size), ..MetricsOptions::default() };
+        let never = replayed.run.never_started.first();
+        Trial {
+            never: never.map(|(job, reason)| {
+                notes::never_started(&job.to_string(), reason, self.run.pods().is_some())
+            }),
+            ..wanted.trial(replayed, &self.run.fleet, &workload.jobs, options).priced(self.run.cluster.price)
+        }
+    }
+
+    /// The trace's calibration if it brings `variant` closer to the recorded waits and all `policies` support it, or else
+    /// an empty one.
+    pub fn calibrate(
+        &self,
+        variant: &Variant,
+        policies: &[&Policy],
+        session: &mut Session,
+    ) -> Result<Calibration, Error> {
+        let Some(history) = self.run.history(session) else { return Ok(Calibration::default()) };
+        let mut variant = variant.clone();
+        variant.form.load = None;
+        let verified =
+            history.verify(self.run.calibration(&history).as_ref(), policies, &mut |calibration| {
+                self.replay(&variant, &Replicate::Whole, calibration)
+                    .map(|(_, replayed)| ((), vec![Waits::of(&replayed)]))
+            })?;
+        session.say(verified.check.warning().unwrap_or_else(|| verified.check.headline()));
+        session.say_all(verified.check.calibration_note());
+        Ok(verified.calibration)
+    }
+
+    /// For a trace of pods, this also covers what the pods have and their jobs don't.
+    pub fn fleet_digest(&self) -> String {
+        match self.run.pods() {
+            Some(pods) => digest::of_pods(&(&pods.nodes, &pods.budgets), pods),
+            None => digest::of(&Some(&self.run.cluster.fleet)),
+        }
+    }
+
+    /// The names of the detailed metrics, as [`Trial::metrics`] has them.
+    pub fn metric_keys(&self) -> Vec<String> {
+        let nothing = Run {
+            policy: Arc::from(""),
+            capacity: self.run.fleet.capacity(),
+            spans: Vec::new(),
+            never_started: Vec::new(),
+        };
+        let options = MetricsOptions { size: Some(self.size), ..MetricsOptions::default() };
+        let rows = Metrics::of(&nothing, &self.run.fleet, &[], options).rows();
+        rows.iter().map(Row::key).collect()
+    }
+}

@@ -1,0 +1,238 @@
+//! Runs several policies on the same workloads, for the command, the library and the page.
+
+mod experiment;
+pub mod plan;
+pub mod scoreboard;
+mod subject;
+mod variants;
+
+use std::sync::Arc;
+
+pub use experiment::{Experiment, Wanted};
+pub use plan::{Compared, Plan};
+pub use subject::Subject;
+use switchyard_format::counted;
+use switchyard_inputs::{Error, Session, refuse};
+use switchyard_model::SimTime;
+use switchyard_scheduler::Run;
+use switchyard_scheduler::metrics::CutOff;
+use switchyard_settings::{Unused, Variant};
+use switchyard_workload::Workload;
+use switchyard_workload::kubernetes::PodTrace;
+pub use variants::{check_at_least_two, variants, with_custom_copies};
+
+use crate::comparison::Design;
+use crate::executor::Executor;
+use crate::recorded::{Calibration, Check, Waits};
+use crate::replay::{Replayed, has_teams, reservations_caveat};
+use crate::replicate::Replicate;
+use crate::resolve::{Inputs, check_config_is_used};
+use crate::trial::Trial;
+use crate::waits::{GroupWaits, JobSize};
+use crate::{ResolvedRun, RunRequest, notes, unused};
+
+/// A comparison that is ready to run. The first policy is the baseline.
+pub struct Compare {
+    pub experiment: Experiment,
+    pub variants: Vec<Variant>,
+    pub unused: Vec<Unused>,
+}
+
+/// What a comparison keeps besides the summary of each replay.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Keep {
+    /// The curves of the first workload.
+    pub curves: bool,
+    /// The detailed metrics.
+    pub metrics: bool,
+    pub breakdowns: bool,
+}
+
+/// Which jobs waited or were cut off in one replay.
+pub struct Breakdown {
+    pub accounts: GroupWaits<Arc<str>>,
+    pub users: GroupWaits<Arc<str>>,
+    pub sizes: GroupWaits<JobSize>,
+    pub cut_off: CutOff,
+    /// Only the first workload keeps its spans.
+    pub schedule: Run,
+    /// The time on the trace's own clock at which the schedule begins.
+    pub origin: SimTime,
+}
+
+/// The result of one task.
+pub type Outcome = (Trial, Option<Breakdown>);
+
+/// The results of a comparison.
+pub struct Runs {
+    pub design: Design,
+    /// By policy, then by workload.
+    pub trials: Vec<Vec<Trial>>,
+    /// In the same order, if they were asked for.
+    pub breakdowns: Vec<Vec<Breakdown>>,
+    /// How the replays compare with the trace's recorded waits, if it has any.
+    pub recorded: Option<Check>,
+    /// The outages and holds that every replay got.
+    pub calibration: Calibration,
+}
+
+impl Compare {
+    pub fn new(
+        request: RunRequest,
+        mut variants: Vec<Variant>,
+        inputs: &mut dyn Inputs,
+        session: &mut Session,
+    ) -> Result<Compare, Error> {
+        variants::name_apart(&mut variants)?;
+        let Some(first) = variants.first().cloned() else { return refuse!("a comparison needs a policy") };
+        let policies = || variants.iter().map(|variant| &variant.policy);
+        check_config_is_used(&request.input, policies())?;
+        session.say_all(variants.iter().flat_map(|variant| variant.notes.clone()));
+        let run = ResolvedRun::with_policy(
+            request.with_first_seed(),
+            first,
+            has_teams(policies()),
+            inputs,
+            session,
+        )?;
+        let experiment = Experiment::new(run, None, session)?;
+        variants[1..].iter().try_for_each(|variant| experiment.say_about_qos(variant, session))?;
+        let unused =
+            unused::report(&policies().map(|policy| (&experiment.run, policy)).collect::<Vec<_>>(), session);
+        Ok(Compare { experiment, variants, unused })
+    }
+
+    /// Runs each policy on each workload.
+    pub fn run(
+        &self,
+        keep: Keep,
+        execute: Executor<'_, Outcome>,
+        session: &mut Session,
+    ) -> Result<Runs, Error> {
+        let Experiment { run, replicates, .. } = &self.experiment;
+        let runs = if let Some(history) = run.history(session) {
+            // Each slice starts on an empty cluster, so only the whole trace can be compared with its record.
+            let is_sliced = run.request.replicates.slices.is_some();
+            let (checked, kept) =
+                if is_sliced { (&[Replicate::Whole][..], Keep::default()) } else { (&replicates[..], keep) };
+            let policies: Vec<_> = self.variants.iter().map(|variant| &variant.policy).collect();
+            let verified =
+                history.verify(run.calibration(&history).as_ref(), &policies, &mut |calibration| {
+                    let mut runs = self.batch(checked, calibration, kept, execute)?;
+                    let waits = policies
+                        .iter()
+                        .zip(&mut runs.trials)
+                        .map(|(policy, trials)| Waits {
+                            policy: Arc::clone(&policy.name),
+                            jobs: trials
+                                .iter_mut()
+                                .flat_map(|trial| std::mem::take(&mut trial.waits.jobs))
+                                .collect(),
+                        })
+                        .collect();
+                    Ok::<_, Error>((runs, waits))
+                })?;
+            let runs = if is_sliced {
+                self.batch(replicates, &verified.calibration, keep, execute)?
+            } else {
+                verified.results
+            };
+            Runs { recorded: Some(verified.check), ..runs }
+        } else {
+            self.batch(replicates, &Calibration::default(), keep, execute)?
+        };
+        say_never_started(&self.experiment, &self.variants, &runs.trials, session);
+        session.say_all(runs.trials.iter().flatten().find_map(|trial| notes::given_up(trial.stopped)));
+        Ok(runs)
+    }
+
+    fn batch(
+        &self,
+        replicates: &[Replicate],
+        calibration: &Calibration,
+        keep: Keep,
+        execute: Executor<'_, Outcome>,
+    ) -> Result<Runs, Error> {
+        let experiment = &self.experiment;
+        let task = |task: usize| {
+            let (variant, workload) = (task % self.variants.len(), task / self.variants.len());
+            let result = experiment.replay(&self.variants[variant], &replicates[workload], calibration)?;
+            let wanted = Wanted {
+                curves: keep.curves && workload == 0,
+                metrics: keep.metrics,
+                teams: experiment.run.has_teams,
+                // Repeats would only replace the first one's waits.
+                waits: experiment.trace.is_some() && workload == 0,
+            };
+            let trial = experiment.measure(&result, wanted);
+            Ok((trial, keep.breakdowns.then(|| Breakdown::of(&result.0, result.1, workload == 0))))
+        };
+        let outcomes = execute(self.variants.len() * replicates.len(), &task)?;
+        let (mut trials, mut breakdowns): (Vec<_>, Vec<_>) =
+            self.variants.iter().map(|_| (Vec::new(), Vec::new())).unzip();
+        for (variant, (trial, breakdown)) in (0..self.variants.len()).cycle().zip(outcomes) {
+            trials[variant].push(trial);
+            breakdowns[variant].extend(breakdown);
+        }
+        Ok(Runs {
+            design: self.design(),
+            trials,
+            breakdowns,
+            recorded: None,
+            calibration: calibration.clone(),
+        })
+    }
+
+    fn design(&self) -> Design {
+        let Experiment { run, replicates, trace, slowdown, .. } = &self.experiment;
+        let policies: Vec<_> = self.variants.iter().map(|variant| variant.policy.clone()).collect();
+        let notes = run.pods().map_or(&[][..], |pods| &pods.notes);
+        let unreserved = policies.iter().filter_map(|policy| reservations_caveat(policy, &run.cluster.site));
+        Design {
+            not_modeled: PodTrace::cautions_among(notes).cloned().chain(unreserved).collect(),
+            policies,
+            fleet: Arc::clone(&run.fleet),
+            trace: trace.clone(),
+            replicates: replicates.clone(),
+            limits: run.request.spec.limits.unwrap_or_default(),
+            overrun: run.request.input.overrun.name(),
+            slowdown: *slowdown,
+        }
+    }
+}
+
+impl Breakdown {
+    fn of(Workload { jobs, origin, .. }: &Workload, replayed: Replayed, keeps_spans: bool) -> Breakdown {
+        let waits = Waits::of(&replayed).jobs.into_iter().collect();
+        Breakdown {
+            accounts: GroupWaits::of(jobs, &waits, |job| Arc::clone(&job.account)),
+            users: GroupWaits::of(jobs, &waits, |job| Arc::clone(&job.user)),
+            sizes: GroupWaits::of(jobs, &waits, JobSize::of),
+            origin: *origin,
+            cut_off: replayed.ledger.cut_off,
+            schedule: if keeps_spans { replayed.run } else { Run { spans: Vec::new(), ..replayed.run } },
+        }
+    }
+}
+
+/// Warns about jobs that never started, because metrics over different jobs can't be compared.
+fn say_never_started(
+    experiment: &Experiment,
+    variants: &[Variant],
+    trials: &[Vec<Trial>],
+    session: &mut Session,
+) {
+    for (variant, of_variant) in variants.iter().zip(trials) {
+        let count = |trial: &Trial| trial.summary.never_started;
+        let all: usize = of_variant.iter().map(count).sum();
+        let first = experiment.replicates.iter().zip(of_variant).find(|(_, trial)| count(trial) > 0);
+        if let Some((replicate, trial)) = first {
+            let name = &variant.policy.name;
+            let jobs = counted(all, "job");
+            session.say(format!(
+                "{name}: {jobs} never started. Jobs that never start are excluded from its metrics. The first one is in {replicate}: {}",
+                trial.never.as_deref().unwrap_or_default()
+            ));
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! The jobs and machines that policies are compared on.
+
+use switchyard_inputs::{Error, Session, refuse};
+use switchyard_model::{Price, SimTime};
+use switchyard_scheduler::{NamedPolicy, Policy};
+use switchyard_settings::job_changes::JobChanges;
+use switchyard_settings::list::Seeds;
+use switchyard_settings::{Effect, PolicySpec, PolicyStep, Variant, table};
+use switchyard_sim::{Command, Environment, Intervention, Scenario, WorkloadSource};
+use switchyard_workload::kubernetes::is_dump;
+use switchyard_workload::{LimitModel, Recipe};
+
+use super::Plan;
+use crate::RunRequest;
+use crate::compare::Compare;
+use crate::replay::has_teams;
+use crate::resolve::{Files, Inputs};
+use crate::run_source::{JobSource, RunSource};
+
+/// A run without its faults, acts and expectations.
+#[derive(Clone, Debug)]
+pub struct Subject(RunSource);
+
+fn with_instant(scenario: Scenario, instant: bool) -> Scenario {
+    let environment = Environment { instant, ..scenario.environment() };
+    scenario.with_environment(environment)
+}
+
+impl Subject {
+    pub fn of(source: &RunSource) -> Self {
+        let Scenario { name, seed, fleet, workload, policy, policies, timing, .. } = source.scenario.clone();
+        let mut scenario =
+            Scenario { name, fleet, workload, policy, policies, timing, ..Scenario::yard(seed) };
+        if source.planned.is_some() && source.from.is_some() {
+            scenario = with_instant(scenario, false);
+        }
+        let named = matches!(scenario.jobs(), WorkloadSource::Trace { .. });
+        Subject(if named {
+            RunSource { scenario, from: None, hidden: Vec::new(), ..source.clone() }.calibrated(None)
+        } else {
+            RunSource {
+                planned: source.planned.clone(),
+                plan_files: source.plan_files.clone(),
+                ..RunSource::new(scenario, JobSource::Scenario)
+            }
+        })
+    }
+
+    /// The price is only reported, so the subject stays [the same](Self::is).
+    pub fn set_price(&mut self, price: Option<Price>) {
+        if self.0.scenario.price() != price {
+            self.0.scenario = self.0.scenario.clone().with_price(price);
+        }
+    }
+
+    /// The same with another policy, if it has one of that name.
+    pub fn under(mut self, policy: &str) -> Self {
+        if self.policy(policy).is_ok() {
+            self.0.scenario.policy = policy.into();
+        }
+        self
+    }
+
+    pub const fn source(&self) -> &RunSource {
+        &self.0
+    }
+
+    pub fn name(&self) -> &str {
+        &self.0.scenario.name
+    }
+
+    /// Whether jobs, machines and policies to choose from are the same.
+    pub fn is(&self, other: &Subject) -> bool {
+        let (a, b) = (&self.0.scenario, &other.0.scenario);
+        let same_jobs = self.0.files().eq(other.0.files()) && (self.has_files() || a.seed == b.seed);
+        // The scenario doesn't show the settings that only change the jobs.
+        let job_settings = |subject: &Subject| {
+            let spec = &subject.0.planned.as_ref()?.plan.spec;
+            Some((spec.job_changes(), spec.mix(), spec.stop_after, spec.seed))
+        };
+        same_jobs
+            && job_settings(self) == job_settings(other)
+            && (a.workload == b.workload || a.clone().with_price(b.price()).workload == b.workload)
+            && a.fleet == b.fleet
+            && a.policies == b.policies
+            && a.queues() == b.queues()
+    }
+
+    pub fn recipe(&self) -> Option<Recipe> {
+        self.0.recipe()
+    }
+
+    pub fn has_files(&self) -> bool {
+        self.0.files().next().is_some()
+    }
+
+    /// Whether the jobs are neither in a file nor made by a generator alone: a scenario's list, a yard of another size.
+    pub fn is_listed(&self) -> bool {
+        self.recipe().is_none() && !self.0.needs_readers()
+    }
+
+    /// The scenario's own policies, then the published ones.
+    pub fn policy_names(&self) -> impl Iterator<Item = &str> {
+        let own = self.0.scenario.policies.iter().map(|policy| &*policy.name);
+        let per_pod = NamedPolicy::all().filter(|entry| entry.policy().discipline.is_per_pod());
+        let published =
+            Policy::all_names().chain(per_pod.map(|entry| entry.name)).map(|name| -> &str { name });
+        own.clone().chain(published.filter(move |name| own.clone().all(|other| other != *name)))
+    }
+
+    pub fn policy(&self, name: &str) -> Result<Policy, Error> {
+        self.0.policy(name)
+    }
+
+    fn has_per_pod_policy(&self, plan: &Plan) -> bool {
+        plan.policies.iter().any(|name| self.policy(name).is_ok_and(|policy| policy.discipline.is_per_pod()))
+    }
+
+    /// Whether a plan has Kueue, Volcano or KAI, so that its results are shown per team.
+    pub fn has_teams(&self, plan: &Plan) -> bool {
+        plan.policies.iter().any(|name| self.policy(name).is_ok_and(|policy| has_teams([&policy])))
+    }
+
+    /// A policy for single pods can't take over a running cluster, so a plan that has one replays a dump from its first pod.
+    /// So does one with Kueue, Volcano or KAI, which need each pod's queue.
+    pub fn replays_dump(&self, plan: &Plan) -> bool {
+        let is_of_queues = || self.has_teams(plan) && self.0.files().all(|file| is_dump(&file.bytes));
+        self.0.is_snapshot() && (self.has_per_pod_policy(plan) || is_of_queues())
+    }
+
+    /// The request for a plan. Of a planned run's settings, those that modify its policy apply to that policy only.
+    pub fn request(&self, plan: &Plan) -> RunRequest {
+        let mut request = self.0.request().without_inactive_times();
+        let own = self
+            .0
+            .planned_variant()
+            .zip(request.spec.policy.take())
+            .map(|(variant, mut policy)| {
+                let has_weights = variant.policy.order.multifactor().is_some();
+                let steps =
+                    PolicyStep::ALL.into_iter().filter(|step| has_weights || *step != PolicyStep::Weight);
+                policy.modifiers.extend(steps.flat_map(|step| request.spec.policy_modifiers(step)));
+                (variant.policy.name, policy)
+            })
+            .filter(|(own, _)| plan.policies.iter().any(|name| **name == **own));
+        request.spec.clear_if(|setting| matches!(setting.effect, Effect::Policy(_)));
+        request.spec.script.take_if(|_| own.is_none());
+        for (name, limits) in plan.variants() {
+            let own = own.as_ref().filter(|(own, _)| **own == *name);
+            let mut policy = own.map_or_else(|| PolicySpec::named(name), |(_, policy)| policy.clone());
+            if let Some(limits) = plan.overrides(limits) {
+                policy.modifiers.retain(|(key, _)| key != table::LIMITS.key);
+                match plan.limits.len() {
+                    1 => request.spec.limits = Some(limits),
+                    _ => policy.modifiers.push((table::LIMITS.key.to_owned(), limits.to_string())),
+                }
+            }
+            // The command adds the copy with the script by itself.
+            if !request.policies.contains(&policy) {
+                request.policies.push(policy);
+            }
+        }
+        if plan.runs() == 1 {
+            request.spec.policy = request.policies.pop();
+        }
+
+        request.input.calibrate = plan.calibrate && request.input.keeps_recorded_jobs(&request.spec);
+        let count = Some(plan.workloads).filter(|count| *count > 1);
+        if let Some(recipe) = self.recipe() {
+            request.input.generate = request.input.scenario.is_none().then_some(recipe);
+            request.spec.clear_if(|setting| [&table::MIX, &table::LOAD, &table::SEED].contains(&setting));
+            request.replicates.seeds = count
+                .map(|count| Seeds((0..count).map(|run| recipe.seed.wrapping_add(run.into())).collect()));
+        } else {
+            request.replicates.slices = count;
+        }
+        request
+    }
+
+    /// Reads the files, and resolves the [request](Self::request) for a plan.
+    pub fn compare(&self, plan: &Plan) -> Result<Compare, Error> {
+        let (request, session) = (self.request(plan), &mut Session::default());
+        let resolve = |request: RunRequest, inputs: &mut dyn Inputs, session: &mut Session| {
+            let mut variants = Vec::new();
+            for (name, limits) in plan.variants() {
+                let mut variant = match inputs.scenario() {
+                    Some(_) => self.0.variant(name, &request, inputs)?,
+                    None => Variant::new(self.policy(name)?, JobChanges::default()),
+                };
+                variant.form.limits = plan.overrides(limits).unwrap_or(variant.form.limits);
+                variants.push(variant);
+            }
+            Compare::new(request, variants, inputs, session)
+        };
+        let mut compare = if self.replays_dump(plan) {
+            if !self.0.files().all(|file| is_dump(&file.bytes)) {
+                return refuse!(
+                    "a per-pod policy needs a trace or a kubectl dump, not a Slurm snapshot; choose Kubernetes instead"
+                );
+            }
+            self.0.files().for_each(|file| session.add_file((*file.name).into(), file.bytes[..].into()));
+            resolve(request, &mut Files::default(), session)?
+        } else {
+            let jobs = self.0.given_jobs()?;
+            if let Some(jobs) = &jobs {
+                plan.check_parts(jobs.jobs.len())?;
+            }
+            self.0.with_inputs(jobs, |inputs| resolve(request.beyond(&self.0.scenario), inputs, session))?
+        };
+        self.0.mark_guess(&mut compare.experiment.run);
+        let in_trace =
+            compare.experiment.trace.as_ref().map(|trace| trace.jobs.len() / plan.workloads.max(1) as usize);
+        in_trace
+            .or(self.recipe().map(|recipe| recipe.jobs as usize))
+            .map_or(Ok(()), |jobs| plan.check_size(jobs))?;
+        Ok(compare)
+    }
+
+    /// The run that shows a moment of the replay in the scene.
+    pub fn opened_at(&self, policy: &str, limits: LimitModel, at: SimTime) -> RunSource {
+        let mut source = RunSource { from: Some(at), ..self.0.clone() };
+        source.scenario.policy = policy.into();
+        if source.planned.is_some() {
+            // On modeled hardware, the world simulates its past. Latencies would let it drift away from the replay.
+            source.scenario = with_instant(source.scenario, true);
+        }
+        if limits != LimitModel::AsGiven {
+            let command = Command::SetLimits(limits.to_string().into());
+            source.scenario.interventions.push(Intervention { at: SimTime::ZERO, command });
+        }
+        source
+    }
+}

@@ -1,0 +1,174 @@
+//! The run that the New cluster form or a link describes.
+
+mod checks;
+mod request;
+
+use std::sync::Arc;
+
+pub use request::PlanFiles;
+use serde::{Deserialize, Serialize};
+use switchyard_inputs::{Error, Session};
+use switchyard_model::{Fleet, FleetSpec};
+use switchyard_settings::cluster_plan::{ClusterPlan, DEFAULT_POLICY};
+use switchyard_settings::job_changes::JobChanges;
+use switchyard_settings::{Group, OF_CONF, PolicySpec, RunSpec, Setting, Variant, table};
+use switchyard_sim::{Environment, WorkloadSource};
+
+use crate::cluster::Cluster;
+use crate::given::{FileChecksums, Given};
+use crate::resolve::{Parsed, SiteOn, start_with};
+use crate::run_source::{JobSource, RunSource};
+use crate::sizes::page_scenario;
+use crate::{ResolvedRun, RunRequest};
+
+/// Where a planned run came from.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Planned {
+    pub plan: ClusterPlan,
+    pub files: FileChecksums,
+}
+
+/// Why a plan is impossible, and the setting that would fix it.
+pub type Refusal = (&'static Setting, String);
+
+fn refusal(error: &Error) -> Refusal {
+    error.blamed().unwrap_or_else(|| (&table::NODES, error.to_string()))
+}
+
+pub fn request(plan: &ClusterPlan, given: &Given) -> RunRequest {
+    PlanFiles::of(given).request(plan)
+}
+
+/// The policy with all the plan's changes to it.
+pub fn variant(plan: &ClusterPlan, given: &Given) -> Result<Variant, Error> {
+    let (request, inputs) =
+        (request(plan, given), Parsed { conf_policy: given.conf_policy(), ..Parsed::default() });
+    request.variant(request.spec.policy.as_ref(), &RunSpec::default(), &inputs, &Session::default())
+}
+
+/// Resolves a request without the jobs of its trace, which only a worker has.
+fn resolve(request: RunRequest, given: &Given) -> Result<ResolvedRun, Refusal> {
+    let fleet = given.fleet().or(given.trace.as_ref().map(|(_, fleet)| fleet));
+    if let Some(setting) = [&table::CPUS, &table::GPUS].into_iter().find(|setting| request.spec.has(setting))
+        && (fleet.is_some() || request.spec.hardware().is_some())
+    {
+        let problem =
+            "only applies to Generic hardware; otherwise, the hardware or your files describe each node";
+        return Err((setting, format!("{setting} {problem}")));
+    }
+    let site = given.site.as_ref().map(|files| |fleet: &Fleet| Ok((files.site(fleet)?, Vec::new())));
+    let mut inputs = Parsed {
+        fleet,
+        conf_policy: given.conf_policy(),
+        site: site.as_ref().map(|site| site as SiteOn<'_>),
+        queues: given.queues.as_ref().map(|files| &*files.queues),
+        ..Parsed::default()
+    };
+    let run = ResolvedRun::new(request, &Ok, &mut inputs, &mut Session::default())
+        .map_err(|error| refusal(&error))?;
+    checks::jobs(&run)?;
+    Ok(run)
+}
+
+/// The nodes of the plan, even if its queues or services are impossible.
+pub fn sized_fleet(plan: &ClusterPlan, given: &Given) -> Option<FleetSpec> {
+    let mut request = request(plan, given);
+    request.spec.clear_if(|setting| setting.group == Group::Queues);
+    Some(resolve(request, given).ok()?.cluster.fleet)
+}
+
+pub fn cluster(plan: &ClusterPlan, given: &Given) -> Result<Cluster, Refusal> {
+    let run = resolve(request(plan, given), given)?;
+    checks::services_and_queues(&run, given)?;
+    Ok(run.cluster)
+}
+
+impl RunSource {
+    /// The run of a new visit.
+    pub fn first() -> Self {
+        Self::planned(&ClusterPlan::first(), &Given::default()).unwrap_or_else(|refusal| {
+            debug_assert!(false, "the first screen's plan is impossible: {refusal:?}");
+            Self::yard(None, ClusterPlan::first().seed())
+        })
+    }
+
+    /// # Errors
+    /// When the plan is impossible.
+    pub fn planned(plan: &ClusterPlan, given: &Given) -> Result<Self, Refusal> {
+        let files = PlanFiles::of(given);
+        let run = resolve(files.request(plan).without_inactive_times(), given)?;
+        checks::services_and_queues(&run, given)?;
+        let cluster = &run.cluster;
+
+        let environment = Environment { site: Arc::new(cluster.site.clone()), ..Environment::default() };
+        let mut scenario = page_scenario(plan.seed()).with_environment(environment);
+        scenario.fleet = Some(cluster.fleet.clone());
+        let is_yard = cluster.form == JobChanges::default()
+            && cluster.pool().is_ok_and(|pool| plan.mix().is_yard(&pool));
+        let named = |file: &str| WorkloadSource::Trace { file: file.into(), as_is: true };
+        let jobs = match &given.trace {
+            Some((file, _)) => {
+                scenario.name = Arc::clone(&file.name);
+                *scenario.jobs_mut() = named(&file.name);
+                JobSource::File(file.clone())
+            }
+            None if is_yard => JobSource::Scenario,
+            None => {
+                scenario.name = "New cluster".into();
+                *scenario.jobs_mut() = named(plan.mix().kind.name());
+                JobSource::Mix
+            }
+        };
+
+        // The cluster menu offers the scheduler of a slurm.conf even if the run begins with another.
+        if let Some(policy) = given.conf_policy() {
+            start_with(&mut scenario, policy);
+        }
+        let mut source = RunSource::new(run.describe(scenario), jobs);
+        if let Some(site) = given.site.as_ref().filter(|_| given.trace.is_some()) {
+            source.set_site(site.only_downtime());
+        }
+        source.planned = Some(Arc::new(Planned { plan: plan.clone(), files: given.checksums() }));
+        source.plan_files = Some(Arc::new(files));
+        Ok(source)
+    }
+
+    /// The plan that gives this run, with the seed, the price and the policy that it has been given since.
+    pub fn plan(&self) -> Option<Planned> {
+        let mut planned = Planned::clone(self.planned.as_ref()?);
+        planned.plan.spec.seed = Some(self.scenario.seed);
+        planned.plan.spec.price = self.scenario.price();
+        let has_changes = planned.plan.spec.policy.iter().any(|policy| !policy.modifiers.is_empty())
+            || planned
+                .plan
+                .spec
+                .given()
+                .any(|setting| setting.group == Group::Policy && *setting != table::POLICY);
+        if has_changes && self.planned_variant().is_some() {
+            return Some(planned);
+        }
+        let policy = self.scenario.policy.split('+').next().unwrap_or_default();
+        let is_implied = planned.plan.spec.policy.is_none()
+            && planned.files.snapshot.is_none()
+            && planned.files.site.is_none();
+        let is_named = policy != OF_CONF && !(is_implied && policy == DEFAULT_POLICY);
+        planned.plan.replace_policy(is_named.then(|| PolicySpec::named(policy)));
+        Some(planned)
+    }
+
+    /// The policy of the run's plan with all its changes, unless the run has been given another policy since.
+    pub(crate) fn planned_variant(&self) -> Option<Variant> {
+        let plan = &self.planned.as_ref()?.plan;
+        let conf_policy = self.policy(OF_CONF).ok();
+        // A plan that names no policy has one of those that `chosen_policy` implies.
+        let implied = [OF_CONF, DEFAULT_POLICY, "kubernetes"].map(PolicySpec::named);
+        let candidates = plan.spec.policy.as_ref().map_or(&implied[..], std::slice::from_ref);
+        candidates.iter().find_map(|policy| {
+            let mut variant = policy
+                .variant(conf_policy.as_ref(), JobChanges { load: None, ..plan.spec.job_changes() })
+                .ok()?;
+            variant.apply(&[&plan.spec]).ok()?;
+            (variant.policy.name == self.scenario.policy).then_some(variant)
+        })
+    }
+}

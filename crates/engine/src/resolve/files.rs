@@ -1,0 +1,262 @@
+//! Reads the files that a request names, as the resolver asks for them.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use switchyard_format::counted;
+use switchyard_inputs::open::HAS_READERS;
+use switchyard_inputs::options::InputArgs;
+use switchyard_inputs::site_files::{policy_of, site_of};
+use switchyard_inputs::{
+    Error, Session, conf, demand, downtime, fault_trace, load, open, pod_input, queues, refuse,
+};
+use switchyard_kube::Profile;
+use switchyard_model::{Fleet, FleetSpec, Names, Site};
+use switchyard_queues::Queues;
+use switchyard_scheduler::{Conditions, Policy};
+use switchyard_settings::RunSpec;
+use switchyard_sim::{Scenario, WorkloadSource};
+use switchyard_workload::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
+use switchyard_workload::{ReadOptions, Report, SlurmConf, Workload, drop_assumed_cpus};
+
+use super::{Inputs, Trace};
+use crate::prepared::with_legacy_environment;
+use crate::replay::jobs_of;
+use crate::unused::PriorityColumn;
+use crate::{RunRequest, fleet};
+
+/// The files of a [`Session`]. Several requests can share them, and a job trace is then read only once.
+#[derive(Debug, Default)]
+pub struct Files {
+    scenario: Option<Scenario>,
+    conf: Option<Arc<SlurmConf>>,
+    trace: Option<Arc<Trace>>,
+}
+
+impl Files {
+    /// Reads the scenario or the `slurm.conf`, which everything else depends on.
+    pub fn open(input: &InputArgs, session: &mut Session) -> Result<Files, Error> {
+        let Some(path) = &input.scenario else { return Files::default().with_conf(input, session) };
+        if input.slurm.slurm_conf.is_some() || input.events.is_some() || input.reservations.is_some() {
+            return refuse!("--scenario can't be combined with --slurm-conf, --events or --reservations");
+        }
+        let scenario =
+            Scenario::from_json(&session.text_of(path)?).map_err(|error| Error::invalid(path, &error))?;
+        Files::of_scenario(scenario, path, &input.format.options(), session)
+    }
+
+    /// The same trace, with the `slurm.conf` that `input` names.
+    pub fn with_conf(self, input: &InputArgs, session: &mut Session) -> Result<Files, Error> {
+        Ok(Files { conf: conf::read(&input.slurm, session)?.map(Arc::new), ..self })
+    }
+
+    /// A scenario from the file at `path`, and the trace that it names.
+    pub fn of_scenario(
+        scenario: Scenario,
+        path: &Path,
+        options: &ReadOptions,
+        session: &mut Session,
+    ) -> Result<Files, Error> {
+        let WorkloadSource::Trace { file, .. } = scenario.jobs() else {
+            return Ok(Files { scenario: Some(scenario), ..Files::default() });
+        };
+        let path = path.parent().unwrap_or(Path::new("")).join(&**file);
+        let (name, bytes) = (open::name_of(&path), session.table_of(&path)?);
+        let (workload, report) = switchyard_workload::read(&name, &bytes, options)?;
+        let mut workload = load::reported(&name, (workload, &report), session);
+        fit_to_queues(&mut workload, &report, scenario.queues().map(Arc::as_ref), session);
+        let scenario = with_legacy_environment(scenario, &name, &bytes)?;
+        Ok(Files { scenario: Some(scenario), conf: None, trace: Some(Arc::new(Trace::of(workload))) })
+    }
+}
+
+impl Inputs for Files {
+    fn scenario(&self) -> Option<&Scenario> {
+        self.scenario.as_ref()
+    }
+
+    fn conf(&self) -> Option<&Arc<SlurmConf>> {
+        self.conf.as_ref().filter(|_| HAS_READERS)
+    }
+
+    fn conf_policy(&self) -> Result<Option<(Policy, Vec<String>)>, Error> {
+        Ok(self.conf().map(|conf| policy_of(conf)).transpose()?)
+    }
+
+    fn configure(
+        &self,
+        policy: &mut Policy,
+        request: &RunRequest,
+        session: &Session,
+    ) -> Result<Vec<String>, Error> {
+        let Some(profile) = policy.discipline.profile_mut() else { return Ok(Vec::new()) };
+        let Some(path) = &request.input.scheduler_config else {
+            return refuse!("{} requires --scheduler-config FILE", policy.name);
+        };
+        let (own, notes) =
+            read_scheduler_configuration(&open::name_of(path), &session.text_of(path)?, DEFAULT_SCHEDULER)?;
+        // Keep what parameters such as speed=60 have set.
+        let Profile { pops_from_backoff, preemption, attempt_micros, speed, .. } = *profile;
+        *profile = Profile {
+            pops_from_backoff,
+            preemption: preemption && own.preemption,
+            attempt_micros,
+            speed,
+            ..own
+        };
+        Ok(notes)
+    }
+
+    fn fleet(&self, spec: &RunSpec, session: &Session) -> Result<Option<FleetSpec>, Error> {
+        match &spec.fleet {
+            Some(name) => fleet::named(Path::new(name), session).map(Some),
+            None => Ok(self.conf().and_then(|conf| conf.fleet())),
+        }
+    }
+
+    fn trace(
+        &mut self,
+        request: &RunRequest,
+        fleet: Option<&FleetSpec>,
+        queues: Option<&mut Queues>,
+        session: &mut Session,
+    ) -> Result<Option<Arc<Trace>>, Error> {
+        // Which pods fit depends on the nodes, so pods are read again for each cluster.
+        self.trace.take_if(|trace| trace.pods.is_some());
+        if self.trace.is_none() && !request.input.trace.is_empty() {
+            session.check_readers()?;
+            self.trace = Some(Arc::new(read_trace(request, fleet, queues, session)?));
+        } else {
+            // A sweep checks its options on the first cluster, which is also the one that it calibrates.
+            if self.trace.is_none() {
+                request.input.check_options(&request.spec, false)?;
+            }
+            add_queue_files(&request.spec, queues, session)?;
+        }
+        Ok(self.trace.clone())
+    }
+
+    fn site(&self, spec: &RunSpec, fleet: &Fleet, session: &mut Session) -> Result<Option<Site>, Error> {
+        let conf = self.conf().map(Arc::as_ref);
+        if conf.is_none() && spec.site.is_none() {
+            return Ok(None);
+        }
+        let own = match spec.site.as_deref().map(Path::new) {
+            Some(path) => Some((open::name_of(path), session.json_of(path)?)),
+            None => None,
+        };
+        let generates_nodes = spec.nodes.is_some() || spec.procs.is_some();
+        let derived =
+            !generates_nodes && spec.fleet.is_none() && conf.is_none_or(|conf| conf.fleet().is_none());
+        // --nodes and --procs make up node names, so the host lists in slurm.conf no longer describe the partitions.
+        let resized = conf.filter(|conf| generates_nodes && conf.fleet().is_some());
+        let spans_all = resized.is_some_and(partitions_span_all_nodes);
+        let (site, notes) = site_of(conf, own, fleet, derived || spans_all)?;
+        if let Some(conf) = resized.filter(|_| !site.partitions.is_empty()) {
+            if site.partitions.iter().all(|partition| partition.nodes.as_ref().is_some_and(Vec::is_empty)) {
+                return refuse!(
+                    "--nodes and --procs replace the nodes in {}, which leaves all its partitions empty; change the NodeName and PartitionName lines in a copy of the file instead, or set Nodes=ALL",
+                    conf.name
+                );
+            }
+            if spans_all {
+                session.say(format!(
+                "{}: its nodes are replaced by the ones on the command line, and each of its partitions includes all of them.",
+                conf.name
+            ));
+            }
+        }
+        notes.into_iter().for_each(|note| session.say(note));
+        Ok(Some(site))
+    }
+
+    fn complete(
+        &self,
+        conditions: &mut Conditions,
+        spec: &RunSpec,
+        fleet: &Fleet,
+        session: &mut Session,
+    ) -> Result<(), Error> {
+        if spec.services.is_some() {
+            demand::complete(&mut conditions.services, session)?;
+        }
+        let Some(path) = spec.fault_trace.as_deref().map(Path::new) else { return Ok(()) };
+        if spec.failure_rate.is_some() {
+            return refuse!("--failure-rate and --fault-trace can't be used together");
+        }
+        let faults = fault_trace::read(&session.text_of(path)?, fleet)
+            .map_err(|problem| Error::invalid(path, &problem))?;
+        let nodes = fleet.nodes().len();
+        let outside = faults.iter().filter(|fault| fault.node.index() >= nodes).count();
+        if outside > 0 {
+            session.say(format!(
+                "{}: ignoring {} on nodes that don't exist in a cluster of {}. Nodes are numbered from 0.",
+                open::name_of(path),
+                counted(outside, "fault"),
+                counted(nodes, "node")
+            ));
+        }
+        (conditions.reliability.fault_trace, conditions.reliability.failure_rate) = (faults, 0.0);
+        Ok(())
+    }
+}
+
+fn read_trace(
+    RunRequest { input, spec, .. }: &RunRequest,
+    fleet: Option<&FleetSpec>,
+    mut queues: Option<&mut Queues>,
+    session: &mut Session,
+) -> Result<Trace, Error> {
+    let mut files = input.trace.iter().map(|path| session.open(path)).collect::<Result<Vec<_>, _>>()?;
+    let mut downtime = downtime::named(input, &mut files, session)?;
+    let has_pods = files.len() > 1 || input.format.from.is_none() && files.iter().any(pod_input::has_pods);
+    input.check_options(spec, has_pods)?;
+
+    let (mut workload, report, pods, names) = if let Some(file) = files.pop_if(|_| !has_pods) {
+        let (workload, report) = load::read(&file.name, file.reader, &input.format)?;
+        (load::reported(&file.name, (workload, &report), session), report, None, Names::default())
+    } else {
+        let request = pod_input::Request {
+            args: &input.pods,
+            format: &input.format,
+            generate: None,
+            fleet: fleet.cloned(),
+            seed: 0,
+            queues: queues.as_deref_mut(),
+        };
+        let (pods, names) = pod_input::read(files, request, session)?;
+        session.say_all(pods.notes.iter().cloned().chain(pod_input::light_load(&pods)));
+        (jobs_of(&pods), Report::default(), Some(pods), names)
+    };
+    let priorities = if has_pods { PriorityColumn::Absent } else { PriorityColumn::of(&workload, &report) };
+    if has_pods && !downtime.is_empty() {
+        return refuse!("node events and reservations need a single job trace, not pods or several traces");
+    } else if !has_pods && workload.unix_start.is_some() {
+        downtime::add_beside_conf(input, &mut downtime, session)?;
+    }
+    add_queue_files(spec, queues.as_deref_mut(), session)?;
+    fit_to_queues(&mut workload, &report, queues.as_deref(), session);
+    input.selection.cut(&mut workload)?;
+    Ok(Trace { workload: Arc::new(workload), pods, names, priorities, downtime })
+}
+
+fn add_queue_files(spec: &RunSpec, queues: Option<&mut Queues>, session: &Session) -> Result<(), Error> {
+    if let Some(queues) = queues {
+        *queues = queues::of(spec, std::mem::take(queues), session)?;
+    }
+    Ok(())
+}
+
+/// Removes the CPUs that the reader assumed, if the queues have no quota for them.
+fn fit_to_queues(workload: &mut Workload, report: &Report, queues: Option<&Queues>, session: &mut Session) {
+    let note = queues.and_then(|queues| drop_assumed_cpus(workload, report, &queues.objects));
+    session.say_all(note.map(str::to_owned));
+}
+
+/// Whether every partition contains all the nodes that the file defines.
+fn partitions_span_all_nodes(conf: &SlurmConf) -> bool {
+    let Some(fleet) = conf.fleet().and_then(|spec| spec.build().ok()) else { return false };
+    let (site, _) = conf.site(&fleet);
+    let is_all = |nodes: &Vec<_>| nodes.len() == fleet.nodes().len();
+    site.partitions.iter().all(|partition| partition.nodes.as_ref().is_none_or(is_all))
+}

@@ -1,0 +1,193 @@
+//! One policy on one workload of a resolved run, and its replay.
+
+use std::sync::Arc;
+
+use switchyard_fabric::Profiles;
+use switchyard_inputs::site_files::{Fitted, fit, give_rights};
+use switchyard_inputs::{Error, Session};
+use switchyard_model::{Fleet, Names, Repair, SimDuration, Site};
+use switchyard_scheduler::{Conditions, Policy, Progress, ReplayOptions, StepwiseReplay};
+use switchyard_settings::{Unused, Variant};
+use switchyard_workload::Workload;
+
+use super::{Customize, Files, ResolvedRun};
+use crate::recorded::{Calibration, Check, Waits};
+use crate::replay::{Observer, Replayed, Under, replay_unless};
+use crate::replicate::{Replicate, reseeded};
+use crate::what_if::needs_every_node;
+use crate::{RunRequest, unused};
+
+/// Everything that differs between the replays of a run.
+#[derive(Clone, Debug)]
+pub struct Instance {
+    pub workload: Workload,
+    pub site: Arc<Site>,
+    pub policy: Policy,
+    /// See [`ResolvedRun::seed_of`].
+    pub seed: u64,
+    /// What was changed or assumed to fit the jobs to the cluster.
+    pub notes: Vec<String>,
+}
+
+impl Instance {
+    pub fn calibrate(&mut self, calibration: &Calibration, fleet: &Fleet) {
+        if !calibration.is_empty() {
+            calibration.apply(&mut self.workload, Arc::make_mut(&mut self.site), fleet);
+        }
+    }
+}
+
+impl ResolvedRun {
+    /// Fits a workload, the site and a policy to each other.
+    pub fn instance(&self, variant: &Variant, replicate: &Replicate) -> Result<Instance, Error> {
+        // The speedup depends on the hardware, which a sweep can vary.
+        let mut changes = variant.form.clone();
+        changes.speedup = self.cluster.speedup.on(self.cluster.conditions.hardware.as_ref());
+        let source = self.source_of(replicate, &mut changes)?;
+        let mut site = replicate.site(&self.cluster.site, Some(&source));
+        let workload = match replicate {
+            Replicate::Slice { .. } => replicate.cut_from(&source)?,
+            _ => Arc::unwrap_or_clone(source),
+        };
+        let policy = match *replicate {
+            Replicate::Repeat(repeat) => reseeded(&variant.policy, 0, repeat),
+            _ => variant.policy.clone(),
+        };
+        let Fitted { workload, policy, mut notes } = if self.has_initial_state() {
+            Fitted { workload, policy, notes: Vec::new() }
+        } else {
+            fit(workload, &changes, self.conf.as_deref(), &self.fleet, &site, policy)?
+        };
+        if variant.grants_preemption {
+            let note = give_rights(&mut site, &workload.jobs, &policy);
+            notes.extend(note.filter(|_| self.cluster.conditions.services.is_empty()));
+        }
+        Ok(Instance { workload, site: Arc::new(site), policy, seed: self.seed_of(replicate), notes })
+    }
+
+    /// Says how the jobs were fitted, and whether their profiles matter.
+    pub fn say_about(&self, instance: &Instance, session: &mut Session) {
+        session.say_all(instance.notes.iter().cloned());
+        let has_profiles = instance.workload.jobs.iter().any(|job| Profiles::default().of(job).is_some());
+        let spec = &self.request.spec;
+        if self.cluster.conditions.hardware.is_none() && has_profiles {
+            session.say("The jobs have profiles, which only affect their speed with --hardware.".to_owned());
+        } else if spec.hardware().is_some() && spec.profiles.is_none() && !has_profiles {
+            let note = "No job has a profile, so placement doesn't affect speed. Use --profiles mixed to assign profiles.";
+            session.say(note.to_owned());
+        }
+    }
+
+    /// Replaces failed nodes immediately if the user chose no repair time and the workload could otherwise never restart.
+    /// Returns whether it did.
+    pub fn assume_repairs(&mut self, workload: &Workload, session: &mut Session) -> bool {
+        let is_needed = self.request.spec.sets_failures()
+            && self.cluster.has_default_repair
+            && needs_every_node(&self.fleet, workload);
+        if is_needed {
+            let note = "The job needs every node, so failed nodes are assumed to be replaced immediately (--repair 0). \
+                        Use --repair typical to wait for repairs.";
+            session.say(note.to_owned());
+            self.cluster.conditions.reliability.repair = Repair::Fixed(SimDuration::ZERO);
+        }
+        is_needed
+    }
+
+    /// The conditions with the instance's own failures, if the run [has any](Self::has_conditions).
+    pub fn conditions(&self, instance: &Instance) -> Option<Conditions> {
+        let mut conditions = self.has_conditions().then(|| self.cluster.conditions.clone())?;
+        conditions.seed = conditions.seed.wrapping_add(instance.seed);
+        Some(conditions)
+    }
+
+    pub fn options<'a>(
+        &self,
+        instance: &Instance,
+        progress: Option<&'a mut dyn FnMut(Progress)>,
+    ) -> ReplayOptions<'a> {
+        let unix_start =
+            instance.workload.unix_start.or_else(|| self.base.as_ref()?.environment().unix_start);
+        ReplayOptions {
+            overrun: self.request.input.overrun.rule(),
+            site: Arc::clone(&instance.site),
+            unix_start,
+            progress,
+        }
+    }
+
+    /// `warn` receives a warning if evictions overload the cluster.
+    pub fn replay(
+        &self,
+        instance: &Instance,
+        progress: Option<&mut dyn FnMut(Progress)>,
+        warn: Option<fn(&str)>,
+    ) -> Result<Replayed, Error> {
+        let Instance { workload, policy, seed, .. } = instance;
+        let (options, queues) = (self.options(instance, progress), &self.cluster.conditions.queues);
+        if let Some(initial) = self.base.as_ref().and_then(|scenario| scenario.environment().initial) {
+            let mut replay =
+                StepwiseReplay::resume(Arc::clone(&self.fleet), &workload.jobs, policy, options, &initial)?;
+            replay.set_queues(Arc::clone(queues), *seed)?;
+            return Ok(Replayed::to_end(replay)?);
+        }
+        let conditions = self.conditions(instance);
+        let under = conditions.as_ref().map_or(Under::Queues(queues, *seed), Under::Conditions);
+        let observer = Observer { should_stop: &*self.should_stop, warn };
+        Ok(replay_unless(&self.fleet, workload, self.pods(), policy, options, under, observer)?)
+    }
+}
+
+/// A run's own policy on all its jobs.
+pub struct SingleRun {
+    pub run: ResolvedRun,
+    pub instance: Instance,
+    /// What the jobs of a dump are called.
+    pub names: Names,
+    pub unused: Vec<Unused>,
+}
+
+impl SingleRun {
+    /// Reads the request's files, and says what they leave open.
+    pub fn open(
+        request: RunRequest,
+        customize: Customize<'_>,
+        session: &mut Session,
+    ) -> Result<SingleRun, Error> {
+        let mut files = Files::open(&request.input, session)?;
+        let mut run = ResolvedRun::new(request, customize, &mut files, session)?;
+        let instance = run.instance(&run.variant(), &Replicate::Whole)?;
+        run.say_about(&instance, session);
+        run.assume_repairs(&instance.workload, session);
+        let unused = unused::report(&[(&run, &instance.policy)], session);
+        let names = run.trace.as_ref().map(|trace| trace.names.clone()).unwrap_or_default();
+        Ok(SingleRun { run, instance, names, unused })
+    }
+
+    pub fn conditions(&self) -> Option<Conditions> {
+        self.run.conditions(&self.instance)
+    }
+
+    /// Replays the jobs, and compares the result with their recorded waits. A calibration that helps stays in the instance.
+    pub fn replay(
+        &mut self,
+        progress: &mut dyn FnMut(Progress),
+        session: &mut Session,
+    ) -> Result<(Replayed, Option<Check>), Error> {
+        let (SingleRun { run, instance, .. }, warn) = (self, Some(session.listener()));
+        let Some(history) = run.history(session) else {
+            return Ok((run.replay(instance, Some(progress), warn)?, None));
+        };
+        let verified =
+            history.verify(run.calibration(&history).as_ref(), &[&instance.policy], &mut |calibration| {
+                let mut calibrated = std::borrow::Cow::Borrowed(&*instance);
+                if !calibration.is_empty() {
+                    calibrated.to_mut().calibrate(calibration, &run.fleet);
+                }
+                let replayed = run.replay(&calibrated, Some(progress), warn)?;
+                let waits = Waits::of(&replayed);
+                Ok::<_, Error>((replayed, vec![waits]))
+            })?;
+        instance.calibrate(&verified.calibration, &run.fleet);
+        Ok((verified.results, Some(verified.check)))
+    }
+}

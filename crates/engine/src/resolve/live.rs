@@ -1,0 +1,168 @@
+//! Turns a resolved run into a scenario, and into the world that plays it with a control plane.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use switchyard_inputs::options::InputArgs;
+use switchyard_inputs::site_files::give_rights;
+use switchyard_inputs::{Error, Session, refuse};
+use switchyard_model::Fleet;
+use switchyard_queues::Queues;
+use switchyard_scheduler::{Conditions, Policy};
+use switchyard_settings::{Group, JobOrigin, RunSpec, Unused, Usage};
+use switchyard_sim::{Environment, Scenario, WorkloadSource, World};
+use switchyard_workload::{ReadOptions, Report, Workload};
+
+use super::{Customize, Files, ResolvedRun, SingleRun};
+use crate::{RunRequest, unused};
+
+/// A world at time zero, with the scenario that describes it.
+pub struct LiveRun {
+    pub scenario: Scenario,
+    pub world: World,
+    /// How the jobs were changed to fit the cluster.
+    pub fitted: Report,
+    pub unused: Vec<Unused>,
+}
+
+impl ResolvedRun {
+    /// Gives a scenario this run's policy, hardware, failures, queues, services and price.
+    pub fn describe(&self, mut scenario: Scenario) -> Scenario {
+        let (conditions, spec) = (&self.cluster.conditions, &self.request.spec);
+        if conditions.hardware.as_ref() != scenario.hardware() {
+            scenario = scenario.on_hardware(conditions.hardware.clone());
+        }
+        if conditions.hardware.is_some() {
+            scenario = scenario.with_nic_failover(!conditions.aborts_on_nic_failure);
+            if spec.profiles.is_some() {
+                scenario = scenario.with_profiles(conditions.profiles.clone());
+            }
+        }
+        if spec.has_any(Group::Failures) {
+            scenario = scenario.with_reliability(conditions.reliability.clone());
+        }
+        start_with(&mut scenario, &self.cluster.policy);
+        scenario
+            .with_queues(Queues::clone(&conditions.queues))
+            .with_services(conditions.services.clone())
+            .with_price(self.cluster.price)
+    }
+
+    /// The scenario among the inputs, with the settings applied.
+    pub fn scenario(&self) -> Option<Scenario> {
+        let (mut scenario, spec) = (self.describe(self.base.clone()?), &self.request.spec);
+        scenario.seed = spec.seed.or(spec.failure_seed).unwrap_or(scenario.seed);
+        if spec.hardware().is_some() || spec.nodes.is_some() {
+            scenario.fleet = Some(self.cluster.fleet.clone());
+        }
+        Some(scenario)
+    }
+
+    pub(super) fn world_of(&self, scenario: &Scenario) -> Result<(World, Report), Error> {
+        let trace = self.trace.as_ref().map(|trace| Workload::clone(&trace.workload));
+        World::from_scenario(scenario, trace).map_err(|error| self.request.scenario_error(&error))
+    }
+}
+
+impl LiveRun {
+    /// Plays the scenario from the file at `path`, with the settings of `spec`.
+    pub fn of_scenario(
+        scenario: Scenario,
+        path: &Path,
+        spec: &RunSpec,
+        customize: Customize<'_>,
+        session: &mut Session,
+    ) -> Result<LiveRun, Error> {
+        if let Some(policy) = spec.policy.as_ref().filter(|policy| policy.needs_config()) {
+            return refuse!("{policy} only works in a replay");
+        }
+        let mut files = Files::of_scenario(scenario, path, &ReadOptions::default(), session)?;
+        let request = RunRequest::new(
+            spec.clone(),
+            InputArgs { scenario: Some(path.to_owned()), ..InputArgs::default() },
+        );
+        let run = ResolvedRun::new(request, customize, &mut files, session)?;
+        let Some(mut scenario) =
+            run.scenario().filter(|_| run.cluster.form == run.request.job_changes(&files))
+        else {
+            return refuse!(
+                "the scenario describes the jobs, so its policy can't change their limits, load or shake"
+            );
+        };
+        if run.cluster.grants_preemption {
+            let mut environment = scenario.environment();
+            let note = give_rights(
+                Arc::make_mut(&mut environment.site),
+                run.world_of(&scenario)?.0.jobs(),
+                &run.cluster.policy,
+            );
+            session.say_all(note.filter(|_| scenario.services().is_empty()));
+            scenario = scenario.with_environment(environment);
+        }
+        let (world, fitted) = run.world_of(&scenario)?;
+        let unused = unused_in(&scenario, spec, &world);
+        unused::say(&unused, session);
+        Ok(LiveRun { scenario, world, fitted, unused })
+    }
+}
+
+impl SingleRun {
+    /// Plays the jobs with a control plane whose decisions take no time, so that they start as they do in a replay.
+    pub fn into_live(self) -> Result<LiveRun, Error> {
+        let seed = self.conditions().map_or(self.instance.seed, |conditions| conditions.seed);
+        let SingleRun { run, instance, unused, .. } = self;
+        let empty = Scenario {
+            name: Arc::clone(&instance.workload.name),
+            fleet: None,
+            workload: WorkloadSource::Jobs(Vec::new()),
+            ..Scenario::yard(seed)
+        };
+        let environment = Environment {
+            site: instance.site,
+            unix_start: instance.workload.unix_start,
+            instant: true,
+            initial: None,
+        };
+        let mut scenario = run.describe(empty.with_environment(environment));
+        // This copy of the policy follows the calendar of the jobs.
+        start_with(&mut scenario, &instance.policy);
+        let world = World::new(&scenario, Fleet::clone(&run.fleet), instance.workload.jobs)
+            .map_err(|error| run.request.scenario_error(&error))?;
+        Ok(LiveRun { scenario, world, fitted: Report::default(), unused })
+    }
+}
+
+/// Makes the scenario start with this policy.
+pub fn start_with(scenario: &mut Scenario, policy: &Policy) {
+    scenario.policy = Arc::clone(&policy.name);
+    if Policy::named(&policy.name).is_err() && !scenario.policies.contains(policy) {
+        scenario.policies.retain(|own| own.name != policy.name);
+        scenario.policies.push(policy.clone());
+    }
+}
+
+/// The settings that have no effect on the scenario, under any of the policies that it can switch to.
+fn unused_in(scenario: &Scenario, spec: &RunSpec, world: &World) -> Vec<Unused> {
+    // Here, both seeds replace the scenario's, which also decides network delays and elections.
+    let mut spec = spec.clone();
+    spec.seed = None;
+    spec.failure_seed = None;
+    let conditions = conditions_of(scenario);
+    let initial = world.policy();
+    let policies = scenario.policies.iter().chain([&initial]);
+    let usage = |policy| Usage::new(&spec, policy, &conditions, JobOrigin::File, world.fleet().has_gpus());
+    Unused::find(&policies.map(usage).collect::<Vec<_>>())
+}
+
+/// The hardware, failures, queues and services that a replay of the scenario needs.
+pub fn conditions_of(scenario: &Scenario) -> Conditions {
+    let mut conditions = Conditions::default();
+    conditions.hardware = scenario.hardware().cloned();
+    conditions.profiles = scenario.profiles().cloned().unwrap_or_default();
+    conditions.aborts_on_nic_failure = !scenario.has_nic_failover();
+    conditions.reliability = scenario.reliability().cloned().unwrap_or_default();
+    conditions.queues = scenario.queues().cloned().unwrap_or_default();
+    conditions.services = scenario.services().to_vec();
+    conditions.seed = scenario.seed;
+    conditions
+}

@@ -1,0 +1,207 @@
+//! The request behind a run on the page. Workers resolve it, and Copy command prints it.
+
+use std::sync::Arc;
+
+use switchyard_inputs::input_file::InputFile;
+use switchyard_inputs::options::InputArgs;
+use switchyard_inputs::slurm_conf::read_site_files;
+use switchyard_inputs::{Error, Session};
+use switchyard_model::{Fleet, FleetSpec};
+use switchyard_settings::{Effect, Group, PolicySpec, RunSpec, Variant, table};
+use switchyard_sim::{Scenario, WorkloadSource};
+use switchyard_workload::{Recipe, Workload};
+
+use crate::prepared::with_legacy_environment;
+use crate::replicate::Replicate;
+use crate::resolve::{Inputs, Parsed, SiteOn, Trace, conditions_of};
+use crate::run_source::{JobSource, RunSource};
+use crate::what_if::Study;
+use crate::{ResolvedRun, RunRequest, recorded};
+
+pub const JOBS_FILE: &str = "switchyard-jobs.json";
+pub const FLEET_FILE: &str = "switchyard-fleet.json";
+const QUEUES_FILE: &str = "switchyard-queues.json";
+const SCENARIO_FILE: &str = "switchyard-scenario.json";
+
+impl RunSource {
+    /// The settings and files that give this run. A run that flags can't describe is named as a scenario file.
+    pub fn request(&self) -> RunRequest {
+        let mut request = match self.plan().zip(self.plan_files.as_ref()) {
+            Some((planned, files)) => files.request(&planned.plan),
+            None => self.unplanned_request(),
+        };
+        request.input.calibrate = self.calibration.is_some();
+        request.excluded_outages = self.calibration.clone().unwrap_or_default().excluded;
+        request
+    }
+
+    fn unplanned_request(&self) -> RunRequest {
+        let (mut request, scenario) = (RunRequest::default(), &self.scenario);
+        let RunRequest { spec, input, .. } = &mut request;
+        spec.price = scenario.price();
+        if self.is_snapshot() {
+            input.trace = self.files().map(|file| (*file.name).into()).collect();
+            return request;
+        }
+        input.format.skip_damaged = self.trace_file().is_some();
+        let environment = scenario.environment();
+        let has_own_policies = !scenario.policies.is_empty() && self.site_import.is_none();
+        if has_own_policies
+            || !conditions_of(scenario).is_off()
+            || !environment.site.is_plain()
+            || environment.initial.is_some()
+        {
+            input.scenario = Some(SCENARIO_FILE.into());
+            return request;
+        }
+        input.generate = self.recipe();
+        input.trace.extend(input.generate.is_none().then(|| self.jobs_file_name().into()));
+        input.scale =
+            scenario.fleet.is_some() && matches!(scenario.jobs(), WorkloadSource::Trace { as_is: false, .. });
+        spec.queues = scenario.queues().map(|_| vec![QUEUES_FILE.to_owned()]);
+        if let Some(site) = &self.site_import {
+            site.flags().into_iter().for_each(|(flag, file)| request.set_file(flag, &file.name));
+        } else if scenario.fleet.is_some() || input.generate.is_none() && self.trace_file().is_none() {
+            let name = FleetSpec::NAMES.into_iter().find(|name| FleetSpec::named(name) == scenario.fleet);
+            spec.fleet = Some(name.unwrap_or(FLEET_FILE).to_owned());
+        }
+        request
+    }
+
+    /// The names and contents of the small files that the request names, other than the visitor's own.
+    pub fn request_files(&self) -> Vec<(&'static str, String)> {
+        let request = self.request();
+        let mut files = request.value_files();
+        if request.input.scenario.is_some() {
+            let mut scenario = self.scenario.clone();
+            if let WorkloadSource::Trace { file, .. } = scenario.jobs_mut() {
+                *file = self.jobs_file_name().into();
+            }
+            files.push((SCENARIO_FILE, scenario.to_json()));
+        } else if let Some(plan) = &self.plan_files {
+            files.extend(
+                plan.snapshot_nodes.iter().flat_map(serde_json::to_string).map(|json| (FLEET_FILE, json)),
+            );
+        } else if request.spec.queues.is_some() {
+            files.extend(serde_json::to_string(&self.scenario.queues()).map(|json| (QUEUES_FILE, json)));
+        }
+        files
+    }
+
+    /// The generator of its jobs, if the scenario names one.
+    pub fn recipe(&self) -> Option<Recipe> {
+        let WorkloadSource::Generate { name, jobs, seed } = self.scenario.jobs() else { return None };
+        Some(Recipe::new(name.parse().ok()?, *jobs, *seed))
+    }
+
+    /// The trace that the visitor opened.
+    pub fn trace_file(&self) -> Option<&InputFile> {
+        match &self.jobs {
+            JobSource::File(file) if !file.is_inline => Some(file),
+            _ => None,
+        }
+    }
+
+    fn jobs_file_name(&self) -> &str {
+        self.trace_file().map_or(JOBS_FILE, |file| &file.name)
+    }
+
+    /// Reads the files around `trace`, and passes them to `resolve` together with the scenario.
+    pub(crate) fn with_inputs<T>(
+        &self,
+        trace: Option<Workload>,
+        resolve: impl FnOnce(&mut dyn Inputs) -> Result<T, Error>,
+    ) -> Result<T, Error> {
+        let files = read_site_files(&self.site)?;
+        let scenario = match &self.jobs {
+            JobSource::Snapshot(_) => self.clone().prepared()?.loaded()?.scenario(),
+            JobSource::File(file) if self.planned.is_none() && self.site.is_empty() => {
+                with_legacy_environment(self.scenario.clone(), &file.name, &file.bytes)?
+            }
+            _ => self.scenario.clone(),
+        };
+        let site: SiteOn<'_> = &|fleet: &Fleet| files.site(fleet, self.scenario.fleet.is_none());
+        resolve(&mut Parsed {
+            scenario: Some(&scenario),
+            conf: files.conf.clone().map(Arc::new),
+            site: (files.conf.is_some() || files.own.is_some()).then_some(site),
+            trace: trace
+                .map(|trace| Arc::new(Trace { downtime: files.downtime.clone(), ..Trace::of(trace) })),
+            ..Parsed::default()
+        })
+    }
+
+    /// The jobs that the resolver can't generate by itself.
+    pub(crate) fn given_jobs(&self) -> Result<Option<Workload>, Error> {
+        if matches!(self.jobs, JobSource::Mix) { Ok(None) } else { self.trace() }
+    }
+
+    /// The policy of this name, for a request from [`RunRequest::beyond`]. The planned one keeps its changes to the jobs.
+    pub(crate) fn variant(
+        &self,
+        name: &str,
+        request: &RunRequest,
+        inputs: &dyn Inputs,
+    ) -> Result<Variant, Error> {
+        match self.planned_variant().filter(|variant| *variant.policy.name == *name) {
+            Some(planned) => Ok(planned),
+            None => request.variant(
+                Some(&PolicySpec::named(name)),
+                &RunSpec::default(),
+                inputs,
+                &Session::default(),
+            ),
+        }
+    }
+
+    /// Resolves the run's request under one of its policies.
+    pub(crate) fn resolve(
+        &self,
+        policy: &str,
+        inputs: &mut dyn Inputs,
+        session: &mut Session,
+    ) -> Result<ResolvedRun, Error> {
+        let request = self.request().beyond(&self.scenario);
+        let variant = self.variant(policy, &request, inputs)?;
+        let mut run = ResolvedRun::with_policy(request, variant, true, inputs, session)?;
+        self.mark_guess(&mut run);
+        Ok(run)
+    }
+
+    /// The scenario of a planned run lists its nodes even if they are a guess.
+    pub(crate) fn mark_guess(&self, run: &mut ResolvedRun) {
+        let request = self.request();
+        run.is_guess |= self.plan_files.as_ref().is_some_and(|files| !files.lists_nodes)
+            && request.spec.nodes.or(request.input.resize).is_none()
+            && run.trace.as_ref().is_some_and(|trace| recorded::is_guess(&trace.workload));
+    }
+
+    /// The jobs of [`JobSource::Mix`].
+    pub(crate) fn mix_jobs(&self) -> Result<Workload, Error> {
+        let mut inputs = Parsed { scenario: Some(&self.scenario), ..Parsed::default() };
+        let run = self.resolve(&self.scenario.policy, &mut inputs, &mut Session::default())?;
+        Ok(run.instance(&run.variant(), &Replicate::Whole)?.workload)
+    }
+
+    /// The baseline for what-if questions. It reads the trace, if there is one.
+    pub fn study(&self) -> Result<Study, Error> {
+        let session = &mut Session::default();
+        self.with_inputs(self.given_jobs()?, |inputs| {
+            self.resolve(&self.scenario.policy, inputs, session)?.study(session)
+        })
+    }
+}
+
+impl RunRequest {
+    /// The part of the request that isn't already in the scenario that was made from it.
+    pub(crate) fn beyond(mut self, scenario: &Scenario) -> RunRequest {
+        self.spec.clear_if(|setting| {
+            matches!(setting.effect, Effect::Nodes)
+                || *setting == table::HARDWARE
+                || matches!(setting.group, Group::Policy | Group::Queues | Group::Inference)
+        });
+        self.spec.seed.get_or_insert(if self.input.scenario.is_some() { scenario.seed } else { 0 });
+        self.input = InputArgs { calibrate: self.input.calibrate, ..InputArgs::default() };
+        self
+    }
+}

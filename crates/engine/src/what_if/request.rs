@@ -1,0 +1,248 @@
+//! From a request and its changes to a study. A change that names a file is resolved as a second request.
+
+use std::sync::Arc;
+
+use switchyard_inputs::options::OverrunArg;
+use switchyard_inputs::site_files::give_rights;
+use switchyard_inputs::values::parse_value;
+use switchyard_inputs::{Error, Session, refuse};
+use switchyard_scheduler::metrics::{MetricsOptions, SizeOf};
+use switchyard_scheduler::{Policy, ReplayOptions};
+use switchyard_settings::job_changes::JobChanges;
+use switchyard_settings::{Effect, Group, OF_CONF, RunSpec, Setting, Unused};
+
+use super::{Answer, Change, Cluster, Jobs, Question, Recorded, Study};
+use crate::compare::{Keep, Wanted};
+use crate::comparison::Design;
+use crate::executor::Executor;
+use crate::replay::{has_teams, replay_under};
+use crate::replicate::Replicate;
+use crate::resolve::{Customize, Files, Inputs};
+use crate::trial::Trial;
+use crate::{ResolvedRun, RunRequest, unused};
+
+/// The runs of the baseline and of the change, with their description.
+type Sides = (Design, [Vec<Trial>; 2]);
+
+/// A question that is ready to be answered.
+pub struct WhatIf {
+    pub study: Study,
+    pub question: Question,
+    pub unused: Vec<Unused>,
+    baseline: ResolvedRun,
+}
+
+impl WhatIf {
+    /// Reads the request's files. Each of `changes` is `KEY=VALUE`, or several of those joined by "and".
+    pub fn open(
+        mut request: RunRequest,
+        changes: &[String],
+        customize: Customize<'_>,
+        session: &mut Session,
+    ) -> Result<WhatIf, Error> {
+        let parsed = changes.iter().flat_map(|text| Question::each(text)).map(|text| parse(text, session));
+        let question = Question::all_of(parsed.collect::<Result<_, _>>()?).map_err(Error::Usage)?;
+        let change = if let Question::Change(change) = &question { Some(change) } else { None };
+        let asked = change.map(Change::spec).unwrap_or_default();
+        session.say_all(asked.load_warning());
+        if request.policies.len() + usize::from(request.spec.policy.is_some()) > 1 {
+            return refuse!("with --what-if, --policies must name exactly one policy, the baseline");
+        }
+        let policy = request.policies.pop().or(request.spec.policy.clone());
+
+        let other_policy = asked.policy.and_then(|policy| Policy::named(&policy.base).ok());
+        let resolve = |request: RunRequest, files: &mut Files, session: &mut Session| {
+            let mut variant = request.variant(policy.as_ref(), &RunSpec::default(), files, session)?;
+            variant.policy = customize(variant.policy)?;
+            let uses_queues = request.spec.has_any(Group::Queues)
+                || has_teams(other_policy.iter().chain([&variant.policy]));
+            ResolvedRun::with_policy(request, variant, uses_queues, files, session)
+        };
+        let mut files = Files::open(&request.input, session)?;
+        let baseline = resolve(request.clone(), &mut files, session)?;
+        let mut study = baseline.study(session)?;
+
+        if let Some(mut second) = change.and_then(|change| with_files_of(change, &request)) {
+            if second.input.slurm.slurm_conf != request.input.slurm.slurm_conf {
+                files = files.with_conf(&second.input, session)?;
+                if let Some(conf) =
+                    files.conf().filter(|_| policy.as_ref().is_some_and(|policy| policy.base != OF_CONF))
+                {
+                    session.say(format!(
+                        "{}: its scheduler settings only apply to the policy {OF_CONF}.",
+                        conf.name
+                    ));
+                }
+            }
+            if files.scenario().is_some() && files.conf().is_some() {
+                return refuse!("the scenario describes the cluster, so a slurm.conf can't replace it");
+            }
+            // Both sides need the same seeds, even if the other cluster would get fewer runs.
+            second.replicates.seeds = request
+                .replicates
+                .slices
+                .is_none()
+                .then(|| switchyard_settings::list::Seeds(study.seeds.clone()));
+            let other = resolve(second, &mut files, session)?.with_jobs_of(&baseline).study(session)?;
+            study.cluster.alternative =
+                Some(Arc::new(Cluster { own_jobs: Some(other.jobs), ..other.cluster }));
+        }
+
+        let mut unused = study.cluster.unused(&request.spec, &question, request.input.origin(&request.spec));
+        let changed = change.and_then(|change| study.cluster.changed(change).ok());
+        let policies = changed.iter().chain([&study.cluster]).map(|side| &side.policy);
+        unused.extend(baseline.trace.as_ref().and_then(|trace| trace.priorities.unused(policies)));
+        unused::say(&unused, session);
+        Ok(WhatIf { study, question, unused, baseline })
+    }
+
+    /// The two sides of an answer as the policies of a comparison, unless it is from a search that found nothing. They are
+    /// replayed again, because an answer keeps only a few metrics of each run.
+    pub fn comparison(
+        &self,
+        answer: &Answer,
+        keep: Keep,
+        execute: Executor<'_, Trial>,
+    ) -> Result<Option<Sides>, Error> {
+        let Some(sides) = self.study.sides(&self.question, answer) else { return Ok(None) };
+        let RunRequest { spec, input, slowdown, .. } = &self.baseline.request;
+        let labeled =
+            |side: usize| Policy { name: answer.labels[side].as_str().into(), ..sides[side].policy.clone() };
+        let design = Design {
+            policies: vec![labeled(0), labeled(1)],
+            fleet: Arc::clone(&self.baseline.fleet),
+            trace: (spec.mix.is_none() && input.generate.is_none())
+                .then(|| self.baseline.whole())
+                .transpose()?,
+            replicates: self.baseline.study_replicates()?,
+            limits: spec.limits.unwrap_or_default(),
+            overrun: input.overrun.name(),
+            slowdown: slowdown.rule(input.generate.as_ref()),
+            not_modeled: Vec::new(),
+        };
+        let metrics = MetricsOptions {
+            slowdown: design.slowdown,
+            size: Some(SizeOf::natural(&design.fleet)),
+            ..MetricsOptions::default()
+        };
+        let (runs, teams) = (self.study.seeds.len(), has_teams(&design.policies));
+        let mut before = execute(2 * runs, &|task| {
+            let (cluster, workload) = self.study.inputs(&sides[task / runs], task % runs)?;
+            let fleet = Arc::new(cluster.build()?);
+            let options = ReplayOptions {
+                site: Arc::new(cluster.site),
+                unix_start: workload.unix_start,
+                ..ReplayOptions::default()
+            };
+            let replayed =
+                replay_under(&fleet, &workload, None, &cluster.policy, options, &cluster.conditions)?;
+            let wanted = Wanted {
+                metrics: keep.metrics,
+                curves: keep.curves && task.is_multiple_of(runs),
+                teams,
+                waits: false,
+            };
+            Ok(wanted.trial(&replayed, &fleet, &workload.jobs, metrics).priced(cluster.price))
+        })?;
+        let after = before.split_off(runs);
+        Ok(Some((design, [before, after])))
+    }
+}
+
+/// Parses one change, whose value may name a file that contains it.
+fn parse(text: &str, session: &Session) -> Result<Question, Error> {
+    let (key, value) = Question::split(text);
+    parse_value(
+        Setting::named(key),
+        value,
+        |value| format!("{key}={value}").parse(),
+        &format!("--what-if {key}"),
+        session,
+    )
+}
+
+/// The request with the files that `change` names, if it names any.
+fn with_files_of(change: &Change, request: &RunRequest) -> Option<RunRequest> {
+    let mut second = None;
+    for part in change.parts() {
+        let Change::File(key, path) = part else { continue };
+        let second = second.get_or_insert_with(|| request.clone());
+        match *key {
+            "fleet" => second.spec.clear_if(|setting| matches!(setting.effect, Effect::Nodes)),
+            "fault-trace" => second.spec.failure_rate = None,
+            _ => {}
+        }
+        second.set_file(key, path);
+    }
+    second
+}
+
+impl ResolvedRun {
+    fn study_replicates(&self) -> Result<Vec<Replicate>, Error> {
+        let RunRequest { spec, input, replicates, .. } = &self.request;
+        let is_trace = spec.mix.is_none() && input.generate.is_none();
+        if replicates.slices.is_some() {
+            return if is_trace {
+                Ok(self.replicates()?.0)
+            } else {
+                refuse!("in a what-if, --slices requires a trace; use --seeds")
+            };
+        }
+        let usual = || Study::usual_seeds(self.seed(), self.cluster.nodes(), is_trace);
+        let seeds = replicates.seeds.as_ref().map_or_else(usual, |seeds| seeds.0.clone());
+        Ok(self.generated_with(&seeds).unwrap_or_else(|| seeds.into_iter().map(Replicate::Shaken).collect()))
+    }
+
+    /// The baseline that what-if questions are asked about.
+    pub fn study(&self, session: &mut Session) -> Result<Study, Error> {
+        if self.request.input.overrun != OverrunArg::Kill {
+            return refuse!(
+                "--what-if always kills jobs at their time limit, so it can't be combined with --overrun"
+            );
+        } else if self.pods().is_some() {
+            return refuse!(
+                "--what-if needs a job trace, not pods; for generated jobs on these nodes, use --fleet with --mix"
+            );
+        } else if self.has_initial_state() {
+            return refuse!(
+                "--what-if starts with an empty cluster, so it can't use a scenario with an initial state"
+            );
+        }
+        let replicates = self.study_replicates()?;
+        let seeds = replicates.iter().map(|replicate| self.seed_of(replicate)).collect();
+        let (mut cluster, history) = (self.cluster.clone(), self.history(session));
+        if let Some(mix) = self.mix(&mut cluster.form)? {
+            return Ok(Study::new(cluster, Jobs::Mix(mix), seeds));
+        }
+
+        // All other jobs are fitted to the baseline once, so that a change applies on top of that.
+        cluster.form = JobChanges::default();
+        let variant = self.variant();
+        let mut fitted = |replicate: &Replicate| {
+            let instance = self.instance(&variant, replicate)?;
+            self.say_about(&instance, session);
+            if variant.grants_preemption {
+                give_rights(&mut cluster.site, &instance.workload.jobs, &instance.policy);
+            }
+            cluster.policy = instance.policy;
+            Ok::<_, Error>(Arc::new(instance.workload))
+        };
+        let jobs = match replicates.first() {
+            Some(Replicate::Shaken(_)) => Jobs::Trace(fitted(&Replicate::Whole)?),
+            _ => Jobs::PerSeed(replicates.iter().map(fitted).collect::<Result<_, _>>()?),
+        };
+        let mut study = Study::new(cluster, jobs, seeds);
+        if let Some(history) = history {
+            let whole = self
+                .request
+                .replicates
+                .slices
+                .map(|_| self.instance(&variant, &Replicate::Whole))
+                .transpose()?;
+            let unsliced = whole.map(|whole| Arc::new(whole.workload));
+            study.recorded =
+                Some(Arc::new(Recorded { calibration: self.calibration(&history), history, unsliced }));
+        }
+        Ok(study)
+    }
+}

@@ -1,0 +1,74 @@
+//! The same jobs and failures, with something changed.
+
+use serde::Serialize;
+use serde_json::Value;
+use switchyard_engine::RunRequest;
+use switchyard_engine::what_if::{self, Bar};
+
+use crate::compare::replicates;
+use crate::options::{Options, items};
+use crate::{Error, Simulation, Table};
+
+/// The result of [`Simulation::what_if`].
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct WhatIf {
+    /// The answer, followed by any reasons not to take it at face value.
+    pub headline: String,
+    /// What was changed. After a search, it is the value that was found, if any.
+    pub change: Option<String>,
+    /// One row for each `metric` that matters to the question, with its mean in the `baseline` and when `changed`. The
+    /// difference has a 95% interval from `low` to `high`, and `is_clear` says whether it stands out from the noise.
+    pub summary: Table,
+    /// The trade-off, the bottleneck, the method, and what was assumed, skipped or ignored.
+    pub notes: Vec<String>,
+}
+
+impl Simulation {
+    /// Runs the same jobs and failures with and without some changes, like `switchyard compare --what-if`.
+    ///
+    /// `changes` is `KEY=VALUE`, or a list of those. For example: `nodes=+8`, `slurm_conf=new.conf` or `checkpoint=best`.
+    ///
+    /// # Errors
+    /// When a setting, a change or an input is invalid, or a custom scheduler fails.
+    pub fn what_if(&self, changes: impl Into<Value>) -> Result<WhatIf, Error> {
+        let mut options = Options::new(self, "what_if");
+        let input = options.input()?;
+        let replicates = replicates(&mut options, &input)?;
+        if replicates.repeats.is_some() {
+            return Err(Error::setting("what_if takes seeds or slices, not repeats"));
+        }
+        let request = RunRequest { replicates, ..RunRequest::new(options.spec_with_policy(&input)?, input) };
+        let changes = items(&changes.into());
+        let mut session = options.session;
+        let asked = what_if::WhatIf::open(request, &changes, &|policy| self.customize(policy), &mut session)?;
+        let should_stop = session.stop_check();
+        let answer = asked.study.answer(&asked.question, &mut |count, task| {
+            (0..count)
+                .map(
+                    |index| {
+                        if should_stop() { Err(switchyard_inputs::Error::Interrupted) } else { task(index) }
+                    },
+                )
+                .collect()
+        })?;
+
+        let is_new = |worse: &&Bar| answer.bars.iter().all(|bar| bar.metric != worse.metric);
+        let bars: Vec<&Bar> = answer.bars.iter().chain(answer.worse.iter().filter(is_new)).collect();
+        let mut summary = Table::default();
+        summary.add("metric", &bars, &|bar| bar.metric.id().into());
+        summary.add("baseline", &bars, &|bar| bar.values[0].into());
+        summary.add("changed", &bars, &|bar| bar.values[1].into());
+        summary.add("low", &bars, &|bar| bar.interval.map(|[low, _]| low).into());
+        summary.add("high", &bars, &|bar| bar.interval.map(|[_, high]| high).into());
+        summary.add("is_clear", &bars, &|bar| bar.is_clear.into());
+        let recorded = answer.recorded_sentence();
+        let mut notes: Vec<String> = [Some(answer.detail), answer.bottleneck, recorded, Some(answer.method)]
+            .into_iter()
+            .flatten()
+            .collect();
+        notes.extend(answer.notes.into_iter().chain(session.into_notes()));
+        notes.retain(|note| !note.is_empty());
+        Ok(WhatIf { headline: answer.headline, change: answer.change, summary, notes })
+    }
+}

@@ -1,0 +1,134 @@
+//! The worker's side of the Compare tab: it executes the engine's comparison, and writes its files on demand.
+
+use serde::{Deserialize, Serialize};
+use switchyard_actions::intent::Download;
+use switchyard_engine::compare::{Compare, Keep, Outcome, Plan, Runs, Subject};
+use switchyard_engine::comparison::Comparison;
+use switchyard_engine::executor::Task;
+use switchyard_inputs::{Error, Session, refuse};
+use switchyard_model::{Names, Price};
+use switchyard_report::{chart, csv, report};
+use switchyard_scheduler::metrics::Series;
+use switchyard_sim::WorkloadSource;
+use switchyard_workload::{WriteFormat, write};
+
+use super::results::Results;
+use super::{command, sentences};
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum Request {
+    Run(Plan),
+    Save(Download),
+    /// Changes the price in the results, without running anything again.
+    Reprice(Option<Price>),
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum Reply {
+    Done(Box<Results>),
+    Repriced(Box<Results>),
+    File(Download, String),
+}
+
+/// Answers the requests about one plan.
+pub struct Runner {
+    subject: Subject,
+    finished: Option<(Plan, Compare, Runs)>,
+}
+
+impl Runner {
+    pub const fn new(subject: Subject) -> Runner {
+        Runner { subject, finished: None }
+    }
+
+    /// `progress` is told how many replays are done.
+    pub fn handle(&mut self, request: &Request, progress: &mut dyn FnMut(usize)) -> Result<Reply, Error> {
+        if let Request::Run(plan) = request {
+            let compare = self.subject.compare(plan)?;
+            let runs = run(&compare, plan, progress)?;
+            self.finished = Some((plan.clone(), compare, runs));
+        }
+        let Some((plan, compare, runs)) = &mut self.finished else { return refuse!("nothing has run yet") };
+        Ok(match *request {
+            Request::Run(_) => Reply::Done(Box::new(Results::of(plan, compare, runs))),
+            Request::Reprice(price) => {
+                self.subject.set_price(price);
+                runs.trials.iter_mut().flatten().for_each(|trial| trial.set_price(price));
+                Reply::Repriced(Box::new(Results::of(plan, compare, runs)))
+            }
+            Request::Save(download) => {
+                let text = file(download, &self.subject, plan, compare, runs);
+                Reply::File(download, text.map_err(|error| Error::Worker(error.to_string()))?)
+            }
+        })
+    }
+}
+
+fn run(compare: &Compare, plan: &Plan, progress: &mut dyn FnMut(usize)) -> Result<Runs, Error> {
+    let mut done = 0;
+    let mut execute = |count, task: Task<'_, Outcome>| {
+        let replay = |index| {
+            let mut outcome = task(index)?;
+            // The tab doesn't show these, and a worker has little memory.
+            if let Some(curves) = &mut outcome.0.curves {
+                (curves.memory, curves.nodes) = (Series::default(), Series::default());
+            }
+            done += 1;
+            progress(done);
+            Ok(outcome)
+        };
+        (0..count).map(replay).collect()
+    };
+    let mut runs = compare.run(
+        Keep { curves: true, breakdowns: true, metrics: false },
+        &mut execute,
+        &mut Session::default(),
+    )?;
+    // The page's sentences use the policies' titles, and name no flags.
+    for ((trials, breakdowns), title) in
+        runs.trials.iter_mut().zip(&mut runs.breakdowns).zip(sentences::titles(plan))
+    {
+        for (trial, breakdown) in trials.iter_mut().zip(breakdowns) {
+            breakdown.schedule.policy = title.as_str().into();
+            trial.never =
+                breakdown.schedule.never_started.first().map(|(job, reason)| format!("job {job}: {reason}"));
+        }
+    }
+    Ok(runs)
+}
+
+fn file(
+    download: Download,
+    subject: &Subject,
+    plan: &Plan,
+    compare: &Compare,
+    runs: &Runs,
+) -> Result<String, Box<dyn std::error::Error>> {
+    let comparison =
+        Comparison { recorded: runs.recorded.as_ref(), ..Comparison::new(&runs.design, &runs.trials) };
+    let (run, source, mut bytes) = (&compare.experiment.run, subject.source(), Vec::new());
+    Ok(match download {
+        Download::Report => report::page(&comparison, &command::line(subject, plan)),
+        Download::Charts => {
+            chart::sheet(&chart::overlaid(&comparison), &comparison.names().collect::<Vec<_>>(), 1_200)
+        }
+        Download::Metrics => csv::metrics(&comparison),
+        Download::Fleet => serde_json::to_string(&run.cluster.fleet)?,
+        Download::Input(index) => {
+            source.request_files().into_iter().nth(index).ok_or("there is no such file")?.1
+        }
+        Download::Starts(variant) => {
+            let first =
+                runs.breakdowns.get(variant).and_then(|all| all.first()).ok_or("that policy was not run")?;
+            csv::starts(&mut bytes, first.origin, &first.schedule, &Names::default())?;
+            String::from_utf8(bytes)?
+        }
+        Download::Jobs if matches!(source.scenario.jobs(), WorkloadSource::Trace { .. }) => {
+            source.loaded()?.jobs_file()?
+        }
+        Download::Jobs => {
+            write(&*run.whole()?, WriteFormat::Json, &mut bytes)?;
+            String::from_utf8(bytes)?
+        }
+    })
+}

@@ -1,0 +1,316 @@
+//! The page's side of a comparison: what is chosen, how far the worker is, and what an intent leads to.
+
+use std::sync::Arc;
+
+use switchyard_actions::intent::{CompareIntent, Download};
+use switchyard_actions::words::{counted, grouped};
+use switchyard_engine::compare::plan::{MOST_JOBS, MOST_VARIANTS, MOST_WORKLOADS};
+use switchyard_engine::compare::{Compared, Plan, Subject};
+use switchyard_engine::run_source::{CalibrationChoice, RunSource};
+use switchyard_engine::source_request::{FLEET_FILE, JOBS_FILE};
+use switchyard_model::{JobId, Price, SimTime};
+use switchyard_workload::LimitModel;
+
+use super::setup::Setup;
+use super::{CompareView, Finished, Menu, MenuItem, Reply, Results, Stage, command, sentences};
+
+/// What the app has to do.
+#[derive(Debug)]
+pub enum Effect {
+    /// Start a new worker and ask it for all runs of the plan.
+    Start(RunSource, Plan),
+
+    /// Ask the worker for a file.
+    Fetch(Download),
+    /// Tell the worker the new price.
+    Reprice(Option<Price>),
+    Save {
+        name: String,
+        mime: &'static str,
+        text: String,
+    },
+    /// Show this run in the scene, paused.
+    Open {
+        source: RunSource,
+        at: SimTime,
+        job: Option<JobId>,
+        notice: String,
+    },
+    Announce(String),
+}
+
+#[derive(Debug)]
+enum Phase {
+    Idle,
+    Stopped(String),
+    /// `done` also counts the replays that are compared with recorded waits.
+    Running {
+        plan: Plan,
+        done: usize,
+    },
+    Done {
+        plan: Plan,
+        results: Arc<Results>,
+    },
+}
+
+#[derive(Debug)]
+pub struct CompareState {
+    setup: Setup,
+    phase: Phase,
+    /// The scene's price, which applies to whichever jobs are chosen.
+    price: Option<Price>,
+}
+
+impl Default for CompareState {
+    fn default() -> Self {
+        CompareState {
+            setup: Setup::new(Subject::of(&RunSource::yard(None, 0))),
+            phase: Phase::Idle,
+            price: None,
+        }
+    }
+}
+
+impl CompareState {
+    /// The scene shows another run, or a file was dropped.
+    pub fn follow(&mut self, scene: &RunSource, dropped: Option<&RunSource>) {
+        let yard = RunSource::yard(None, scene.scenario.seed);
+        let subjects = [scene, &yard].into_iter().chain(dropped).map(Subject::of).collect();
+        self.change(|setup| setup.offer(subjects));
+        // A worker that stays still has the old price, which only `set_price` corrects.
+        if !self.needs_worker() {
+            self.price = scene.scenario.price();
+        }
+    }
+
+    /// The scene's price may have changed. Results that are there or on their way follow it.
+    pub fn set_price(&mut self, price: Option<Price>) -> Option<Effect> {
+        let is_new = std::mem::replace(&mut self.price, price) != price;
+        self.setup.subject.set_price(price);
+        (is_new && self.needs_worker()).then_some(Effect::Reprice(price))
+    }
+
+    /// What a link says of the tab: nothing while it is closed and as it began, or about a trace that the scene does not show.
+    pub fn compared(&self, is_open: bool) -> Option<Compared> {
+        let (plan, has_results) = match &self.phase {
+            Phase::Running { plan, .. } | Phase::Done { plan, .. } => (plan, true),
+            Phase::Idle | Phase::Stopped(_) => (&self.setup.plan, false),
+        };
+        let (subject, on_yard) = (&self.setup.subject, !self.setup.is_on_scene());
+        let matters = is_open || has_results || on_yard || *plan != Plan::usual(subject);
+        (matters && !(on_yard && subject.has_files())).then(|| Compared {
+            plan: plan.clone(),
+            on_yard,
+            has_results,
+        })
+    }
+
+    /// Sets the tab up as a link says, once it follows the link's run.
+    pub fn restore(&mut self, Compared { plan, on_yard, has_results }: Compared) -> Option<Effect> {
+        self.setup.choose_jobs(on_yard.into());
+        if !self.setup.is_on_scene() && self.setup.subject.has_files() {
+            self.setup.choose_jobs(0);
+        }
+        plan.check(&self.setup.subject).ok()?;
+        self.setup.plan = plan.clone();
+        let workloads = if plan.variants().len() == 1 { 1 } else { plan.workloads };
+        has_results.then(|| self.start(Plan { workloads, ..plan }))
+    }
+
+    /// Results go with their jobs.
+    fn change<T>(&mut self, change: impl FnOnce(&mut Setup) -> T) -> T {
+        let before = self.setup.subject.clone();
+        let outcome = change(&mut self.setup);
+        if !before.is(&self.setup.subject) {
+            self.phase = Phase::Idle;
+        }
+        outcome
+    }
+
+    /// The worker stays for as long as its results, to make their files.
+    pub const fn needs_worker(&self) -> bool {
+        matches!(self.phase, Phase::Running { .. } | Phase::Done { .. })
+    }
+
+    /// `policy` and `limits` are in force in the scene. A refusal is a sentence.
+    pub fn apply(
+        &mut self,
+        intent: &CompareIntent,
+        policy: &str,
+        limits: LimitModel,
+    ) -> Result<Option<Effect>, String> {
+        let Setup { subject, plan, .. } = &self.setup;
+        Ok(match (intent, &self.phase) {
+            (CompareIntent::Run, _) if plan.variants().len() == 1 => {
+                Some(self.start(Plan { workloads: 1, ..plan.clone() }))
+            }
+            (CompareIntent::Run, _) => Some(self.start(plan.clone())),
+            (CompareIntent::ToEnd, _) => {
+                let known = subject.policy(policy).is_ok();
+                let plain = Plan::single(if known { policy } else { &subject.source().scenario.policy });
+                let plain = Plan { calibrate: plan.calibrate, ..plain };
+                let limited = Plan { limits: vec![limits.to_string()], ..plain.clone() };
+                Some(self.start(if limited.check(subject).is_ok() { limited } else { plain }))
+            }
+            (CompareIntent::Cancel, Phase::Running { plan, done }) => Some(self.stop(format!(
+                "Canceled after {} of {}.",
+                done,
+                counted(most_replays(subject, plan) as u64, "run")
+            ))),
+            (CompareIntent::Save(download), Phase::Done { plan, .. }) => {
+                let offered = *download == Download::Fleet && !subject.source().is_snapshot()
+                    || downloads(subject, plan, "").iter().any(|item| item.intent == *intent);
+                Some(
+                    offered
+                        .then_some(Effect::Fetch(*download))
+                        .ok_or("That file is not available for these results.")?,
+                )
+            }
+            (&CompareIntent::Open { variant, micros, job }, Phase::Done { plan, results }) => {
+                let found = plan.variants().into_iter().zip(sentences::titles(plan)).nth(variant);
+                let ((policy, limits), name) = found.ok_or("That policy was not part of the comparison.")?;
+                let rules = subject.policy(policy).map_err(|error| error.to_string())?;
+                if subject.replays_dump(plan) || rules.discipline.with_whole_jobs().is_per_pod() {
+                    return Err("The scene can't show a first-fit baseline, or a dump that is replayed from its first pod.".to_owned());
+                }
+                let at = SimTime::from_micros(micros.min(results.until_micros));
+                let notice = sentences::opened(&name, &rules, at);
+                let calibration = results.is_calibrated.then(CalibrationChoice::default);
+                let source = subject.opened_at(policy, limits, at).calibrated(calibration);
+                Some(Effect::Open { source, at, job, notice })
+            }
+            (CompareIntent::Save(_) | CompareIntent::Open { .. }, _) => {
+                return Err("There are no results yet. Run a comparison first.".to_owned());
+            }
+            _ => self.change(|setup| setup.choose(intent)).map(|()| None)?,
+        })
+    }
+
+    fn start(&mut self, plan: Plan) -> Effect {
+        self.setup.subject.set_price(self.price);
+        self.phase = Phase::Running { plan: plan.clone(), done: 0 };
+        Effect::Start(self.setup.subject.source().clone(), plan)
+    }
+
+    fn stop(&mut self, why: String) -> Effect {
+        self.phase = Phase::Stopped(why.clone());
+        Effect::Announce(why)
+    }
+
+    /// The worker has finished this many replays.
+    pub const fn progress(&mut self, replays: usize) {
+        if let Phase::Running { done, .. } = &mut self.phase {
+            *done = replays;
+        }
+    }
+
+    /// Takes a reply of the worker.
+    pub fn receive(&mut self, reply: Result<Reply, String>) -> Option<Effect> {
+        match (reply, &mut self.phase) {
+            (Ok(Reply::Done(results)), Phase::Running { plan, .. }) => {
+                let headline = results.headline.clone();
+                self.phase = Phase::Done { plan: plan.clone(), results: results.into() };
+                Some(Effect::Announce(headline))
+            }
+            (Ok(Reply::Repriced(repriced)), Phase::Done { results, .. }) => {
+                *results = repriced.into();
+                None
+            }
+            (Ok(Reply::File(download, text)), Phase::Done { plan, .. }) => {
+                let (name, mime) = file_name(&self.setup.subject, plan, download);
+                Some(Effect::Save { name, mime, text })
+            }
+            (Err(why), Phase::Running { .. } | Phase::Done { .. }) => {
+                Some(self.stop(format!("Stopped: {why}.")))
+            }
+            _ => None,
+        }
+    }
+
+    pub fn view(&self) -> CompareView {
+        let subject = &self.setup.subject;
+        let stage = match &self.phase {
+            Phase::Idle => {
+                Stage::Idle { headline: "Which policy works best for these jobs?".to_owned(), about: about() }
+            }
+            Phase::Stopped(why) => Stage::Idle { headline: why.clone(), about: about() },
+            Phase::Running { plan, done } => {
+                let name = sentences::titles(plan).into_iter().cycle().nth(*done).unwrap_or_default();
+                let total = most_replays(subject, plan);
+                Stage::Running {
+                    share: *done as f32 / total as f32,
+                    words: format!("Run {} of {total}: {name}", total.min(done + 1)),
+                }
+            }
+            Phase::Done { plan, results } => Stage::Done(Finished {
+                results: Arc::clone(results),
+                names: sentences::titles(plan),
+                save: Menu {
+                    name: "Save",
+                    label: "Save results".to_owned(),
+                    about: "The files are created in your browser. Nothing is uploaded.",
+                    multiple: false,
+                    items: downloads(subject, plan, &results.workload),
+                },
+                command: command::line(subject, plan),
+                remarks: command::remark(subject, plan).map(str::to_owned).into_iter().collect(),
+            }),
+        };
+        CompareView { menus: self.setup.menus(), stage: Some(stage) }
+    }
+}
+
+/// A trace with recorded waits is also replayed as a whole, and again if it is calibrated.
+fn most_replays(subject: &Subject, plan: &Plan) -> usize {
+    let more = usize::from(plan.workloads > 1) + usize::from(plan.calibrate);
+    plan.runs() + if subject.source().has_recorded_waits() { more * plan.variants().len() } else { 0 }
+}
+
+fn about() -> String {
+    format!(
+        "Each policy schedules the same jobs in the background. You'll see their wait times side by side, \
+         and the first decision where they differ.\n\nThe page supports up to {MOST_VARIANTS} \
+         combinations of policy and time limits, {MOST_WORKLOADS} seeds or parts, and {} jobs per \
+         workload across all combinations. Use the command line for more.",
+        grouped(MOST_JOBS as u64)
+    )
+}
+
+fn downloads(subject: &Subject, plan: &Plan, workload: &str) -> Vec<MenuItem> {
+    let item = |words: &str, download| MenuItem::new(words, "", false, CompareIntent::Save(download));
+    let mut items = Vec::new();
+    items.extend((plan.runs() > 1).then(|| item("Report (HTML)", Download::Report)));
+    items.push(item("Charts (SVG)", Download::Charts));
+    items.push(item("Metrics for each run (CSV)", Download::Metrics));
+    for (variant, name) in sentences::titles(plan).iter().enumerate() {
+        items.push(item(&format!("Start times with {name}, {workload} (CSV)"), Download::Starts(variant)));
+    }
+    items.extend(subject.is_listed().then(|| item("Jobs for the command line (JSON)", Download::Jobs)));
+    for (index, (name, _)) in subject.source().request_files().iter().enumerate() {
+        items.push(item(&format!("{name} for the command line"), Download::Input(index)));
+    }
+    let own_fleet = command::needs_fleet(subject);
+    items.extend(own_fleet.then(|| item("Cluster for the command line (JSON)", Download::Fleet)));
+    items
+}
+
+/// With its media type.
+fn file_name(subject: &Subject, plan: &Plan, download: Download) -> (String, &'static str) {
+    let (name, mime) = match download {
+        Download::Report => ("switchyard-report.html", "text/html"),
+        Download::Charts => ("switchyard-curves.svg", "image/svg+xml"),
+        Download::Metrics => ("switchyard-metrics.csv", "text/csv"),
+        Download::Jobs => (JOBS_FILE, "application/json"),
+        Download::Fleet => (FLEET_FILE, "application/json"),
+        Download::Input(index) => {
+            (subject.source().request_files().get(index).map_or("", |(name, _)| name), "text/plain")
+        }
+        Download::Starts(variant) => {
+            let policy = plan.names().into_iter().nth(variant).unwrap_or_default();
+            let plain = policy.replace(|c: char| !c.is_ascii_alphanumeric(), "-");
+            return (format!("switchyard-starts-{plain}.csv"), "text/csv");
+        }
+    };
+    (name.to_owned(), mime)
+}
