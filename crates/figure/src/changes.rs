@@ -1,5 +1,7 @@
 //! The JSON that `web/figure/` draws from. Most frames change only a few shapes, so only those are sent.
 
+use switchyard_drawing::{Shape, svg};
+
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
@@ -7,7 +9,6 @@ use serde_json::{Map, Value, json};
 use crate::description::ControlStyle;
 use crate::figure::Figure;
 use crate::frame::{Frame, Target};
-use crate::shape::Shape;
 
 /// Remembers the frame that is on the screen.
 #[derive(Debug, Default)]
@@ -57,12 +58,12 @@ impl Changes {
 }
 
 fn shape(shape: &Shape) -> Value {
-    let (name, pairs) = shape.element();
+    let (name, pairs) = svg::element(shape);
     let mut attributes = Map::new();
     for (name, value) in pairs {
         attributes.insert(name.to_owned(), value.into());
     }
-    let spans: Value = shape.spans().iter().map(|span| json!([span.class(), span.text])).collect();
+    let spans: Value = svg::spans(shape).iter().map(|(class, text)| json!([class, text])).collect();
     json!({ "key": shape.key, "name": name, "attributes": attributes, "spans": spans })
 }
 

@@ -1,16 +1,14 @@
 //! Everything that a figure shows at one moment.
 
+use switchyard_drawing::{Canvas, Rect, Shape};
 use switchyard_sim::Command;
-
-use crate::geometry::Rect;
-use crate::shape::Shape;
 
 /// The room for a drawing, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Size {
-    pub(crate) width: f64,
-    pub(crate) height: f64,
-    pub(crate) stretch: f64,
+    width: f64,
+    height: f64,
+    stretch: f64,
 }
 
 impl Size {
@@ -23,6 +21,13 @@ impl Size {
             height: clamp(height, 120.0, 8_000.0),
             stretch: clamp(stretch, 0.7, 2.0),
         }
+    }
+
+    /// An empty canvas of this size. Labels may hang a little into the figure's padding.
+    pub(crate) fn canvas(self) -> Canvas {
+        let mut canvas = Canvas::new(Rect::new(0.0, 0.0, self.width, self.height), self.stretch);
+        canvas.overhang = 8.0;
+        canvas
     }
 }
 

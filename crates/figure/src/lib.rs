@@ -3,20 +3,15 @@
 //! A [`Figure`] reads the attributes of a `<switch-yard>` element, simulates the cluster that they describe, and lays out a
 //! [`Frame`] for any moment and size. The element draws the [`Changes`] between frames, and [`still`] writes one as a file.
 
-mod canvas;
 mod changes;
-pub mod curve;
 mod description;
 mod draw;
 mod figure;
 mod frame;
-pub mod geometry;
 mod logs;
 mod markup;
 mod outlook;
-pub mod plot;
 mod scenario;
-mod shape;
 mod shared;
 mod still;
 mod words;
@@ -26,5 +21,5 @@ pub use description::{Attributes, Control, ControlStyle, FigureError};
 pub use figure::Figure;
 pub use frame::{Action, Frame, Sentence, Size, Target};
 pub use markup::figures_in;
-pub use shape::{Color, Shape};
-pub use still::{Theme, still};
+pub use still::still;
+pub use switchyard_drawing::svg::Theme;

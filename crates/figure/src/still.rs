@@ -1,27 +1,13 @@
 //! A figure as a self-contained SVG file, for feeds, slides and readers without JavaScript.
 
+use switchyard_drawing::svg::{self, STRETCH, Theme};
+use switchyard_drawing::{Canvas, Color, Label, Rect, point};
 use switchyard_model::SimTime;
 
-use crate::canvas::{Canvas, Label};
 use crate::figure::Figure;
 use crate::frame::{Sentence, Size};
-use crate::geometry::{Rect, point, text_width};
-use crate::shape::{Color, Shape, number};
 
-/// The reader's sans-serif font is unknown, so labels get a little more room than Helvetica needs.
-const STRETCH: f64 = 1.05;
 const BAR: f64 = 44.0;
-
-/// The colors of a still picture.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Theme {
-    /// For a light page.
-    Light,
-    /// For a dark page.
-    Dark,
-    /// Follows the reader's color scheme, and is light where that is unknown.
-    Auto,
-}
 
 /// The figure at the time `at` as an SVG document that is `width` pixels wide.
 pub fn still(figure: &mut Figure, at: SimTime, width: u32, theme: Theme) -> String {
@@ -30,13 +16,12 @@ pub fn still(figure: &mut Figure, at: SimTime, width: u32, theme: Theme) -> Stri
     let (inner, height) = (width - 2.0 * padding, header + drawing + 10.0 + BAR);
     let frame = figure.frame(at, Size::new(inner, drawing, STRETCH));
 
-    let mut card = Canvas::new(Size::new(width, height, STRETCH));
+    let mut card = svg::canvas(width, height);
     let outline = Rect::new(0.0, 0.0, width, height).inset(0.5, 0.5);
     card.rect("card", outline, 12.0).fill(Color::Surface, 1.0).stroke(Color::Muted, 1.0, 0.3);
     card.line("bar", &[point(0.0, height - BAR), point(width, height - BAR)]).stroke(Color::Muted, 1.0, 0.2);
     write_sentence(&mut card, &frame.sentence, Rect::new(padding, 4.0, inner, header - 4.0));
-    let mut bar =
-        Label::start(padding, height - BAR / 2.0).size(card.font()).plain(&frame.clock, Color::Muted);
+    let mut bar = Label::start(padding, height - BAR / 2.0).size(card.font).plain(&frame.clock, Color::Muted);
     let mut choices = vec![bar.clone()];
     for (index, control) in figure.controls().iter().enumerate() {
         let value = control.options.get(figure.chosen(index)).map_or("", String::as_str);
@@ -45,30 +30,19 @@ pub fn still(figure: &mut Figure, at: SimTime, width: u32, theme: Theme) -> Stri
     }
     card.first_label("bar", choices);
 
-    let elements = |shapes: &[Shape]| shapes.iter().map(element).collect::<String>();
-    format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
-         role=\"img\" fill=\"none\" stroke-linecap=\"round\" stroke-linejoin=\"round\" \
-         font-family=\"Helvetica, Arial, sans-serif\">\n<title>{}</title>\n<desc>{}</desc>\n<style>{}</style>\n{}\
-         <g transform=\"translate({},{})\">\n{}</g>\n</svg>\n",
-        escaped(&frame.sentence.to_string()),
-        escaped(&frame.alt),
-        style_sheet(theme),
-        elements(&card.finish()),
-        number(padding),
-        number(header),
-        elements(&frame.shapes),
-    )
+    let (bounds, card, drawing) = (card.bounds, svg::markup(&card.finish()), svg::markup(&frame.shapes));
+    let body = format!("{card}<g transform=\"translate({padding},{header})\">\n{drawing}</g>\n");
+    svg::document(&frame.sentence.to_string(), &frame.alt, bounds, theme, &body)
 }
 
 /// Wraps the sentence, and centers it vertically in `area`.
 fn write_sentence(canvas: &mut Canvas, sentence: &Sentence, area: Rect) {
-    let size = canvas.font() + 2.0;
+    let size = canvas.font + 2.0;
     let mut lines = vec![[String::new(), String::new()]];
     let mut used = 0.0;
     for (part, text) in [&sentence.headline, &sentence.detail].into_iter().enumerate() {
         for word in text.split_whitespace().map(|word| format!("{word} ")) {
-            let width = text_width(&word, size) * STRETCH * if part == 0 { 1.06 } else { 1.0 };
+            let width = canvas.text_width(&word, size, part == 0);
             if used + width > area.width && used > 0.0 {
                 lines.push(Default::default());
                 used = 0.0;
@@ -86,39 +60,4 @@ fn write_sentence(canvas: &mut Canvas, sentence: &Sentence, area: Rect) {
         let line = Label::start(area.left, top + pitch * index as f64).size(size);
         canvas.label("sentence", line.bold(headline, Color::Ink).plain(detail, Color::Muted));
     }
-}
-
-fn style_sheet(theme: Theme) -> String {
-    let rules = |is_dark: bool| -> String {
-        let rule = |(color, light, dark): &(Color, &str, &str)| {
-            let (name, value) = (color.name(), if is_dark { dark } else { light });
-            format!(".fill-{name}{{fill:{value}}}.stroke-{name}{{stroke:{value}}}")
-        };
-        Color::ALL.iter().map(rule).collect()
-    };
-    let colors = match theme {
-        Theme::Light => rules(false),
-        Theme::Dark => rules(true),
-        Theme::Auto => format!("{}@media(prefers-color-scheme:dark){{{}}}", rules(false), rules(true)),
-    };
-    format!(".bold{{font-weight:600}}text{{paint-order:stroke}}{colors}")
-}
-
-fn element(shape: &Shape) -> String {
-    let (name, attributes) = shape.element();
-    let attributes = attributes.iter().filter(|(name, _)| *name != "data-tags");
-    let attributes: String = attributes.map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
-    let spans = shape.spans().iter().filter(|span| !span.text.is_empty());
-    let spans: String = spans
-        .map(|span| format!("<tspan class=\"{}\">{}</tspan>", span.class(), escaped(&span.text)))
-        .collect();
-    if spans.is_empty() {
-        format!("<{name}{attributes}/>\n")
-    } else {
-        format!("<{name}{attributes}>{spans}</{name}>\n")
-    }
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(char::is_control, " ")
 }

@@ -1,8 +1,7 @@
 //! Times and names as a figure's sentences write them.
 
+use switchyard_drawing::{Axis, time_step};
 use switchyard_model::{JobId, SimDuration, SimTime};
-
-use crate::plot::Axis;
 
 /// A figure that covers less time than this shows seconds instead of hours and minutes.
 const SHORT: SimDuration = SimDuration::from_secs(300);
@@ -35,14 +34,10 @@ impl Window {
 
     /// A time axis in seconds, with about `ticks` ticks at round times.
     pub(crate) fn axis(self, ticks: u64) -> Axis {
-        let (from, until) = (self.from.as_micros().div_ceil(1_000_000), self.until.as_micros() / 1_000_000);
-        let finest = if self.length() < SHORT { 1 } else { 60 };
-        let steps = [1, 5, 10, 30, 60, 300, 600, 1_800, 3_600, 7_200, 21_600, 43_200, 86_400];
-        let is_enough = |step: &u64| *step >= finest && step * ticks >= until.saturating_sub(from);
-        let step = steps.into_iter().find(is_enough).unwrap_or(432_000);
-        let times = (from.div_ceil(step)..=until / step).map(|index| SimTime::from_secs(index * step));
-        let ticks = times.map(|at| (at.as_secs_f64(), self.clock(at).replace(".0 s", " s")));
-        Axis::linear(self.from.as_secs_f64(), self.until.as_secs_f64(), ticks.collect())
+        let finest = if self.length() < SHORT { 1.0 } else { 60.0 };
+        let step = time_step((self.length().as_secs_f64() / ticks as f64).max(finest));
+        let label = |secs: f64| self.clock(SimTime::from_secs(secs as u64)).replace(".0 s", " s");
+        Axis::stepped(self.from.as_secs_f64(), self.until.as_secs_f64(), step, &label)
     }
 }
 

@@ -1,16 +1,15 @@
-//! Figures over time, with marks for what was done and one cursor for all.
+//! Metrics over time, with marks for what was done and one cursor for all.
 
 use std::ops::RangeInclusive;
 
-use egui::{Align, Color32, Layout, Rect, RichText, Sense, Stroke, Ui, Vec2, pos2, vec2};
-use egui_plot::{
-    AxisHints, GridMark, HoverPosition, Line, LineStyle, Plot, PlotPoint, PlotPoints, PlotTransform, VLine,
-};
+use egui::{Align, Id, Layout, Rect, Response, RichText, Sense, Shape, Stroke, Ui, Vec2, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
-use switchyard_view::charts::{Chart, ChartsView, Curve, Shows, TimeMark};
+use switchyard_drawing::{Axis, Color, Plot, legend, time_step};
+use switchyard_view::charts::{Chart, ChartsView, Curve, TimeMark};
 
 use crate::access::Accessible;
+use crate::drawing;
 use crate::marks::{mark_colour, paint_mark};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
@@ -42,18 +41,6 @@ fn row_ui(ui: &mut Ui, view: &ChartsView, row: &[Chart], (columns, height): (usi
     });
 }
 
-/// How a curve is drawn: its colour, whether it is dashed, whether the ground below it is filled.
-const fn style(shows: Shows, colours: &UiColours) -> (Color32, bool, bool) {
-    match shows {
-        Shows::Busy => (colours.info, false, true),
-        Shows::Running | Shows::Wait => (colours.text, false, false),
-        Shows::Pending => (colours.warn, true, false),
-        Shows::Shown => (colours.text, false, false),
-        Shows::Other => (colours.info, true, false),
-        Shows::Carved => (colours.muted, false, true),
-    }
-}
-
 fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mut Outbox) {
     let colours = UiColours::of(ui);
     ui.spacing_mut().item_spacing.y = 2.0;
@@ -65,121 +52,65 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
             ui.label(RichText::new(&chart.now).font(medium_font(13.0))).on_hover_text(chart.about);
         });
     });
-    if chart.curves.len() > 1 {
-        keys(ui, chart);
+    let size = vec2(ui.available_width(), (height - (ui.cursor().top() - top)).max(70.0));
+    let (rect, response) = ui.allocate_exact_size(size, Sense::CLICK);
+    let (mut canvas, lines) = (drawing::canvas(ui, rect), chart.drawing());
+    let mut bounds = rect.with_min_y(rect.top() + 6.0);
+    if lines.lines.len() > 1 {
+        bounds.min.y += legend(&mut canvas, rect.into(), &lines.legend()) as f32;
     }
-    ui.style_mut().text_styles.insert(egui::TextStyle::Body, medium_font(12.0));
-    // A label of the time axis is about 60 px wide, and wants as much air.
-    let labels = f64::from((ui.available_width() / 80.0).max(2.0));
-    let unit = chart.unit;
-    let highest =
-        chart.curves.iter().flat_map(|curve| &curve.points).map(|point| point[1]).fold(1.0, f64::max);
-    let lowest = chart.bottom;
-    let highest = lowest + (chart.top.unwrap_or(highest) - lowest) * 1.08;
-    let hours = (view.end - view.begin).max(1e-3);
-    // As close as the labels are high: a low chart would have none otherwise.
-    let values = AxisHints::new_y().min_thickness(34.0).label_spacing(10.0..=11.0);
-    let values = values.formatter(move |mark, _| format!("{:.0}{unit} ", mark.value));
-    let plot = Plot::new(chart.title)
-        .height((height - (ui.cursor().top() - top)).max(50.0))
-        .allow_drag(false)
-        .allow_zoom(false)
-        .allow_scroll(false)
-        .allow_boxed_zoom(false)
-        .allow_axis_zoom_drag(false)
-        .allow_double_click_reset(false)
-        .sense(Sense::CLICK)
-        .link_cursor("charts", [true, false])
-        .show_background(false)
-        .grid_spacing(8.0..=24.0)
-        .grid_color(colours.line)
-        .x_grid_spacer(move |input| steps(input.bounds, time_step(hours, labels)))
-        .y_grid_spacer(move |input| steps(input.bounds, round_step((highest - lowest) / 2.5)))
-        .custom_y_axes(vec![values])
-        .x_axis_formatter(move |mark: GridMark, range: &RangeInclusive<f64>| {
-            match mark.value > range.start() + hours / 20.0 && mark.value < range.end() - hours / 12.0 {
-                true => time_of(mark.value, range),
-                // The label would touch the other axis, or be cut off at the right edge.
-                false => String::new(),
-            }
-        })
-        .label_formatter(move |at: &HoverPosition<'_>| match at {
-            HoverPosition::NearDataPoint { plot_name, position, .. } if !plot_name.is_empty() => {
-                Some(format!("{plot_name} {:.0}{unit}\n{}", position.y, time_of(position.x, &(0.0..=0.0))))
-            }
-            _ => None,
-        })
-        .show(ui, |plot| {
-            plot.set_plot_bounds_x(view.begin..=view.begin + hours * 1.04);
-            plot.set_plot_bounds_y(lowest..=highest);
-            for curve in chart.curves.iter().rev() {
-                plot.line(line_of(curve, colours));
-            }
-            for mark in &view.marks {
-                let colour = mark_colour(mark.mark, colours).gamma_multiply(0.5);
-                let line = VLine::new("", mark.hours).color(colour).width(1.0).allow_hover(false);
-                plot.vline(line.style(LineStyle::Dotted { spacing: 4.0 }));
-            }
-            plot.vline(VLine::new("", view.now).color(colours.accent).width(1.5).allow_hover(false));
-        });
-    if let Some(at) = plot.response.interact_pointer_pos().filter(|_| plot.response.clicked()) {
-        let hours = plot.transform.value_from_position(at).x.max(view.begin).min(view.end);
-        out.push(Intent::Seek { secs: hours * 3_600.0 });
+    let end = view.begin + (view.end - view.begin).max(1e-3) * 1.04;
+    let step = time_step((end - view.begin) * 3_600.0 / f64::from(size.x / 80.0).max(2.0));
+    let time = Axis::stepped(view.begin * 3_600.0, end * 3_600.0, step, &|secs| {
+        time_of(secs / 3_600.0, &(view.begin..=end))
+    });
+    let plot = Plot::fit(&canvas, bounds.into(), time, chart.axis());
+    let (frame, x) = (Rect::from(plot.area), |hours: f64| plot.x(hours * 3_600.0) as f32);
+    let marks = &view.marks[view.marks.partition_point(|mark| mark.hours < view.begin)
+        ..view.marks.partition_point(|mark| mark.hours <= end)];
+    for mark in marks {
+        let ends = [frame.top(), frame.bottom()].map(|y| pos2(x(mark.hours), y));
+        let stroke = Stroke::new(1.0, mark_colour(mark.mark, colours).gamma_multiply(0.5));
+        ui.painter().extend(Shape::dashed_line(&ends, stroke, 1.5, 3.0));
     }
-    plot.response.picture(|| format!("Chart of {}: {}", chart.title, chart.now));
-    if let [shown, other @ Curve { shows: Shows::Other, .. }] = &chart.curves[..] {
-        shade_between(ui, shown, other, &plot.transform);
+    lines.draw(&mut canvas, &plot);
+    plot.now_line(&mut canvas, view.now * 3_600.0);
+
+    let secs_at = |at: egui::Pos2| plot.values(at.into()).0.min(view.end * 3_600.0);
+    let hovered = response.hover_pos().map(secs_at);
+    if let Some(secs) = shared_cursor(&response, hovered) {
+        lines.draw_cursor(&mut canvas, &plot, secs, Color::Muted);
     }
-    let x = |hours| plot.transform.position_from_point(&PlotPoint::new(hours, 0.0)).x;
-    time_marks(ui, &view.marks, *plot.transform.frame(), 2, x);
+    drawing::paint(ui, canvas);
+    if let Some(at) = response.interact_pointer_pos().filter(|_| response.clicked()) {
+        out.push(Intent::Seek { secs: secs_at(at) });
+    }
+    let response = response.picture(|| format!("Chart of {}: {}", chart.title, chart.now));
+    if let Some(secs) = hovered {
+        response.on_hover_text_at_pointer(readings(chart, secs / 3_600.0));
+    }
+    time_marks(ui, marks, frame, 2, x);
 }
 
-/// Fills what lies between two curves whose points have the same times.
-fn shade_between(ui: &Ui, shown: &Curve, other: &Curve, transform: &PlotTransform) {
-    let colour = UiColours::of(ui).text.gamma_multiply(0.1);
-    let place = |hours: f64, value: f64| transform.position_from_point(&PlotPoint::new(hours, value));
-    let mut mesh = egui::Mesh::default();
-    for ([from, to], there) in shown.points.array_windows().zip(&other.points) {
-        mesh.add_colored_rect(Rect::from_two_pos(place(from[0], from[1]), place(to[0], there[1])), colour);
-    }
-    ui.painter().add(mesh);
-}
-
-/// What the curves of a chart are called, in a row above it.
-fn keys(ui: &mut Ui, chart: &Chart) {
-    let (frame, _) = ui.allocate_exact_size(vec2(ui.available_width(), 15.0), Sense::hover());
-    let (colours, mut left) = (UiColours::of(ui), frame.left() + 34.0);
-    for curve in &chart.curves {
-        let (colour, dashed, _) = style(curve.shows, colours);
-        let name = ui.painter().layout_no_wrap(curve.name.clone(), medium_font(12.0), colours.muted);
-        let corner = pos2(left + 19.0, frame.bottom() - name.size().y - 1.0);
-        let middle = corner.y + name.size().y / 2.0;
-        let ends = [pos2(left, middle), pos2(left + 15.0, middle)];
-        let stroke = Stroke::new(1.6, colour);
-        if dashed {
-            ui.painter().extend(egui::Shape::dashed_line(&ends, stroke, 4.0, 2.0));
-        } else {
-            ui.painter().line_segment(ends, stroke);
+/// The time under the pointer in any of the charts. `hovered` is that of this chart.
+fn shared_cursor(chart: &Response, hovered: Option<f64>) -> Option<f64> {
+    let (id, pass) = (Id::new("chart cursor"), chart.ctx.cumulative_pass_nr());
+    chart.ctx.data_mut(|data| {
+        if let Some(secs) = hovered {
+            data.insert_temp(id, (pass, secs));
         }
-        left = corner.x + name.size().x + 12.0;
-        ui.painter().galley(corner, name, colours.muted);
-    }
+        // The charts before the hovered one only learn of it in the next pass.
+        data.get_temp::<(u64, f64)>(id).filter(|(set_in, _)| set_in + 1 >= pass).map(|(_, secs)| secs)
+    })
 }
 
-/// A curve holds its value until the next point: corners, not slopes.
-fn line_of<'a>(curve: &Curve, colours: &UiColours) -> Line<'a> {
-    let mut points = Vec::with_capacity(curve.points.len() * 2);
-    for pair in curve.points.windows(2) {
-        if let [from, to] = pair {
-            points.push(*from);
-            points.push([to[0], from[1]]);
-        }
-    }
-    points.extend(curve.points.last());
-    let (colour, dashed, filled) = style(curve.shows, colours);
-    let line = Line::new(&curve.name, PlotPoints::from(points)).color(colour).width(1.5);
-    let line = if dashed { line.style(LineStyle::Dashed { length: 5.0 }) } else { line };
-    if filled { line.fill(0.0).fill_alpha(0.18) } else { line }
+/// The time, and the value of each curve at that time.
+fn readings(chart: &Chart, hours: f64) -> String {
+    let reading = |curve: &Curve| {
+        let [_, value] = curve.points.iter().rfind(|[at, _]| *at <= hours + 1e-9)?;
+        Some(format!("\n{}: {value:.0}{}", curve.name, chart.unit))
+    };
+    time_of(hours, &(0.0..=0.0)) + &chart.curves.iter().filter_map(reading).collect::<String>()
 }
 
 /// Elections on the upper edge, interventions in the last row; where marks of a row would cover each other only the later one is
@@ -199,37 +130,6 @@ pub(super) fn time_marks(ui: &Ui, marks: &[TimeMark], frame: Rect, rows: usize, 
         paint_mark(ui.painter(), rect, mark.mark, UiColours::of(ui));
         let id = ui.id().with(("mark", number));
         ui.interact(rect.expand(2.0), id, Sense::hover()).on_hover_text(&mark.words);
-    }
-}
-
-/// Marks at all multiples of `step` within the bounds.
-fn steps((from, to): (f64, f64), step: f64) -> Vec<GridMark> {
-    let first = (from / step).ceil().max(0.0) as u64;
-    let last = (to / step).floor().max(0.0) as u64;
-    (first..=last.min(first + 100)).map(|n| GridMark { value: n as f64 * step, step_size: step }).collect()
-}
-
-/// A step of the time axis in hours, so that at most `labels` of them make `last` hours.
-pub(super) fn time_step(last: f64, labels: f64) -> f64 {
-    const SECS: [f64; 16] = [
-        1.0, 5.0, 10.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1_200.0, 1_800.0, 3_600.0, 7_200.0, 14_400.0,
-        21_600.0, 43_200.0, 86_400.0,
-    ];
-    let least = last * 3_600.0 / labels;
-    let secs = SECS.into_iter().find(|secs| *secs >= least);
-    secs.unwrap_or_else(|| (least / 86_400.0).ceil() * 86_400.0) / 3_600.0
-}
-
-/// 1, 2 or 5 times a power of ten, at least `least` and at least 1.
-pub(super) fn round_step(least: f64) -> f64 {
-    let mut step = 1.0;
-    loop {
-        for factor in [1.0, 2.0, 5.0] {
-            if step * factor >= least {
-                return step * factor;
-            }
-        }
-        step *= 10.0;
     }
 }
 

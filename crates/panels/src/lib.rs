@@ -17,6 +17,7 @@ pub mod colours;
 pub mod compare;
 mod control;
 mod details;
+mod drawing;
 mod events;
 pub mod export;
 mod focus;

@@ -1,14 +1,16 @@
 //! The metrics beside or below the scene: large numbers with sparklines, and the baseline next to each.
 
-use egui::{Align, Align2, Color32, FontId, Mesh, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
+use egui::{Align, Align2, Color32, FontId, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::words::grouped;
+use switchyard_drawing::{Axis, Color, Label, Plot};
 use switchyard_view::captions::Cost;
 use switchyard_view::metrics::{Metric, MetricsView, Sparkline};
 
 use crate::access::Accessible;
 use crate::action_bar::grid;
 use crate::control::{Control, Look, text_width, wrapped};
+use crate::drawing;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
@@ -123,7 +125,7 @@ fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
         rect.max - vec2(AXIS, if has_time_axis { 22.0 } else { 6.0 }),
     );
     if plot.height() >= 16.0 {
-        paint_sparkline(painter, plot, &metric.sparkline, has_time_axis, colors);
+        paint_sparkline(ui, plot, &metric.sparkline, has_time_axis);
     }
     let spoken = || {
         format!(
@@ -187,41 +189,19 @@ fn down_ui(ui: &Ui, (down, all): (u64, u64), rect: Rect, size: f32, out: &mut Ou
     }
 }
 
-fn paint_sparkline(painter: &Painter, plot: Rect, line: &Sparkline, has_time_axis: bool, colors: &UiColours) {
-    let at = |[x, y]: [f32; 2]| plot.lerp_inside(vec2(x, 1.0 - y));
-    let steps = |curve: &[[f32; 2]]| {
-        let mut points: Vec<Pos2> =
-            curve.array_windows().flat_map(|[from, to]| [at(*from), at([to[0], from[1]])]).collect();
-        points.extend(curve.last().copied().map(at));
-        // A point on a straight stretch would be drawn as a joint, and would restart the dashes.
-        points.dedup_by(|next, last| next.distance(*last) < 0.5);
-        points
-    };
-    let mut fill = Mesh::default();
-    for (place, [from, to]) in line.shown.array_windows().enumerate() {
-        let (other, color) = match line.baseline.get(place) {
-            Some([_, other]) if (from[1] > *other) == line.higher_is_worse => {
-                (*other, colors.bad.gamma_multiply(0.32))
-            }
-            Some([_, other]) => (*other, colors.info.gamma_multiply(0.18)),
-            None => (0.0, colors.text.gamma_multiply(0.06)),
-        };
-        fill.add_colored_rect(Rect::from_two_pos(at(*from), at([to[0], other])), color);
+fn paint_sparkline(ui: &Ui, rect: Rect, line: &Sparkline, has_time_axis: bool) {
+    let (mut canvas, axis) =
+        (drawing::canvas(ui, rect.expand(2.0 * AXIS)), Axis::linear(0.0, 1.0, Vec::new()));
+    let plot = Plot::new(rect.into(), axis.clone(), axis);
+    line.drawing().draw(&mut canvas, &plot);
+    if let Some([low, high, begin]) = &line.labels {
+        let area = plot.area;
+        canvas.label("high", Label::start(area.right() + 9.0, area.top + 2.0).plain(high, Color::Muted));
+        canvas.label("low", Label::start(area.right() + 9.0, area.bottom() - 1.0).plain(low, Color::Muted));
+        if has_time_axis {
+            canvas.label("begin", Label::start(area.left, area.bottom() + 13.0).plain(begin, Color::Muted));
+            canvas.label("now", Label::end(area.right(), area.bottom() + 13.0).plain("now", Color::Muted));
+        }
     }
-    painter.add(fill);
-    painter.hline(plot.x_range(), plot.bottom() + 0.5, Stroke::new(1.0, colors.line_strong));
-    painter.extend(Shape::dashed_line(&steps(&line.baseline), Stroke::new(1.5, colors.info), 4.0, 3.0));
-    painter.add(Shape::line(steps(&line.shown), Stroke::new(1.8, colors.text)));
-    if let Some(now) = line.shown.last() {
-        painter.circle_filled(at(*now), 3.4, colors.text);
-    }
-    let Some([low, high, begin]) = &line.labels else { return };
-    let label =
-        |at: Pos2, align, text: &str| painter.text(at, align, text, FontId::proportional(12.0), colors.muted);
-    label(plot.right_top() + vec2(9.0, 2.0), Align2::LEFT_CENTER, high);
-    label(plot.right_bottom() + vec2(9.0, -1.0), Align2::LEFT_CENTER, low);
-    if has_time_axis {
-        label(plot.left_bottom() + vec2(0.0, 5.0), Align2::LEFT_TOP, begin);
-        label(plot.right_bottom() + vec2(0.0, 5.0), Align2::RIGHT_TOP, "now");
-    }
+    drawing::paint(ui, canvas);
 }

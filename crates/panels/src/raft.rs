@@ -1,36 +1,33 @@
 //! The logs of all replicas side by side, painted as cells, with the messages between them.
 
-use std::sync::Arc;
-
-use egui::{
-    Align, Align2, CornerRadius, Galley, Layout, Pos2, Rect, ScrollArea, Sense, Shape, Stroke, StrokeKind,
-    Ui, Vec2, pos2, vec2,
-};
+use egui::{Align, Layout, ScrollArea, Sense, Ui, vec2};
 use switchyard_actions::intent::Intent;
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
 use switchyard_actions::words::{counted, grouped};
-use switchyard_view::raft::{Cell, RaftRow, RaftView, Safety};
+use switchyard_drawing::raft::{Grid, Safety};
+use switchyard_drawing::{Bar, BarStyle, Canvas, Color, Label, Rect, Swatch, legend, point};
+use switchyard_view::raft::{Cell, RaftRow, RaftView};
 
 use crate::access::Accessible;
+use crate::drawing;
 use crate::focus::KeyboardScroll;
-use crate::marks::paint_mark;
 use crate::message::{aside_ui, message_ui, messages_ui};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, paint_dashed_rect, paint_label, rule, strong_font};
+use crate::widgets::rule;
 
 /// Width of a cell with its gap.
-const CELL: f32 = 50.0;
+const CELL: f64 = 50.0;
 /// Width of the replica names on the left, with and without the time left on their election timers.
-const NAMES: f32 = 146.0;
-const SHORT_NAMES: f32 = 110.0;
+const NAMES: f64 = 126.0;
+const SHORT_NAMES: f64 = 92.0;
 /// Below this width, the names give up room to the log.
-const NARROW: f32 = 440.0;
+const NARROW: f64 = 440.0;
 /// Height of the term bands and indexes on top.
-const HEAD: f32 = 36.0;
+const HEAD: f64 = 36.0;
 /// Height of a line of text below the logs.
-const LINE: f32 = 18.0;
+const LINE: f64 = 18.0;
 
 /// Width of the list of messages beside the logs.
 const MESSAGES: f32 = 230.0;
@@ -65,115 +62,96 @@ pub(crate) fn raft_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     });
 }
 
-pub(crate) fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
-    let (width, colours) = (ui.available_width(), UiColours::of(ui));
-    let legend = legend_items(ui, width);
-    let legend_height = legend.last().map_or(0.0, |item| item.offset.y + LINE);
-    let around = HEAD + LINE + legend_height;
-    let row = ((height - around) / view.rows.len().max(1) as f32).clamp(20.0, 30.0);
-    let (rect, response) =
-        ui.allocate_exact_size(vec2(width, around + row * view.rows.len() as f32), Sense::hover());
-    response.picture(|| {
+fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
+    // The canvas is open at the bottom, because the legend may wrap.
+    let mut canvas = drawing::canvas(ui, ui.available_rect_before_wrap().with_max_y(f32::INFINITY));
+    let (Rect { left, top, width, .. }, rows) = (canvas.bounds, view.rows.len());
+    let row = ((f64::from(height) - HEAD - 3.0 * LINE) / rows.max(1) as f64).clamp(22.0, 30.0);
+    let names = if width < NARROW { SHORT_NAMES } else { NAMES };
+    let (columns, bottom) = (((width - names) / CELL).max(1.0) as usize, top + HEAD + row * rows as f64);
+    let grid = Grid::new(
+        Rect::between(left, top + LINE, left + names + CELL * columns as f64, bottom),
+        names,
+        rows,
+        columns,
+    );
+    let sheet = Sheet { view, grid, skip: view.columns.saturating_sub(columns) };
+
+    let color = Color::Term(view.bands.last().and_then(|band| band.terms.last().copied()).unwrap_or(1));
+    let items = [
+        (Swatch::Entry(color, Safety::Committed), "Committed"),
+        (Swatch::Entry(color, Safety::Durable), "On disk"),
+        (Swatch::Entry(color, Safety::Volatile), "In memory only"),
+        (Swatch::Wedge, "Matches the leader up to here"),
+    ];
+    let end =
+        bottom + LINE + legend(&mut canvas, Rect::new(left, bottom + LINE, width, f64::INFINITY), &items);
+    ui.allocate_response(vec2(width as f32, (end - top) as f32), Sense::hover()).picture(|| {
         format!("The logs of the Raft replicas, with {} committed", counted(view.committed, "entry"))
     });
-    let names = if width < NARROW { SHORT_NAMES } else { NAMES };
-    let fit = ((width - names) / CELL).floor().max(1.0) as usize;
-    let sheet = Sheet { rect, row, names, skip: view.columns.saturating_sub(fit), colours };
-    sheet.bands(ui, view);
-    for (number, replica) in view.rows.iter().enumerate() {
-        sheet.replica(ui, view, number, replica, out);
+    // This label comes first, so that it replaces those of the entries below it.
+    let in_flight = sheet.in_flight();
+    if let Some(bar) = &in_flight {
+        bar.label(&mut canvas, "in flight", &["in flight"]);
     }
-    sheet.on_its_way(ui, view);
-    sheet.committed(ui, view);
-    sheet.legend(ui, view, legend);
+    view.diagram(sheet.skip).draw_rows(&mut canvas, &grid);
+    in_flight.iter().for_each(|bar| bar.draw(&mut canvas, "in flight"));
+    sheet.terms(&mut canvas);
+    sheet.commit_line(&mut canvas);
+    for (number, replica) in view.rows.iter().enumerate() {
+        sheet.replica_ui(ui, &mut canvas, number, replica, out);
+    }
+    drawing::paint(ui, canvas);
 }
 
-struct LegendItem {
-    /// The kind of cell that it explains, or none for the match index marker.
-    safety: Option<Safety>,
-    words: Arc<Galley>,
-    offset: Vec2,
-}
-
-/// Lays the legend out in as many lines as `width` requires.
-fn legend_items(ui: &Ui, width: f32) -> [LegendItem; 4] {
-    let mut next = Vec2::ZERO;
-    [
-        (Some(Safety::Committed), "Committed"),
-        (Some(Safety::Durable), "On disk"),
-        (Some(Safety::Volatile), "In memory only"),
-        (None, "Matches the leader up to here"),
-    ]
-    .map(|(safety, words)| {
-        let words = ui.painter().layout_no_wrap(words.to_owned(), medium_font(12.0), UiColours::of(ui).muted);
-        let needed = 21.0 + words.size().x;
-        let offset = if next.x + needed > width { vec2(0.0, next.y + LINE) } else { next };
-        next = offset + vec2(needed + 14.0, 0.0);
-        LegendItem { safety, words, offset }
-    })
-}
-
-struct Sheet {
-    rect: Rect,
-    row: f32,
-    /// Width of the replica names.
-    names: f32,
+/// What this tab adds to the diagram.
+struct Sheet<'a> {
+    view: &'a RaftView,
+    grid: Grid,
     /// Columns on the left that there is no room for.
     skip: usize,
-    colours: &'static UiColours,
 }
 
-impl Sheet {
-    fn x(&self, column: usize) -> f32 {
-        self.rect.left() + self.names + column.saturating_sub(self.skip) as f32 * CELL
+impl Sheet<'_> {
+    fn cell(&self, row: usize, column: usize) -> Rect {
+        self.grid.cell(row, column.saturating_sub(self.skip))
     }
 
-    fn y(&self, number: usize) -> f32 {
-        self.rect.top() + HEAD + number as f32 * self.row
+    /// The cell of a log index, unless it is too old to be shown.
+    fn cell_at(&self, row: usize, index: u64) -> Option<Rect> {
+        Some(self.grid.cell(row, index.checked_sub(self.view.first + self.skip as u64)? as usize))
     }
 
-    fn bands(&self, ui: &Ui, view: &RaftView) {
-        for band in view.bands.iter().filter(|band| band.to > self.skip) {
-            let (left, right) = (self.x(band.from), self.x(band.to) - 2.0);
-            // Where logs disagree, each column is shared by its terms.
-            let is_shared = band.terms.len() > 1;
-            let (columns, width) = match is_shared {
-                true => (band.from.max(self.skip)..band.to, (CELL - 2.0) / band.terms.len() as f32),
-                false => (band.from..band.from + 1, right - left),
-            };
-            for column in columns {
+    /// The terms above the columns. Where logs disagree, each column is shared by its terms.
+    fn terms(&self, canvas: &mut Canvas) {
+        for band in self.view.bands.iter().filter(|band| band.to > self.skip) {
+            let columns = band.from.max(self.skip)..band.to;
+            let span = if band.terms.len() > 1 { 1 } else { columns.len() };
+            let width = (CELL * span as f64 - 3.0) / band.terms.len() as f64;
+            for column in columns.step_by(span) {
                 for (place, term) in band.terms.iter().enumerate() {
-                    let corner = pos2(self.x(column) + place as f32 * width, self.rect.top());
-                    let rect = Rect::from_min_size(corner, vec2(width, 16.0));
-                    ui.painter().rect_filled(rect, CornerRadius::same(2), self.colours.term(*term));
-                    let (at, align, words) = match is_shared || (width < CELL && *term > 9) {
-                        true => (rect.center(), Align2::CENTER_CENTER, term.to_string()),
-                        false => {
-                            (rect.left_center() + vec2(5.0, 0.0), Align2::LEFT_CENTER, format!("term {term}"))
-                        }
-                    };
-                    let clip = ui.painter().with_clip_rect(rect);
-                    clip.text(at, align, words, medium_font(12.0), self.colours.on_term);
+                    let left = self.cell(0, column).left + 1.5 + place as f64 * width;
+                    let bar = Bar::new(
+                        Rect::new(left, canvas.bounds.top, width, 16.0),
+                        Color::Term(*term),
+                        BarStyle::Solid,
+                    );
+                    bar.draw(canvas, "term");
+                    bar.label(canvas, "term", &[&format!("term {term}"), &term.to_string()]);
                 }
             }
         }
-        for column in self.skip..view.columns {
-            let at = pos2(self.x(column) + CELL / 2.0 - 1.0, self.rect.top() + 27.0);
-            let index = view.first + column as u64;
-            paint_label(ui, at, Align2::CENTER_CENTER, &index.to_string());
-        }
     }
 
-    fn replica(&self, ui: &mut Ui, view: &RaftView, number: usize, row: &RaftRow, out: &mut Outbox) {
-        let y = self.y(number);
-        let names = Rect::from_min_size(pos2(self.rect.left(), y), vec2(self.names - 6.0, self.row - 3.0));
-        let response = ui.interact(names, ui.id().with(("replica", number)), Sense::click());
+    /// The replica's button, the tooltips of its entries, and how far its log matches the leader's.
+    fn replica_ui(&self, ui: &Ui, canvas: &mut Canvas, number: usize, row: &RaftRow, out: &mut Outbox) {
+        let response =
+            ui.interact(self.grid.name(number).into(), ui.id().with(("replica", number)), Sense::click());
         let name = format!("Replica {} ({})", row.letter, row.role);
         response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, true, &name));
         if response.hovered() || response.has_focus() {
-            ui.painter().rect_filled(names, CornerRadius::same(4), self.colours.panel_alt);
+            ui.painter().rect_filled(response.rect, 4, UiColours::of(ui).panel_alt);
         }
-        self.name(ui, names, row);
         let on_disk = format!("{} on disk", counted(row.durable, "entry"));
         let about = match row.mark {
             Some(Mark::Cross) => format!("Replica {} is down, with {on_disk}.", row.letter),
@@ -190,134 +168,47 @@ impl Sheet {
         }
         // A replica that has fallen behind the visible columns must not look as if it had lost its log.
         if row.durable > 0 && row.cells.iter().skip(self.skip).all(|cell| *cell == Cell::Empty) {
-            let (at, words) = (pos2(self.x(0), names.center().y), format!("Behind, with {on_disk}"));
-            paint_label(ui, at, Align2::LEFT_CENTER, &words);
+            let first = self.grid.cell(number, 0);
+            let label = Label::start(first.left + 6.0, first.center().y).halo();
+            canvas.label("behind", label.plain(&format!("Behind, with {on_disk}"), Color::Muted));
             return;
         }
-        for column in self.skip..view.columns {
-            let at = pos2(self.x(column), y);
-            let rect = Rect::from_min_size(at, vec2(CELL - 3.0, self.row - 3.0));
-            let cell = row.cells.get(column).copied().unwrap_or(Cell::Empty);
-            self.cell(ui, rect, cell);
-            let hovered = ui.interact(rect, ui.id().with(("cell", number, column)), Sense::hover());
-            hovered.on_hover_ui(|ui| drop(ui.label(cell_in_words(view, column, cell))));
+        for (column, cell) in row.cells.iter().enumerate().skip(self.skip) {
+            let hovered = ui.interact(
+                self.cell(number, column).into(),
+                ui.id().with(("cell", number, column)),
+                Sense::hover(),
+            );
+            hovered.on_hover_ui(|ui| drop(ui.label(cell_in_words(self.view, column, *cell))));
         }
-        if let Some(matched) = row.matched.filter(|matched| *matched >= view.first + self.skip as u64) {
-            let column = (matched - view.first) as usize;
-            self.match_marker(ui, pos2(self.x(column) + CELL - 1.5, y + self.row - 7.0));
+        if let Some(cell) = row.matched.and_then(|index| self.cell_at(number, index)) {
+            canvas.wedge("match", point(cell.right(), cell.bottom() - 6.0));
         }
     }
 
-    fn name(&self, ui: &Ui, rect: Rect, row: &RaftRow) {
-        let painter = ui.painter();
-        let middle = rect.center().y;
-        let letter = row.letter.to_string();
-        painter.text(
-            pos2(rect.left() + 4.0, middle),
-            Align2::LEFT_CENTER,
-            letter,
-            strong_font(13.0),
-            self.colours.text,
+    /// The cells that the selected message is going to fill.
+    fn in_flight(&self) -> Option<Bar> {
+        let fill = self.view.message.as_ref()?.fills?;
+        let row = self.view.rows.iter().position(|row| row.id == fill.replica)?;
+        let (first, last) =
+            (self.cell_at(row, fill.first).unwrap_or(self.grid.cell(row, 0)), self.cell_at(row, fill.last)?);
+        Some(Bar::new(
+            Rect::between(first.left, first.top, last.right(), last.bottom()),
+            Color::Now,
+            BarStyle::Planned,
+        ))
+    }
+
+    /// One line through all logs. Everything to its left is committed.
+    fn commit_line(&self, canvas: &mut Canvas) {
+        let Some(below) = self.cell_at(self.view.rows.len(), self.view.committed + 1) else { return };
+        let ends = [point(below.left, canvas.bounds.top + LINE), point(below.left, below.top)];
+        canvas.line("commit", &ends).stroke(Color::Ink, 2.0, 1.0);
+        let text = format!("{} committed", counted(self.view.committed, "entry"));
+        canvas.label(
+            "commit",
+            Label::middle(below.left, below.top + LINE / 2.0).nudged().bold(&text, Color::Ink),
         );
-        paint_label(ui, pos2(rect.left() + 17.0, middle), Align2::LEFT_CENTER, &format!("({})", row.role));
-        let at = pos2(rect.left() + 92.0, middle);
-        match (row.timer, row.mark) {
-            (_, Some(mark @ (Mark::Crown | Mark::Cross))) => {
-                paint_mark(painter, Rect::from_center_size(at, Vec2::splat(13.0)), mark, self.colours);
-            }
-            (Some(left), _) => ring(ui, at, left, self.colours),
-            (None, _) => {}
-        }
-        if self.names >= NAMES {
-            let at = pos2(rect.left() + 104.0, middle);
-            paint_label(ui, at, Align2::LEFT_CENTER, &row.timer_words);
-        }
-    }
-
-    fn cell(&self, ui: &Ui, rect: Rect, cell: Cell) {
-        let painter = ui.painter();
-        let round = CornerRadius::same(3);
-        match cell {
-            Cell::Empty => {
-                let y = rect.center().y;
-                let x = rect.center().x;
-                painter.hline(x - 5.0..=x + 5.0, y, Stroke::new(1.5, self.colours.line));
-            }
-            Cell::InSnapshot => {
-                painter.rect_filled(rect, round, self.colours.panel_alt);
-                paint_label(ui, rect.center(), Align2::CENTER_CENTER, "snap");
-            }
-            Cell::Entry { term, word, safety } => {
-                let colour = self.colours.term(term);
-                let (fill, edge, words) = match safety {
-                    Safety::Committed => (colour, colour, self.colours.on_term),
-                    Safety::Durable => (self.colours.panel, colour, self.colours.text),
-                    Safety::Volatile => (self.colours.panel, self.colours.line_strong, self.colours.muted),
-                };
-                painter.rect(rect, round, fill, Stroke::new(1.8, edge), StrokeKind::Inside);
-                let clip = painter.with_clip_rect(rect);
-                clip.text(rect.center(), Align2::CENTER_CENTER, word, medium_font(12.0), words);
-            }
-        }
-    }
-
-    /// The cells that the message will fill that is read closely.
-    fn on_its_way(&self, ui: &Ui, view: &RaftView) {
-        let Some(fill) = view.message.as_ref().and_then(|message| message.fills) else { return };
-        let Some(number) = view.rows.iter().position(|row| row.id == fill.replica) else { return };
-        let column = |index: u64| index.saturating_sub(view.first) as usize;
-        if column(fill.last) < self.skip || fill.last < view.first {
-            return;
-        }
-        let from = pos2(self.x(column(fill.first).max(self.skip)) - 1.5, self.y(number) - 1.5);
-        let to = pos2(self.x(column(fill.last) + 1) - 1.5, self.y(number) + self.row - 1.5);
-        let rect = Rect::from_min_max(from, to);
-        ui.painter().rect_filled(rect, CornerRadius::ZERO, self.colours.panel.gamma_multiply(0.8));
-        paint_dashed_rect(ui.painter(), rect, Stroke::new(1.8, self.colours.accent), 4.0, 3.0);
-        ui.painter().text(
-            rect.center(),
-            Align2::CENTER_CENTER,
-            "in flight",
-            medium_font(12.0),
-            self.colours.accent,
-        );
-    }
-
-    /// One line through all logs: what is left of it is safe.
-    fn committed(&self, ui: &Ui, view: &RaftView) {
-        let Some(column) = (view.committed + 1).checked_sub(view.first) else { return };
-        let column = column as usize;
-        if column < self.skip || view.rows.is_empty() {
-            return;
-        }
-        let x = self.x(column) - 1.5;
-        let bottom = self.y(view.rows.len());
-        ui.painter().vline(x, self.rect.top() + 18.0..=bottom, Stroke::new(2.0, self.colours.text));
-        let words = format!("{} committed", counted(view.committed, "entry"));
-        let words = ui.painter().layout_no_wrap(words, strong_font(12.0), self.colours.text);
-        let left = (x - words.size().x / 2.0).min(self.rect.right() - words.size().x);
-        ui.painter().galley(pos2(left, bottom + 1.0), words, self.colours.text);
-    }
-
-    fn legend(&self, ui: &Ui, view: &RaftView, items: [LegendItem; 4]) {
-        let term = view.bands.last().and_then(|band| band.terms.last().copied()).unwrap_or(1);
-        let origin = pos2(self.rect.left(), self.y(view.rows.len()) + 1.5 * LINE);
-        for LegendItem { safety, words, offset } in items {
-            let at = origin + offset;
-            match safety {
-                Some(safety) => {
-                    let rect = Rect::from_center_size(at + vec2(8.0, 0.0), vec2(16.0, 10.0));
-                    self.cell(ui, rect, Cell::Entry { term, word: "", safety });
-                }
-                None => self.match_marker(ui, at + vec2(8.0, -3.0)),
-            }
-            ui.painter().galley(at + vec2(21.0, -words.size().y / 2.0), words, self.colours.muted);
-        }
-    }
-
-    fn match_marker(&self, ui: &Ui, tip: Pos2) {
-        let wedge = vec![tip, tip + vec2(-4.0, 6.0), tip + vec2(4.0, 6.0)];
-        ui.painter().add(Shape::convex_polygon(wedge, self.colours.text, Stroke::NONE));
     }
 }
 
@@ -338,15 +229,4 @@ fn cell_in_words(view: &RaftView, column: usize, cell: Cell) -> String {
         _ => "Another leader wrote a different entry at this index. One of the two will be overwritten.",
     };
     format!("Entry {index}, term {term}, {safety}\n{said}")
-}
-
-/// An election timer: a ring that empties.
-fn ring(ui: &Ui, at: Pos2, left: f32, colours: &UiColours) {
-    ui.painter().circle_stroke(at, 7.0, Stroke::new(1.4, colours.line_strong));
-    let steps = (24.0 * left).ceil().max(1.0) as usize;
-    let point = |step: usize| {
-        let angle = std::f32::consts::TAU * (left * step as f32 / steps as f32 - 0.25);
-        at + vec2(angle.cos(), angle.sin()) * 7.0
-    };
-    ui.painter().add(Shape::line((0..=steps).map(point).collect(), Stroke::new(2.4, colours.text)));
 }

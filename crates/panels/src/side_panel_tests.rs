@@ -91,7 +91,8 @@ fn the_views_fit_the_side_panel() {
 
     let view = RaftView::of(&world, None);
     let seen = check("raft", |ui, out| raft::raft_ui(ui, &view, out));
-    for part in ["(leader)", "(down)", "Behind, with", "Matches the leader"] {
+    assert!(["leader", "down"].iter().all(|role| seen.iter().any(|words| words == role)), "{seen:?}");
+    for part in ["Behind, with", "Matches the leader"] {
         has(&seen, part);
     }
     let view = InvariantsView::of(&world);

@@ -4,6 +4,7 @@ use switchyard_actions::baseline::{BaselineView, Point};
 use switchyard_actions::events::{axis_mark, sentence};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::words::{grouped, percent, span};
+use switchyard_drawing::{Area, Axis, Color, Dash, Line, LineChart, steps};
 use switchyard_engine::metric::Metric;
 use switchyard_engine::run_source::axis_begin;
 use switchyard_model::SimTime;
@@ -64,6 +65,44 @@ pub struct Chart {
     /// The top of the scale, if it is fixed.
     pub top: Option<f64>,
     pub curves: Vec<Curve>,
+}
+
+impl Chart {
+    /// The axis of its values, with some room above the highest one.
+    pub fn axis(&self) -> Axis {
+        let highest =
+            self.curves.iter().flat_map(|curve| &curve.points).map(|[_, value]| *value).fold(1.0, f64::max);
+        Axis::numbers(
+            self.bottom,
+            self.bottom + (self.top.unwrap_or(highest) - self.bottom) * 1.08,
+            self.unit,
+        )
+    }
+
+    /// Its lines and shading, with times in seconds. The page and the exported sheet both draw this.
+    pub fn drawing(&self) -> LineChart {
+        let mut chart = LineChart::default();
+        for curve in &self.curves {
+            let points = steps(curve.points.iter().map(|[hours, value]| (hours * 3_600.0, *value)));
+            let (color, dash) = match curve.shows {
+                Shows::Busy => (Color::Running, Dash::Solid),
+                Shows::Running | Shows::Wait | Shows::Shown => (Color::Ink, Dash::Solid),
+                Shows::Pending => (Color::Warning, Dash::Dashed),
+                Shows::Other => (Color::Baseline, Dash::Dashed),
+                Shows::Carved => (Color::Muted, Dash::Solid),
+            };
+            match (curve.shows, chart.lines.first()) {
+                (Shows::Busy | Shows::Carved, _) => chart.areas.push(Area::under(&points, color, 0.18)),
+                (Shows::Other, Some(shown)) => chart.areas.extend([
+                    Area::between(&shown.points, &points, Color::Ink, 0.1),
+                    Area::between(&points, &shown.points, Color::Ink, 0.1),
+                ]),
+                _ => {}
+            }
+            chart.lines.push(Line { dash, width: 1.5, ..Line::new(&curve.name, color, points) });
+        }
+        chart
+    }
 }
 
 /// All charts, on one time axis.

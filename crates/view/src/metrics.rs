@@ -3,6 +3,7 @@
 use switchyard_actions::baseline::{BaselineView, Point};
 use switchyard_actions::selection::nodes_down;
 use switchyard_actions::words::{grouped, span, unit};
+use switchyard_drawing::{Area, Color, Dots, Line, LineChart, steps};
 use switchyard_engine::run_source::axis_begin;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
@@ -26,6 +27,24 @@ pub struct Sparkline {
     /// Labels for the bottom and the top of the axis, and for its left end. Only a comparison has them.
     pub labels: Option<[String; 3]>,
     pub higher_is_worse: bool,
+}
+
+impl Sparkline {
+    /// Its lines, for axes from 0 to 1. The gap to the baseline is red where the run is worse, and blue where it is better.
+    pub fn drawing(&self) -> LineChart {
+        let [shown, baseline] =
+            [&self.shown, &self.baseline].map(|line| steps(line.iter().map(|&[x, y]| (x.into(), y.into()))));
+        let (one, other) = if self.higher_is_worse { (&shown, &baseline) } else { (&baseline, &shown) };
+        let areas = match baseline.is_empty() {
+            true => vec![Area::under(&shown, Color::Ink, 0.06)],
+            false => vec![
+                Area::between(one, other, Color::Failed, 0.32),
+                Area::between(other, one, Color::Baseline, 0.18),
+            ],
+        };
+        let shown = Line { width: 1.8, dots: Dots::Last, ..Line::new("", Color::Ink, shown) };
+        LineChart { lines: vec![Line::baseline("", baseline), shown], areas }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]

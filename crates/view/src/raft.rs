@@ -3,6 +3,8 @@
 use switchyard_actions::entry::{told, word};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::message::{MessageRow, MessageView, messages};
+use switchyard_drawing::Color;
+use switchyard_drawing::raft::{self, Diagram, Entry, Safety};
 use switchyard_model::ReplicaId;
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Replica, World};
@@ -89,18 +91,39 @@ pub enum Cell {
     InSnapshot,
 }
 
-/// How safe an entry is on a replica.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Safety {
-    /// In memory only: a crash loses it.
-    Volatile,
-    /// On the disk.
-    Durable,
-    /// The replica knows that it is committed.
-    Committed,
+/// How the diagram draws a replica with this mark.
+pub(crate) const fn drawn_role(mark: Option<Mark>) -> raft::Role {
+    match mark {
+        Some(Mark::Crown) => raft::Role::Leader,
+        Some(Mark::Election) => raft::Role::Candidate,
+        Some(Mark::Cross) => raft::Role::Down,
+        _ => raft::Role::Follower,
+    }
 }
 
 impl RaftView {
+    /// The diagram of the logs, without their first `skip` columns.
+    pub fn diagram(&self, skip: usize) -> Diagram {
+        let entry = |cell: &Cell| match *cell {
+            Cell::Empty => None,
+            Cell::InSnapshot => Some(Entry::new(Color::Muted, None, vec!["snap".to_owned()])),
+            Cell::Entry { term, word, safety } => {
+                Some(Entry::new(Color::Term(term), Some(safety), vec![word.to_owned()]))
+            }
+        };
+        let replica = |row: &RaftRow| raft::Replica {
+            note: row.timer_words.clone(),
+            timer: row.timer.map(f64::from),
+            log: row.cells.iter().skip(skip).map(entry).collect(),
+            ..raft::Replica::new(row.letter, drawn_role(row.mark), row.role)
+        };
+        Diagram {
+            replicas: self.rows.iter().map(replica).collect(),
+            first_index: self.first + skip as u64,
+            ..Diagram::default()
+        }
+    }
+
     /// The logs of a world, and the message of the number `reading`, if it is on its way.
     pub fn of(world: &World, reading: Option<u64>) -> Self {
         let (messages, message) = messages(world, reading);

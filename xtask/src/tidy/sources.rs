@@ -19,8 +19,8 @@ const BANNED: [(&str, &str); 6] = [
     ("std::env", "deterministic crates can't read the environment; take a parameter"),
 ];
 
-/// What no crate may name, but the one that draws with it.
-const DRAWING: [(&str, &str); 2] = [("bevy", ""), ("egui", "panels")];
+/// What no crate may name, except those that are listed with it.
+const DRAWING: [(&str, &[&str]); 2] = [("bevy", &[]), ("egui", &["drawing", "panels"])];
 
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     if !file.path.ends_with(".rs") {
@@ -50,8 +50,8 @@ fn check_shape(file: &File, findings: &mut Vec<Finding>) {
 
 fn check_names(file: &File, library: &str, deterministic: bool, findings: &mut Vec<Finding>) {
     for (number, line) in code_lines(&file.text) {
-        for (name, drawer) in DRAWING {
-            if drawer != library && names(line, name) {
+        for (name, users) in DRAWING {
+            if !users.contains(&library) && names(line, name) {
                 let says = format!("the {library} crate must not use `{name}`");
                 findings.push(Finding::new(file, number, says));
             }

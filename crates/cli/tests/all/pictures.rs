@@ -16,8 +16,8 @@ fn drawn(option: &str, name: &str) -> Vec<u8> {
 #[test]
 fn the_gantt_shows_every_job_and_node() {
     let svg = String::from_utf8(drawn("--gantt", "gantt.svg")).unwrap();
-    let filled = svg.matches("<rect ").count() - svg.matches("fill=\"none\"").count();
-    assert!(filled > 300, "{filled}");
+    let filled = svg.matches("class=\"fill-c").count();
+    assert!(filled >= 300, "{filled}");
     for node in ["n01", "n16"] {
         assert!(svg.contains(node), "{node}");
     }
@@ -85,7 +85,7 @@ fn a_report_stands_alone_and_says_what_it_shows() {
     }
     // One curve for each policy in each of three charts, in colours that follow the reader's mode.
     for curve in 0..3 {
-        assert_eq!(page.matches(&format!("stroke=\"var(--c{curve})\"")).count(), 3, "{curve}");
+        assert_eq!(page.matches(&format!("class=\"stroke-c{curve}\"")).count(), 3, "{curve}");
     }
     assert!(!page.contains("only one seed") && !page.contains("class=\"caution\""));
     let one = scratch("report_one.html");

@@ -1,30 +1,39 @@
 //! One value over time, next to its baseline: pending jobs, utilization, or a job's place in the queue.
 
 use switchyard_actions::words::{counted, counted_are, ordinal};
+use switchyard_drawing::{Axis, Canvas, Color, Dots, Label, Line, LineChart, Plot, Point, Rect, steps};
 use switchyard_format::{capital, long_span};
 use switchyard_model::JobId;
 use switchyard_sim::JobState;
 
 use super::Scene;
-use crate::canvas::{Canvas, Label};
 use crate::description::Series;
 use crate::frame::{Frame, Sentence};
-use crate::geometry::{Point, Rect, point};
 use crate::outlook::{Outcome, attempts};
-use crate::plot::{Axis, Plot};
-use crate::shape::Color;
 
-/// Draws the title and the axes, and leaves room for the values: beside the plot, or on a phone below it.
+/// Draws the title and the line for the present, and leaves room for the values: beside the plot, or on a phone below it.
 pub(super) fn frame(scene: &Scene<'_>, canvas: &mut Canvas, title: &str, y: Axis, legend_rows: f64) -> Plot {
     let bounds = canvas.bounds;
-    let (right, bottom) =
-        if canvas.is_narrow() { (8.0, 19.0 * legend_rows + 4.0) } else { (138.0 * canvas.stretch, 0.0) };
+    let (right, bottom) = if canvas.is_narrow() {
+        (8.0, 19.0 * legend_rows + 4.0)
+    } else {
+        // A value and its name take about as much room as 19 digits.
+        (19.0 * canvas.text_width("0", canvas.font, false), 0.0)
+    };
     let inner = Rect::between(0.0, 42.0, bounds.width - right, bounds.height - bottom);
-    let plot = Plot::new(inner, scene.window.axis(if canvas.is_narrow() { 4 } else { 7 }), y, canvas.stretch);
-    canvas.label("title", Label::start(0.0, 8.0).size(canvas.font()).bold(title, Color::Muted));
-    canvas.axes(&plot);
-    canvas.now_label(plot.x(scene.world.now().as_secs_f64()), plot.area);
+    let plot = Plot::fit(canvas, inner, scene.window.axis(if canvas.is_narrow() { 4 } else { 7 }), y);
+    canvas.label("title", Label::start(0.0, 8.0).size(canvas.font).bold(title, Color::Muted));
+    scene.now_label(canvas, &plot);
+    plot.now_line(canvas, scene.world.now().as_secs_f64());
     plot
+}
+
+/// A line that ends in a dot at the present. A baseline is dashed.
+pub(super) fn line(color: Color, points: Vec<(f64, f64)>) -> Line {
+    match color {
+        Color::Baseline => Line { dots: Dots::Last, ..Line::baseline("", points) },
+        _ => Line { dots: Dots::Last, width: 2.5, ..Line::new("", color, points) },
+    }
 }
 
 /// The end of one line, with its value and name.
@@ -35,19 +44,15 @@ pub(super) struct LineEnd<'a> {
     pub(super) color: Color,
 }
 
-/// Marks the present on each line, and returns the y coordinate below the labels.
+/// Labels the end of each line, and returns the y coordinate below the labels.
 pub(super) fn ends(scene: &Scene<'_>, canvas: &mut Canvas, plot: &Plot, ends: &mut [LineEnd<'_>]) -> f64 {
     let now = plot.x(scene.world.now().as_secs_f64());
-    canvas.now_line(now, plot.area);
-    for end in ends.iter() {
-        canvas.circle(end.color.name(), end.at, 4.0).fill(end.color, 1.0).tag(end.color.name());
-    }
     if !canvas.is_narrow()
         && ends.first().zip(ends.last()).is_some_and(|(first, last)| first.at.y > last.at.y)
     {
         ends.reverse();
     }
-    let (size, mut y) = (canvas.font(), f64::MIN);
+    let (size, mut y) = (canvas.font, f64::MIN);
     let lowest = plot.area.bottom() - 17.0 * (ends.len() as f64 - 1.0);
     for (index, end) in ends.iter().enumerate() {
         let x;
@@ -79,37 +84,30 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
         Series::Position => {
             ("Place in the queue", Axis::from_zero(most.max(4.0), 1.0, &text), Color::Yours, "your job")
         }
-        Series::Utilization => {
-            let ticks = [0.0, 25.0, 50.0, 75.0, 100.0].map(|percent| (percent, text(percent)));
-            ("GPU utilization", Axis::linear(0.0, 100.0, ticks.to_vec()), Color::Backfilled, "in use")
-        }
+        Series::Utilization => ("GPU utilization", Axis::percent(), Color::Backfilled, "in use"),
         _ => ("Pending jobs", Axis::from_zero(most, 1.0, &text), Color::Backfilled, "pending"),
     };
     let plot = frame(scene, canvas, title, y, 1.0);
     let value =
         |outcome: &Outcome| outcome.steps.iter().rev().find(|(at, _)| *at <= now).map(|(_, value)| *value);
-    let mut marks = Vec::new();
+    let (mut chart, mut marks) = (LineChart::default(), Vec::new());
     let lines = baseline.map(|(other, name)| (other, *name, Color::Baseline)).into_iter().chain([(
         &outlook.own,
         name,
         color,
     )]);
     for (outcome, name, color) in lines {
-        let points = staircase(&plot, &outcome.steps, now);
-        let line = canvas.line(&format!("line.{}", color.name()), &points).tag(color.name());
-        if color == Color::Baseline {
-            line.stroke(color, 1.75, 1.0).dashed()
-        } else {
-            line.stroke(color, 2.5, 1.0)
-        };
+        let Some(value) = value(outcome) else { continue };
+        let past = outcome.steps.iter().copied().take_while(|(at, _)| *at <= now);
+        chart.lines.push(line(color, steps(past.chain([(now, value)]))));
+        let at = plot.point((now, value));
         let name = if series == Series::Position && color == Color::Baseline { "baseline" } else { name };
-        marks.extend(points.last().zip(value(outcome)).map(|(at, value)| match series {
-            Series::Position if value < 1.0 => {
-                LineEnd { at: *at, value: capital(name), name: "started", color }
-            }
-            _ => LineEnd { at: *at, value: text(value), name, color },
-        }));
+        marks.push(match series {
+            Series::Position if value < 1.0 => LineEnd { at, value: capital(name), name: "started", color },
+            _ => LineEnd { at, value: text(value), name, color },
+        });
     }
+    chart.draw(canvas, &plot);
     ends(scene, canvas, &plot, &mut marks);
 
     let own = value(&outlook.own).unwrap_or(0.0);
@@ -129,17 +127,6 @@ pub(super) fn draw(scene: &Scene<'_>, series: Series, canvas: &mut Canvas) -> Fr
         alt: format!("A line chart over time. {title}: at most {}.", text(most)),
         ..Frame::default()
     }
-}
-
-/// The steps until `now` as a line.
-fn staircase(plot: &Plot, steps: &[(f64, f64)], now: f64) -> Vec<Point> {
-    let mut points: Vec<Point> = Vec::new();
-    for at in steps.iter().take_while(|(at, _)| *at <= now).map(|step| plot.point(*step)) {
-        points.extend(points.last().map(|last| point(at.x, last.y)));
-        points.push(at);
-    }
-    points.extend(points.last().map(|last| point(plot.x(now), last.y)));
-    points
 }
 
 fn position(scene: &Scene<'_>, place: u64) -> Sentence {

@@ -11,14 +11,13 @@ mod raft_sentence;
 
 use switchyard_actions::queue::Waiters;
 use switchyard_actions::words::{counted_are, node_name};
+use switchyard_drawing::{Canvas, Color, Label, Plot};
 use switchyard_model::{JobId, NodeId, SimTime};
 use switchyard_sim::{Command, Event, JobRecord, World};
 
-use crate::canvas::Canvas;
 use crate::description::{Kind, Series};
 use crate::frame::{Frame, Size};
 use crate::outlook::Outlook;
-use crate::shape::Color;
 use crate::words::{JobNames, Window};
 
 /// What a drawing is made from.
@@ -31,7 +30,7 @@ pub(crate) struct Scene<'a> {
 }
 
 pub(crate) fn frame(kind: Kind, scene: &Scene<'_>, size: Size) -> Frame {
-    let mut canvas = Canvas::new(size);
+    let mut canvas = size.canvas();
     let frame = match kind {
         Kind::Nodes => nodes::draw(scene, &mut canvas),
         Kind::Gantt => gantt::draw(scene, &mut canvas),
@@ -45,6 +44,12 @@ pub(crate) fn frame(kind: Kind, scene: &Scene<'_>, size: Size) -> Frame {
 impl Scene<'_> {
     fn clock(&self, at: SimTime) -> String {
         self.window.clock(at)
+    }
+
+    /// The label above the line that marks the present.
+    fn now_label(&self, canvas: &mut Canvas, plot: &Plot) {
+        let label = Label::middle(plot.x(self.world.now().as_secs_f64()), plot.area.top - 15.0);
+        canvas.label("now", label.nudged().bold("now", Color::Leader));
     }
 
     fn job(&self, job: JobId) -> Option<&JobRecord> {

@@ -1,17 +1,15 @@
 //! Every GPU as a tile on its node, beside the queue. A job's tiles fly from its card in the queue to its GPUs.
 
 use switchyard_actions::words::counted;
+use switchyard_drawing::{Canvas, Color, Dash, Label, Rect, point};
 use switchyard_model::{JobId, Node, Shape};
 use switchyard_sim::{Command, JobRecord, JobState};
 
 use super::nodes_sentence::{Loss, idle_gpus, sentence};
 use super::{Scene, tags};
-use crate::canvas::{Canvas, Label};
 use crate::description::{MOST_GPUS, MOST_NODES};
 use crate::frame::{Action, Frame, Target};
-use crate::geometry::{Rect, point};
 use crate::outlook::queue;
-use crate::shape::{Color, Geometry};
 
 /// The height of the words "Queue" and "Nodes".
 const TITLE: f64 = 22.0;
@@ -106,13 +104,13 @@ impl Grid {
         }
     }
 
-    fn tile(&self, card: Rect, slot: u32) -> Geometry {
+    fn tile(&self, card: Rect, slot: u32) -> Rect {
         let left = card.center().x
             + self.pitch * (f64::from(slot % self.tile_columns) - f64::from(self.tile_columns) / 2.0);
         let top = card.top + self.header.max((card.width / 16.0).clamp(1.5, 7.0));
         let cell =
             Rect::new(left, top + self.pitch * f64::from(slot / self.tile_columns), self.pitch, self.pitch);
-        Geometry::Tile(cell.inset(self.pitch / 14.0, self.pitch / 14.0), self.pitch / 6.0)
+        cell.inset(self.pitch / 14.0, self.pitch / 14.0)
     }
 
     /// Puts a card's name on the left, and a note on the right if that fits too.
@@ -125,7 +123,7 @@ impl Grid {
     ) {
         if self.header > 0.0 {
             let (y, inset) = (card.top + self.header / 2.0 + 1.0, (card.width / 14.0).min(9.0));
-            let size = if self.header < 20.0 { 12.0 } else { canvas.font() };
+            let size = if self.header < 20.0 { 12.0 } else { canvas.font };
             canvas.label(key, name(Label::start(card.left + inset, y).size(size).within(card)));
             canvas.label(
                 &format!("{key}.note"),
@@ -161,7 +159,7 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
     }
     if shown.is_empty() {
         let card = grid.first_job;
-        canvas.rect("empty", card, 8.0).stroke(Color::Muted, 1.0, 0.4).dashed();
+        canvas.rect("empty", card, 8.0).stroke(Color::Muted, 1.0, 0.4).dash(Dash::Dashed);
         canvas.label(
             "empty",
             Label::middle(card.center().x, card.center().y).plain("Empty", Color::Muted).within(card),
@@ -219,7 +217,7 @@ fn draw_node(scene: &Scene<'_>, canvas: &mut Canvas, grid: &Grid, node: &Node) -
         used = record.placement.share_of(node.id).map_or(used, |share| used.union(share.gpus));
     }
     for slot in (0..node.capacity.gpus.min(MOST_GPUS)).filter(|slot| is_down || !used.contains(*slot)) {
-        let tile = canvas.add(&format!("{key}.{slot}"), grid.tile(card, slot));
+        let tile = canvas.tile(&format!("{key}.{slot}"), grid.tile(card, slot), grid.pitch / 6.0);
         if is_down {
             tile.fill(Color::Failed, 0.14).tag("failed");
         } else {
@@ -268,7 +266,7 @@ fn draw_card(
     if color == Color::Yours {
         shape.fill(color, 0.08).stroke(color, 1.5, 1.0);
     } else {
-        shape.stroke(color, 1.0, 0.8).dashed();
+        shape.stroke(color, 1.0, 0.8).dash(Dash::Dashed);
     }
     let size = match record.spec.shape {
         Shape::Nodes { nodes, .. } if nodes > 1 => counted(nodes.into(), "node"),
@@ -281,7 +279,7 @@ fn draw_card(
         canvas
             .line("blocked", &[point(card.right() + 9.0, y), point(stop - 7.0, y)])
             .stroke(color, 2.0, 1.0)
-            .dotted();
+            .dash(Dash::Dotted);
         canvas.line("barrier", &[point(stop, y - 10.0), point(stop, y + 10.0)]).stroke(color, 3.0, 1.0);
     }
 }
@@ -298,7 +296,10 @@ fn draw_tiles(
     let (color, shade) =
         if scene.is_yours(job) { (Color::Yours, 1.0) } else { (Color::Running, SHADES[job.0 as usize % 3]) };
     let mut add = |index: usize, tile| {
-        canvas.add(&format!("job{}.{index}", job.0), tile).fill(color, shade).tag(&tags(color, job));
+        canvas
+            .tile(&format!("job{}.{index}", job.0), tile, grid.pitch / 6.0)
+            .fill(color, shade)
+            .tag(&tags(color, job));
     };
     if let Some(place) = queued.iter().position(|other| *other == job) {
         for slot in 0..record.spec.shape.total().gpus.min(most) {

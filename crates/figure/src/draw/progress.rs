@@ -1,16 +1,13 @@
 //! How much work the reader's job has done over time, and where the rest of the time went.
 
+use switchyard_drawing::{Area, Axis, Canvas, Color, Dash, Label, LineChart, Plot, Point, point};
 use switchyard_format::{long_span, short_span};
 use switchyard_model::{Outcome, SimDuration, SimTime};
 use switchyard_sim::{JobState, Stretch, StretchKind};
 
 use super::Scene;
-use super::chart::{LineEnd, ends, frame};
-use crate::canvas::{Canvas, Label};
+use super::chart::{LineEnd, ends, frame, line};
 use crate::frame::{Frame, Sentence};
-use crate::geometry::{Point, point};
-use crate::plot::{Axis, Plot};
-use crate::shape::Color;
 
 /// Checkpoints that are closer than this many pixels get no dots.
 const DOT_ROOM: f64 = 12.0;
@@ -77,17 +74,22 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
     });
     let plot = frame(scene, canvas, "Work completed", y, 3.0);
     let at = |(time, work): (SimTime, f64)| plot.point((time.as_secs_f64(), work / unit));
-    let own: Vec<Point> = history.line.iter().copied().map(at).collect();
-    let from = submitted.max(scene.window.from).min(end);
-    let ideal = [at((from, from.since(submitted).as_secs_f64())), at((end, elapsed))];
-    if let Some(last) = own.last() {
-        let gap: Vec<Point> = own.iter().copied().chain([ideal[1], ideal[0]]).collect();
-        canvas.line("gap", &gap).fill(Color::Failed, 0.13).tag("gap");
-        canvas.line("ideal", &ideal).stroke(Color::Baseline, 1.75, 1.0).dashed().tag("baseline");
-        canvas.line("work", &own).stroke(Color::Yours, 2.5, 1.0).tag("yours");
+    let own: Vec<_> = history.line.iter().map(|(time, work)| (time.as_secs_f64(), work / unit)).collect();
+    let start = scene.window.from.as_secs_f64();
+    let ideal: Vec<_> =
+        own.iter().map(|(secs, _)| (*secs, (secs.max(start) - submitted.as_secs_f64()) / unit)).collect();
+    let areas = vec![Area::between(&ideal, &own, Color::Failed, 0.13)];
+    LineChart { lines: vec![line(Color::Baseline, ideal), line(Color::Yours, own)], areas }
+        .draw(canvas, &plot);
+    if let Some(last) = history.line.last() {
         let marks = &mut [
-            LineEnd { at: ideal[1], value: amount(elapsed), name: "baseline", color: Color::Baseline },
-            LineEnd { at: *last, value: amount(history.work), name: "your job", color: Color::Yours },
+            LineEnd {
+                at: at((end, elapsed)),
+                value: amount(elapsed),
+                name: "baseline",
+                color: Color::Baseline,
+            },
+            LineEnd { at: at(*last), value: amount(history.work), name: "your job", color: Color::Yours },
         ];
         let below = ends(scene, canvas, &plot, marks);
         breakdown(scene, canvas, &plot, &history, below, &amount);
@@ -98,7 +100,7 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
         canvas
             .line(&key, &[top, point(top.x, y + 8.0)])
             .stroke(Color::Failed, 1.25, 1.0)
-            .dotted()
+            .dash(Dash::Dotted)
             .tag("failed");
         canvas.cross(&format!("{key}.cross"), point(top.x, y), 4.0);
         let lost = format!("{} lost", short_span(*length));
@@ -107,7 +109,7 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) -> Frame {
         let room = plot.area.inset(0.0, -12.0);
         let label = |text| {
             Label::end(top.x - 10.0, y)
-                .size(canvas.font())
+                .size(canvas.font)
                 .bold(text, Color::Failed)
                 .within(room)
                 .halo()
@@ -155,7 +157,7 @@ fn breakdown(
         (history.saving, "saving"),
     ];
     let parts: Vec<_> = parts.into_iter().filter(|(secs, _)| *secs >= 30.0).collect();
-    let (size, pitch) = (canvas.font(), 17.0);
+    let (size, pitch) = (canvas.font, 17.0);
     let x = plot.x(scene.world.now().as_secs_f64()) + 11.0;
     let mut y = top + 6.0;
     if !canvas.is_narrow() && !parts.is_empty() {

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_figure::geometry::Rect;
-use switchyard_figure::{Color, Figure, Size};
+use switchyard_drawing::{Color, Rect, Shape};
+use switchyard_figure::{Figure, Size};
 use switchyard_model::SimTime;
 
 use crate::{attributes, essay};
@@ -34,8 +34,7 @@ fn keys_are_unique_and_labels_have_room() {
                     !format!("{frame:?}").contains("NaN") && !frame.sentence.headline.is_empty(),
                     "{case}"
                 );
-                let labels: Vec<(String, Rect)> =
-                    frame.shapes.iter().filter_map(switchyard_figure::Shape::label).collect();
+                let labels: Vec<(String, Rect)> = frame.shapes.iter().filter_map(Shape::label).collect();
                 for (index, (text, bounds)) in labels.iter().enumerate() {
                     assert!(
                         labels[..index].iter().all(|(_, other)| !other.overlaps(bounds)),
@@ -59,7 +58,8 @@ fn the_essays_targets_are_large_enough_to_tap() {
 #[test]
 fn the_element_has_the_same_palette() {
     let style = include_str!("../../../../web/figure/style.js");
-    for (color, light, dark) in Color::ALL {
+    for color in Color::IN_FIGURES {
+        let (light, dark) = (color.hex(false), color.hex(true));
         let is_inherited = matches!(color, Color::Ink | Color::Muted | Color::Surface);
         assert!(
             is_inherited || style.contains(&format!("{}: ['{light}', '{dark}']", color.name())),

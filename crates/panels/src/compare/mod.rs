@@ -10,9 +10,11 @@ use controls::{choice, controls_ui, dropdown};
 use egui::{Color32, Id, Label, ProgressBar, RichText, ScrollArea, Ui};
 use plot::{plot_ui, variant_button};
 use switchyard_actions::intent::{CompareIntent, Intent};
-use switchyard_view::compare::{CompareView, Finished, Stage, curve_colours};
+use switchyard_drawing::Color;
+use switchyard_view::compare::{CompareView, Finished, Stage};
 
 use crate::access::Accessible;
+use crate::drawing;
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
@@ -163,6 +165,5 @@ fn command_ui(ui: &mut Ui, finished: &Finished) {
 
 /// The same as in the saved report.
 fn variant_colour(ui: &Ui, variant: usize) -> Color32 {
-    let (light, dark) = curve_colours(variant);
-    Color32::from_hex(if ui.visuals().dark_mode { dark } else { light }).unwrap_or(UiColours::of(ui).text)
+    drawing::color(ui, Color::Series(variant))
 }

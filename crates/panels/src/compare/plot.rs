@@ -6,20 +6,21 @@ use egui::{
 };
 use switchyard_actions::intent::{CompareIntent, Intent};
 use switchyard_actions::words::moment;
+use switchyard_drawing::{Axis, Color, Line, LineChart};
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_view::compare::axis::{Clock, tick, ticks};
 use switchyard_view::compare::{Finished, Plot};
 
 use super::{Shown, variant_colour};
 use crate::access::{self, Accessible};
+use crate::drawing;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, small};
+use crate::widgets::small;
 
 /// Positions of the slider for keys and screen readers.
 const STEPS: f64 = 400.0;
 /// Pixels by which a click may miss a peak.
-const REACH: f32 = 3.0;
+const REACH: f64 = 3.0;
 
 pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut Shown, out: &mut Outbox) {
     let Finished { results, names, .. } = finished;
@@ -32,11 +33,13 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
     ui.label(small(ui, hint));
     let Some(plot) = results.plots.get(shown.plot) else { return };
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::click());
-    let frame = Rect::from_min_max(rect.min + vec2(38.0, 6.0), rect.max - vec2(8.0, 17.0));
     let until = results.length_micros() as f64 / 1e6;
-    paint(ui, plot, frame, until);
+    let (mut canvas, chart) = (drawing::canvas(ui, rect), line_chart(plot));
+    let x = Axis::duration(0.0, until.max(1.0)).normalized();
+    let y = Axis::numbers(0.0, top(plot).into(), &plot.unit);
+    let axes = switchyard_drawing::Plot::fit(&canvas, rect.with_min_y(rect.top() + 7.0).into(), x, y);
+    chart.draw(&mut canvas, &axes);
 
-    let share_at = |x: f32| f64::from((x - frame.left()) / frame.width()).clamp(0.0, 1.0);
     let time = |share: f64| {
         SimTime::from_micros(results.from_micros) + SimDuration::from_secs((share * until) as u64)
     };
@@ -54,8 +57,8 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
         set.map(|step| ((step + 0.5) / STEPS).min(1.0)).or_else(|| stepped(ui, &response, shown.share));
     let chosen = shown.variant;
     let pointed = |at: egui::Pos2| {
-        let (share, value) = (share_at(at.x), (frame.bottom() - at.y) / frame.height() * top(plot));
-        plot.pointed_peak(chosen, share, (REACH / frame.width()).into(), value).unwrap_or((chosen, share))
+        let (share, value) = axes.values(at.into());
+        plot.pointed_peak(chosen, share, REACH / axes.area.width, value as f32).unwrap_or((chosen, share))
     };
     if let Some(at) = response.interact_pointer_pos().filter(|_| response.clicked()) {
         (shown.variant, shown.share) = pointed(at);
@@ -64,13 +67,13 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
     }
 
     let colours = UiColours::of(ui);
-    let x = |share: f64| frame.left() + share as f32 * frame.width();
-    ui.painter().vline(x(shown.share), frame.y_range(), Stroke::new(1.5, colours.accent));
+    axes.now_line(&mut canvas, shown.share);
     let mut open = response.clicked();
     if let Some(share) = response.hover_pos().map(|at| pointed(at).1) {
-        ui.painter().vline(x(share), frame.y_range(), Stroke::new(1.0, colours.muted));
+        chart.draw_cursor(&mut canvas, &axes, share, Color::Muted);
         response.on_hover_cursor(CursorIcon::PointingHand).on_hover_text_at_pointer(readings(share, "\n"));
     }
+    drawing::paint(ui, canvas);
     let at = time(shown.share);
     ui.horizontal_wrapped(|ui| {
         let label = format!("Open the scene at {} with", moment(at, SimTime::ZERO));
@@ -123,27 +126,15 @@ fn top(plot: &Plot) -> f32 {
     if plot.unit.is_empty() { plot.highest().max(1.0) * 1.05 } else { 100.0 }
 }
 
-fn paint(ui: &Ui, plot: &Plot, frame: Rect, until_secs: f64) {
-    let (painter, colours) = (ui.painter(), UiColours::of(ui));
-    let label = |at, align, words: String| painter.text(at, align, words, medium_font(11.0), colours.muted);
-    let top = top(plot);
-    let y = |value: f32| frame.bottom() - value / top * frame.height();
-    for value in ticks(top.into(), (frame.height() / 24.0).clamp(3.0, 6.0) as u32, 1.0) {
-        painter.hline(frame.x_range(), y(value as f32), Stroke::new(1.0, colours.line));
-        label(pos2(frame.left() - 5.0, y(value as f32)), Align2::RIGHT_CENTER, tick(value) + &plot.unit);
-    }
-    let clock = Clock::of(until_secs);
-    let end = until_secs.max(1.0) / clock.secs;
-    for time in ticks(end * 0.98, (frame.width() / 55.0).max(3.0) as u32, 0.1) {
-        let at = frame.left_bottom() + vec2((time / end) as f32 * frame.width(), 3.0);
-        label(at, Align2::CENTER_TOP, format!("{} {}", tick(time), clock.symbol));
-    }
-    for (variant, curve) in plot.curves.iter().enumerate() {
-        let width = frame.width() / curve.len() as f32;
-        let points = curve
-            .iter()
-            .enumerate()
-            .map(|(place, value)| pos2(frame.left() + (place as f32 + 0.5) * width, y(*value)));
-        painter.add(Shape::line(points.collect(), Stroke::new(1.5, variant_colour(ui, variant))));
-    }
+/// A line for each variant, with times as fractions of the run.
+fn line_chart(plot: &Plot) -> LineChart {
+    let line = |(variant, values): (usize, &Vec<f32>)| {
+        let point =
+            |(index, value): (usize, &f32)| ((index as f64 + 0.5) / values.len() as f64, f64::from(*value));
+        Line {
+            width: 1.5,
+            ..Line::new("", Color::Series(variant), values.iter().enumerate().map(point).collect())
+        }
+    };
+    LineChart { lines: plot.curves.iter().enumerate().map(line).collect(), areas: Vec::new() }
 }

@@ -11,9 +11,10 @@ use egui::{
 use switchyard_actions::intent::{Intent, LaneOf};
 use switchyard_actions::mark::Mark;
 use switchyard_actions::thing::Thing;
+use switchyard_drawing::time_step;
 use switchyard_view::gantt::{GanttView, Kind, Lanes};
 
-use crate::charts::{time_of, time_step};
+use crate::charts::time_of;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::panel_layout::MIDDLE;
@@ -241,7 +242,7 @@ fn axis(painter: &Painter, scale: &Scale, view: &GanttView, colours: &UiColours)
     if let Some((x, at)) = shadow {
         write(x, format!("reservation {}", time_of(at, &range)), colours.text, true);
     }
-    let step = time_step(to - from, f64::from((lanes.width() / 90.0).max(2.0)));
+    let step = time_step((to - from) * 3_600.0 / f64::from((lanes.width() / 90.0).max(2.0))) / 3_600.0;
     let mut at = (from / step).ceil() * step;
     while at < to {
         let x = scale.x(at);

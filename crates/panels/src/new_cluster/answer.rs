@@ -1,14 +1,16 @@
 //! Draws an answer: its sentence, and its bars or the curve of a search.
 
-use egui::{Align, Align2, Pos2, Rect, RichText, Sense, Shape, Stroke, Ui, pos2, vec2};
+use egui::{Align, Align2, Rect, RichText, Sense, Stroke, Ui, vec2};
 use switchyard_actions::intent::{Intent, PlannerIntent};
+use switchyard_drawing::{Axis, Color, Dots, Label, Line, LineChart, Plot};
 use switchyard_engine::what_if::Answer;
 use switchyard_view::planner::{Bar, Curve, TeamChange};
 
 use super::line;
 use super::what_if::chip_height;
 use crate::access::Accessible;
-use crate::control::{Control, Look, take_bottom, take_left, take_right, take_top, text_width};
+use crate::control::{Control, Look, take_left, take_right, take_top, text_width};
+use crate::drawing;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, paint_dashed_rect, paint_label, strong_font};
@@ -184,73 +186,61 @@ fn table_ui(ui: &mut Ui, rows: &[Vec<String>], shares: &[f32]) {
 }
 
 fn curve_ui(ui: &mut Ui, curve: &Curve) {
-    let (colors, Curve { points, metric, .. }) = (UiColours::of(ui), curve);
-    let (mut plot, response) =
-        ui.allocate_exact_size(vec2(ui.available_width(), CURVE_HEIGHT), Sense::hover());
+    let Curve { points, metric, .. } = curve;
+    let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), CURVE_HEIGHT), Sense::hover());
     let (Some(first), Some(last)) = (points.first(), points.last()) else { return };
     let title = format!("{} by {}", metric.title(), curve.setting.to_lowercase());
     let describe = |index: usize| format!("{}: {}", points[index].label, curve.text(&points[index]));
     let response = response
         .picture(|| format!("{title}. {}.", (0..points.len()).map(describe).collect::<Vec<_>>().join("; ")));
-    paint_label(ui, take_top(&mut plot, 22.0).left_top(), Align2::LEFT_TOP, &title);
-    let axis = take_bottom(&mut plot, 18.0);
-    take_left(&mut plot, 62.0);
-    let plot = plot.shrink2(vec2(18.0, 5.0));
+    let mut canvas = drawing::canvas(ui, rect);
+    canvas.label(
+        "title",
+        Label::start(canvas.bounds.left, canvas.bounds.top + 8.0).plain(&title, Color::Muted),
+    );
 
     let values = || points.iter().map(|point| point.value).chain(curve.target);
     let (low, high) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
-    let height = |value: f64| (value - low) / (high - low).max(f64::MIN_POSITIVE);
-    let y = |value: f64| egui::lerp(plot.bottom()..=plot.top(), height(value) as f32);
-    let x = |setting: f64| {
-        // The axis is logarithmic, unless it starts at zero.
-        let place = |value: f64| if first.setting > 0.0 { (value / first.setting).ln() } else { value };
-        let share = place(setting) / place(last.setting).max(f64::MIN_POSITIVE);
-        egui::lerp(plot.x_range(), share as f32)
-    };
+    let y = Axis::linear(
+        low,
+        high,
+        [low, low.midpoint(high), high].map(|value| (value, metric.text(value))).into(),
+    );
+    let scale = if first.setting > 0.0 { Axis::logarithmic } else { Axis::linear };
+    let bounds = Rect::from_min_max(rect.min + vec2(0.0, 28.0), rect.max - vec2(18.0, 0.0));
+    let plot = Plot::fit(&canvas, bounds.into(), scale(first.setting, last.setting, Vec::new()), y);
 
-    for value in [low, low.midpoint(high), high].into_iter().take(if high > low { 3 } else { 1 }) {
-        ui.painter().hline(plot.x_range().expand(10.0), y(value), Stroke::new(1.0, colors.line));
-        paint_label(ui, pos2(plot.left() - 16.0, y(value)), Align2::RIGHT_CENTER, &metric.text(value));
-    }
+    let mut chart = LineChart::default();
     if let Some(target) = curve.target {
-        let ends = [pos2(plot.left() - 10.0, y(target)), pos2(plot.right() + 10.0, y(target))];
-        ui.painter().extend(Shape::dashed_line(&ends, Stroke::new(1.0, colors.info), 4.0, 3.0));
+        chart.lines.push(Line {
+            width: 1.0,
+            ..Line::baseline("Target", vec![(first.setting, target), (last.setting, target)])
+        });
         // A rising curve meets its target on the right, so the label goes on the left.
-        let is_rising = last.value > first.value;
-        ui.painter().text(
-            if is_rising { ends[0] } else { ends[1] },
-            if is_rising { Align2::LEFT_TOP } else { Align2::RIGHT_BOTTOM },
-            format!("Target: {}", metric.text(target)),
-            medium_font(12.0),
-            colors.info,
-        );
-    }
-    let places: Vec<Pos2> = points.iter().map(|point| pos2(x(point.setting), y(point.value))).collect();
-    ui.painter().add(Shape::line(places.clone(), Stroke::new(2.0, colors.text)));
-
-    // The chosen point gets its label first, and the others where there is room.
-    let mut taken: Vec<Rect> = Vec::new();
-    for index in
-        curve.chosen.into_iter().chain((0..points.len()).filter(|index| Some(*index) != curve.chosen))
-    {
-        let is_chosen = Some(index) == curve.chosen;
-        let (font, ink) = if is_chosen {
-            (strong_font(13.0), colors.leader_text)
-        } else {
-            (medium_font(12.0), colors.muted)
+        let label = match last.value > first.value {
+            true => Label::start(plot.area.left, plot.y(target) + 9.0),
+            false => Label::end(plot.area.right(), plot.y(target) - 9.0),
         };
-        ui.painter().circle_filled(places[index], 3.0, colors.text);
-        let label = ui.painter().layout_no_wrap(points[index].label.clone(), font, ink);
-        let place = Rect::from_center_size(pos2(places[index].x, axis.center().y + 2.0), label.size());
-        if taken.iter().all(|other| !other.expand(4.0).intersects(place)) {
-            taken.push(place);
-            ui.painter().galley(place.min.round(), label, ink);
-        }
+        canvas.label("target", label.plain(&format!("Target: {}", metric.text(target)), Color::Baseline));
     }
-    if let Some(chosen) = curve.chosen {
-        ui.painter().circle(places[chosen], 6.0, colors.accent, Stroke::new(2.0, colors.panel));
+    let results = points.iter().map(|point| (point.setting, point.value)).collect();
+    chart.lines.push(Line { dots: Dots::All, ..Line::new(&title, Color::Ink, results) });
+    chart.draw(&mut canvas, &plot);
+    // The chosen point gets its label first, and the others where there is room.
+    if let Some(chosen) = curve.chosen.and_then(|index| points.get(index)) {
+        canvas.label("chosen", plot.x_label(chosen.setting).size(13.0).bold(&chosen.label, Color::Leader));
+        canvas
+            .circle("chosen", plot.point((chosen.setting, chosen.value)), 7.0)
+            .fill(Color::Now, 1.0)
+            .stroke(Color::Surface, 2.0, 1.0);
     }
-    let distance = |index: &usize| response.hover_pos().map_or(0.0, |at| (places[*index].x - at.x).abs());
-    let nearest = (0..places.len()).min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(0);
+    for point in points {
+        canvas.label("setting", plot.x_label(point.setting).plain(&point.label, Color::Muted));
+    }
+    drawing::paint(ui, canvas);
+    let distance = |index: &usize| {
+        response.hover_pos().map_or(0.0, |at| (plot.x(points[*index].setting) as f32 - at.x).abs())
+    };
+    let nearest = (0..points.len()).min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(0);
     response.on_hover_text_at_pointer(describe(nearest));
 }

@@ -1,25 +1,27 @@
 //! The chart's title and legend, its selection, and the strip below it. The plot is a slider that chooses a week.
 
 use egui::{
-    Align, Align2, CursorIcon, FontId, Id, Key, Pos2, Rect, Response, Sense, Shape, Stroke, Ui, UiBuilder,
-    WidgetInfo, pos2, vec2,
+    Align, CursorIcon, FontId, Id, Key, Pos2, Rect, Response, Sense, Ui, UiBuilder, WidgetInfo, pos2, vec2,
 };
 use switchyard_actions::intent::{CheckIntent, Intent};
+use switchyard_drawing::{Color, Dash, Swatch};
 use switchyard_view::replay_check::Chart;
 
 use super::line;
 use super::plot::{self, Plot};
 use crate::access::{self, Accessible, group};
 use crate::control::{
-    Control, Look, paint_text, put_text, take_bottom, take_left, take_right, take_top, text_width, wrapped,
+    Control, Look, put_text, take_bottom, take_left, take_right, take_top, text_width, wrapped,
 };
+use crate::drawing;
 use crate::focus::{is_pressed, slider_key};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
-const AXIS_WIDTH: f32 = 40.0;
-const LEGEND_WIDTH: f32 = 330.0;
+const AXIS_WIDTH: f32 = 50.0;
+const LEGEND_WIDTH: f32 = 270.0;
+const LINE_NAMES_WIDTH: f32 = 154.0;
 
 /// What the visitor has selected.
 #[derive(Clone, Copy, Default)]
@@ -45,7 +47,7 @@ pub(super) fn chart_ui(ui: &mut Ui, mut rest: Rect, chart: &Chart, out: &mut Out
     take_top(&mut rest, 8.0);
     let plot =
         Plot::new(chart, Rect::from_min_max(rest.min + vec2(AXIS_WIDTH, 0.0), rest.max - vec2(0.0, 30.0)));
-    plot.paint(ui, selection.outage);
+    plot.paint(ui, rest, selection.outage);
     slider_ui(ui, &plot, &mut selection, out);
     match selection.outage {
         Some(index) => outage_ui(ui, strip, chart, index, &mut selection, out),
@@ -57,21 +59,16 @@ pub(super) fn chart_ui(ui: &mut Ui, mut rest: Rect, chart: &Chart, out: &mut Out
 /// Returns whether the entry for outages was pressed.
 fn legend_ui(ui: &Ui, mut row: Rect, chart: &Chart) -> bool {
     let colors = UiColours::of(ui);
-    let (sample, size) = if row.width() < LEGEND_WIDTH { (14.0, 12.0) } else { (22.0, 14.0) };
+    let (sample, size) = (14.0, 12.0);
     if chart.outages.is_empty() && row.width() == LEGEND_WIDTH {
-        take_left(&mut row, 124.0);
+        take_left(&mut row, LEGEND_WIDTH - LINE_NAMES_WIDTH);
     }
-    for (name, color) in [("Recorded", colors.info), ("Replayed", colors.text)] {
-        let mark = take_left(&mut row, sample);
-        let (ends, stroke) = (vec![mark.left_center(), mark.right_center()], Stroke::new(2.0, color));
-        match name {
-            "Recorded" => ui.painter().extend(Shape::dashed_line(&ends, stroke, 5.0, 3.5)),
-            _ => drop(ui.painter().line(ends, stroke)),
-        }
-        take_left(&mut row, 6.0);
-        let place = take_left(&mut row, text_width(ui, name, medium_font(size)) + size);
-        paint_text(ui, place, Align2::LEFT_CENTER, name, medium_font(size), color);
-    }
+    let place = take_left(&mut row, LINE_NAMES_WIDTH);
+    let items = [
+        (Swatch::Line(Color::Baseline, Dash::Dashed), "Recorded"),
+        (Swatch::Line(Color::Ink, Dash::Solid), "Replayed"),
+    ];
+    drawing::paint_legend(ui, place.with_min_y(place.center().y - 9.0), &items);
     if chart.outages.is_empty() {
         return false;
     }
@@ -121,13 +118,13 @@ fn slider_ui(ui: &Ui, plot: &Plot<'_>, selection: &mut Selection, out: &mut Outb
         node.set_description(format!("Press Enter to open this {} in the scene.", chart.period));
     });
     if let Some(index) = selection.period.filter(|_| selection.outage.is_none()) {
-        plot.paint_cursor(ui, index, UiColours::of(ui).accent);
+        plot.paint_cursor(ui, index, Color::Now);
     }
     let Some((outage, period)) = slider.hover_pos().map(pointed) else { return };
     let words = match outage.and_then(|index| chart.outages.get(index)) {
         Some(outage) => format!("Inferred outage, {}\n{}", outage.dates, outage.evidence),
         None => {
-            plot.paint_cursor(ui, period, UiColours::of(ui).muted);
+            plot.paint_cursor(ui, period, Color::Muted);
             reading(period).replacen(": ", "\n", 1)
         }
     };

@@ -1,9 +1,11 @@
 //! Paints the recorded and replayed waits, the inferred outages and the error bars.
 
-use egui::{Align2, Color32, FontId, Mesh, Pos2, Rangef, Rect, Shape, Stroke, Ui, pos2, vec2};
+use egui::{Align2, Color32, FontId, Pos2, Rangef, Rect, Shape, Stroke, Ui, pos2, vec2};
+use switchyard_drawing::{Color, LineChart};
 use switchyard_view::replay_check::{Chart, Outage, Period};
 
 use crate::control::text_width;
+use crate::drawing;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, paint_hatch, strong_font};
 
@@ -16,8 +18,9 @@ const NARROWEST_BAND: f32 = 6.0;
 pub(super) struct Plot<'a> {
     pub(super) chart: &'a Chart,
     pub(super) frame: Rect,
-    /// The part of the frame that the curves use.
-    curves: Rect,
+    /// They leave room at the top of the frame for the labels of outages.
+    axes: switchyard_drawing::Plot,
+    lines: LineChart,
     labeled: Vec<usize>,
 }
 
@@ -26,20 +29,17 @@ pub(super) fn paint_band(ui: &Ui, rect: Rect, color: Color32) {
     paint_hatch(ui.painter(), rect, Stroke::new(1.2, color.gamma_multiply(0.85)));
 }
 
-fn label(ui: &Ui, at: Pos2, align: Align2, text: &str) {
-    ui.painter().text(at, align, text, FontId::proportional(13.0), UiColours::of(ui).muted);
-}
-
 impl<'a> Plot<'a> {
     pub(super) fn new(chart: &'a Chart, frame: Rect) -> Self {
         let curves =
             frame.with_min_y(frame.top() + if chart.outages.is_empty() { 8.0 } else { LABELS_HEIGHT });
         let labeled = chart.labeled_outages(LABEL_WIDTH / frame.width(), (frame.width() / 180.0) as usize);
-        Plot { chart, frame, curves, labeled }
+        let axes = switchyard_drawing::Plot::new(curves.into(), chart.x_axis.clone(), chart.y_axis.clone());
+        Plot { chart, frame, axes, lines: chart.drawing(), labeled }
     }
 
     fn at(&self, x: f32, y: f32) -> Pos2 {
-        self.curves.lerp_inside(vec2(x, 1.0 - y))
+        self.axes.point((x.into(), y.into())).into()
     }
 
     pub(super) fn period_at(&self, at: Pos2) -> usize {
@@ -51,7 +51,10 @@ impl<'a> Plot<'a> {
         if is_prominent || x.span() >= NARROWEST_BAND {
             Rect::from_x_y_ranges(x.expand((NARROWEST_BAND - x.span()).max(0.0) / 2.0), self.frame.y_range())
         } else {
-            Rect::from_center_size(pos2(x.center(), self.curves.top() - 5.0), vec2(x.span().max(2.0), 7.0))
+            Rect::from_center_size(
+                pos2(x.center(), self.axes.area.top as f32 - 5.0),
+                vec2(x.span().max(2.0), 7.0),
+            )
         }
     }
 
@@ -64,26 +67,12 @@ impl<'a> Plot<'a> {
         first_within(0.0).or_else(|| first_within(3.0))
     }
 
-    pub(super) fn paint(&self, ui: &Ui, selected_outage: Option<usize>) {
-        let (painter, colors) = (ui.painter(), UiColours::of(ui));
-        for (y, words) in &self.chart.y_ticks {
-            let left = self.at(0.0, *y);
-            let color = if *y > 0.0 { colors.line.gamma_multiply(0.7) } else { colors.line_strong };
-            painter.hline(self.frame.x_range(), left.y, Stroke::new(1.0, color));
-            label(ui, left - vec2(7.0, 0.0), Align2::RIGHT_CENTER, words);
-        }
-        let mut free_from = self.frame.left() - 16.0;
-        for (span, words) in &self.chart.x_ticks {
-            let (start, middle) = (self.at(span.start, 0.0), self.at(span.start.midpoint(span.end), 0.0));
-            let half = text_width(ui, words, FontId::proportional(13.0)) / 2.0;
-            if middle.x - half >= free_from && middle.x + half <= self.frame.right() {
-                painter.vline(start.x, start.y..=start.y + 4.0, Stroke::new(1.0, colors.line_strong));
-                label(ui, middle + vec2(0.0, 7.0), Align2::CENTER_TOP, words);
-                free_from = middle.x + half + 12.0;
-            }
-        }
+    /// `room` includes the labels of the axes.
+    pub(super) fn paint(&self, ui: &Ui, room: Rect, selected_outage: Option<usize>) {
         self.paint_outages(ui, selected_outage);
-        self.paint_curves(ui);
+        let mut canvas = drawing::canvas(ui, room);
+        self.lines.draw(&mut canvas, &self.axes);
+        drawing::paint(ui, canvas);
         self.paint_note(ui);
     }
 
@@ -115,49 +104,12 @@ impl<'a> Plot<'a> {
         }
     }
 
-    fn paint_curves(&self, ui: &Ui) {
-        let (painter, colors, periods) = (ui.painter(), UiColours::of(ui), &self.chart.periods);
-        let recorded = |period: &Period| self.at(period.x, period.recorded);
-        let replayed = |period: &Period| self.at(period.x, period.replayed.unwrap_or(0.0));
-        let mut fill = Mesh::default();
-        let mut quad = |corners: [Pos2; 4], color| {
-            let first = fill.vertices.len() as u32;
-            corners.into_iter().for_each(|corner| fill.colored_vertex(corner, color));
-            fill.add_triangle(first, first + 1, first + 2);
-            fill.add_triangle(first, first + 2, first + 3);
-        };
-        for (index, (one, next)) in periods.iter().zip(periods.iter().skip(1)).enumerate() {
-            let (left, right) = (replayed(one), replayed(next));
-            quad([left, right, self.at(next.x, 0.0), self.at(one.x, 0.0)], colors.text.gamma_multiply(0.04));
-            let Some(miss) = &self.chart.miss else { continue };
-            if (miss.periods.start..=miss.periods.end).contains(&(index + 1)) {
-                let (mut a, mut b) = ([left, recorded(one)], [right, recorded(next)]);
-                // Where the curves cross, only the side of the miss is shaded.
-                let (before, after) = (a[0].y - a[1].y, b[0].y - b[1].y);
-                if before * after < 0.0 {
-                    let outer = if miss.periods.contains(&index) { &mut b } else { &mut a };
-                    *outer = [left.lerp(right, before / (before - after)); 2];
-                }
-                quad([a[0], b[0], b[1], a[1]], colors.bad.gamma_multiply(0.36));
-            }
-        }
-        painter.add(fill);
-        let started = || periods.iter().filter(|period| period.replayed.is_some());
-        painter.line(started().map(replayed).collect(), Stroke::new(2.0, colors.text));
-        let points: Vec<Pos2> = periods.iter().map(recorded).collect();
-        painter.extend(Shape::dashed_line(&points, Stroke::new(1.8, colors.info), 5.0, 3.5));
-        // A line through a few points doesn't show where they are, and one through a single point isn't there at all.
-        if periods.len() < 8 {
-            painter.extend(points.iter().map(|at| Shape::circle_stroke(*at, 4.5, (1.8, colors.info))));
-            painter.extend(started().map(|period| Shape::circle_filled(replayed(period), 3.0, colors.text)));
-        }
-    }
-
     fn paint_note(&self, ui: &Ui) {
         let Some(miss) = &self.chart.miss else { return };
         let color = UiColours::of(ui).bad;
         let width = text_width(ui, miss.words, medium_font(13.0)) + 6.0;
-        let place = self.chart.note_place(width / self.curves.width(), 28.0 / self.curves.height());
+        let place =
+            self.chart.note_place(width / self.axes.area.width as f32, 28.0 / self.axes.area.height as f32);
         let (Some((x, y)), Some(peak)) = (place, self.chart.periods.get(miss.worst)) else { return };
         let note = Rect::from_min_size(self.at(x, y) - vec2(0.0, 18.0), vec2(width, 18.0));
         let dot = self.at(peak.x, peak.recorded.midpoint(peak.replayed.unwrap_or(0.0)));
@@ -169,14 +121,11 @@ impl<'a> Plot<'a> {
         ui.painter().text(note.center(), Align2::CENTER_CENTER, miss.words, medium_font(13.0), color);
     }
 
-    pub(super) fn paint_cursor(&self, ui: &Ui, index: usize, color: Color32) {
-        let (Some(period), colors) = (self.chart.periods.get(index), UiColours::of(ui)) else { return };
-        ui.painter().vline(self.at(period.x, 0.0).x, self.curves.y_range(), Stroke::new(1.2, color));
-        for (value, ink) in [(Some(period.recorded), colors.info), (period.replayed, colors.text)] {
-            if let Some(value) = value {
-                ui.painter().circle(self.at(period.x, value), 4.0, ink, Stroke::new(1.5, colors.panel));
-            }
-        }
+    pub(super) fn paint_cursor(&self, ui: &Ui, index: usize, color: Color) {
+        let Some(period) = self.chart.periods.get(index) else { return };
+        let mut canvas = drawing::canvas(ui, self.frame);
+        self.lines.draw_cursor(&mut canvas, &self.axes, period.x.into(), color);
+        drawing::paint(ui, canvas);
     }
 
     pub(super) fn paint_errors(&self, ui: &Ui, rows: Rangef, selected: Option<usize>) {

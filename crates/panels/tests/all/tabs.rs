@@ -96,3 +96,18 @@ fn a_click_anywhere_in_the_terminal_lets_one_type() {
     assert_eq!(type_there(egui::pos2(1_000.0, 500.0)), [Intent::Enter("squeue".into())]);
     assert_eq!(type_there(egui::pos2(300.0, 300.0)), [], "that is the scene");
 }
+
+#[test]
+fn a_chart_shows_the_values_under_the_pointer_and_a_click_goes_to_that_time() {
+    let mut page = open(yard(600), Tab::Charts, None);
+    // The middle of the chart below this title.
+    let pos = page.get_by_label("Mean wait per start").rect().left_center() + egui::vec2(150.0, 60.0);
+    page.hover_at(pos);
+    page.run_steps(6);
+    page.get_by_label_contains("\nmean wait: ");
+    page.drag_at(pos);
+    page.drop_at(pos);
+    page.run_steps(3);
+    let sent = &page.state().sent;
+    assert!(matches!(sent[..], [Intent::Seek { secs: 250.0..330.0 }]), "{sent:?}");
+}

@@ -2,17 +2,17 @@
 
 use std::ops::Range;
 
+use switchyard_drawing::svg::{self, Theme};
+use switchyard_drawing::{Axis, Bar, BarStyle, Color, Gantt, Rect, Row, point};
 use switchyard_model::{Fleet, SimTime};
 use switchyard_scheduler::{Run, Span};
 
-use super::svg::{PAPER, document, label, line, text, time_axis};
-use super::theme::{INK, LINE, curve};
+use super::svg::{MARGIN, time_title};
 
 /// The room that the name of a node needs.
 const NAME_HEIGHT: f64 = 14.0;
-const LEFT: f64 = 94.0;
 const TOP: f64 = 38.0;
-const BOTTOM: f64 = 42.0;
+const BOTTOM: f64 = 48.0;
 
 /// The schedule as an SVG document.
 pub fn gantt(run: &Run, fleet: &Fleet, caption: &str, width: u32) -> String {
@@ -20,30 +20,28 @@ pub fn gantt(run: &Run, fleet: &Fleet, caption: &str, width: u32) -> String {
     let mut spans: Vec<&Span> = run.spans.iter().filter(|span| span.start < span.end).collect();
     spans.sort_by_key(|span| span.start);
     let until = spans.iter().map(|span| span.end.as_secs_f64()).fold(60.0, f64::max);
-    let (right, rows) = (f64::from(width) - 16.0, lanes.busy_until.len().max(1));
     let height = (fleet.nodes().len() as f64 * NAME_HEIGHT).clamp(240.0, 1200.0);
-    let x = |at: SimTime| LEFT + at.as_secs_f64() / until * (right - LEFT);
-    let y = |row: usize| TOP + row as f64 / rows as f64 * height;
-    let mut svg = PAPER.to_owned() + &text((f64::from(width) / 2.0, 24.0), "middle", 16, INK.0, caption);
-    svg += &line(&[(LEFT, TOP), (LEFT, y(rows)), (right, y(rows))], LINE.0, 1);
-    svg += &time_axis(until, (LEFT, right), y(rows));
-    let every = fleet.nodes().len().div_ceil((height / NAME_HEIGHT) as usize).max(1);
-    for (node, rows) in fleet.nodes().iter().zip(&lanes.rows).step_by(every) {
-        svg += &label((LEFT - 6.0, (y(rows.start) + y(rows.end)) / 2.0 + 4.0), "end", &node.name);
-    }
+    let mut canvas = svg::canvas(width.into(), TOP + height + BOTTOM);
+    canvas.title(point(MARGIN, TOP / 2.0), 15.0, caption);
+    let rows = fleet.nodes().iter().zip(&lanes.rows).map(|(node, cpus)| Row {
+        name: node.name.to_string(),
+        weight: cpus.len() as f64,
+        is_down: false,
+    });
+    let bounds = Rect::between(MARGIN, TOP, canvas.bounds.right() - MARGIN, canvas.bounds.bottom() - 26.0);
+    let chart = Gantt::fit(&canvas, bounds, Axis::duration(0.0, until), rows.collect());
+    chart.draw(&mut canvas);
+    time_title(&mut canvas, chart.plot.area);
     for (index, span) in spans.into_iter().enumerate() {
-        // A box narrower than a pixel would not be seen, and an outline would hide a small one.
-        let (left, length, color) = (x(span.start), (x(span.end) - x(span.start)).max(1.0), curve(index).0);
         for rows in lanes.take(span) {
-            let (top, depth) = (y(rows.start), y(rows.end) - y(rows.start));
-            let outline =
-                if length > 4.0 && depth > 1.5 { " stroke=\"#FFFFFF\" stroke-width=\"0.5\"" } else { "" };
-            svg += &format!(
-                "<rect x=\"{left:.1}\" y=\"{top:.2}\" width=\"{length:.1}\" height=\"{depth:.2}\" fill=\"{color}\"{outline}/>\n"
-            );
+            let mut rect = chart
+                .rect(rows.start as f64..rows.end as f64, span.start.as_secs_f64()..span.end.as_secs_f64());
+            // A bar narrower than a pixel would not be seen.
+            rect.width = rect.width.max(1.0);
+            Bar::new(rect, Color::Series(index), BarStyle::Solid).draw(&mut canvas, "");
         }
     }
-    document(caption, width, TOP + height + BOTTOM, &svg)
+    svg::picture(caption, canvas, Theme::Light)
 }
 
 /// Which rows are in use until when.
@@ -112,10 +110,9 @@ mod tests {
         let boxes: Vec<_> = run.spans.iter().flat_map(|span| lanes.take(span)).collect();
         assert_eq!(boxes, [0..3, 3..4, 3..4]);
         let svg = gantt(&run, &fleet, "<two>", 710);
-        // 600 pixels for 150 s, and 60 for each CPU.
-        let third =
-            format!("x=\"294.0\" y=\"218.00\" width=\"400.0\" height=\"60.00\" fill=\"{}\"", curve(2).0);
-        assert!(svg.contains(&third) && !svg.contains("<two>"), "{svg}");
-        assert!(svg.contains("minutes after the first submission"), "{svg}");
+        // The third job takes the last two thirds of the width, and the last of four rows of 60 pixels.
+        let third = r#"x="258.82" y="219" width="434.43" height="58" rx="3" class="fill-c2""#;
+        assert!(svg.contains(third) && !svg.contains("<two>"), "{svg}");
+        assert!(svg.contains(">150 s<"), "{svg}");
     }
 }

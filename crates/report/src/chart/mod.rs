@@ -1,10 +1,8 @@
 //! Charts as SVG: curves over time, and the Gantt chart.
 
-pub mod axis;
 mod gantt;
 mod steps;
-pub mod svg;
-pub mod theme;
+mod svg;
 
 pub use gantt::gantt;
 pub use svg::sheet;

@@ -1,102 +1,63 @@
-//! Charts as SVG. Nothing here measures text, so that it needs no font and runs in a web worker too.
+//! Line charts as SVG, alone for a report or stacked on a sheet.
 
-use super::axis::{Clock, tick, ticks};
-use super::theme::{FAINT, INK, LINE, curve};
+use switchyard_drawing::svg::{self, Theme};
+use switchyard_drawing::{
+    Axis, Canvas, Color, Dash, Label, Line, LineChart, Plot, Rect, Swatch, legend, point,
+};
+
 use super::{Chart, steps};
-use switchyard_format::html::escaped;
 
-/// Of a chart; on a sheet its caption takes a row of that.
+/// The height of a chart, which includes its caption on a sheet.
 const HEIGHT: f64 = 260.0;
-/// The margins around the curves.
+pub(super) const MARGIN: f64 = 16.0;
+/// The left edge is fixed, so that the time axes of stacked charts line up.
 const LEFT: f64 = 60.0;
-const RIGHT: f64 = 16.0;
-const TOP: f64 = 12.0;
-const BOTTOM: f64 = 42.0;
-/// The height of a caption, or of a line of the legend.
-const ROW: f64 = 22.0;
-pub(super) const PAPER: &str = "<rect width=\"100%\" height=\"100%\" fill=\"#FFFFFF\"/>\n";
 
 impl Chart<'_> {
-    /// Without caption and background, for a page that has both.
+    /// The chart without its caption, in the reader's color scheme.
     pub(crate) fn svg(&self, width: u32) -> String {
-        document(&self.title, width, HEIGHT, &self.drawn(width, 0.0, HEIGHT))
+        let mut canvas = svg::canvas(width.into(), HEIGHT);
+        self.draw(&mut canvas, 0.0, HEIGHT);
+        svg::picture(&self.title, canvas, Theme::Auto)
     }
 
-    fn drawn(&self, width: u32, from: f64, to: f64) -> String {
-        let until = self.until.as_secs_f64().max(60.0);
-        let (top, right) = (self.top(), f64::from(width) - RIGHT);
-        let x = |secs: f64| LEFT + secs / until * (right - LEFT);
-        let y = |value: f64| to - BOTTOM - value / top * (to - from - BOTTOM - TOP);
-        let mut svg =
-            time_axis(until, (LEFT, right), y(0.0)) + &line(&[(LEFT, y(top)), (LEFT, y(0.0))], LINE.0, 1);
-        for value in ticks(top, 6, 1.0) {
-            svg += &line(&[(LEFT - 5.0, y(value)), (right, y(value))], LINE.0, 1);
-            svg += &label((LEFT - 10.0, y(value) + 4.0), "end", &(tick(value) + self.unit()));
-        }
+    fn draw(&self, canvas: &mut Canvas, top: f64, bottom: f64) {
+        let area = Rect::between(LEFT, top + 12.0, canvas.bounds.right() - MARGIN, bottom - 42.0);
+        let time = Axis::duration(0.0, self.until.as_secs_f64().max(60.0));
+        let mut chart = LineChart::default();
         for (index, series) in self.curves.iter().enumerate() {
             let corners = match self.stretch {
                 Some(stretch) => steps::means(series, self.until, stretch),
-                None => steps::corners(series.steps(), self.until, width),
+                None => steps::corners(series.steps(), self.until),
             };
-            let points: Vec<_> =
-                corners.into_iter().map(|(at, value)| (x(at), y(self.shown(value)))).collect();
-            svg += &line(&points, curve(index).0, 2);
+            let points = corners.into_iter().map(|(at, value)| (at, self.shown(value))).collect();
+            chart.lines.push(Line::new("", Color::Series(index), points));
         }
-        svg
+        chart.draw(canvas, &Plot::new(area, time, Axis::numbers(0.0, self.top(), self.unit())));
+        time_title(canvas, area);
     }
 }
 
-/// The ticks and the title of an axis from 0 to `until` seconds, below the height `y`.
-pub(super) fn time_axis(until: f64, (left, right): (f64, f64), y: f64) -> String {
-    let clock = Clock::of(until);
-    let mut svg = label(((left + right) / 2.0, y + 36.0), "middle", &clock.title());
-    for time in ticks(until / clock.secs, 9, 0.1) {
-        let x = left + time * clock.secs / until * (right - left);
-        svg += &line(&[(x, y), (x, y + 5.0)], LINE.0, 1);
-        svg += &label((x, y + 19.0), "middle", &tick(time));
-    }
-    svg
+/// Names the time axis below `area`.
+pub(super) fn time_title(canvas: &mut Canvas, area: Rect) {
+    let label = Label::middle(area.center().x, area.bottom() + 33.0);
+    canvas.label("time", label.plain("Time since the first submission", Color::Muted));
 }
 
-pub(crate) fn label(at: (f64, f64), anchor: &str, words: &str) -> String {
-    text(at, anchor, 13, FAINT.0, words)
-}
-
-/// Charts below each other on paper, under a legend with the `names` of their curves.
+/// The charts below each other on a white background, under a legend with the `names` of their lines.
 pub fn sheet(charts: &[Chart<'_>], names: &[&str], width: u32) -> String {
-    let mut svg = PAPER.to_owned();
-    let mut y = 0.0;
-    for (index, name) in names.iter().enumerate() {
-        y += ROW;
-        svg += &line(&[(LEFT, y - 4.0), (LEFT + 20.0, y - 4.0)], curve(index).0, 4);
-        svg += &text((LEFT + 28.0, y), "start", 14, INK.0, name);
-    }
+    let mut canvas = svg::canvas(width.into(), f64::INFINITY);
+    let swatches = (0..).map(|index| Swatch::Line(Color::Series(index), Dash::Solid));
+    let room = canvas.bounds.inset(LEFT, 10.0);
+    let mut y =
+        room.top + legend(&mut canvas, room, &swatches.zip(names.iter().copied()).collect::<Vec<_>>());
     for chart in charts {
-        svg += &text((f64::from(width) / 2.0, y + ROW), "middle", 16, INK.0, &chart.caption());
-        svg += &chart.drawn(width, y + ROW, y + HEIGHT);
+        canvas.title(point(LEFT, y + 16.0), 15.0, &chart.caption());
+        chart.draw(&mut canvas, y + 24.0, y + HEIGHT);
         y += HEIGHT;
     }
-    document("Metrics over time", width, y, &svg)
-}
-
-pub fn document(title: &str, width: u32, height: f64, body: &str) -> String {
-    format!(
-        "<svg role=\"img\" aria-label=\"{}\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
-         xmlns=\"http://www.w3.org/2000/svg\" font-family=\"sans-serif\">\n{body}</svg>\n",
-        escaped(title)
-    )
-}
-
-pub fn line(points: &[(f64, f64)], colour: &str, width: u8) -> String {
-    let points: String = points.iter().map(|(x, y)| format!("{x:.0},{y:.0} ")).collect();
-    format!("<polyline fill=\"none\" stroke=\"{colour}\" stroke-width=\"{width}\" points=\"{points}\"/>\n")
-}
-
-pub fn text((x, y): (f64, f64), anchor: &str, size: u8, colour: &str, words: &str) -> String {
-    let words = escaped(words);
-    format!(
-        "<text x=\"{x:.0}\" y=\"{y:.0}\" text-anchor=\"{anchor}\" font-size=\"{size}\" fill=\"{colour}\">{words}</text>\n"
-    )
+    canvas.bounds.height = y + 6.0;
+    svg::picture("Metrics over time", canvas, Theme::Light)
 }
 
 #[cfg(test)]
@@ -117,10 +78,10 @@ mod tests {
         let chart =
             Chart { title: "<b>".to_owned(), curves, until: at(14_400), whole: Some(4.0), stretch: None };
         let svg = chart.svg(876);
-        let lines = |index| svg.matches(&format!("stroke=\"{}\" stroke-width=\"2\"", curve(index).0)).count();
+        let lines = |index: u8| svg.matches(&format!("class=\"stroke-c{index}\"")).count();
         assert_eq!((lines(0), lines(1), lines(2)), (1, 1, 0));
         assert!(svg.contains("60,12 460,12 460,115 860,115 860,218"), "{svg}");
-        assert!(svg.contains("hours after the first submission") && svg.contains(">100%<"), "{svg}");
+        assert!(svg.contains(">4 h<") && svg.contains(">100%<"), "{svg}");
         assert!(!sheet(&[chart], &["<b>"], 876).contains("<b>"));
     }
 }

@@ -5,6 +5,7 @@ pub mod recorded;
 mod what_if;
 
 use glance::{class, key, panel};
+use switchyard_drawing::Color;
 use switchyard_engine::comparison::{Compared, Comparison, Row, interval, probability, signs};
 use switchyard_engine::digest;
 use switchyard_engine::teams::{Headings, TeamTable};
@@ -13,7 +14,6 @@ use switchyard_format::{capital, described, listed};
 use switchyard_scheduler::metrics::{INTERVAL_RULE, SIGN_TEST_RULE};
 pub use what_if::what_if_page;
 
-use crate::chart::theme::{declarations, variables};
 use crate::chart::{self, Chart};
 use crate::html::{Forest, Tag, term};
 
@@ -97,7 +97,10 @@ fn reproduce(command: &str) -> String {
 }
 
 fn document(title: &str, body: &[String]) -> String {
-    let (light, dark) = declarations();
+    let [light, dark]: [String; 2] = [false, true].map(|is_dark| {
+        let colors = (0..Color::SERIES).map(Color::Series).chain([Color::Ink]);
+        colors.map(|color| format!("--{}:{};", color.name(), color.hex(is_dark))).collect()
+    });
     let css = CSS.replace("/*light*/", &light).replace("/*dark*/", &dark);
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
@@ -210,7 +213,7 @@ fn curves(comparison: &Comparison<'_>, charts: &[Chart<'_>], side: &str) -> Stri
     let entry = |(index, name)| format!("<span>{}{}</span>", key(index), escaped(name));
     let legend: String = comparison.names().enumerate().map(entry).collect();
     let figure = |chart: &Chart<'_>| {
-        let (caption, svg) = (escaped(&chart.caption()), variables(&chart.svg(WIDTH)));
+        let (caption, svg) = (escaped(&chart.caption()), chart.svg(WIDTH));
         format!("<figure class=\"panel\"><figcaption>{caption}</figcaption>{svg}</figure>\n")
     };
     let charts: Vec<String> = charts.iter().map(figure).collect();

@@ -22,8 +22,6 @@ pub use results::{Decision, Plot, Results, Table};
 pub use runner::{Reply, Request, Runner};
 pub use state::{CompareState, Effect};
 use switchyard_actions::intent::CompareIntent;
-pub use switchyard_report::chart::axis;
-pub use switchyard_report::chart::theme::curve as curve_colours;
 
 /// What "Run all jobs" does.
 pub const TO_END: &str = "Replay the whole workload with the current policy, without simulating the network, \

@@ -1,9 +1,11 @@
 //! The few log entries that a lab is about: the latest job's, the one before it, and those after it.
 
 use switchyard_actions::mark::Mark;
+use switchyard_drawing::Color;
+use switchyard_drawing::raft::{Diagram, Entry, Replica, Safety};
 use switchyard_sim::World;
 
-use crate::raft::{Cell, RaftView, Safety};
+use crate::raft::{Cell, RaftView, drawn_role};
 
 pub const ENTRIES: usize = 4;
 /// What [`switchyard_actions::entry::word`] calls a submission.
@@ -18,7 +20,7 @@ pub struct LogEntry {
 }
 
 impl LogEntry {
-    pub const fn safety_name(&self) -> &'static str {
+    const fn safety_name(&self) -> &'static str {
         match self.safety {
             Safety::Volatile => "in memory",
             Safety::Durable => "on disk",
@@ -66,6 +68,29 @@ impl LogView {
             entries: std::array::from_fn(|column| entry(row.cells.get(first + column))),
         });
         LogView { first: raft.first + first as u64, rows: rows.collect() }
+    }
+
+    /// The logs as a diagram, colored by term.
+    pub fn diagram(&self) -> Diagram {
+        let entry = |entry: LogEntry| {
+            let short = entry.label.split(' ').next().unwrap_or_default();
+            Entry {
+                color: Color::Term(entry.term),
+                is_yours: entry.is_job,
+                safety: Some(entry.safety),
+                texts: vec![entry.label.to_owned(), short.to_owned()],
+                details: vec![format!("term {}", entry.term), entry.safety_name().to_owned()],
+            }
+        };
+        let replica = |row: &LogRow| Replica {
+            log: row.entries.map(|cell| cell.map(entry)).into(),
+            ..Replica::new(row.letter, drawn_role(row.mark), row.role)
+        };
+        Diagram {
+            replicas: self.rows.iter().map(replica).collect(),
+            first_index: self.first,
+            ..Diagram::default()
+        }
     }
 
     /// For screen readers.

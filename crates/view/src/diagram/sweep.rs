@@ -1,12 +1,10 @@
 //! A lab's sweep as a chart: its axes and curves, and the run for the slider's value.
 
 use switchyard_actions::accounts::Accounts;
-use switchyard_figure::curve::Curve;
-use switchyard_figure::plot::Axis;
+use switchyard_drawing::Axis;
 use switchyard_lessons::lab::{SweepPoint, SweepView, Unit};
 
 use super::DiagramView;
-use super::timelines::time_axis;
 
 #[derive(Clone, Debug)]
 pub struct SweepChart {
@@ -43,13 +41,13 @@ impl SweepChart {
         self.sweep.points.iter().flat_map(of_point).fold(0.0, f64::max)
     }
 
-    /// The axes. The lines are left to the caller, because they break where a result has no value.
-    pub fn curve(&self) -> Curve {
+    /// The x axis and the y axis.
+    pub fn axes(&self) -> (Axis, Axis) {
         let (sweep, points) = (&self.sweep, &self.sweep.points);
         let ticks = points.iter().map(|point| (point.x, point.label.clone())).collect();
         let axis = if sweep.is_logarithmic { Axis::logarithmic } else { Axis::linear };
         let y = match sweep.unit {
-            Unit::Duration | Unit::Moment => time_axis(self.highest(), false),
+            Unit::Duration | Unit::Moment => Axis::duration(0.0, (1.08 * self.highest()).max(60.0)),
             Unit::Step => {
                 Axis::from_zero(self.highest(), 0.001, &|secs| sweep.words(Some((secs * 1e6) as u64)))
             }
@@ -63,12 +61,7 @@ impl SweepChart {
                 Axis::from_zero(self.highest(), 1.0, &|value| sweep.words(Some(value as u64)))
             }
         };
-        Curve {
-            x: axis(points[0].x, points[points.len() - 1].x, ticks),
-            y,
-            lines: Vec::new(),
-            current: points[sweep.chosen].x,
-        }
+        (axis(points[0].x, points[points.len() - 1].x, ticks), y)
     }
 
     /// What the run for one value showed, or that it isn't known yet.

@@ -140,8 +140,9 @@ fn a_stranded_leader_is_on_the_side_without_a_quorum() {
     let mut page = Page::open("minority");
     page.press("Next").press("A accepts it").press("Partition and submit").watch(15.0);
     let DiagramView::Replicas(view) = diagram(page.is_at("stored")) else { panic!() };
-    let groups: Vec<_> = view.groups.iter().map(|group| (group.replicas.clone(), group.has_quorum)).collect();
-    assert_eq!((groups, view.replicas[0].role_name), (vec![(0..2, false), (2..5, true)], "Leader"));
+    let groups: Vec<_> =
+        view.diagram.groups.iter().map(|group| (group.replicas.clone(), group.has_quorum)).collect();
+    assert_eq!((groups, view.diagram.replicas[0].role_name), (vec![(0..2, false), (2..5, true)], "Leader"));
     let has_job =
         view.log.unwrap().rows.into_iter().map(|row| row.entries[1].is_some_and(|entry| entry.is_job));
     assert_eq!(has_job.collect::<Vec<_>>(), [true, true, false, false, false]);

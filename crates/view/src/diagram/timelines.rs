@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use switchyard_actions::words::counted;
-use switchyard_figure::plot::Axis;
 use switchyard_lessons::lab::{JobChart, Text};
 use switchyard_model::JobId;
 use switchyard_sim::{StretchKind, World};
@@ -24,22 +23,6 @@ pub struct TimelinesView {
     pub span: f64,
     pub now: f64,
     pub rows: Vec<Timeline>,
-}
-
-/// An axis from zero to at least `secs`, with ticks on round numbers of minutes, hours or days. With `is_exact`, it ends at `secs`.
-pub fn time_axis(secs: f64, is_exact: bool) -> Axis {
-    const STEPS: [u32; 13] = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, 1_440, 10_080];
-    let (minutes, most) = (secs / 60.0, if is_exact { 6.0 } else { 5.0 });
-    let step = STEPS.into_iter().map(f64::from).find(|step| step * most >= minutes).unwrap_or(minutes);
-    let count = if is_exact { (minutes / step).floor() } else { (minutes / step).ceil().max(1.0) };
-    let label = |minutes: f64| match step as u32 {
-        _ if minutes < 0.5 => "0".to_owned(),
-        ..60 => format!("{minutes:.0} min"),
-        60..1_440 => format!("{:.0} h", minutes / 60.0),
-        _ => counted((minutes / 1_440.0) as u64, "day"),
-    };
-    let ticks = (0..=count as u32).map(|index| f64::from(index) * step).map(|at| (at * 60.0, label(at)));
-    Axis::linear(0.0, if is_exact { secs } else { count * step * 60.0 }, ticks.collect())
 }
 
 impl Timeline {

@@ -1,10 +1,9 @@
 //! The charts of the page as one SVG document, in colours for paper.
 
-use switchyard_report::chart::axis::{Clock, tick, ticks};
-use switchyard_report::chart::svg::{document, line, text};
-use switchyard_report::chart::theme::{FAINT, INK, LINE, curve};
+use switchyard_drawing::svg::{self, Theme};
+use switchyard_drawing::{Axis, Canvas, Color, Dash, Label, Plot, Rect, legend, point};
 
-use crate::charts::{Chart, ChartsView, Shows, TimeMark};
+use crate::charts::{Chart, ChartsView, TimeMark};
 
 /// Of one chart; there are two in a row.
 const WIDTH: f64 = 600.0;
@@ -18,19 +17,23 @@ const BOTTOM: f64 = 50.0;
 const ROW: f64 = 22.0;
 /// So many of the last marks are drawn and explained.
 const MARKS: usize = 9;
-/// Letters that fit across the sheet.
-const LETTERS: usize = 130;
 
 pub(super) fn sheet(title: &str, view: &ChartsView) -> String {
     let marks: Vec<_> =
         view.marks.iter().filter(|mark| (view.begin..=view.end).contains(&mark.hours)).collect();
     let (left_out, marks) = marks.split_at(marks.len().saturating_sub(MARKS));
-    let mut svg = "<rect width=\"100%\" height=\"100%\" fill=\"#FFFFFF\"/>\n".to_owned();
-    svg += &text((LEFT, 1.5 * ROW), "start", 18, INK.0, &one_line(title, LETTERS));
+    let mut canvas = svg::canvas(2.0 * WIDTH, f64::INFINITY);
+    canvas.title(point(LEFT, 1.25 * ROW), 18.0, title);
     let mut y = 2.0 * ROW;
     for row in view.charts.chunks(2) {
         for (chart, x) in row.iter().zip([0.0, WIDTH]) {
-            svg += &format!("<g transform=\"translate({x} {y})\">\n{}</g>\n", drawn(chart, view, marks));
+            draw(
+                &mut canvas,
+                Rect::between(x + LEFT, y + TOP, x + WIDTH - RIGHT, y + HEIGHT - BOTTOM),
+                chart,
+                view,
+                marks,
+            );
         }
         y += HEIGHT;
     }
@@ -38,73 +41,34 @@ pub(super) fn sheet(title: &str, view: &ChartsView) -> String {
     let more = (!left_out.is_empty()).then(|| format!("Earlier events not shown: {}", left_out.len()));
     for note in notes.chain(more) {
         y += ROW;
-        svg += &text((LEFT, y), "start", 14, INK.0, &one_line(&note, LETTERS));
+        let note = canvas.shortened(&note, 14.0, false, 2.0 * WIDTH - LEFT - RIGHT);
+        canvas.label("note", Label::start(LEFT, y).size(14.0).plain(&note, Color::Ink));
     }
-    document("Charts of the run", 2 * WIDTH as u32, y + ROW, &svg)
+    canvas.bounds.height = y + ROW;
+    svg::picture("Charts of the run", canvas, Theme::Light)
 }
 
-fn drawn(chart: &Chart, view: &ChartsView, marks: &[&TimeMark]) -> String {
-    let hours = (view.end - view.begin).max(1.0 / 60.0);
-    let values = chart.curves.iter().flat_map(|curve| &curve.points).map(|[_, value]| *value);
-    let top = chart.top.unwrap_or_else(|| values.fold(1.0, f64::max) * 1.05);
-    let (right, bottom) = (WIDTH - RIGHT, HEIGHT - BOTTOM);
-    let x = |at: f64| LEFT + (at - view.begin) / hours * (right - LEFT);
-    let y = |value: f64| bottom - value / top * (bottom - TOP);
-    let label = |at, anchor, words: &str| text(at, anchor, 13, FAINT.0, words);
-    let mut svg = text((LEFT, ROW), "start", 16, INK.0, chart.title)
-        + &text((right, ROW), "end", 14, INK.0, &chart.now);
-    for value in ticks(top, 6, if chart.unit.is_empty() { 1.0 } else { 0.1 }) {
-        svg += &line(&[(LEFT - 5.0, y(value)), (right, y(value))], LINE.0, 1);
-        svg += &label((LEFT - 10.0, y(value) + 4.0), "end", &(tick(value) + chart.unit));
-    }
-    let (unit, times) = time_ticks(view.begin, hours);
-    svg += &label(((LEFT + right) / 2.0, bottom + 38.0), "middle", &format!("simulated {unit}"));
-    for (at, words) in times {
-        svg += &line(&[(x(at), bottom), (x(at), bottom + 5.0)], FAINT.0, 1);
-        svg += &label((x(at), bottom + 19.0), "middle", &words);
-    }
-    let mut last_number = 0.0_f64;
+fn draw(canvas: &mut Canvas, area: Rect, chart: &Chart, view: &ChartsView, marks: &[&TimeMark]) {
+    let (begin, y) = (view.begin * 3_600.0, area.top - 2.4 * ROW);
+    let plot = Plot::new(area, Axis::duration(begin, (view.end * 3_600.0).max(begin + 60.0)), chart.axis());
+    canvas.label("title", Label::start(area.left, y).size(15.0).bold(chart.title, Color::Ink));
+    canvas.label("value", Label::end(area.right(), y).size(14.0).plain(&chart.now, Color::Ink));
+    canvas.label(
+        "time",
+        Label::middle(area.center().x, area.bottom() + 33.0).plain("Simulated time", Color::Muted),
+    );
+    let mut x = 0.0;
     for (number, mark) in (1_u8..).zip(marks) {
-        svg += &line(&[(x(mark.hours), TOP - 2.0), (x(mark.hours), bottom)], FAINT.0, 1);
-        last_number = x(mark.hours).max(last_number + 11.0);
-        svg += &label((last_number, TOP - 6.0), "middle", &number.to_string());
+        plot.rule(canvas, "mark", mark.hours * 3_600.0).stroke(Color::Muted, 1.0, 1.0).dash(Dash::Dotted);
+        x = plot.x(mark.hours * 3_600.0).max(x + 11.0);
+        canvas.label("mark", Label::middle(x, area.top - 13.0).plain(&number.to_string(), Color::Muted));
     }
-    // The first curve lies on top.
-    for (index, one) in chart.curves.iter().enumerate().rev() {
-        let (colour, dashes) =
-            if one.shows == Shows::Other { (FAINT.0, "6 3") } else { (curve(index).0, "none") };
-        let mut corners: Vec<(f64, f64)> = Vec::new();
-        for &[at, value] in &one.points {
-            corners.extend(corners.last().map(|&(_, before)| (x(at), before)));
-            corners.push((x(at), y(value)));
-        }
-        let key = LEFT + 120.0 * index as f64;
-        let lines = line(&corners, colour, 2)
-            + &line(&[(key, 2.0 * ROW - 4.0), (key + 24.0, 2.0 * ROW - 4.0)], colour, 2);
-        svg += &format!("<g stroke-dasharray=\"{dashes}\">\n{lines}</g>\n");
-        svg += &label((key + 30.0, 2.0 * ROW), "start", &one_line(&one.name, 50));
+    let mut drawing = chart.drawing();
+    for line in &mut drawing.lines {
+        line.name = canvas.shortened(&line.name, canvas.font, false, 0.7 * area.width);
     }
-    svg
-}
-
-/// The unit of an axis of so many hours from `begin` on, and its round moments with their numbers.
-fn time_ticks(begin: f64, hours: f64) -> (&'static str, Vec<(f64, String)>) {
-    let unit = Clock::of(hours * 3_600.0).secs / 3_600.0;
-    let step = ticks(hours / unit, 8, 0.1).nth(1).unwrap_or(1.0);
-    let first = libm::ceil(begin / unit / step - 1e-9);
-    let values = (0..8).map(|index| (first + f64::from(index)) * step);
-    let name = match unit {
-        ..1.0 => "minutes",
-        ..24.0 => "hours",
-        _ => "days",
-    };
-    (
-        name,
-        values
-            .map(|value| (value * unit, tick(value)))
-            .filter(|(at, _)| *at <= begin + hours + 1e-9)
-            .collect(),
-    )
+    legend(canvas, Rect::new(area.left, y + ROW / 2.0, area.width, ROW), &drawing.legend());
+    drawing.draw(canvas, &plot);
 }
 
 /// Names come from files: they may be long, and hold characters that XML forbids.

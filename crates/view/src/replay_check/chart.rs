@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use switchyard_actions::words::counted;
+use switchyard_drawing::{Area, Axis, Color, Dots, Line, LineChart};
 use switchyard_engine::recorded::{Check, Row, Stop, TOLERANCE, signed_percent};
 use switchyard_format::rounded;
 use switchyard_model::{SimTime, calendar};
-use switchyard_report::chart::axis::{Clock, tick, ticks};
 
 const DAY_SECS: f64 = 86_400.0;
 
@@ -18,9 +18,9 @@ pub struct Chart {
     pub periods: Vec<Period>,
     /// The width of a period.
     pub step: f32,
-    pub y_ticks: Vec<(f32, String)>,
-    /// The start and end of each month or day. A narrow chart labels only some of them.
-    pub x_ticks: Vec<(Range<f32>, String)>,
+    pub y_axis: Axis,
+    /// It has a tick in the middle of each month or period.
+    pub x_axis: Axis,
     pub outages: Vec<Outage>,
     /// Such as `31 of 48 weeks are within 20%`.
     pub matched: String,
@@ -74,7 +74,7 @@ impl Chart {
         let x = |secs: f64| (secs / end).clamp(0.0, 1.0) as f32;
         let highest =
             rows.iter().map(|row| row.recorded_s.max(row.replayed_s.unwrap_or(0.0))).fold(60.0, f64::max);
-        let (top, clock) = (highest * 1.04, Clock::of(highest));
+        let top = highest * 1.04;
         let point = |row: &Row| {
             let error = row.error().map_or_else(String::new, signed_percent);
             let replayed = row.replayed_s.map_or_else(|| "none started".to_owned(), rounded);
@@ -104,12 +104,7 @@ impl Chart {
             evidence: stop.evidence(),
             is_excluded: excluded.map(|excluded| excluded.contains(&index)),
         };
-        let y_tick = |value: f64| {
-            (
-                (value * clock.secs / top) as f32,
-                if value > 0.0 { format!("{} {}", tick(value), clock.symbol) } else { tick(0.0) },
-            )
-        };
+        let x_tick = |(from, until, label)| (x(from).midpoint(x(until)).into(), label);
         let years = [0.0, end - length].map(|secs| day_of(check, secs).map(|day| calendar::date_of(day).0));
         Chart {
             title: match years {
@@ -120,11 +115,8 @@ impl Chart {
             period,
             periods: rows.iter().map(point).collect(),
             step: x(length),
-            y_ticks: ticks(top / clock.secs, 6, 0.1).map(y_tick).collect(),
-            x_ticks: x_ticks(check, end, length)
-                .into_iter()
-                .map(|(from, until, label)| (x(from)..x(until), label))
-                .collect(),
+            y_axis: Axis::duration(0.0, top).normalized(),
+            x_axis: Axis::linear(0.0, 1.0, x_ticks(check, end, length).into_iter().map(x_tick).collect()),
             // The queue drains after the last period, and an outage there has no place in the chart.
             outages: stops
                 .iter()
@@ -135,6 +127,32 @@ impl Chart {
             matched: check.periods_matched(),
             miss: miss(rows),
         }
+    }
+
+    /// The replayed and the recorded waits, with the miss shaded between them.
+    pub fn drawing(&self) -> LineChart {
+        let points = |periods: &[Period], value: fn(&Period) -> Option<f32>| -> Vec<(f64, f64)> {
+            periods.iter().filter_map(|period| Some((period.x.into(), value(period)?.into()))).collect()
+        };
+        let replayed = points(&self.periods, |period| period.replayed);
+        let recorded = points(&self.periods, |period| Some(period.recorded));
+        let mut areas = vec![Area::under(&replayed, Color::Ink, 0.04)];
+        if let Some(Miss { periods, worst, .. }) = &self.miss {
+            let around =
+                &self.periods[periods.start.saturating_sub(1)..self.periods.len().min(periods.end + 1)];
+            let mut edges = [
+                points(around, |period| period.replayed.and(Some(period.recorded))),
+                points(around, |period| period.replayed),
+            ];
+            if self.periods[*worst].bar > 0.0 {
+                edges.reverse();
+            }
+            areas.push(Area::between(&edges[0], &edges[1], Color::Failed, 0.36));
+        }
+        // A line through a few points doesn't show where they are, and one through a single point isn't there at all.
+        let dots = if self.periods.len() < 8 { Dots::All } else { Dots::None };
+        let lines = [Line::new("Replayed", Color::Ink, replayed), Line::baseline("Recorded", recorded)];
+        LineChart { lines: lines.map(|line| Line { dots, ..line }).into(), areas }
     }
 
     /// The period that is nearest to a position.

@@ -6,6 +6,7 @@ use switchyard_view::diagram::sweep::SweepChart;
 use super::pen::{Pen, Style, at_most};
 use super::slider::series_color;
 use crate::control::{take_left, take_top};
+use crate::drawing;
 
 pub(super) fn bars_ui(pen: &Pen<'_>, rect: egui::Rect, view: &SweepChart) {
     let (sweep, columns) = (&view.sweep, view.sweep.series.len() as f32);
@@ -43,7 +44,7 @@ pub(super) fn bars_ui(pen: &Pen<'_>, rect: egui::Rect, view: &SweepChart) {
             };
             pen.fill(
                 at_most(bar, (0.6 * height).min(if is_beside { 30.0 } else { 16.0 })),
-                Style::Solid(series_color(pen, view, series)),
+                Style::Solid(drawing::color(pen.ui, series_color(view, series))),
             );
             cell.min.x += if is_beside { 6.0 } else { 0.0 };
             pen.text(cell, Align2::LEFT_CENTER, &sweep.words(result.values[series]), pen.colors.text);

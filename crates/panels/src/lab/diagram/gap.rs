@@ -2,242 +2,176 @@
 
 use std::ops::Range;
 
-use egui::{
-    Align2, CursorIcon, Id, Key, Painter, Rangef, Rect, Sense, Shape, Stroke, StrokeKind, Ui, WidgetInfo,
-    pos2, vec2,
-};
+use egui::{CursorIcon, Id, Key, Rangef, Rect, Sense, Ui, WidgetInfo, vec2};
 use switchyard_actions::words::counted;
+use switchyard_drawing::{Axis, Bar, BarStyle, Canvas, Color, Dash, Gantt, Label, Row, point};
 use switchyard_view::diagram::gap::{Block, BlockKind, Candidate, GapView, LIMIT_STEP, adjacent, clock};
 
-use super::label;
+use super::pen::Pen;
 use crate::access;
-use crate::control::{Control, Look, take_bottom, take_left, take_top};
+use crate::control::{Control, Look, take_top};
+use crate::drawing;
 use crate::focus::{is_pressed, slider_key};
 use crate::outbox::Outbox;
-use crate::ui_colours::{UiColours, ink_on};
-use crate::widgets::{paint_dashed_rect, paint_hatch};
 
 struct Chart<'a> {
-    painter: &'a Painter,
-    colors: &'static UiColours,
+    canvas: Canvas,
+    gantt: Gantt,
     view: &'a GapView,
-    plot: Rect,
-    /// The lower edge of each node's lane, and last the top of the plot.
-    edges: Vec<f32>,
-    text_size: f32,
 }
 
-pub(super) fn gap_ui(ui: &Ui, mut rect: Rect, view: &GapView, out: &mut Outbox) {
-    let is_wide = rect.width() >= 600.0;
-    let axis = take_bottom(&mut rect, 18.0);
-    let mut names = take_left(&mut rect, if is_wide { 62.0 } else { 26.0 });
-    let queue_height = (rect.height() * 0.34).clamp(if view.resize.is_some() { 66.0 } else { 0.0 }, 160.0);
+pub(super) fn gap_ui(pen: &Pen<'_>, mut rect: Rect, view: &GapView, out: &mut Outbox) {
+    let mut canvas = pen.canvas(rect);
+    let queue_height = (rect.height() * 0.32).clamp(if view.resize.is_some() { 66.0 } else { 0.0 }, 160.0);
     let queue = take_top(&mut rect, queue_height);
-    let queue = queue.with_max_y(queue.bottom() - 6.0);
-    let (painter, colors) = (ui.painter(), UiColours::of(ui));
-    let chart = Chart {
-        painter,
-        colors,
-        view,
-        plot: rect,
-        edges: lanes(view, rect),
-        text_size: if is_wide { 15.0 } else { 12.0 },
-    };
-    if is_wide {
-        label(painter, take_top(&mut names, 24.0), Align2::LEFT_CENTER, &["Queue"], 14.0, colors.muted);
+    if pen.is_wide {
+        let label = Label::start(canvas.bounds.left, canvas.bounds.top + 12.0).size(14.0);
+        canvas.label("queue", label.plain("Queue", Color::Muted));
+        rect.min.x += 30.0;
     }
-    chart.node_names(names.x_range());
+    let span = f64::from(view.span);
+    let time = Axis::stepped(0.0, span, 30.0 * (span / 120.0).ceil(), &|minutes| clock(minutes as f32));
+    let gantt = Gantt::fit(&canvas, rect.into(), time, rows(view));
+    let queue = queue.with_min_x(gantt.plot.area.left as f32).with_max_y(queue.bottom() - 6.0);
+    let mut chart = Chart { canvas, gantt, view };
     chart.nodes();
-    chart.time_axis(axis, queue.top());
     match &view.resize {
-        Some((job, nodes)) => chart.resize_ui(ui, queue, job, nodes, out),
+        Some((job, nodes)) => chart.resize_ui(pen.ui, queue, job, nodes, out),
         None => chart.queue(queue),
     }
+    drawing::paint(pen.ui, chart.canvas);
 }
 
-/// The nodes that the large job needs are drawn to scale. The others are squeezed, and their blocks say so.
-fn lanes(view: &GapView, plot: Rect) -> Vec<f32> {
-    let weight = |node| if view.reserved.contains(&node) { 1.0 } else { 0.2 };
-    let total: f32 = (0..view.node_names.len()).map(weight).sum();
-    let mut edges = vec![plot.bottom()];
-    for node in 0..view.node_names.len() {
-        edges.push(edges[node] - plot.height() * weight(node) / total);
-    }
-    edges
+/// The first node is at the bottom. Those that the large job needs are drawn to scale, and the others are squeezed.
+/// Only the nodes at which that changes are named.
+fn rows(view: &GapView) -> Vec<Row> {
+    let kind = |node: usize| (view.gap.contains(&node), view.reserved.contains(&node));
+    let row = |(node, name): (usize, &String)| {
+        let is_named = node == 0 || node + 1 == view.node_names.len() || kind(node) != kind(node - 1);
+        Row {
+            name: if is_named { name.clone() } else { String::new() },
+            weight: if view.reserved.contains(&node) { 1.0 } else { 0.2 },
+            is_down: false,
+        }
+    };
+    view.node_names.iter().enumerate().rev().map(row).collect()
 }
 
 impl Chart<'_> {
     fn x(&self, minutes: f32) -> f32 {
-        self.plot.left() + self.plot.width() * (minutes / self.view.span).clamp(0.0, 1.0)
+        self.gantt.plot.x(minutes.into()) as f32
     }
 
     fn area(&self, nodes: &Range<usize>, minutes: &Range<f32>) -> Rect {
-        Rect::from_x_y_ranges(
-            self.x(minutes.start)..=self.x(minutes.end),
-            self.edges[nodes.end]..=self.edges[nodes.start],
-        )
+        let count = self.view.node_names.len();
+        self.gantt
+            .rect(
+                self.gantt.span(count - nodes.end..count - nodes.start),
+                minutes.start.into()..minutes.end.into(),
+            )
+            .into()
     }
 
-    /// Names the nodes at which the lanes change their scale.
-    fn node_names(&self, column: Rangef) {
-        let (view, mut ceiling) = (self.view, f32::INFINITY);
-        let kind = |node: usize| (view.gap.contains(&node), view.reserved.contains(&node));
-        for (node, name) in view.node_names.iter().enumerate() {
-            let is_top = node + 1 == view.node_names.len();
-            let bottom = if is_top { self.plot.top() + 14.0 } else { self.edges[node] };
-            if (node == 0 || is_top || kind(node) != kind(node - 1)) && bottom <= ceiling {
-                ceiling = bottom - 14.0;
-                let room = Rect::from_x_y_ranges(column.min..=column.max - 4.0, ceiling..=bottom);
-                label(self.painter, room, Align2::RIGHT_CENTER, &[name], 12.0, self.colors.muted);
-            }
+    fn nodes(&mut self) {
+        let (view, plot) = (self.view, &self.gantt.plot);
+        if view.now <= view.span {
+            self.canvas.label(
+                "now",
+                plot.x_label(view.now.into()).bold(&format!("now {}", clock(view.now)), Color::Leader),
+            );
+        }
+        if let Some(deadline) = view.deadline.filter(|deadline| *deadline <= view.span) {
+            let ends = [self.canvas.bounds.top, plot.area.top].map(|y| point(plot.x(deadline.into()), y));
+            self.canvas.line("deadline", &ends).stroke(Color::Muted, 1.5, 1.0).dash(Dash::Dashed);
+            self.canvas.label("deadline", plot.x_label(deadline.into()).plain(&clock(deadline), Color::Ink));
+        }
+        self.gantt.draw(&mut self.canvas);
+        view.blocks.iter().for_each(|block| self.block(block));
+        self.gap();
+        if view.now <= view.span {
+            self.gantt.plot.now_line(&mut self.canvas, view.now.into());
         }
     }
 
-    fn nodes(&self) {
-        let (view, colors) = (self.view, self.colors);
-        self.painter.rect_filled(self.plot, 3.0, colors.panel);
-        let before = 0.0..view.deadline.unwrap_or(0.0);
-        let gaps: Vec<Rect> = adjacent(&view.gap).map(|nodes| self.area(&nodes, &before)).collect();
-        gaps.iter().for_each(|gap| _ = self.painter.rect_filled(*gap, 3.0, colors.backdrop));
-        view.blocks.iter().for_each(|block| self.block(block));
+    fn gap(&mut self) {
+        let (view, before) = (self.view, 0.0..self.view.deadline.unwrap_or(0.0));
+        let gaps: Vec<Rect> =
+            adjacent(&view.gap).map(|nodes| self.area(&nodes, &before).expand(1.0)).collect();
         for gap in &gaps {
-            self.painter.rect_stroke(*gap, 3.0, Stroke::new(2.0, colors.text), StrokeKind::Middle);
+            self.canvas.rect("gap", (*gap).into(), 3.0).stroke(Color::Ink, 2.0, 1.0);
         }
         // The label goes to the right of whatever has filled the gap so far.
         let (Some(gap), Some(size)) = (gaps.last(), view.gap_size()) else { return };
         let blocks = view.blocks.iter().map(|block| self.area(&block.nodes, &block.minutes));
         let filled = blocks.filter(|block| block.intersects(gap.shrink(3.0))).map(|block| block.right());
         let mut room = gap.with_min_x(filled.fold(gap.left(), f32::max)).shrink(3.0);
-        if let Some((_, nodes)) = &view.resize {
-            room.min.y = nodes.first().map_or(room.top(), |node| self.edges[*node]);
+        if let Some(&node) = view.resize.as_ref().and_then(|(_, nodes)| nodes.first()) {
+            room.min.y = self.area(&(node..node + 1), &before).bottom();
         }
-        self.titled(room, &["The gap", "Gap"], &size, colors.text);
-    }
-
-    /// A centered title with a line below it, as far as they fit.
-    fn titled(&self, room: Rect, titles: &[&str], detail: &str, color: egui::Color32) {
-        if room.height() < 40.0 {
-            label(self.painter, room, Align2::CENTER_CENTER, titles, self.text_size, color);
-            return;
-        }
-        let (upper, lower) = room.split_top_bottom_at_y(room.center().y + 2.0);
-        label(self.painter, upper, Align2::CENTER_BOTTOM, titles, self.text_size + 4.0, color);
-        label(self.painter, lower, Align2::CENTER_TOP, &[detail], self.text_size, self.colors.muted);
-    }
-
-    fn block(&self, block: &Block) {
-        let rect = self.area(&block.nodes, &block.minutes).shrink(1.0);
-        if !rect.is_positive() {
-            return;
-        }
-        let (view, color) = (self.view, self.colors.account(block.color));
-        let is_in_gap = view.gap.contains(&block.nodes.start) && view.ends_in_time(block.minutes.start + 1.0);
-        let strength = match block.kind {
-            BlockKind::Running if is_in_gap || block.job == view.before => 1.0,
-            BlockKind::Planned => 0.45,
-            _ => 0.28,
-        };
-        let fill = self.colors.backdrop.lerp_to_gamma(color, strength);
-        self.painter.rect_filled(rect, 3.0, fill);
-        let name = format!("Job {}", block.job);
-        if block.kind == BlockKind::TimedOut {
-            self.painter.rect_filled(rect, 3.0, self.colors.bad);
-            let texts = [&*format!("{name} timed out"), "Timed out", "Killed", &block.job.to_string()];
-            label(self.painter, rect, Align2::CENTER_CENTER, &texts, self.text_size, ink_on(self.colors.bad));
-            return;
-        }
-        if block.kind == BlockKind::Reserved {
-            self.painter.rect_stroke(rect, 3.0, Stroke::new(1.5, color), StrokeKind::Inside);
-            let title = if view.has_backfill {
-                format!("Reserved for job {}", block.job)
-            } else {
-                format!("{name} starts here")
-            };
-            let detail = format!("Needs {}", counted(view.reserved.len() as u64, "node"));
-            // The dragged job reaches across the lower part.
-            let room = if view.resize.is_some() {
-                rect.with_max_y(rect.center().y - rect.height() * 0.1)
-            } else {
-                rect
-            };
-            return self.titled(room.shrink(4.0), &[&title, &name], &detail, self.colors.text);
-        }
-        let long = match block.kind {
-            _ if !view.reserved.is_empty() && !view.reserved.contains(&block.nodes.start) => {
-                format!("{name} ({}, not to scale)", counted(block.nodes.len() as u64, "node"))
-            }
-            BlockKind::Ended => format!("{name} ended"),
-            BlockKind::Planned => format!("{name} goes first"),
-            _ => name.clone(),
-        };
-        let room = rect.shrink2(vec2((rect.width() * 0.08).min(8.0), 0.0));
-        label(
-            self.painter,
-            room,
-            Align2::LEFT_CENTER,
-            &[&long, &name, &block.job.to_string()],
-            self.text_size,
-            ink_on(fill),
+        Bar::new(room.into(), Color::Ink, BarStyle::Planned).caption(
+            &mut self.canvas,
+            "gap",
+            &[("The gap", &size), ("Gap", "")],
         );
     }
 
-    fn time_axis(&self, axis: Rect, top: f32) {
-        let (view, colors) = (self.view, self.colors);
-        let mut ticks = Vec::new();
-        if view.now <= view.span {
-            self.painter.vline(
-                self.x(view.now),
-                self.plot.top()..=axis.top() + 3.0,
-                Stroke::new(1.5, colors.accent),
-            );
-            ticks.push((view.now, format!("now {}", clock(view.now)), colors.leader_text));
-        }
-        if let Some(deadline) = view.deadline.filter(|deadline| *deadline <= view.span) {
-            let ends = [pos2(self.x(deadline), top), pos2(self.x(deadline), self.plot.top())];
-            self.painter.extend(Shape::dashed_line(&ends, Stroke::new(1.5, colors.muted), 4.0, 3.0));
-            ticks.push((deadline, clock(deadline), colors.text));
-        }
-        let step = 30.0 * (view.span / 120.0).ceil();
-        let regular = (0..=(view.span / step) as u8).map(|tick| f32::from(tick) * step);
-        ticks.extend(regular.map(|at| (at, clock(at), colors.muted)));
-        let mut taken: Vec<f32> = Vec::new();
-        for (at, text, color) in ticks {
-            let x = self.x(at).min(axis.right() - 26.0);
-            if taken.iter().all(|other| (other - x).abs() > 50.0) {
-                taken.push(x);
-                let room = Rect::from_center_size(pos2(x, axis.center().y + 3.0), vec2(80.0, 16.0));
-                label(self.painter, room, Align2::CENTER_CENTER, &[&text], 12.0, color);
+    fn block(&mut self, block: &Block) {
+        let (view, color) = (self.view, Color::Account(block.color));
+        let is_in_gap = view.gap.contains(&block.nodes.start) && view.ends_in_time(block.minutes.start + 1.0);
+        let (color, style) = match block.kind {
+            BlockKind::Running if is_in_gap || block.job == view.before => (color, BarStyle::Solid),
+            BlockKind::Running | BlockKind::Ended => (color, BarStyle::Pale),
+            BlockKind::TimedOut => (Color::Failed, BarStyle::Solid),
+            BlockKind::Planned => (color, BarStyle::Planned),
+            BlockKind::Reserved => (color, BarStyle::Reserved),
+        };
+        let mut bar = Bar::new(self.area(&block.nodes, &block.minutes).into(), color, style);
+        let (canvas, name, number) = (&mut self.canvas, format!("Job {}", block.job), block.job.to_string());
+        bar.draw(canvas, &name);
+        let texts: &[&str] = match block.kind {
+            BlockKind::Reserved => {
+                let title = if view.has_backfill {
+                    format!("Reserved for job {number}")
+                } else {
+                    format!("{name} starts here")
+                };
+                let needs = format!("Needs {}", counted(view.reserved.len() as u64, "node"));
+                if view.resize.is_some() {
+                    // The dragged job reaches across the lower part.
+                    bar.rect.height *= 0.4;
+                }
+                return bar.caption(canvas, &name, &[(&title, &needs), (&name, &needs)]);
             }
-        }
+            BlockKind::TimedOut => &[&format!("{name} timed out"), "Timed out", "Killed"],
+            _ if !view.reserved.is_empty() && !view.reserved.contains(&block.nodes.start) => {
+                &[&format!("{name} ({}, not to scale)", counted(block.nodes.len() as u64, "node"))]
+            }
+            BlockKind::Ended => &[&format!("{name} ended")],
+            BlockKind::Planned => &[&format!("{name} goes first")],
+            BlockKind::Running => &[],
+        };
+        bar.label(canvas, &name, &[texts, &[&name, &number]].concat());
     }
 
     /// A pending job's bar, which is hatched where it would be in the large job's way. Returns the whole bar.
-    fn bar(&self, job: &Candidate, limit: f32, row: Rangef) -> Rect {
-        let (end, color) = (job.start + limit, self.colors.account(job.color));
-        let bar = Rect::from_x_y_ranges(self.x(job.start)..=self.x(end), row);
+    fn bar(&mut self, job: &Candidate, limit: f32, row: Rangef) -> Rect {
+        let (end, name) = (job.start + limit, format!("Job {}", job.job));
+        let whole = Rect::from_x_y_ranges(self.x(job.start)..=self.x(end), row);
         let deadline =
             self.view.deadline.filter(|deadline| job.start < *deadline && !self.view.ends_in_time(end));
-        let (inside, beyond) = bar.split_left_right_at_x(deadline.map_or(bar.right(), |at| self.x(at)));
-        self.painter.rect_filled(inside, 2.0, color);
-        if beyond.is_positive() {
-            paint_hatch(self.painter, beyond, Stroke::new(1.3, self.colors.bad));
-            self.painter.rect_stroke(beyond, 0.0, Stroke::new(1.0, self.colors.bad), StrokeKind::Inside);
-        }
-        let name = format!("Job {}", job.job);
-        let long = format!("{name}: {limit:.0} min limit");
-        let texts = [long.as_str(), &name, &job.job.to_string()];
-        label(
-            self.painter,
-            inside.shrink2(vec2(4.0, 0.0)),
-            Align2::LEFT_CENTER,
-            &texts,
-            self.text_size.min(row.span() - 4.0).max(12.0),
-            ink_on(color),
+        let (inside, beyond) = whole.split_left_right_at_x(deadline.map_or(whole.right(), |at| self.x(at)));
+        Bar::new(beyond.into(), Color::Failed, BarStyle::Hatched).draw(&mut self.canvas, "excess");
+        let bar = Bar::new(inside.into(), Color::Account(job.color), BarStyle::Solid);
+        bar.draw(&mut self.canvas, &name);
+        bar.label(
+            &mut self.canvas,
+            &name,
+            &[&format!("{name}: {limit:.0} min limit"), &name, &job.job.to_string()],
         );
-        bar
+        whole
     }
 
-    fn queue(&self, room: Rect) {
+    fn queue(&mut self, room: Rect) {
         let jobs = &self.view.queue;
         if self.view.now >= self.view.span {
             return;
@@ -245,8 +179,9 @@ impl Chart<'_> {
         // Each bar's height is in proportion to its nodes, and the smallest still has room for its label.
         let nodes = jobs.iter().map(|job| job.nodes as f32);
         let (total, least) = (nodes.clone().sum::<f32>(), nodes.fold(f32::MAX, f32::min).max(1.0));
-        let in_plot = self.edges.windows(2).map(|lane| lane[0] - lane[1]).fold(0.0, f32::max);
-        let unit = (room.height() / total.max(1.0)).min(in_plot).max(13.0 / least);
+        let node = self.view.reserved.first().copied().unwrap_or(0);
+        let in_plot = self.area(&(node..node + 1), &(0.0..0.0)).height() + 2.0;
+        let unit = (room.height() / total.max(1.0)).min(in_plot).max(13.1 / least);
         let (mut rest, mut shown) = (room, 0);
         for job in jobs {
             let height = unit * job.nodes as f32;
@@ -257,30 +192,18 @@ impl Chart<'_> {
             let row = take_top(&mut rest, height).shrink2(vec2(0.0, 0.5));
             let bar = self.bar(job, job.limit, row.y_range());
             let size = counted(job.nodes as u64, "node");
-            label(
-                self.painter,
-                row.with_max_x(bar.left() - 5.0),
-                Align2::RIGHT_CENTER,
-                &[&size],
-                12.0,
-                self.colors.muted,
-            );
+            let label = Label::end((bar.left() - 5.0).into(), row.center().y.into());
+            self.canvas.label("size", label.plain(&size, Color::Muted));
         }
         if shown < jobs.len() {
             let more = format!("and {} more", jobs.len() - shown);
-            label(
-                self.painter,
-                rest.with_min_x(self.x(self.view.now)),
-                Align2::LEFT_CENTER,
-                &[&more],
-                12.0,
-                self.colors.muted,
-            );
+            let label = Label::start(self.x(self.view.now).into(), rest.center().y.into());
+            self.canvas.label("more", label.plain(&more, Color::Muted));
         }
     }
 
     /// The job's bar as a slider, where it would land, and the button that tries the new limit.
-    fn resize_ui(&self, ui: &Ui, room: Rect, job: &Candidate, nodes: &[usize], out: &mut Outbox) {
+    fn resize_ui(&mut self, ui: &Ui, room: Rect, job: &Candidate, nodes: &[usize], out: &mut Outbox) {
         let height = (room.height() / 2.0).min(44.0);
         let mut rest = room.with_min_y(room.center().y - height);
         let (header, row) =
@@ -299,7 +222,7 @@ impl Chart<'_> {
         let set = access::slider(&response, f64::from(before / LIMIT_STEP), steps, || spoken);
         let mut limit = set.map_or(before, |steps| steps as f32 * LIMIT_STEP);
         if let Some(pointer) = response.interact_pointer_pos() {
-            limit = (pointer.x - self.plot.left()) / self.plot.width() * self.view.span - job.start;
+            limit = self.gantt.plot.values(pointer.into()).0 as f32 - job.start;
         }
         let key = slider_key(ui, &response);
         if key == Some(Key::ArrowLeft) {
@@ -311,32 +234,29 @@ impl Chart<'_> {
         let limit = ((limit / LIMIT_STEP).round() * LIMIT_STEP).clamp(LIMIT_STEP, longest);
         ui.data_mut(|data| data.insert_temp(id, (pass, limit)));
 
-        let (end, colors) = (job.start + limit, self.colors);
-        let tone = if self.view.ends_in_time(end) { colors.ok } else { colors.bad };
+        let end = job.start + limit;
+        let (tone, short) =
+            if self.view.ends_in_time(end) { (Color::Good, "Fits") } else { (Color::Failed, "Too long") };
         let bar = self.bar(job, limit, row.y_range());
         let handle = Rect::from_center_size(bar.right_center(), vec2(14.0, bar.height() + 4.0));
-        self.painter.rect_filled(handle, 4.0, colors.text);
+        self.canvas.rect("handle", handle.into(), 4.0).fill(Color::Ink, 1.0);
         for offset in [-2.0, 2.0] {
-            self.painter.vline(
-                handle.center().x + offset,
-                handle.y_range().shrink(8.0),
-                Stroke::new(1.5, colors.backdrop),
-            );
+            let grip = handle.shrink2(vec2(6.25, 8.0)).translate(vec2(offset, 0.0));
+            self.canvas.rect("grip", grip.into(), 0.0).fill(Color::Surface, 1.0);
         }
         for nodes in adjacent(nodes) {
-            let target = self.area(&nodes, &(job.start..end)).shrink(1.5);
-            self.painter.rect_filled(target, 2.0, tone.gamma_multiply(0.25));
-            paint_dashed_rect(self.painter, target, Stroke::new(1.5, tone), 4.0, 3.0);
+            let target = self.area(&nodes, &(job.start..end)).into();
+            self.canvas
+                .rect("target", target, 2.0)
+                .fill(tone, 0.25)
+                .stroke(tone, 1.5, 1.0)
+                .dash(Dash::Dashed);
         }
-        let verdict = self.view.verdict(end);
-        let short = if self.view.ends_in_time(end) { "Fits" } else { "Too long" };
-        label(
-            self.painter,
-            header.with_min_x(bar.left()),
-            Align2::LEFT_CENTER,
-            &[&verdict, short],
-            self.text_size,
-            tone,
+        let label =
+            Label::start(bar.left().into(), header.center().y.into()).size(self.canvas.font).shrinking();
+        self.canvas.first_label(
+            "verdict",
+            vec![label.clone().plain(&self.view.verdict(end), tone), label.plain(short, tone)],
         );
         let button = row.with_max_x(bar.left() - 8.0);
         let button = button.with_min_x((button.right() - 120.0).max(room.left() - 24.0));

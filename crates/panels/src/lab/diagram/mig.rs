@@ -3,9 +3,10 @@
 use egui::{Align2, CursorIcon, Id, Key, Rect, Sense, Stroke, StrokeKind, WidgetInfo, vec2};
 use switchyard_view::diagram::mig::{Instance, MigView};
 
-use super::pen::{Pen, Style, at_most, label};
+use super::pen::{Pen, Style, at_most, label, series};
 use crate::access;
 use crate::control::{take_bottom, take_left, take_top};
+use crate::drawing;
 use crate::focus::slider_key;
 use crate::ui_colours::ink_on;
 
@@ -70,7 +71,7 @@ pub(super) fn mig_ui(pen: &Pen<'_>, rect: Rect, view: &MigView) {
 fn instance_ui(pen: &Pen<'_>, place: Rect, instance: &Instance) {
     let (name, ink) = match instance.job {
         Some(job) => {
-            let color = pen.series(usize::from(instance.slots.len() > 1));
+            let color = drawing::color(pen.ui, series(usize::from(instance.slots.len() > 1)));
             pen.fill(place, Style::Solid(color));
             (format!("Job {job}"), ink_on(color))
         }

@@ -6,11 +6,10 @@ mod boxes;
 mod gap;
 mod gpus;
 mod lease;
-mod log;
 mod mig;
 mod pen;
 mod placements;
-mod replicas;
+mod raft;
 mod shares;
 mod slider;
 mod timelines;
@@ -46,11 +45,11 @@ pub(crate) fn diagram_ui(ui: &mut Ui, view: &DiagramView, out: &mut Outbox) -> b
 
 fn draw(pen: &Pen<'_>, rect: Rect, view: &DiagramView, out: &mut Outbox) -> bool {
     match view {
-        DiagramView::Gap(view) => gap::gap_ui(pen.ui, rect, view, out),
+        DiagramView::Gap(view) => gap::gap_ui(pen, rect, view, out),
         DiagramView::Gpus(view) => gpus::gpus_ui(pen.ui, rect, view),
-        DiagramView::Log(view) => log::log_ui(pen.ui, rect, view),
+        DiagramView::Log(view) => raft::log_ui(pen, rect, view),
         DiagramView::Queues(_) => _ = pen.note(rect, Align2::CENTER_CENTER, "There are no queues to show."),
-        DiagramView::Replicas(view) => replicas::replicas_ui(pen, rect, view),
+        DiagramView::Replicas(view) => raft::replicas_ui(pen, rect, view),
         DiagramView::Shares(view) => shares::shares_ui(pen, rect, view),
         DiagramView::Timelines(view) => timelines::timelines_ui(pen, rect, view),
         DiagramView::Progress(view) => timelines::progress_ui(pen, rect, view),

@@ -1,15 +1,13 @@
-//! What the diagrams draw with: text that fits its room, legends, axes, and a few shapes.
+//! What the diagrams draw with: text that fits its room, legends, and a few shapes.
 
 use std::f32::consts::TAU;
 
-use egui::{
-    Align, Align2, Color32, Painter, Pos2, Rangef, Rect, Shape, Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
-};
+use egui::{Align, Align2, Color32, Painter, Pos2, Rangef, Rect, Shape, Stroke, StrokeKind, Ui, Vec2, vec2};
 use switchyard_actions::mark::Mark;
-use switchyard_figure::geometry;
-use switchyard_figure::plot::Plot;
+use switchyard_drawing::{Canvas, Color, Dash, Line};
 
 use crate::control::{SMALLEST_TEXT, take_left, text_width, wrapped};
+use crate::drawing;
 use crate::marks::paint_mark;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, paint_dashed_rect, paint_hatch};
@@ -37,14 +35,12 @@ pub(super) fn label(
     None
 }
 
-/// How an area or a line is drawn, and its sample in a legend.
+/// How an area is drawn, and its sample in a legend.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Style {
     Solid(Color32),
     Hatched(Color32),
     Dashed(Color32),
-    /// The line of a chart with this index, which decides its dashes.
-    Line(Color32, usize),
     Mark(Mark),
 }
 
@@ -57,19 +53,18 @@ pub(super) struct Pen<'a> {
     pub size: f32,
 }
 
-/// A rectangle for the layouts of `switchyard-figure`.
-pub(super) fn bounds(rect: Rect) -> geometry::Rect {
-    geometry::Rect::new(rect.left().into(), rect.top().into(), rect.width().into(), rect.height().into())
+/// The color of a chart's line or bar with this index.
+pub(super) const fn series(index: usize) -> Color {
+    [Color::Baseline, Color::Warning, Color::Failed][index % 3]
 }
 
-pub(super) fn area_of(plot: &Plot) -> Rect {
-    let area = plot.area;
-    Rect::from_min_size(pos2(area.left as f32, area.top as f32), vec2(area.width as f32, area.height as f32))
-}
-
-pub(super) fn place(plot: &Plot, values: (f64, f64)) -> Pos2 {
-    let at = plot.point(values);
-    pos2(at.x as f32, at.y as f32)
+/// The first line of a chart is solid, the second dashed and the third dotted, so that color isn't the only difference.
+pub(super) fn series_line(index: usize, name: &str, points: Vec<(f64, f64)>) -> Line {
+    Line {
+        dash: [Dash::Solid, Dash::Dashed, Dash::Dotted][index.min(2)],
+        width: 2.75,
+        ..Line::new(name, series(index), points)
+    }
 }
 
 /// The middle part of `rect` that is at most this high.
@@ -111,9 +106,11 @@ impl<'a> Pen<'a> {
         }
     }
 
-    /// The color of a chart's line or bar with this index.
-    pub(super) fn series(&self, index: usize) -> Color32 {
-        [self.colors.info, self.colors.warn, self.colors.bad][index % 3]
+    /// A canvas over `rect`, with larger text if there is room for it.
+    pub(super) fn canvas(&self, rect: Rect) -> Canvas {
+        let mut canvas = drawing::canvas(self.ui, rect);
+        canvas.font = f64::from(self.size - 1.0);
+        canvas
     }
 
     pub(super) fn fill(&self, rect: Rect, style: Style) {
@@ -127,7 +124,6 @@ impl<'a> Pen<'a> {
             Style::Dashed(color) => {
                 paint_dashed_rect(self.painter, rect.shrink(0.5), Stroke::new(1.2, color), 4.0, 3.0);
             }
-            Style::Line(color, index) => self.curve(&[rect.left_center(), rect.right_center()], color, index),
             Style::Mark(mark) => {
                 let square = Rect::from_center_size(rect.center(), Vec2::splat(rect.size().min_elem()));
                 paint_mark(self.painter, square, mark, self.colors);
@@ -145,15 +141,6 @@ impl<'a> Pen<'a> {
             Stroke::new(1.5, color),
             StrokeKind::Inside,
         );
-    }
-
-    /// The first line of a chart is solid, the second dashed and the third dotted, so that color isn't the only difference.
-    pub(super) fn curve(&self, points: &[Pos2], color: Color32, index: usize) {
-        match index {
-            0 => _ = self.painter.line(points.to_vec(), Stroke::new(3.0, color)),
-            1 => self.painter.extend(Shape::dashed_line(points, Stroke::new(2.5, color), 8.0, 4.0)),
-            _ => self.painter.extend(Shape::dashed_line(points, Stroke::new(2.5, color), 2.5, 3.5)),
-        }
     }
 
     pub(super) fn arrow(&self, from: Pos2, to: Pos2, color: Color32) {
@@ -203,26 +190,5 @@ impl<'a> Pen<'a> {
             );
         }
         row.bottom() - room.top()
-    }
-
-    /// Grid lines and tick labels.
-    pub(super) fn axes(&self, plot: &Plot) {
-        let (area, line) = (area_of(plot), Stroke::new(1.0, self.colors.line));
-        let tick = |at: Pos2, align: Align2, text: &str| {
-            self.painter.text(at, align, text, medium_font(SMALLEST_TEXT), self.colors.muted);
-        };
-        for one in &plot.y_ticks {
-            self.painter.hline(area.x_range(), one.at as f32, line);
-            tick(pos2(area.left() - 8.0, one.at as f32), Align2::RIGHT_CENTER, &one.label);
-        }
-        self.painter.hline(area.x_range(), area.bottom(), Stroke::new(1.0, self.colors.line_strong));
-        for one in &plot.x_ticks {
-            self.painter.vline(
-                one.at as f32,
-                area.bottom()..=area.bottom() + 4.0,
-                Stroke::new(1.0, self.colors.faint),
-            );
-            tick(pos2(one.at as f32, area.bottom() + 14.0), Align2::CENTER_CENTER, &one.label);
-        }
     }
 }

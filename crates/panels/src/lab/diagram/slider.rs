@@ -1,24 +1,23 @@
 //! A lab's sweep as curves, with a slider under the x axis and a picture of the chosen run above.
 
-use egui::{Align2, CursorIcon, Id, Key, Pos2, Rect, Sense, Stroke, Vec2, WidgetInfo, pos2, vec2};
+use egui::{Align2, CursorIcon, Id, Key, Pos2, Rect, Sense, Stroke, WidgetInfo, pos2, vec2};
 use switchyard_actions::intent::{Intent, LabIntent};
-use switchyard_actions::mark::Mark;
-use switchyard_figure::plot::Plot;
-use switchyard_lessons::lab::SLIDER;
+use switchyard_drawing::{Canvas, Color, Dash, Dots, Label, Line, LineChart, Plot, legend, point};
+use switchyard_lessons::lab::{SLIDER, SweepPoint};
 use switchyard_view::diagram::sweep::SweepChart;
 
-use super::pen::{Pen, Style, area_of, bounds, place};
+use super::pen::{Pen, series, series_line};
 use crate::access;
-use crate::control::{take_bottom, take_top, text_width};
+use crate::control::{take_bottom, take_top};
+use crate::drawing;
 use crate::focus::slider_key;
 use crate::outbox::Outbox;
-use crate::widgets::medium_font;
 
 /// With less height than this, the curves need all of it.
 const HEIGHT_FOR_PICTURE: f32 = 430.0;
 
-pub(super) fn series_color(pen: &Pen<'_>, view: &SweepChart, series: usize) -> egui::Color32 {
-    view.colors[series].map_or(pen.series(series), |team| pen.colors.account(team))
+pub(super) fn series_color(view: &SweepChart, index: usize) -> Color {
+    view.colors[index].map_or(series(index), Color::Account)
 }
 
 pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &mut Outbox) {
@@ -36,97 +35,82 @@ pub(super) fn slider_ui(pen: &Pen<'_>, mut rect: Rect, view: &SweepChart, out: &
             super::draw(&Pen::new(pen.ui, room), room, picture, out);
         }
     }
+    let (mut canvas, chart) = (pen.canvas(rect), line_chart(view));
     let title = take_bottom(&mut rect, pen.line());
     let track = take_bottom(&mut rect, if is_low { 22.0 } else { 30.0 });
     if !is_low {
         let sentence = take_top(&mut rect, if pen.is_wide { pen.line() + 2.0 } else { 2.0 * pen.line() });
         pen.paragraph(sentence, Align2::LEFT_TOP, &view.sentence(sweep.chosen), pen.colors.text);
     }
-    let entry = |(series, (name, _)): (usize, &(String, String))| {
-        let value = chosen.result.as_ref().map(|result| format!(": {}", sweep.words(result.values[series])));
-        (Style::Line(series_color(pen, view, series), series), name.clone() + &value.unwrap_or_default())
-    };
     let lines = if pen.is_wide || sweep.series.len() == 1 || rect.height() < 110.0 { 1.0 } else { 2.0 };
-    pen.legend(
-        take_top(&mut rect, lines * pen.line()),
-        &sweep.series.iter().enumerate().map(entry).collect::<Vec<_>>(),
-    );
+    legend(&mut canvas, take_top(&mut rect, lines * pen.line()).into(), &chart.legend());
     rect.min.y += if pen.is_wide && !is_low { 6.0 } else { 0.0 };
-    let layout = view.curve().layout(bounds(rect));
-    let (plot, heading) = (&layout.plot, take_top(&mut rect, 18.0));
+    let ((x, y), heading) = (view.axes(), f64::from(rect.top()) + 9.0);
+    let plot = Plot::fit(
+        &canvas,
+        Rect::from_min_max(rect.min + vec2(0.0, 26.0), rect.max - vec2(24.0, 0.0)).into(),
+        x,
+        y,
+    );
     let (done, all) =
         (sweep.points.iter().filter(|point| point.result.is_some()).count(), sweep.points.len());
     let axis =
         if done < all { format!("Simulating: {done} of {all} runs done") } else { sweep.axis.to_string() };
-    let taken = pen.note(heading, Align2::LEFT_CENTER, &axis);
-    pen.axes(plot);
-    let (area, cursor) = (area_of(plot), layout.cursor as f32);
-    pen.painter.vline(cursor, area.y_range(), Stroke::new(1.5, pen.colors.accent));
-    curves(pen, plot, view);
-    if let Some(best) = sweep.best.map(|index| &sweep.points[index]) {
-        let at = place(plot, (best.x, view.height(best, 0).unwrap_or(0.0)));
-        pen.painter.circle_stroke(at, 9.0, Stroke::new(2.0, pen.colors.ok));
-        pen.painter.extend(egui::Shape::dashed_line(
-            &[pos2(at.x, heading.bottom()), at - vec2(0.0, 9.0)],
-            Stroke::new(1.0, pen.colors.ok),
-            3.0,
-            3.0,
-        ));
-        let room = heading.with_min_x(taken.map_or(heading.left(), |title| title.right() + 8.0));
-        centered_at(pen, room, at.x, &format!("Best: {}", best.label), pen.colors.ok);
-    }
-    let track = Rect::from_x_y_ranges(area.x_range(), track.y_range());
-    control(pen, track, area.union(track).union(title), plot, view, out);
-    centered_at(pen, title, cursor, &format!("{}: {}", sweep.label, chosen.label), pen.colors.leader_text);
-}
-
-/// Text that is as close to `x` as its room allows.
-fn centered_at(pen: &Pen<'_>, room: Rect, x: f32, text: &str, color: egui::Color32) {
-    let width = text_width(pen.ui, text, medium_font(pen.size)) + 1.0;
-    pen.text(
-        room.with_min_x((x - width / 2.0).min(room.right() - width).max(room.left())),
-        Align2::LEFT_CENTER,
-        text,
-        color,
+    let size = canvas.font;
+    let taken = canvas.label(
+        "axis",
+        Label::start(canvas.bounds.left, heading).size(size).shrinking().plain(&axis, Color::Muted),
     );
+    chart.draw(&mut canvas, &plot);
+    chart.draw_cursor(&mut canvas, &plot, chosen.x, Color::Now);
+    mark_missing(&mut canvas, &plot, view);
+    if let Some(best) = sweep.best.map(|index| &sweep.points[index]) {
+        let at = plot.point((best.x, view.height(best, 0).unwrap_or(0.0)));
+        canvas.circle("best", at, 10.0).stroke(Color::Good, 2.0, 1.0);
+        canvas
+            .line("best.line", &[point(at.x, heading + 9.0), point(at.x, at.y - 10.0)])
+            .stroke(Color::Good, 1.0, 1.0)
+            .dash(Dash::Dashed);
+        let places = [
+            Label::middle(at.x, heading).nudged(),
+            Label::start(taken.map_or(at.x, |axis| axis.right() + 8.0), heading),
+        ];
+        canvas.first_label(
+            "best",
+            places.map(|label| label.size(size).plain(&format!("Best: {}", best.label), Color::Good)).into(),
+        );
+    }
+    let value =
+        Label::middle(plot.x(chosen.x), title.center().y.into()).size(size + 1.0).shrinking().nudged();
+    canvas.label("value", value.plain(&format!("{}: {}", sweep.label, chosen.label), Color::Leader));
+    drawing::paint(pen.ui, canvas);
+    let area = Rect::from(plot.area);
+    let track = Rect::from_x_y_ranges(area.x_range(), track.y_range());
+    control(pen, track, area.union(track).union(title), &plot, view, out);
 }
 
-fn curves(pen: &Pen<'_>, plot: &Plot, view: &SweepChart) {
-    let sweep = &view.sweep;
-    for series in (0..sweep.series.len()).rev() {
-        let color = series_color(pen, view, series);
-        let points: Vec<Option<Pos2>> = sweep
-            .points
-            .iter()
-            .map(|point| Some(place(plot, (point.x, view.height(point, series)?))))
-            .collect();
-        for run in points.split(Option::is_none).filter(|run| run.len() > 1) {
-            pen.curve(&run.iter().flatten().copied().collect::<Vec<_>>(), color, series);
-        }
-        for (index, (at, point)) in points.iter().zip(&sweep.points).enumerate() {
-            match at {
-                Some(at) if index == sweep.chosen => {
-                    _ = pen.painter.circle(*at, 6.0, color, Stroke::new(2.0, pen.colors.backdrop));
-                }
-                Some(at) => _ = pen.painter.circle_filled(*at, 2.8, color),
-                None if point.result.is_some() => {
-                    let at = place(plot, (point.x, 0.0)) - vec2(0.0, 10.0);
-                    pen.fill(Rect::from_center_size(at, Vec2::splat(14.0)), Style::Mark(Mark::Cross));
-                    if series == 0 && points[..index].iter().all(Option::is_some) {
-                        let room = Rect::from_min_size(
-                            at - vec2(0.0, 30.0),
-                            vec2(area_of(plot).right() - at.x, 20.0),
-                        );
-                        pen.text(
-                            room.intersect(area_of(plot)),
-                            Align2::LEFT_CENTER,
-                            &sweep.words(None),
-                            pen.colors.bad,
-                        );
-                    }
-                }
-                None => {}
-            }
+/// A line for each series. Its name includes its value at the slider.
+fn line_chart(view: &SweepChart) -> LineChart {
+    let (sweep, chosen) = (&view.sweep, &view.sweep.points[view.sweep.chosen]);
+    let line = |(index, (name, _)): (usize, &(String, String))| {
+        let value = chosen.result.as_ref().map(|result| format!(": {}", sweep.words(result.values[index])));
+        let points = sweep.points.iter().map(|run| (run.x, view.height(run, index).unwrap_or(f64::NAN)));
+        let line = series_line(index, &(name.clone() + &value.unwrap_or_default()), points.collect());
+        Line { color: series_color(view, index), dots: Dots::All, ..line }
+    };
+    LineChart { lines: sweep.series.iter().enumerate().map(line).collect(), areas: Vec::new() }
+}
+
+/// Crosses out the runs that finished without a value.
+fn mark_missing(canvas: &mut Canvas, plot: &Plot, view: &SweepChart) {
+    let is_missing =
+        |run: &&SweepPoint| run.result.as_ref().is_some_and(|result| result.values.contains(&None));
+    for (index, run) in view.sweep.points.iter().filter(is_missing).enumerate() {
+        let at = point(plot.x(run.x), plot.area.bottom() - 10.0);
+        canvas.cross("missing", at, 5.0);
+        if index == 0 {
+            let label = Label::start(at.x, at.y - 20.0).size(canvas.font).shrinking().within(plot.area);
+            canvas.label("missing", label.plain(&view.sweep.words(None), Color::Failed));
         }
     }
 }

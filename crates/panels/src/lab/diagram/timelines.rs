@@ -1,13 +1,14 @@
 //! Jobs against time: a strip of what each one did, or a line of how far each has come.
 
-use egui::{Align2, Pos2, Rect, Stroke, Vec2, pos2, vec2};
+use egui::{Align2, Rect, Stroke, Vec2, pos2, vec2};
 use switchyard_actions::mark::Mark;
-use switchyard_figure::plot::{Axis, Plot};
+use switchyard_drawing::{Axis, Color, Dots, Label, Line, LineChart, Plot, legend};
 use switchyard_sim::StretchKind;
-use switchyard_view::diagram::timelines::{TimelinesView, time_axis};
+use switchyard_view::diagram::timelines::TimelinesView;
 
-use super::pen::{Pen, Style, area_of, at_most, bounds, place};
+use super::pen::{Pen, Style, at_most, series_line};
 use crate::control::{take_left, take_top};
+use crate::drawing;
 
 fn style(pen: &Pen<'_>, kind: StretchKind) -> Style {
     match kind {
@@ -35,10 +36,16 @@ pub(super) fn timelines_ui(pen: &Pen<'_>, rect: Rect, view: &TimelinesView) {
     let name_width = if is_stacked { 0.0 } else { (0.3 * rect.width()).min(190.0) };
     let names = take_left(&mut rect, name_width);
     let no_axis = Axis::linear(0.0, 1.0, Vec::new());
-    let plot =
-        Plot::new(bounds(rect.with_max_x(rect.right() - 20.0)), time_axis(view.span, true), no_axis, 1.0);
-    pen.axes(&plot);
-    let (whole, x) = (area_of(&plot), |secs: f64| plot.x(secs) as f32);
+    let mut canvas = pen.canvas(rect);
+    let plot = Plot::fit(
+        &canvas,
+        rect.with_max_x(rect.right() - 20.0).into(),
+        Axis::duration(0.0, view.span),
+        no_axis,
+    );
+    plot.draw_axes(&mut canvas);
+    drawing::paint(pen.ui, canvas);
+    let (whole, x) = (Rect::from(plot.area), |secs: f64| plot.x(secs) as f32);
     let mut rest = whole;
     for row in &view.rows {
         let mut lane = take_top(&mut rest, whole.height() / count);
@@ -79,27 +86,19 @@ pub(super) fn timelines_ui(pen: &Pen<'_>, rect: Rect, view: &TimelinesView) {
 }
 
 pub(super) fn progress_ui(pen: &Pen<'_>, mut rect: Rect, view: &TimelinesView) {
-    let line = |index| Style::Line(pen.series(index), index);
-    let legend: Vec<_> =
-        view.rows.iter().enumerate().map(|(index, row)| (line(index), row.label.clone())).collect();
-    let lines = if pen.is_wide { 1.0 } else { legend.len() as f32 };
-    pen.legend(take_top(&mut rect, lines * pen.line()), &legend);
-    pen.note(take_top(&mut rect, pen.line() + 4.0), Align2::LEFT_CENTER, "Work done");
-    let done =
-        Axis::linear(0.0, 1.0, [0.0, 0.5, 1.0].map(|share| (share, format!("{:.0}%", 100.0 * share))).into());
-    let inner = Rect::from_min_max(rect.min + vec2(0.0, 6.0), rect.max - vec2(20.0, 0.0));
-    let plot = Plot::new(bounds(inner), time_axis(view.span, true), done, 1.0);
-    pen.axes(&plot);
+    let (mut canvas, mut chart) = (pen.canvas(rect), LineChart::default());
     for (index, row) in view.rows.iter().enumerate() {
-        let points: Vec<Pos2> = row.progress().into_iter().map(|values| place(&plot, values)).collect();
-        pen.curve(&points, pen.series(index), index);
-        if let Some(last) = points.last() {
-            pen.painter.circle_filled(*last, 5.0, pen.series(index));
-        }
+        chart.lines.push(Line { dots: Dots::Last, ..series_line(index, &row.label, row.progress()) });
     }
-    if let Some(at) = view.crossing().map(|values| place(&plot, values)) {
-        pen.painter.circle_stroke(at, 8.0, Stroke::new(2.0, pen.colors.text));
-        let room = Rect::from_min_max(at + vec2(12.0, 4.0), area_of(&plot).max);
-        pen.text(room, Align2::LEFT_TOP, "Catches up here", pen.colors.text);
+    rect.min.y += legend(&mut canvas, rect.into(), &chart.legend()) as f32;
+    pen.note(take_top(&mut rect, pen.line() + 4.0), Align2::LEFT_CENTER, "Work done");
+    let inner = Rect::from_min_max(rect.min + vec2(0.0, 6.0), rect.max - vec2(20.0, 0.0));
+    let plot = Plot::fit(&canvas, inner.into(), Axis::duration(0.0, view.span), Axis::percent().normalized());
+    chart.draw(&mut canvas, &plot);
+    if let Some(at) = view.crossing().map(|values| plot.point(values)) {
+        canvas.circle("crossing", at, 9.0).stroke(Color::Ink, 2.0, 1.0);
+        let label = Label::start(at.x + 12.0, at.y + 14.0).size(canvas.font).shrinking().within(plot.area);
+        canvas.label("crossing", label.plain("Catches up here", Color::Ink));
     }
+    drawing::paint(pen.ui, canvas);
 }

@@ -9,6 +9,16 @@ pub struct Point {
     pub y: f64,
 }
 
+impl Point {
+    /// An arc around this point that runs clockwise from the top, for this fraction of a turn.
+    pub(crate) fn arc(self, radius: f64, fraction: f64) -> Vec<Point> {
+        let angles = (0..=36).map(|step| std::f64::consts::TAU * fraction * f64::from(step) / 36.0);
+        angles
+            .map(|angle| point(self.x + radius * libm::sin(angle), self.y - radius * libm::cos(angle)))
+            .collect()
+    }
+}
+
 /// Shorthand for a [`Point`].
 pub const fn point(x: f64, y: f64) -> Point {
     Point { x, y }

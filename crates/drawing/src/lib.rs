@@ -1,0 +1,39 @@
+//! Charts and diagrams as plain shapes, so that the page, reports and figures share one layout.
+//!
+//! Draw a [`LineChart`], a [`Gantt`] chart or a [`raft::Diagram`] on a [`Canvas`], add any annotations, and pass the canvas to
+//! a painter: [`svg`], or `screen` with the `egui` feature.
+//!
+//! ```
+//! use switchyard_drawing::{Axis, Color, Line, LineChart, Plot, svg};
+//!
+//! let mut canvas = svg::canvas(400.0, 200.0);
+//! let bounds = canvas.bounds.inset(12.0, 12.0);
+//! let plot = Plot::fit(&canvas, bounds, Axis::duration(0.0, 3_600.0), Axis::percent());
+//! let busy = Line::new("GPUs in use", Color::Running, vec![(0.0, 20.0), (3_600.0, 90.0)]);
+//! LineChart { lines: vec![busy], areas: Vec::new() }.draw(&mut canvas, &plot);
+//! assert!(svg::picture("Utilization", canvas, svg::Theme::Light).contains("30 min"));
+//! ```
+
+mod axis;
+mod canvas;
+mod color;
+mod gantt;
+mod geometry;
+mod legend;
+mod line_chart;
+mod plot;
+pub mod raft;
+#[cfg(feature = "egui")]
+pub mod screen;
+mod shape;
+pub mod svg;
+
+pub use axis::{Axis, time_step};
+pub use canvas::{Canvas, Label};
+pub use color::Color;
+pub use gantt::{Bar, BarStyle, Gantt, Row};
+pub use geometry::{Point, Rect, point, text_width};
+pub use legend::{Swatch, legend};
+pub use line_chart::{Area, Dots, Line, LineChart, steps};
+pub use plot::Plot;
+pub use shape::{Dash, Shape};

@@ -1,0 +1,112 @@
+//! One entry of a Raft log. It is filled once it is committed, and only outlined until then.
+
+use crate::canvas::SMALL_TEXT;
+use crate::{Canvas, Color, Dash, Label, Rect};
+
+/// How safe an entry is on a replica.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Safety {
+    /// It is only in memory, so a crash loses it.
+    Volatile,
+    /// It is on the disk.
+    Durable,
+    /// The replica knows that it is committed.
+    Committed,
+}
+
+/// A replica's copy of a log entry.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Entry {
+    /// Usually its term's color.
+    pub color: Color,
+    /// Whether it is the reader's job, which stands out.
+    pub is_yours: bool,
+    /// Without this, the entry is grayed out.
+    pub safety: Option<Safety>,
+    /// Its label, from the longest wording to the shortest.
+    pub texts: Vec<String>,
+    /// Facts that are added as far as there is room, such as its term.
+    pub details: Vec<String>,
+}
+
+impl Entry {
+    /// An entry without details.
+    pub const fn new(color: Color, safety: Option<Safety>, texts: Vec<String>) -> Entry {
+        Entry { color, is_yours: false, safety, texts, details: Vec::new() }
+    }
+
+    pub(crate) fn draw(&self, canvas: &mut Canvas, key: &str, rect: Rect) {
+        let (color, is_yours) = (self.color, self.is_yours);
+        let state = if self.safety == Some(Safety::Committed) { "committed" } else { "uncommitted" };
+        let tags = format!("{} {state}", if is_yours { "yours" } else { "entry" });
+        let shape = canvas.rect(key, rect, 3.0).tag(&tags);
+        let (fill, opacity, ink) = match self.safety {
+            None => (Color::Muted, 0.12, Color::Muted),
+            Some(Safety::Committed) if is_yours => (color, 1.0, color.contrasting()),
+            Some(Safety::Committed) => (color, 0.4, Color::Ink),
+            Some(Safety::Durable) => {
+                shape
+                    .stroke(color, if is_yours { (rect.height / 12.0).clamp(1.5, 3.5) } else { 1.5 }, 1.0)
+                    .dash(Dash::Dashed);
+                (color, 0.12, if is_yours { color.readable() } else { Color::Ink })
+            }
+            Some(Safety::Volatile) => {
+                shape.stroke(color, 1.25, 1.0).dash(Dash::Dotted);
+                (color, 0.04, if is_yours { color.readable() } else { Color::Muted })
+            }
+        };
+        shape.fill(fill, opacity);
+
+        let size = if rect.height >= 40.0 { canvas.font } else { SMALL_TEXT };
+        let lines = self.lines(canvas, rect, size);
+        let top = rect.center().y - (size + 2.0) * (lines.len() as f64 - 1.0) / 2.0;
+        for (index, choices) in lines.iter().enumerate() {
+            let label = |text: &String| {
+                let label = Label::middle(rect.center().x, top + (size + 2.0) * index as f64);
+                let label = label.size(size).shrinking().within(rect.inset(-1.0, -1.0)).tag(&tags);
+                if index == 0 && (is_yours || lines.len() > 1) {
+                    label.bold(text, ink)
+                } else {
+                    label.plain(text, ink)
+                }
+            };
+            canvas.first_label(&format!("{key}.{index}"), choices.iter().map(label).collect());
+        }
+    }
+
+    /// The possible wordings for each line of text.
+    fn lines(&self, canvas: &Canvas, rect: Rect, size: f64) -> Vec<Vec<String>> {
+        let mut lines = vec![self.texts.clone()];
+        let Some((text, detail)) = self.texts.first().zip(self.details.first()) else { return lines };
+        let (room, joined) = ((rect.height / (size + 2.0)) as usize, self.details.join(", "));
+        if room < 2 {
+            let alone = (!self.is_yours).then(|| detail.clone());
+            lines[0].splice(..0, [format!("{text}, {detail}")].into_iter().chain(alone));
+        } else if canvas.text_width(&joined, size, false) + 4.0 <= rect.width {
+            lines.push(vec![joined]);
+        } else {
+            lines.extend(self.details.iter().take(room - 1).map(|detail| vec![detail.clone()]));
+        }
+        lines
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn details_are_added_as_far_as_there_is_room() {
+        let labels = |width, height| -> Vec<String> {
+            let rect = Rect::new(0.0, 0.0, width, height);
+            let (mut canvas, details) = (Canvas::new(rect, 1.0), vec!["term 2".into(), "on disk".into()]);
+            Entry { details, is_yours: true, ..Entry::new(Color::Yours, None, vec!["Your job".into()]) }
+                .draw(&mut canvas, "entry", rect);
+            canvas.finish().iter().filter_map(|shape| Some(shape.label()?.0)).collect()
+        };
+        assert_eq!(labels(60.0, 16.0), ["Your job"]);
+        assert_eq!(labels(150.0, 16.0), ["Your job, term 2"]);
+        assert_eq!(labels(150.0, 50.0), ["Your job", "term 2, on disk"]);
+        assert_eq!(labels(60.0, 50.0), ["Your job", "term 2", "on disk"]);
+    }
+}

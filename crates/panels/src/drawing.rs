@@ -1,0 +1,51 @@
+//! Paints the charts and diagrams of `switchyard-drawing` in the page's fonts and colors.
+
+use egui::{Color32, FontFamily, Rect, Ui};
+use switchyard_drawing::screen::{self, Fonts};
+use switchyard_drawing::{Canvas, Color, Swatch};
+
+use crate::fonts::{MEDIUM, STRONG};
+use crate::ui_colours::{UiColours, ink_on};
+
+fn fonts() -> Fonts {
+    Fonts { plain: FontFamily::Name(MEDIUM.into()), bold: FontFamily::Name(STRONG.into()) }
+}
+
+/// An empty canvas that covers `rect`.
+pub(crate) fn canvas(ui: &Ui, rect: Rect) -> Canvas {
+    screen::canvas(ui.painter(), rect, fonts())
+}
+
+pub(crate) fn paint(ui: &Ui, canvas: Canvas) {
+    screen::paint(ui.painter(), canvas, &fonts(), &|role| color(ui, role));
+}
+
+/// Paints a legend that has a place of its own.
+pub(crate) fn paint_legend(ui: &Ui, rect: Rect, items: &[(Swatch, &str)]) {
+    let mut canvas = canvas(ui, rect);
+    switchyard_drawing::legend(&mut canvas, rect.into(), items);
+    paint(ui, canvas);
+}
+
+/// The value of a color in the current theme.
+pub(crate) fn color(ui: &Ui, role: Color) -> Color32 {
+    let colors = UiColours::of(ui);
+    match role {
+        Color::Ink => colors.text,
+        Color::Muted => colors.muted,
+        Color::Surface => colors.panel,
+        Color::Baseline => colors.info,
+        Color::Now => colors.accent,
+        Color::Leader => colors.leader_text,
+        Color::Good => colors.ok,
+        Color::Warning => colors.warn,
+        Color::Failed => colors.bad,
+        Color::Account(number) => colors.account(number),
+        Color::OnAccount(number) => ink_on(colors.account(number)),
+        Color::Term(term) => colors.term(term),
+        Color::OnTerm => colors.on_term,
+        Color::Yours | Color::Running | Color::Reserved | Color::Backfilled | Color::Series(_) => {
+            Color32::from_hex(role.hex(ui.visuals().dark_mode)).unwrap_or(colors.text)
+        }
+    }
+}
