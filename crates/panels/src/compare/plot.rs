@@ -1,9 +1,6 @@
 //! The variants' curves over each other. The plot is also the slider that chooses a moment to open in the scene.
 
-use egui::{
-    Align2, CursorIcon, EventFilter, Key, Rect, Response, RichText, Sense, Shape, Stroke, Ui, WidgetInfo,
-    pos2, vec2,
-};
+use egui::{CursorIcon, EventFilter, Key, Response, RichText, Sense, Stroke, Ui, WidgetInfo, vec2};
 use switchyard_actions::intent::{CompareIntent, Intent};
 use switchyard_actions::words::moment;
 use switchyard_drawing::{Axis, Color, Line, LineChart};
