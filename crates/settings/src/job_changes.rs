@@ -124,8 +124,8 @@ fn memory_note(workload: &Workload, fleet: &Fleet) -> Option<String> {
             format!("{} jobs request", grouped(jobs as u64))
         };
         format!(
-            "{ask} memory, but no memory size is set for the nodes, so memory is not a constraint; use a \
-             --fleet file to set it."
+            "{ask} memory, but no memory size is set for the nodes, so memory is not a constraint; set it in a \
+             JSON file that describes the nodes (--fleet on the command line)."
         )
     })
 }

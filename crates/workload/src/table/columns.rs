@@ -326,7 +326,7 @@ impl<'l> Columns<'l> {
         let pairs: Vec<String> = Meaning::all().filter(is_found).map(pair).collect();
         if !pairs.is_empty() {
             notes.push(format!(
-                "Columns matched by name: {}; use --columns to choose others.",
+                "Columns matched by name: {}. To choose others, rename them in the file, or use --columns on the command line.",
                 pairs.join(",")
             ));
         }
@@ -339,7 +339,7 @@ impl<'l> Columns<'l> {
         }
         if !self.passed_over.is_empty() {
             notes.push(format!(
-                "To use more columns, rename them or pass --columns {}.",
+                "To use more columns, rename each to the name before its equals sign, or on the command line, pass --columns {}.",
                 self.passed_over.join(",")
             ));
         }
