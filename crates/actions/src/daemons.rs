@@ -27,22 +27,22 @@ pub fn sentence(world: &World, finding: &Finding) -> String {
                 _ => String::new(),
             };
             format!(
-                "The reaper flags job {} as {}{action}.",
-                world.job_name(job),
+                "The reaper flags {} as {}{action}.",
+                world.names().job_phrase(job),
                 signature.word().replace("unknown", "wasteful")
             )
         }
         Finding::UnfitGpu { node, job, ref reason, enforced } => {
             format!(
-                "After job {}, the validator {} {} ({reason}).",
-                world.job_name(job),
+                "After {}, the validator {} {} ({reason}).",
+                world.names().job_phrase(job),
                 does(enforced, "drain"),
                 name(node)
             )
         }
         Finding::PortErrors { node, job, per_second, enforced } => {
             let whose = job.map_or("not attributed to a job".to_owned(), |job| {
-                format!("attributed to job {}", world.job_name(job))
+                format!("attributed to {}", world.names().job_phrase(job))
             });
             format!(
                 "The exporter sees {per_second} errors per second on {}'s port ({whose}) and {} the node.",

@@ -4,15 +4,11 @@ use switchyard_model::{JobId, Outcome};
 use switchyard_raft::Payload;
 use switchyard_sim::{Entry, NodeState, Op, Order, World};
 
-use crate::inference::{is_scaled_down, name_model_replicas};
+use crate::inference::is_scaled_down;
 use crate::words::{counted, node_name, node_names};
 
 /// An entry in a sentence.
 pub fn told(world: &World, entry: &switchyard_raft::Entry) -> String {
-    name_model_replicas(world, told_about_jobs(world, entry))
-}
-
-fn told_about_jobs(world: &World, entry: &switchyard_raft::Entry) -> String {
     let fleet = world.fleet();
     let data = match &entry.payload {
         Payload::Membership(_) => return "The membership of the Raft group changes.".to_owned(),
@@ -24,11 +20,11 @@ fn told_about_jobs(world: &World, entry: &switchyard_raft::Entry) -> String {
     };
     match Entry::decode(data) {
         Some(Entry::Request(request)) => match request.op {
-            Op::Submit(spec) => format!("Job {} is accepted.", world.job_name(spec.id)),
+            Op::Submit(spec) => format!("{} is accepted.", world.names().job_title(spec.id)),
             Op::SetBackfill(on) => format!("Backfill is turned {}.", if on { "on" } else { "off" }),
             Op::SetPolicy(name) => format!("The scheduling policy changes to {name}."),
             Op::Order { order: Order::Cancel(job), .. } if is_scaled_down(world, job) => {
-                format!("The autoscaler removes job {}.", world.job_name(job))
+                format!("The autoscaler removes {}.", world.names().job_phrase(job))
             }
             Op::Order { .. } | Op::Drain { .. } => {
                 "An operator command for a job, node or replica.".to_owned()
@@ -43,22 +39,24 @@ fn told_about_jobs(world: &World, entry: &switchyard_raft::Entry) -> String {
         Some(Entry::Start { job, attempt, placement, .. }) => {
             let nodes: Vec<_> = placement.nodes().collect();
             format!(
-                "Job {} starts on {} (attempt {attempt}).",
-                world.job_name(job),
+                "{} starts on {} (attempt {attempt}).",
+                world.names().job_title(job),
                 node_names(fleet, &nodes)
             )
         }
         Some(Entry::Finish { job, outcome, .. }) => finished(world, job, outcome),
-        Some(Entry::Preempt { job, .. }) => format!("Job {} is being preempted.", world.job_name(job)),
+        Some(Entry::Preempt { job, .. }) => format!("{} is being preempted.", world.names().job_title(job)),
         Some(Entry::Bind { job, pods, .. }) if pods.is_empty() => {
-            format!("Job {} no longer has any bound pods.", world.job_name(job))
+            format!("{} no longer has any bound pods.", world.names().job_title(job))
         }
         Some(Entry::Bind { job, pods, .. }) => {
-            format!("Job {} has {} bound.", world.job_name(job), counted(pods.len() as u64, "pod"))
+            format!("{} has {} bound.", world.names().job_title(job), counted(pods.len() as u64, "pod"))
         }
-        Some(Entry::Admit { job, .. }) => format!("Job {} is admitted and holds quota.", world.job_name(job)),
-        Some(Entry::Revoke { job, .. }) => format!("Job {} no longer holds quota.", world.job_name(job)),
-        Some(Entry::Requeue { job, .. }) => format!("Job {} is requeued.", world.job_name(job)),
+        Some(Entry::Admit { job, .. }) => {
+            format!("{} is admitted and holds quota.", world.names().job_title(job))
+        }
+        Some(Entry::Revoke { job, .. }) => format!("{} no longer holds quota.", world.names().job_title(job)),
+        Some(Entry::Requeue { job, .. }) => format!("{} is requeued.", world.names().job_title(job)),
         Some(Entry::Node { node, state, .. }) => {
             let how = match state {
                 NodeState::Joining => "is joining",
@@ -93,7 +91,7 @@ pub(crate) fn finished(world: &World, job: JobId, outcome: Outcome) -> String {
         Outcome::Cancelled if is_scaled_down(world, job) => "was removed, because its service scaled down",
         Outcome::Cancelled => "was canceled",
     };
-    format!("Job {} {how}.", world.job_name(job))
+    format!("{} {how}.", world.names().job_title(job))
 }
 
 /// An entry in a word.

@@ -17,7 +17,7 @@ use self::evictions::evicted;
 use self::gpus::gpus_changed;
 use crate::commands::{describe_command, describe_order};
 use crate::entry::finished;
-use crate::inference::{is_scaled_down, name_model_replicas};
+use crate::inference::is_scaled_down;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
@@ -256,13 +256,12 @@ fn about(world: &World, event: &Event) -> Option<Thing> {
 
 /// An event as a sentence.
 pub fn sentence(world: &World, event: &Event) -> String {
-    let text = match *event {
+    match *event {
         Event::Ordered(Order::Cancel(job)) if is_scaled_down(world, job) => {
-            format!("The autoscaler no longer needs job {}.", world.job_name(job))
+            format!("The autoscaler no longer needs {}.", world.names().job_phrase(job))
         }
         _ => sentence_about_jobs(world, event),
-    };
-    name_model_replicas(world, text)
+    }
 }
 
 fn sentence_about_jobs(world: &World, event: &Event) -> String {
@@ -287,8 +286,8 @@ fn sentence_about_jobs(world: &World, event: &Event) -> String {
             format!("The voting replicas are now {}{catching_up}.", names(voters))
         }
         Event::Answered { replica, accepted, newest } => {
-            let last =
-                newest.map_or(String::new(), |job| format!(", most recently job {}", world.job_name(job)));
+            let last = newest
+                .map_or(String::new(), |job| format!(", most recently {}", world.names().job_phrase(job)));
             let jobs = counted((*accepted).into(), "job");
             format!("Replica {} reported that the cluster has accepted {jobs}{last}.", replica.letter())
         }
@@ -302,32 +301,32 @@ fn sentence_about_jobs(world: &World, event: &Event) -> String {
         Event::DiskDistrusted { replica, damage } => {
             format!("Replica {} {damage}. It stays down.", replica.letter())
         }
-        Event::JobAccepted(job) => format!("Job {} was accepted.", world.job_name(*job)),
+        Event::JobAccepted(job) => format!("{} was accepted.", world.names().job_title(*job)),
         Event::JobPlaced { job, attempt, backfilled } => {
             let again = if *attempt > 1 { format!(" (attempt {attempt})") } else { String::new() };
             let how = match world.passed(*job, *attempt) {
                 Some(OvertakenJob { job, due }) => {
                     format!(
-                        "was backfilled ahead of job {}, whose reservation is for {}",
-                        world.job_name(*job),
+                        "was backfilled ahead of {}, whose reservation is for {}",
+                        world.names().job_phrase(*job),
                         clock(*due)
                     )
                 }
                 None if *backfilled => "was backfilled".to_owned(),
                 None => "started".to_owned(),
             };
-            format!("Job {} {how}{again}.", world.job_name(*job))
+            format!("{} {how}{again}.", world.names().job_title(*job))
         }
         Event::JobFinished { job, outcome } => finished(world, *job, *outcome),
         Event::JobRequeued { job, cause: Cause::Lost { node, evidence }, .. } => {
             let why = lost_because(world, &node_name(fleet, *node), *evidence);
-            format!("Job {} was requeued because {why}.", world.job_name(*job))
+            format!("{} was requeued because {why}.", world.names().job_title(*job))
         }
         Event::JobRequeued { job, cause: Cause::Ordered, .. } => {
-            format!("Job {} was requeued on request.", world.job_name(*job))
+            format!("{} was requeued on request.", world.names().job_title(*job))
         }
         Event::JobRequeued { job, cause: Cause::Preempted, .. } => {
-            format!("Job {} was preempted and requeued.", world.job_name(*job))
+            format!("{} was preempted and requeued.", world.names().job_title(*job))
         }
         Event::JobPreempted { job, attempt, terms } => {
             match terms.by.zip(world.eviction_cause(*job, *attempt)) {
@@ -335,15 +334,17 @@ fn sentence_about_jobs(world: &World, event: &Event) -> String {
                 None => preempted(world.names(), *job, terms),
             }
         }
-        Event::JobAdmitted(job) => format!("Job {} was admitted and now holds quota.", world.job_name(*job)),
+        Event::JobAdmitted(job) => {
+            format!("{} was admitted and now holds quota.", world.names().job_title(*job))
+        }
         Event::AdmissionRevoked { job, eviction } => evicted(world, *job, eviction.by, eviction.cause),
         Event::EvictionLoop(jobs) => EvictionLoop::sentence_with(jobs, world.names()),
         Event::QueuesSet => "The queues have changed.".to_owned(),
         Event::ReclaimSet(on) => format!("Reclaim is now {}.", if *on { "on" } else { "off" }),
         Event::PodsBound { job, pods } => {
             format!(
-                "Job {} is partially scheduled: {} bound and waiting for the rest.",
-                world.job_name(*job),
+                "{} is partially scheduled: {} bound and waiting for the rest.",
+                world.names().job_title(*job),
                 counted_are((*pods).into(), "pod")
             )
         }
@@ -400,11 +401,11 @@ fn sentence_about_jobs(world: &World, event: &Event) -> String {
 }
 
 fn preempted(names: &Names, job: JobId, terms: &Preempted) -> String {
-    let other = terms.by.map_or("another job".to_owned(), |by| format!("job {}", names.job(by)));
+    let other = terms.by.map_or("another job".to_owned(), |by| names.job_phrase(by));
     let when =
         if terms.until > terms.at { format!("by {}", clock(terms.until)) } else { "immediately".to_owned() };
     let then = if terms.requeue_delay.is_some() { "will be requeued" } else { "will not run again" };
-    format!("Job {} is being preempted by {other}. It must stop {when} and {then}.", names.job(job))
+    format!("{} is being preempted by {other}. It must stop {when} and {then}.", names.job_title(job))
 }
 
 fn began_down(world: &World, node: NodeId) -> bool {

@@ -57,7 +57,7 @@ fn target_name(fleet: &Fleet, names: &Names, fault: &Fault) -> Option<String> {
     Some(match fault {
         Fault { node: Some(node), gpu: Some(gpu), .. } => gpu_name(fleet, *node, *gpu),
         Fault { node: Some(node), .. } => node_name(fleet, *node),
-        Fault { job: Some(job), .. } => format!("job {}", names.job(*job)),
+        Fault { job: Some(job), .. } => names.job_phrase(*job),
         Fault { account: Some(account), .. } => format!("account {account}"),
         Fault { replica: Some(replica), .. } => replica.letter().to_string(),
         Fault { rack: Some(rack), .. } => rack_name(*rack),

@@ -166,7 +166,10 @@ impl Log {
     }
 }
 
-/// Capitalizes a sentence that starts with "job 5". Names from manifests are left as they are.
-fn sentence(text: String) -> String {
-    text.strip_prefix("job ").map(|rest| format!("Job {rest}")).unwrap_or(text)
+/// Capitalizes a sentence that starts with "job 5" or "model replica chat-3". Names from manifests are left as they are.
+fn sentence(mut text: String) -> String {
+    if text.starts_with("job ") || text.starts_with("model replica ") {
+        text[..1].make_ascii_uppercase();
+    }
+    text
 }

@@ -230,7 +230,7 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
 
 fn winners(shown: &Course, other: &Course, names: &Names) -> String {
     let who = |course: &Course, how: &str| match (course.gainers, course.best_gain) {
-        (1, Some((job, gain))) => format!("job {} waited {} {how}", names.job(job), rounded(gain)),
+        (1, Some((job, gain))) => format!("{} waited {} {how}", names.job_phrase(job), rounded(gain)),
         (0, _) => format!("no job waited {how}"),
         (jobs, _) => format!("{} waited {how}", counted(jobs.into(), "job")),
     };

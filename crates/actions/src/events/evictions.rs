@@ -8,9 +8,8 @@ use crate::words::capitalised;
 
 /// "Job 5 evicted job 3", without a period.
 pub fn who_evicted(world: &World, victim: JobId, by: JobId) -> String {
-    let is_own = victim == by;
-    let (victim, by) = (world.job_name(victim), world.job_name(by));
-    if is_own { format!("Job {victim} was evicted") } else { format!("Job {by} evicted job {victim}") }
+    let (subject, object) = (world.names().job_title(by), world.names().job_phrase(victim));
+    if victim == by { format!("{subject} was evicted") } else { format!("{subject} evicted {object}") }
 }
 
 /// The reason for an eviction, as a sentence.
@@ -20,15 +19,15 @@ pub fn why_evicted(world: &World, victim: JobId, by: JobId, cause: Cause) -> Str
         account.filter(|name| !name.is_empty()).map_or("its queue".to_owned(), |name| format!("queue {name}"))
     };
     let (theirs, ours) = (queue(victim), queue(by));
-    let (victim, by) = (world.job_name(victim), world.job_name(by));
+    let (victim, by) = (world.names().job_phrase(victim), world.names().job_phrase(by));
     let reason = match cause {
         Cause::Preempt => "it ranks higher in the same queue".to_owned(),
         Cause::Reclaim => format!("{ours} is reclaiming GPUs that {theirs} had borrowed"),
         Cause::ReclaimWhileBorrowing => {
-            format!("both {ours} and {theirs} are borrowing, and job {by} has the higher priority")
+            format!("both {ours} and {theirs} are borrowing, and {by} has the higher priority")
         }
         Cause::FairSharing => format!("{theirs} had borrowed more than its fair share"),
-        Cause::Consolidation => format!("moving job {victim} to other nodes makes room for job {by}"),
+        Cause::Consolidation => format!("moving {victim} to other nodes makes room for {by}"),
         Cause::Timeout => "not all of its pods started in time".to_owned(),
         _ => "the scheduler needed its resources".to_owned(),
     };

@@ -175,7 +175,7 @@ impl ServicePlan {
             counts[replica.service] += 1;
             (replica.job.spec.id, format!("{}-{}", replica.job.spec.user, counts[replica.service]).into())
         };
-        Names::new(self.replicas.iter().map(name), None)
+        Names::of_model_replicas(self.replicas.iter().map(name))
     }
 }
 

@@ -26,7 +26,7 @@ use std::sync::Arc;
 
 use slab::Slab;
 use switchyard_model::{
-    Destination, Fleet, GpuSet, JobConstraints, JobExtras, JobId, JobSpec, NodeId, NodeShare, Outcome,
+    Destination, Fleet, GpuSet, JobConstraints, JobExtras, JobId, JobSpec, Names, NodeId, NodeShare, Outcome,
     Placement, QosTable, Resources, SimTime, Site,
 };
 use switchyard_queues::Queues;
@@ -81,6 +81,7 @@ pub struct Cluster {
     queues: Arc<Queues>,
     /// For the random choices of Kueue, Volcano and KAI.
     seed: u64,
+    pub(crate) names: Names,
     /// The Unix time that corresponds to simulated time zero, if known.
     pub(crate) unix_start: Option<u64>,
     nodes: Vec<NodeState>,
@@ -147,6 +148,7 @@ impl Cluster {
             qos_table,
             queues: Arc::default(),
             seed: 0,
+            names: Names::default(),
             unix_start: None,
             unavailable: 0,
             broken: Arc::default(),
@@ -173,6 +175,11 @@ impl Cluster {
     /// Sets the seed from which Kueue, Volcano and KAI choose among equal nodes and victims. Call it before the first pass.
     pub const fn set_seed(&mut self, seed: u64) {
         self.seed = seed;
+    }
+
+    /// Sets what Kueue, Volcano and KAI call jobs in their explanations. Call it before the first pass.
+    pub fn set_names(&mut self, names: Names) {
+        self.names = names;
     }
 
     pub(crate) const fn seed(&self) -> u64 {

@@ -58,7 +58,7 @@ impl Reason {
                 format!("Running jobs hold {} of the {total} \"{name}\" licenses.", total - free)
             }
             Reason::WouldDelayReservation { head, until, left, limit } => {
-                format!("Its time limit is {limit}, but job {head} is due to start in {left}, at {until}.", head = wording.job(*head), until = wording.time(*until))
+                format!("Its time limit is {limit}, but {head} is due to start in {left}, at {until}.", head = wording.names.job_phrase(*head), until = wording.time(*until))
             }
             Reason::BehindHead { passing, .. } => match passing {
                 PassingBy::Nobody => "Backfill is off, so jobs start strictly in order.",

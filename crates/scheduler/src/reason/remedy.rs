@@ -39,16 +39,16 @@ impl Reason {
             }
             Reason::WouldDelayReservation { head, left, .. } => {
                 format!(
-                    "Job {head} has to start first. With a time limit of {left} or less, this job could start now.", head = wording.job(*head))
+                    "{head} has to start first. With a time limit of {left} or less, this job could start now.", head = wording.names.job_title(*head))
             }
             Reason::BehindHead { head, passing: PassingBy::Nobody } => {
-                format!("Job {head} has to start first.", head = wording.job(*head))
+                format!("{head} has to start first.", head = wording.names.job_title(*head))
             }
             Reason::BehindHead { head, passing: PassingBy::Backfill } => {
-                format!("Job {head} has to start first. With backfill, this job could go ahead of it.", head = wording.job(*head))
+                format!("{head} has to start first. With backfill, this job could go ahead of it.", head = wording.names.job_title(*head))
             }
             Reason::BehindHead { head, passing: PassingBy::Cycle } => {
-                format!("A backfill cycle has to reach it, or job {head} has to start.", head = wording.job(*head))
+                format!("A backfill cycle has to reach it, or {head} has to start.", head = wording.names.job_phrase(*head))
             }
             Reason::BehindHead { passing: PassingBy::MovingUp, .. }
             | Reason::NotReached { passing: PassingBy::MovingUp } => {

@@ -41,10 +41,10 @@ impl Reason {
                 write!(f, "Needs {} for \"{name}\"; {} free.", counted(*asked, "license"), are(*free))
             }
             Reason::WouldDelayReservation { head, .. } => {
-                write!(f, "Fits, but could delay job {head}.", head = wording.job(*head))
+                write!(f, "Fits, but could delay {head}.", head = wording.names.job_phrase(*head))
             }
             Reason::BehindHead { head, .. } => {
-                write!(f, "Queued behind job {head}.", head = wording.job(*head))
+                write!(f, "Queued behind {head}.", head = wording.names.job_phrase(*head))
             }
             Reason::NotReached { .. } => write!(f, "Fits, but the scheduler has not reached it yet."),
             Reason::NotChosen => write!(f, "Fits, but your scheduler didn't start it."),

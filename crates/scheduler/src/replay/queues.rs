@@ -33,10 +33,12 @@ impl EvictionLoop {
 
     /// The same [sentence](Self::sentence) with the job names of a real cluster.
     pub fn sentence_with(jobs: &[JobId], names: &Names) -> String {
-        let names = list(jobs.iter().map(|job| names.job(*job)).collect());
         match jobs {
-            [_] => format!("Job {names} is evicted over and over in a loop."),
-            _ => format!("Jobs {names} evict each other in a loop."),
+            [job] => format!("{} is evicted over and over in a loop.", names.job_title(*job)),
+            _ => format!(
+                "Jobs {} evict each other in a loop.",
+                list(jobs.iter().map(|job| names.job(*job)).collect())
+            ),
         }
     }
 }

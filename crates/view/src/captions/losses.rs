@@ -135,7 +135,7 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
             let ran = only.ran()?;
             let this_attempt = f64::from(only.units) * ran.as_secs_f64() / 3_600.0;
             if lost > this_attempt + 0.05 {
-                format!("All interrupted runs of job {}", world.job_name(only.job))
+                format!("All interrupted runs of {}", world.names().job_phrase(only.job))
             } else {
                 format!("{} × {}, no checkpoint", counted(only.units.into(), unit), exact_minutes(ran))
             }

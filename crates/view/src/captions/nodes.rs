@@ -75,7 +75,7 @@ pub(super) fn cut_off_nodes(world: &World, deciders: &[ReplicaId]) -> BTreeSet<N
 /// `job 7`, or `3 jobs`, and whether that is one.
 fn jobs(world: &World, victims: &[Victim]) -> (String, bool) {
     match victims {
-        [only] => (format!("job {}", world.job_name(only.job)), true),
+        [only] => (world.names().job_phrase(only.job), true),
         _ => (counted(victims.len() as u64, "job"), false),
     }
 }
@@ -148,8 +148,8 @@ pub(super) fn killed(world: &World, kills: &BTreeMap<NodeId, SimTime>) -> Option
         let survivor = highest(world, largest.nodes.iter().copied().filter(|node| !nodes.contains(node)));
         notes.extend(survivor.map(|node| {
             let text = format!(
-                "Job {} stuck for {}",
-                world.job_name(largest.job),
+                "{} stuck for {}",
+                world.names().job_title(largest.job),
                 whole_minutes(world.now().since(largest.hit))
             );
             Note::at(Thing::Node(node), Tone::Plain, text)
@@ -242,7 +242,11 @@ fn aftermath(
         );
         let mut notes = vec![
             fault,
-            Note::at(job, Tone::Plain, format!("Job {} requeued at {when}", world.job_name(pending.job))),
+            Note::at(
+                job,
+                Tone::Plain,
+                format!("{} requeued at {when}", world.names().job_title(pending.job)),
+            ),
         ];
         let is_idle = |node: &&NodeId| !nodes.contains(node) && !is_busy(world, **node);
         let idle: Vec<NodeId> = pending.nodes.iter().filter(is_idle).copied().collect();
@@ -264,14 +268,14 @@ fn aftermath(
             (
                 title,
                 format!(
-                    "Job {} lost {lost} and restarted right away on other nodes.",
-                    world.job_name(victim.job)
+                    "{} lost {lost} and restarted right away on other nodes.",
+                    world.names().job_title(victim.job)
                 ),
             )
         } else if is_one {
             let waited = whole_minutes(waited);
             (
-                format!("Job {} restarted {from} at {when}.", world.job_name(victim.job)),
+                format!("{} restarted {from} at {when}.", world.names().job_title(victim.job)),
                 format!("It lost {lost} and waited {waited} in the queue."),
             )
         } else {
@@ -281,7 +285,8 @@ fn aftermath(
             )
         };
         let is_running = world.cluster_state().job(victim.job).is_some_and(|record| record.ended_at < at);
-        let notes = vec![Note::at(job, Tone::Good, format!("Job {} restarted", world.job_name(victim.job)))];
+        let notes =
+            vec![Note::at(job, Tone::Good, format!("{} restarted", world.names().job_title(victim.job)))];
         let focus = if is_running { Focus::briefly(vec![job], notes) } else { Focus::default() };
         Caption::new(Topic::Restarted, title, body).pointing(Focus { secs: Some(4.0), ..focus })
     } else {
@@ -296,9 +301,9 @@ fn why_idle(world: &World, victim: &Victim, idle: usize) -> String {
     let reserved_for =
         world.plan().and_then(|plan| plan.head_reservation()).map(|reservation| reservation.job);
     if reserved_for == Some(job) {
-        format!("{nodes} reserved for job {},\nwhich needs {needed}", world.job_name(job))
+        format!("{nodes} reserved for {},\nwhich needs {needed}", world.names().job_phrase(job))
     } else {
-        format!("{nodes} idle,\nbut job {} needs {needed}", world.job_name(job))
+        format!("{nodes} idle,\nbut {} needs {needed}", world.names().job_phrase(job))
     }
 }
 
@@ -319,6 +324,6 @@ pub(super) fn runs_twice(world: &World) -> Option<Caption> {
         Note::at(Thing::Node(new), Tone::Bad, "Second copy"),
     ];
     let caption =
-        Caption::new(Topic::Violation, format!("Job {} is running twice.", world.job_name(job)), body);
+        Caption::new(Topic::Violation, format!("{} is running twice.", world.names().job_title(job)), body);
     Some(caption.pointing(Focus::briefly(vec![Thing::Job(job)], notes)))
 }

@@ -51,7 +51,7 @@ fn aborted(world: &World, fabric: &Fabric, part: Part, at: SimTime, happened: &s
     victims.retain(|victim| victim.requeued.is_some_and(|requeued| requeued.since(at) <= ABORT_REPORTED));
     let largest = victims.first()?;
     let (jobs, they) = match victims.len() {
-        1 => (format!("job {}", world.job_name(largest.job)), "it"),
+        1 => (world.names().job_phrase(largest.job), "it"),
         count => (counted(count as u64, "job"), "they"),
     };
     let why = match part {
@@ -94,14 +94,18 @@ fn slowed(world: &World, fabric: &Fabric, part: Part, happened: &str) -> Option<
     };
     let caption = Caption::new(
         Topic::Change,
-        format!("{happened}, so job {} {effect}.", world.job_name(job)),
+        format!("{happened}, so {} {effect}.", world.names().job_phrase(job)),
         fabric.rule(part, fabric.health(part)).text,
     );
     let cost = Cost {
         label: "Time per step",
         value: step_time(&traffic.now),
         unit: String::new(),
-        detail: format!("Job {}; {} without the fault", world.job_name(job), step_time(&traffic.repaired)),
+        detail: format!(
+            "{}; {} without the fault",
+            world.names().job_title(job),
+            step_time(&traffic.repaired)
+        ),
         about: "A job computes and then exchanges data between its GPUs, over and over. The slowest component sets the pace for the whole job.",
         tone: Tone::Bad,
     };

@@ -23,7 +23,9 @@ pub(super) fn losses(world: &World, action: &[Intervention]) -> Option<(String, 
     victims.retain(|victim| victim.requeued.is_some());
     let (cost, lost) = (cost(world, &victims)?, lost_work(world, &victims));
     let sentence = match &victims[..] {
-        [only] => format!("That doesn't bring back the {lost} that job {} lost.", world.job_name(only.job)),
+        [only] => {
+            format!("That doesn't bring back the {lost} that {} lost.", world.names().job_phrase(only.job))
+        }
         all => format!("That doesn't bring back the {lost} that {} lost.", counted(all.len() as u64, "job")),
     };
     Some((sentence, cost))

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use switchyard_actions::baseline::{BaselineView, split_last_act, visitor_acts};
 use switchyard_actions::events::sentence;
 use switchyard_actions::fault_display;
-use switchyard_actions::inference::name_model_replicas;
 use switchyard_actions::intent::{Intent, Tab};
 use switchyard_actions::quorum::Quorum;
 use switchyard_actions::words::{capitalised, counted};
@@ -82,9 +81,6 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
         .or_else(|| queues::looping(world))
         .or_else(shortfall)
         .or_else(|| consequence(world, action, context))?;
-    for text in [&mut caption.title, &mut caption.body] {
-        *text = name_model_replicas(world, std::mem::take(text));
-    }
     caption.cost = caption.cost.or_else(|| scheduling::stranded(world));
     let has_main = caption.offers.iter().any(|offer| offer.is_main);
     let repair = offers::repair(world, action);

@@ -161,13 +161,13 @@ pub(super) fn signal(world: &World) -> InspectorView {
             view.detail = "New jobs wait here until the scheduler finds room for them.".to_owned();
         }
         Some(waiter) => {
-            let name = waiter.name();
+            let name = world.names().job_phrase(waiter.job);
             view.chip(if world.plan().is_some() { "waiting" } else { "not scheduling" }, Tone::Plain, None);
             view.headline =
-                format!("{} pending, and job {name} is first.", counted_are(queue.len() as u64, "job"));
+                format!("{} pending, and {name} is first.", counted_are(queue.len() as u64, "job"));
             view.detail = super::job::reason(&waiter);
             view.evidence = waiter.evidence();
-            view.link("First in queue", format!("job {name}"), Thing::Job(waiter.job));
+            view.link("First in queue", name, Thing::Job(waiter.job));
         }
     }
     view.fact("Pending", counted(queue.len() as u64, "job"));

@@ -174,7 +174,7 @@ fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorVi
         view.fact("Reserved nodes", node_names(world.fleet(), &reservation.nodes));
         match reservation.waits_for.as_slice() {
             [] => {}
-            [one] => view.link("Waiting for", format!("job {}", world.job_name(*one)), Thing::Job(*one)),
+            [one] => view.link("Waiting for", world.names().job_phrase(*one), Thing::Job(*one)),
             several => {
                 let names: Vec<String> = several.iter().map(|job| world.job_name(*job)).collect();
                 view.fact("Waiting for", format!("jobs {}", listed(&names)));
@@ -302,10 +302,10 @@ fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
         let why =
             if end <= passed.due { "will end before then" } else { "uses none of the reserved resources" };
         view.evidence = format!(
-            "It was backfilled ahead of job {}, whose reservation was for {due}, because it {why}.",
-            world.job_name(passed.job)
+            "It was backfilled ahead of {}, whose reservation was for {due}, because it {why}.",
+            world.names().job_phrase(passed.job)
         );
-        view.link("Ahead of", format!("job {}", world.job_name(passed.job)), Thing::Job(passed.job));
+        view.link("Ahead of", world.names().job_phrase(passed.job), Thing::Job(passed.job));
     }
     match nodes.as_slice() {
         [one] => view.link("Node", node_name(fleet, *one), Thing::Node(*one)),

@@ -27,8 +27,8 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     for part in agent.running() {
         let units = units_on(world.fleet(), id, &part.share.resources());
         let words = format!(
-            "job {}, {}",
-            world.job_name(part.job),
+            "{}, {}",
+            world.names().job_phrase(part.job),
             counted(units.into(), unit_on(world.fleet(), id))
         );
         view.link("Running", words, Thing::Job(part.job));
@@ -36,7 +36,7 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     for (job, share) in kubernetes::held_on(world, id) {
         let units =
             counted(units_on(world.fleet(), id, &share.resources()).into(), unit_on(world.fleet(), id));
-        view.link("Held by", format!("job {}, {units}", world.job_name(job)), Thing::Job(job));
+        view.link("Held by", format!("{}, {units}", world.names().job_phrase(job)), Thing::Job(job));
     }
     for (gpu, fault) in agent.gpus().iter() {
         let known = if knows(world, id, gpu) { "" } else { " (not detected yet)" };
@@ -109,7 +109,7 @@ fn explain_state(world: &World, id: NodeId, agent: &Agent, known: NodeState, vie
     let lease = span(world.timing().lease());
     let jobs = match agent.running().collect::<Vec<_>>().as_slice() {
         [] => None,
-        [only] => Some(format!("job {}", world.job_name(only.job))),
+        [only] => Some(world.names().job_phrase(only.job)),
         several => Some(counted(several.len() as u64, "job")),
     };
     let record = world.cluster_state().node(id);
@@ -242,7 +242,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     let part = part_on(shows_gpus(fleet, id), agent, &range);
     if let Some(part) = &part {
         view.chip("busy", Tone::Plain, None);
-        view.link("Job", format!("job {}", world.job_name(part.job)), Thing::Job(part.job));
+        view.link("Job", world.names().job_phrase(part.job), Thing::Job(part.job));
         view.account = world.cluster_state().job(part.job).map(|record| accounts.color_of(&record.spec));
     }
     let held =
@@ -268,7 +268,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
             view.evidence = "The control plane has not detected the failure yet.".to_owned();
         }
     } else if let Some(part) = part {
-        view.say(format!("{is} running job {}", world.job_name(part.job)));
+        view.say(format!("{is} running {}", world.names().job_phrase(part.job)));
         view.detail = format!("The job has been running here since {}.", moment(part.since, world.now()));
     } else if !agent.is_up() {
         view.chip("offline", Tone::Bad, Some(Mark::Cross));
@@ -278,16 +278,16 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
         view.chip("allocated but idle", Tone::Warn, Some(Mark::HalfStarted));
         view.say(format!("{is} allocated but idle"));
         view.detail = format!(
-            "A pod of job {} is bound here and is waiting for the job's other pods.",
-            world.job_name(job)
+            "A pod of {} is bound here and is waiting for the job's other pods.",
+            world.names().job_phrase(job)
         );
-        view.link("Held by", format!("job {}", world.job_name(job)), Thing::Job(job));
+        view.link("Held by", world.names().job_phrase(job), Thing::Job(job));
     } else if let Some(reservation) = reservation {
         let (job, at) = (reservation.job, moment(reservation.at, world.now()));
         view.chip("idle", Tone::Plain, None);
-        view.say(format!("{is} reserved for job {}", world.job_name(job)));
+        view.say(format!("{is} reserved for {}", world.names().job_phrase(job)));
         view.detail = format!("The reservation begins at {at}.");
-        view.link("Reserved for", format!("job {}", world.job_name(job)), Thing::Job(job));
+        view.link("Reserved for", world.names().job_phrase(job), Thing::Job(job));
     } else {
         view.chip("idle", Tone::Plain, None);
         view.say(format!("{is} idle"));

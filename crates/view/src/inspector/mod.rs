@@ -16,7 +16,6 @@ mod tests;
 use switchyard_actions::accounts::Accounts;
 use switchyard_actions::commands::describe_command;
 use switchyard_actions::fault_display;
-use switchyard_actions::inference::name_model_replicas;
 use switchyard_actions::intent::Intent;
 use switchyard_actions::keymap::key_for;
 use switchyard_actions::mark::Mark;
@@ -172,10 +171,6 @@ impl InspectorView {
             view.facts.truncate(2);
             let tools = incident::tools::of_thing(world, thing).into_iter();
             (view.acts, view.limit) = (tools.map(|(words, intent)| act(intent, words)).collect(), None);
-        }
-        let facts = view.facts.iter_mut().map(|fact| &mut fact.value);
-        for text in facts.chain([&mut view.headline, &mut view.detail, &mut view.evidence]) {
-            *text = name_model_replicas(world, std::mem::take(text));
         }
         view.fit_caption();
         Some(view)

@@ -191,7 +191,7 @@ fn carried(
         view.fact("Traffic", "none");
     }
     for (job, rate) in rates {
-        view.link("Traffic", format!("job {}, {rate:.0} GB/s", world.job_name(job)), Thing::Job(job));
+        view.link("Traffic", format!("{}, {rate:.0} GB/s", world.names().job_phrase(job)), Thing::Job(job));
     }
 }
 
@@ -207,8 +207,8 @@ pub(super) fn instance(world: &World, accounts: &Accounts, node: NodeId, unit: u
         }
         (None, Some(job)) => {
             view.chip("busy", Tone::Plain, None);
-            view.say(format!("is running job {}", world.job_name(job)));
-            view.link("Job", format!("job {}", world.job_name(job)), Thing::Job(job));
+            view.say(format!("is running {}", world.names().job_phrase(job)));
+            view.link("Job", world.names().job_phrase(job), Thing::Job(job));
             view.account = world.cluster_state().job(job).map(|record| accounts.color_of(&record.spec));
         }
         (None, None) => {
@@ -262,7 +262,8 @@ pub(super) fn complete_gpu(world: &World, node: NodeId, slot: u8, view: &mut Ins
     }
     explain_fault(fabric, part, view);
     link_next(world, part, view);
-    let job = super::job_of(world, view.thing)
-        .map(|job| act(Intent::Select(Some(Thing::Job(job))), &format!("Show job {}", world.job_name(job))));
+    let job = super::job_of(world, view.thing).map(|job| {
+        act(Intent::Select(Some(Thing::Job(job))), &format!("Show {}", world.names().job_phrase(job)))
+    });
     view.acts.splice(1..1, job.into_iter().chain(fault_acts(world, part)));
 }

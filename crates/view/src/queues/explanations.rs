@@ -53,9 +53,9 @@ pub(super) fn of_decisions<'a>(
             }
         }
         let title = title.unwrap_or_else(|| match last.action {
-            Action::Admit(_) => format!("Admitted job {}", names.job(last.job)),
-            Action::Enqueue => format!("Enqueued job {}", names.job(last.job)),
-            _ => format!("Placed job {}", names.job(last.job)),
+            Action::Admit(_) => format!("Admitted {}", names.job_phrase(last.job)),
+            Action::Enqueue => format!("Enqueued {}", names.job_phrase(last.job)),
+            _ => format!("Placed {}", names.job_phrase(last.job)),
         });
         let steps: Vec<Step> =
             group.iter().flat_map(|(_, decision)| decision.steps.iter().cloned()).collect();
@@ -83,16 +83,16 @@ pub(super) fn of_forecast(evictions: &[Eviction], names: &Names) -> Vec<Explanat
 }
 
 fn eviction_title(job: JobId, victims: &[JobId], cause: Cause, names: &Names) -> String {
-    let name = names.job(job);
-    let names: Vec<String> = victims.iter().map(|victim| names.job(*victim)).collect();
-    let victims = match names.len() {
-        1 => format!("job {}", names[0]),
-        2 | 3 => format!("jobs {}", listed(&names)),
+    let name = names.job_phrase(job);
+    let all: Vec<String> = victims.iter().map(|victim| names.job(*victim)).collect();
+    let victims = match victims.len() {
+        1 => names.job_phrase(victims[0]),
+        2 | 3 => format!("jobs {}", listed(&all)),
         count => format!("{count} jobs"),
     };
     match cause {
         Cause::Timeout => format!("Evicted {victims} after a timeout"),
-        Cause::Consolidation => format!("Moved {victims} for job {name}"),
-        _ => format!("Preempted {victims} for job {name}"),
+        Cause::Consolidation => format!("Moved {victims} for {name}"),
+        _ => format!("Preempted {victims} for {name}"),
     }
 }

@@ -87,7 +87,7 @@ impl QueuesView {
         view.warning = world.eviction_loop().map(|jobs| EvictionLoop::sentence_with(jobs, world.names()));
         view.mark_preemptors();
         if world.services().is_some() {
-            view.name_model_replicas(world);
+            view.shorten_replica_labels(world);
         }
         if let [row] = &mut view.rows[..] {
             view.has_quota = !(world.queues().teams.is_empty() && world.queues().objects.is_empty());
@@ -101,16 +101,10 @@ impl QueuesView {
         Some(view)
     }
 
-    fn name_model_replicas(&mut self, world: &World) {
+    fn shorten_replica_labels(&mut self, world: &World) {
         for block in self.rows.iter_mut().flat_map(|row| row.holding.iter_mut().chain(&mut row.pending)) {
             if let Some(job) = block.job.filter(|job| world.is_model_replica(*job)) {
                 block.label = world.job_name(job);
-            }
-        }
-        for explanation in self.decisions.iter_mut().chain(self.pending.values_mut()) {
-            let steps = explanation.steps.iter_mut().flat_map(|step| [&mut step.text, &mut step.detail]);
-            for text in steps.chain([&mut explanation.title]) {
-                *text = switchyard_actions::inference::name_model_replicas(world, std::mem::take(text));
             }
         }
     }

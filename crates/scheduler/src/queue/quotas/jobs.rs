@@ -98,7 +98,7 @@ impl Translator {
         needs: &NamedNeeds,
         cluster: &Cluster,
     ) -> Job {
-        let name = format!("job {}", spec.id);
+        let name = cluster.names.job_phrase(spec.id);
         let mut job = Job::new(spec.id, &name, &spec.account, spec.submit.min(submitted), pods);
         job.priority = self.priority(spec, cluster);
         job.kai.shared_gpus =

@@ -63,6 +63,9 @@ pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> 
     let mut cluster = Cluster::with_site(Arc::clone(&context.fleet), Arc::clone(&context.environment.site));
     cluster.set_unix_start(context.environment.unix_start);
     cluster.set_seed(context.seed);
+    if let Some(services) = &context.services {
+        cluster.set_names(services.names.clone());
+    }
     cluster.set_queues(told_queues(cluster_state, context));
     for (job, record) in cluster_state.jobs().iter() {
         if let JobState::Finished(outcome) = record.state {
