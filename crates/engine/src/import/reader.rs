@@ -11,7 +11,7 @@ use switchyard_workload::{Report, Workload, read_from};
 
 use super::kind::{Kind, other_than_trace};
 use super::transfer::{Receiver, send_jobs};
-use super::{FleetChoice, FleetOffer, QueueFiles, TraceReport};
+use super::{FleetChoice, FleetOffer, QueueFiles, TraceReport, refusal};
 use crate::prepared::Prepared;
 use crate::run_source::{JobSource, RunSource};
 
@@ -120,7 +120,8 @@ impl Reader {
         Ok(match request {
             Request::Examine(file) => {
                 let file = InputFile { checksums: checksums(&file.bytes), ..file.clone() };
-                let kind = self.examine(&file, out).unwrap_or_else(|error| Kind::Refused(error.to_string()));
+                let kind =
+                    self.examine(&file, out).unwrap_or_else(|error| Kind::Refused(refusal::message(&error)));
                 Reply::Examined(file.checksums, kind)
             }
             Request::Sites(files) => Reply::Sites(Box::new(Sites::read(files))),

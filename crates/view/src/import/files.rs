@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use switchyard_engine::import::{
-    Entry, FleetChoice, FleetOffer, Kind, QueueFiles, ReportLine, Scope, SizeQuestion, TraceReport, for_page,
-    is_whole,
+    Entry, FleetChoice, FleetOffer, Kind, QueueFiles, ReportLine, Scope, SizeQuestion, TraceReport, is_whole,
 };
 use switchyard_format::count;
 use switchyard_inputs::input_file::InputFile;
@@ -104,7 +103,7 @@ impl ImportDialog {
         let of_site = self.site_error().into_iter();
         for why in of_site
             .chain(self.combined_offers().filter_map(|offer| offer.as_ref().err()))
-            .map(|why| for_page(why))
+            .map(|why| with_period(why))
         {
             if !problems.contains(&why) && rows.iter().all(|row| row.role != why) {
                 problems.push(why);
@@ -145,7 +144,7 @@ impl ImportDialog {
         let (standing, role, action) = match kind {
             None => (Standing::Unread, "Not loaded yet.".to_owned(), None),
             Some(Kind::Refused(why)) if !self.cluster_files().contains(file) => {
-                (Standing::Refused, for_page(why), None)
+                (Standing::Refused, with_period(why), None)
             }
             Some(Kind::Trace(trace)) if !self.is_combined() => unused(&trace.headline, None),
             _ if !self.is_combined() => unused("Loaded.", None),
@@ -180,7 +179,7 @@ impl ImportDialog {
             Some(Kind::Demand) => unused("The demand curve of an inference service.", Some("Play")),
             Some(Kind::Queues) => match (self.queues(), self.queues_error()) {
                 (Some(queues), _) => (Standing::Used, format!("{}.", queue_summary(queues)), None),
-                (_, Some(why)) => (Standing::Refused, for_page(why), None),
+                (_, Some(why)) => (Standing::Refused, with_period(why), None),
                 _ => unused("Loaded.", None),
             },
             Some(Kind::Hardware(title)) => {
@@ -197,7 +196,7 @@ impl ImportDialog {
             (_, Some(why)) if self.cluster_files().contains(file) => {
                 let place = why.split([',', ':']).next().map(switchyard_inputs::input_file::base_name);
                 return match place == Some(file.base_name()) {
-                    true => (Standing::Refused, for_page(why), None),
+                    true => (Standing::Refused, with_period(why), None),
                     false => {
                         (Standing::Unused, "Part of a configuration that can't be read yet.".to_owned(), None)
                     }
@@ -227,7 +226,7 @@ impl ImportDialog {
         let mut sections: Vec<Section> = Vec::new();
         let mut add = |title: String, lines: Vec<String>| {
             let lines: Vec<_> =
-                lines.iter().filter(|line| !line.is_empty()).map(|line| for_page(line)).collect();
+                lines.iter().filter(|line| !line.is_empty()).map(|line| with_period(line)).collect();
             sections.extend((!lines.is_empty()).then_some(Section { title, lines }));
         };
         let told = |lines: &[ReportLine], lead: &str, thing: &str| -> Vec<String> {
@@ -291,7 +290,7 @@ impl ImportDialog {
         if let Some(last) = self.fresh().next_back().filter(|_| self.fresh().all(is_refused)) {
             return Some(ImportView::Failed {
                 file: last.file.name.to_string(),
-                sentence: for_page(last.refusal()?),
+                sentence: with_period(last.refusal()?),
             });
         }
         Some(ImportView::Read(TraceReport { fleets: self.view.offers.clone(), ..self.trace()?.clone() }))
@@ -319,4 +318,8 @@ fn queue_summary(files: &QueueFiles) -> String {
         0 => format!("Settings for {project}"),
         queues => format!("{} for {project}", count(queues as u64, "queue")),
     }
+}
+
+fn with_period(message: &str) -> String {
+    if message.ends_with(['.', '?']) { message.to_owned() } else { format!("{message}.") }
 }

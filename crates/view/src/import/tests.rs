@@ -316,3 +316,15 @@ fn a_canceled_cluster_is_read_when_the_dialog_opens_again() {
     import.apply(&ImportIntent::Show);
     assert!(import.request().is_none(), "unchanged files aren't read again");
 }
+
+#[test]
+fn a_refusal_gives_a_remedy_that_works_on_the_page() {
+    for (text, remedy) in [
+        ("submit,procs,user\n0,1,ann\n", "rename the matching column"),
+        ("1|ann|2024-01-01T00:00:00|00:10:00\n", "add a header line (JobID"),
+        (r#"{"comment": "ours", "associations": []}"#, "make sure its first key"),
+    ] {
+        let (news, _) = add(&mut of(&[JOBS]), &[("other.txt", text)]);
+        assert!(news.contains(remedy), "{news}");
+    }
+}
