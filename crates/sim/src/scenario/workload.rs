@@ -127,5 +127,5 @@ pub(super) fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: 
 
 impl HandJob {
     /// The size of a node when the scenario has no fleet.
-    pub(crate) const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
+    pub const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
 }
