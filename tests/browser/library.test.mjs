@@ -54,6 +54,14 @@ test('replays, forecasts and scenarios give the numbers of the command', BUILT, 
   assert.equal(live.state().digest, (await command('run', scenario)).digest);
 });
 
+test('a what-if makes several changes at once', BUILT, async () => {
+  const { whatIf } = await library();
+  const { summary, change } = await whatIf({ ...THREE_JOBS, seeds: 0, changes: ['policy=fcfs', 'nodes=+1'] });
+  // On three nodes, only job 3 waits, for the 40 s until job 2 ends.
+  assert.deepEqual([summary[0].baseline, summary[0].changed].map((wait) => Math.round(3 * wait)), [90, 40]);
+  assert.equal(change, 'nodes=+1 and policy=fcfs');
+});
+
 test('a scheduler can be a function, a script or an object', BUILT, async () => {
   const { compare, replay } = await library();
   const starts = async (/** @type {Api.Settings} */ settings) => (await replay({ generate: 'yard:60:1', ...settings })).jobs.map((job) => job.start_s);

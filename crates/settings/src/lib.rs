@@ -136,6 +136,15 @@ impl RunSpec {
         (setting.field.clear)(self);
     }
 
+    /// Takes every value that `other` sets. Policy parameters are added to those that are set already.
+    pub fn extend(&mut self, other: &RunSpec) {
+        let earlier = self.params.take_if(|_| other.params.is_some());
+        other.given().for_each(|setting| (setting.field.copy)(self, other));
+        if let Some((params, earlier)) = self.params.as_mut().zip(earlier) {
+            params.splice(..0, earlier);
+        }
+    }
+
     /// Clears every setting for which `is_dropped` is true.
     pub fn clear_if(&mut self, is_dropped: impl Fn(&Setting) -> bool) {
         Setting::all().filter(|setting| is_dropped(setting)).for_each(|setting| self.clear(setting));

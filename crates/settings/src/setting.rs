@@ -83,6 +83,7 @@ pub(super) struct Field {
     pub(super) parse: fn(&mut RunSpec, &str) -> Result<(), String>,
     pub(super) print: fn(&RunSpec) -> Option<String>,
     pub(super) is_set: fn(&RunSpec) -> bool,
+    pub(super) copy: fn(&mut RunSpec, &RunSpec),
     pub(super) clear: fn(&mut RunSpec),
 }
 

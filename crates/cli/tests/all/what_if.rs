@@ -62,12 +62,28 @@ fn changes_and_files_give_the_waits_worked_out_by_hand() {
 fn changes_that_do_not_go_together_are_refused() {
     for (changes, reason) in [
         (["nodes=+2", "nodes=3"], "change the same thing"),
+        (["nodes=+2", "queues=@one.json"], "only Kueue"),
         (["nodes=+2", "checkpoint=best"], "is a search"),
         (["nodes=+2", "site=@missing.json"], "missing.json"),
     ] {
         let said = ask("refused", &changes);
         assert!(said.code != 0 && said.err.contains(reason), "{}", said.err);
     }
+}
+
+#[test]
+fn another_cluster_file_keeps_the_jobs_of_the_baseline() {
+    let library = files()
+        .into_iter()
+        .fold(Simulation::new(), |library, (name, text)| library.file(name, text.into_bytes()));
+    let library = library
+        .set("generate", "poisson:200:1")
+        .set("load", "95%")
+        .set("slurm_conf", "two.conf")
+        .set("policy", "easy");
+    let [by_file, by_count] =
+        ["slurm_conf=four.conf", "nodes=4"].map(|change| json!(library.what_if(change).unwrap().summary));
+    assert_eq!(by_file, by_count);
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! A resolved run with its workloads, on which comparisons and sweeps try their policies.
 
 use std::sync::Arc;
+use switchyard_settings::job_changes::JobChanges;
 
 use switchyard_inputs::site_files::weighs_qos;
 use switchyard_inputs::{Error, Session};
@@ -60,9 +61,14 @@ impl Experiment {
         first: Option<&Experiment>,
         session: &mut Session,
     ) -> Result<Experiment, Error> {
+        if let Some(first) = first.filter(|first| first.trace.is_some()) {
+            run.generate_like(&first.run);
+        }
         let (replicates, trace) = run.replicates()?;
         let sample = replicates.first().filter(|_| trace.is_none()).unwrap_or(&Replicate::Whole);
-        let instance = run.instance(&run.variant(), sample)?;
+        // The notes describe the jobs before any policy's own changes to them.
+        let changes = JobChanges { scale: run.cluster.form.scale, ..run.request.spec.job_changes() };
+        let instance = run.instance(&Variant::new(run.cluster.policy.clone(), changes), sample)?;
         run.say_about(&instance, session);
         if run.request.input.overrun.rule() != Overrun::Extend {
             let cut_off =

@@ -96,7 +96,7 @@ impl Compare {
             session,
         )?;
         let experiment = Experiment::new(run, None, session)?;
-        variants[1..].iter().try_for_each(|variant| experiment.say_about_qos(variant, session))?;
+        variants.iter().try_for_each(|variant| experiment.say_about_qos(variant, session))?;
         let unused =
             unused::report(&policies().map(|policy| (&experiment.run, policy)).collect::<Vec<_>>(), session);
         Ok(Compare { experiment, variants, unused })

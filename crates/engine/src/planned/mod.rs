@@ -4,6 +4,7 @@ mod checks;
 mod request;
 
 use std::sync::Arc;
+use switchyard_scheduler::Policy;
 
 pub use request::PlanFiles;
 use serde::{Deserialize, Serialize};
@@ -41,8 +42,11 @@ pub fn request(plan: &ClusterPlan, given: &Given) -> RunRequest {
 
 /// The policy with all the plan's changes to it.
 pub fn variant(plan: &ClusterPlan, given: &Given) -> Result<Variant, Error> {
-    let (request, inputs) =
-        (request(plan, given), Parsed { conf_policy: given.conf_policy(), ..Parsed::default() });
+    own_variant(&request(plan, given), given.conf_policy())
+}
+
+fn own_variant(request: &RunRequest, conf_policy: Option<&Policy>) -> Result<Variant, Error> {
+    let inputs = Parsed { conf_policy, ..Parsed::default() };
     request.variant(request.spec.policy.as_ref(), &RunSpec::default(), &inputs, &Session::default())
 }
 
@@ -158,17 +162,10 @@ impl RunSource {
 
     /// The policy of the run's plan with all its changes, unless the run has been given another policy since.
     pub(crate) fn planned_variant(&self) -> Option<Variant> {
-        let plan = &self.planned.as_ref()?.plan;
+        let request = self.plan_files.as_ref()?.request(&self.planned.as_ref()?.plan);
         let conf_policy = self.policy(OF_CONF).ok();
-        // A plan that names no policy has one of those that `chosen_policy` implies.
-        let implied = [OF_CONF, DEFAULT_POLICY, "kubernetes"].map(PolicySpec::named);
-        let candidates = plan.spec.policy.as_ref().map_or(&implied[..], std::slice::from_ref);
-        candidates.iter().find_map(|policy| {
-            let mut variant = policy
-                .variant(conf_policy.as_ref(), JobChanges { load: None, ..plan.spec.job_changes() })
-                .ok()?;
-            variant.apply(&[&plan.spec]).ok()?;
-            (variant.policy.name == self.scenario.policy).then_some(variant)
-        })
+        own_variant(&request, conf_policy.as_ref())
+            .ok()
+            .filter(|variant| variant.policy.name == self.scenario.policy)
     }
 }

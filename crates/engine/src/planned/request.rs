@@ -105,8 +105,8 @@ impl PlanFiles {
 }
 
 impl RunRequest {
-    /// The form keeps the times of checkpoints, restarts and repairs while they are turned off. Only What if can turn them on,
-    /// so all other runs leave them out.
+    /// The request as the scene runs it. The form keeps the times of checkpoints, restarts and repairs while those are off,
+    /// because What if can turn them on. Unlike a replay, the scene never assumes that repairs are immediate.
     #[must_use]
     pub fn without_inactive_times(mut self) -> RunRequest {
         let mut conditions = Conditions::default();
@@ -114,6 +114,8 @@ impl RunRequest {
         let reliability = conditions.reliability;
         if !reliability.has_failures() && reliability.checkpoint.is_none() && reliability.spares == 0 {
             self.spec.clear_if(|setting| setting.group == Group::Failures && *setting != table::STOP_AFTER);
+        } else if reliability.has_failures() {
+            self.spec.repair = Some(reliability.repair);
         }
         self
     }

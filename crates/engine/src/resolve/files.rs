@@ -128,7 +128,7 @@ impl Inputs for Files {
             self.trace = Some(Arc::new(read_trace(request, fleet, queues, session)?));
         } else {
             // A sweep checks its options on the first cluster, which is also the one that it calibrates.
-            if self.trace.is_none() {
+            if self.trace.is_none() || self.scenario.is_some() {
                 request.input.check_options(&request.spec, false)?;
             }
             add_queue_files(&request.spec, queues, session)?;
@@ -146,8 +146,10 @@ impl Inputs for Files {
             None => None,
         };
         let generates_nodes = spec.nodes.is_some() || spec.procs.is_some();
-        let derived =
-            !generates_nodes && spec.fleet.is_none() && conf.is_none_or(|conf| conf.fleet().is_none());
+        // The built-in cluster with --nodes has made-up names too, like one that is sized to fit the jobs.
+        let is_resized_yard = generates_nodes && spec.fleet.is_some();
+        let derived = (is_resized_yard || !generates_nodes && spec.fleet.is_none())
+            && conf.is_none_or(|conf| conf.fleet().is_none());
         // --nodes and --procs make up node names, so the host lists in slurm.conf no longer describe the partitions.
         let resized = conf.filter(|conf| generates_nodes && conf.fleet().is_some());
         let spans_all = resized.is_some_and(partitions_span_all_nodes);

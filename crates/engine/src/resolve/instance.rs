@@ -1,6 +1,9 @@
 //! One policy on one workload of a resolved run, and its replay.
 
 use std::sync::Arc;
+use switchyard_inputs::refuse;
+use switchyard_settings::job_changes::JobChanges;
+use switchyard_workload::scale_to;
 
 use switchyard_fabric::Profiles;
 use switchyard_inputs::site_files::{Fitted, fit, give_rights};
@@ -45,15 +48,29 @@ impl ResolvedRun {
         changes.speedup = self.cluster.speedup.on(self.cluster.conditions.hardware.as_ref());
         let source = self.source_of(replicate, &mut changes)?;
         let mut site = replicate.site(&self.cluster.site, Some(&source));
-        let workload = match replicate {
+        let mut workload = match replicate {
             Replicate::Slice { .. } => replicate.cut_from(&source)?,
             _ => Arc::unwrap_or_clone(source),
         };
+        if let Some(fleet) = &self.baseline_fleet {
+            if let Some(load) = changes.load.take() {
+                load.apply_on(&mut workload, fleet.capacity().cpus, fleet.capacity().gpus)?;
+            }
+            if std::mem::take(&mut changes.scale) {
+                workload = scale_to(&workload, fleet).0;
+            }
+        }
         let policy = match *replicate {
             Replicate::Repeat(repeat) => reseeded(&variant.policy, 0, repeat),
             _ => variant.policy.clone(),
         };
         let Fitted { workload, policy, mut notes } = if self.has_initial_state() {
+            let is_changed = changes != JobChanges::default() || self.request.spec.sets_conditions();
+            if is_changed && self.request.input.scenario.is_some() {
+                return refuse!(
+                    "the scenario starts with running jobs, so a replay can only change its policy and queues"
+                );
+            }
             Fitted { workload, policy, notes: Vec::new() }
         } else {
             fit(workload, &changes, self.conf.as_deref(), &self.fleet, &site, policy)?
@@ -68,6 +85,10 @@ impl ResolvedRun {
     /// Says how the jobs were fitted, and whether their profiles matter.
     pub fn say_about(&self, instance: &Instance, session: &mut Session) {
         session.say_all(instance.notes.iter().cloned());
+        if self.has_initial_state() && self.has_conditions() {
+            let note = "A replay from an initial state leaves out hardware, failures and services.";
+            session.say(note.to_owned());
+        }
         let has_profiles = instance.workload.jobs.iter().any(|job| Profiles::default().of(job).is_some());
         let spec = &self.request.spec;
         if self.cluster.conditions.hardware.is_none() && has_profiles {
@@ -147,7 +168,7 @@ pub struct SingleRun {
 }
 
 impl SingleRun {
-    /// Reads the request's files, and says what they leave open.
+    /// Reads the request's files, and reports any assumptions.
     pub fn open(
         request: RunRequest,
         customize: Customize<'_>,

@@ -48,6 +48,8 @@ pub struct ResolvedRun {
     processors: Option<u32>,
     /// The generator's jobs, if they were needed to size the cluster.
     generated: Option<Workload>,
+    /// The nodes that the load and the scale refer to, if they aren't the run's own.
+    baseline_fleet: Option<Arc<Fleet>>,
     should_stop: StopCheck,
 }
 
@@ -120,7 +122,11 @@ impl ResolvedRun {
             }
             (_, _, Some(nodes), _) => nodes::build(nodes, &request, inputs)?,
             (.., Some(jobs)) => nodes::sized_for(jobs, spec, inputs, session)?,
-            _ => return switchyard_inputs::refuse!("choose a workload: a trace, --generate or --mix"),
+            _ => {
+                return switchyard_inputs::refuse!(
+                    "choose a workload: a trace, --generate, --mix or --scenario"
+                );
+            }
         };
 
         // 3. The site, with the downtime that the trace recorded.
@@ -174,13 +180,20 @@ impl ResolvedRun {
             conf: inputs.conf().cloned(),
             processors,
             generated,
+            baseline_fleet: None,
             should_stop: session.stop_check(),
         })
     }
 
     /// Makes a generator size its jobs for the cluster of `other`, so that both runs get the same ones.
-    pub(crate) fn with_jobs_of(self, other: &ResolvedRun) -> ResolvedRun {
-        ResolvedRun { processors: other.processors, generated: None, ..self }
+    pub(crate) fn generate_like(&mut self, other: &ResolvedRun) {
+        (self.processors, self.generated) = (other.processors, None);
+    }
+
+    /// Gives this run the jobs of `baseline`, at the load and scale that they have on its nodes.
+    pub(crate) fn with_jobs_of(mut self, baseline: &ResolvedRun) -> ResolvedRun {
+        self.generate_like(baseline);
+        ResolvedRun { baseline_fleet: Some(Arc::clone(&baseline.fleet)), ..self }
     }
 
     /// The run's own policy, with its changes to the jobs.

@@ -1,4 +1,4 @@
-//! What a change makes of a cluster.
+//! Applies a change to a cluster.
 
 use std::sync::Arc;
 
@@ -23,7 +23,7 @@ impl Cluster {
         let spec = change.spec();
         let mut changed = match change {
             Change::Several(all) => {
-                return all.iter().try_fold(self.clone(), |cluster, change| cluster.changed(change));
+                return self.with_all(all, &spec);
             }
             Change::File(key, _) => return self.with_other_files(key),
             Change::Nodes(nodes) => self.resized(*nodes)?,
@@ -59,6 +59,20 @@ impl Cluster {
         Ok(changed)
     }
 
+    /// `spec` has the settings of all the changes. Those of the policy apply together, as they do on the command line.
+    fn with_all(&self, changes: &[Change], spec: &RunSpec) -> Result<Cluster, Error> {
+        let (files, settings) =
+            changes.split_at(changes.partition_point(|change| matches!(change, Change::File(..))));
+        let mut cluster = files.first().map_or_else(|| Ok(self.clone()), |file| self.changed(file))?;
+        cluster.change_policy(spec)?;
+        if spec.spares.is_some() {
+            // The old spares may not fit the new size.
+            cluster.conditions.reliability.spares = 0;
+        }
+        let mut others = settings.iter().filter(|change| !change.spec().has_any(Group::Policy));
+        others.try_fold(cluster, |cluster, change| cluster.changed(change))
+    }
+
     /// The cluster of the second request, with the assumptions that both sides share.
     fn with_other_files(&self, key: &str) -> Result<Cluster, Error> {
         let Some(other) = &self.alternative else {
@@ -69,7 +83,7 @@ impl Cluster {
         let mut changed = Cluster {
             keeps_groups: self.keeps_groups,
             calibration: Arc::clone(&self.calibration),
-            alternative: Some(Arc::clone(other)),
+
             ..Cluster::clone(other)
         };
         changed.conditions.reliability.repair = self.conditions.reliability.repair;

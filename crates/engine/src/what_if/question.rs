@@ -12,6 +12,7 @@ use switchyard_settings::{
 const SLURM_CONF: &str = "slurm-conf";
 /// Separates several changes in one question.
 const AND: &str = " and ";
+const EMPTY: &str = "expected KEY=VALUE, such as nodes=+8 or checkpoint=1h";
 const MAX_EARLY: SimDuration = SimDuration::from_secs(7 * 86_400);
 
 /// What differs from the baseline.
@@ -88,13 +89,7 @@ impl Change {
         match self.clone() {
             Change::Nodes(nodes) => spec.nodes = Some(nodes),
             Change::MoreNodes(_) | Change::FixedSplit | Change::Early(_) | Change::File(..) => {}
-            Change::Several(all) => {
-                for own in all.iter().map(Change::spec) {
-                    // The values were checked when they were parsed.
-                    own.given()
-                        .for_each(|setting| drop(spec.set(setting, &own.get(setting).unwrap_or_default())));
-                }
-            }
+            Change::Several(all) => all.iter().for_each(|change| spec.extend(&change.spec())),
             Change::Hardware(hardware) => spec.hardware = Some(Some(hardware)),
             Change::Policy(policy) => spec.policy = Some(policy),
             Change::Backfill(on) => spec.backfill = Some(on),
@@ -163,7 +158,7 @@ impl Question {
     /// When there are none, one of several is a search, or two change the same thing.
     pub fn all_of(questions: Vec<Question>) -> Result<Question, String> {
         if questions.len() < 2 {
-            return questions.into_iter().next().map_or_else(|| "".parse(), Ok);
+            return questions.into_iter().next().ok_or_else(|| EMPTY.to_owned());
         }
         let key = |change: &Change| change.to_string().rsplit_once('=').map(|(key, _)| key.to_owned());
         let is_list = |change: &Change| change.spec().given().all(|setting| setting.separator.is_some());
@@ -212,7 +207,7 @@ impl FromStr for Question {
             Ok(Question::Change(Change::MoreNodes(sign * count as i32)))
         };
         match (key.to_ascii_lowercase().replace('_', "-").as_str(), value.split_at_checked(1)) {
-            ("", _) => Err("expected KEY=VALUE, such as nodes=+8 or checkpoint=1h".to_owned()),
+            ("", _) => Err(EMPTY.to_owned()),
             ("nodes", Some(("+", count))) => more_nodes(count, 1),
             ("nodes", Some(("-", count))) => more_nodes(count, -1),
             (SLURM_CONF, _) => Ok(Question::Change(Change::File(SLURM_CONF, values::path(value)?))),

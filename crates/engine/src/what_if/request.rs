@@ -74,7 +74,20 @@ impl WhatIf {
                     ));
                 }
             }
-            if files.scenario().is_some() && files.conf().is_some() {
+            if second.spec.fleet.is_none() && files.conf().is_some_and(|conf| conf.fleet().is_none()) {
+                // A slurm.conf that lists no nodes runs on those of the baseline.
+                let mut nodes = request.spec.clone();
+                nodes.clear_if(|setting| !matches!(setting.effect, Effect::Nodes));
+                second.spec.extend(&nodes);
+                second.input.resize = request.input.resize;
+            }
+            if second.spec.queues != request.spec.queues
+                && !has_teams(other_policy.iter().chain([&study.cluster.policy]))
+            {
+                return refuse!("only Kueue, Volcano and KAI have queues; choose one of them as the policy");
+            } else if second.spec.fault_trace != request.spec.fault_trace && asked.failure_rate.is_some() {
+                return refuse!("failure-rate and fault-trace can't be used together");
+            } else if files.scenario().is_some() && files.conf().is_some() {
                 return refuse!("the scenario describes the cluster, so a slurm.conf can't replace it");
             }
             // Both sides need the same seeds, even if the other cluster would get fewer runs.
@@ -163,18 +176,24 @@ fn parse(text: &str, session: &Session) -> Result<Question, Error> {
 
 /// The request with the files that `change` names, if it names any.
 fn with_files_of(change: &Change, request: &RunRequest) -> Option<RunRequest> {
-    let mut second = None;
-    for part in change.parts() {
-        let Change::File(key, path) = part else { continue };
-        let second = second.get_or_insert_with(|| request.clone());
-        match *key {
-            "fleet" => second.spec.clear_if(|setting| matches!(setting.effect, Effect::Nodes)),
+    let files = change.parts().iter().filter_map(|part| match part {
+        Change::File(key, path) => Some((*key, path)),
+        _ => None,
+    });
+    let mut second = files.clone().next().map(|_| request.clone())?;
+    for (key, _) in files.clone() {
+        match key {
+            // The new file describes the nodes, so nothing that described the old ones applies.
+            "fleet" | "slurm-conf" => {
+                second.spec.clear_if(|setting| matches!(setting.effect, Effect::Nodes));
+                second.input.resize = None;
+            }
             "fault-trace" => second.spec.failure_rate = None,
             _ => {}
         }
-        second.set_file(key, path);
     }
-    second
+    files.for_each(|(key, path)| second.set_file(key, path));
+    Some(second)
 }
 
 impl ResolvedRun {

@@ -124,11 +124,6 @@ impl InputArgs {
         JobChanges { scale: self.scale, ..spec.job_changes() }
     }
 
-    /// The seed of a single run, which is also the first seed of several.
-    pub fn seed(&self, spec: &RunSpec) -> u64 {
-        self.generate.map(|recipe| recipe.seed).or(spec.seed).unwrap_or(0)
-    }
-
     pub const fn origin(&self, spec: &RunSpec) -> JobOrigin {
         if spec.mix.is_some() {
             JobOrigin::Mix

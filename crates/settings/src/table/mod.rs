@@ -17,6 +17,7 @@ macro_rules! field {
                 Some($print)
             },
             is_set: |spec| spec.$name.is_some(),
+            copy: |spec, other| spec.$name.clone_from(&other.$name),
             clear: |spec| spec.$name = None,
         }
     };

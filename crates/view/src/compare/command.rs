@@ -24,6 +24,11 @@ pub(super) fn remark(subject: &Subject, plan: &Plan) -> Option<&'static str> {
              view predict each job's start time instead.",
         );
     }
+    if plan.runs() > 1 && subject.request(plan).spec.script.is_some() {
+        return Some(
+            "The command runs each policy with and without the script, which is under \"Save results\".",
+        );
+    }
     let needs_jobs = subject.source().request().input.trace.contains(&JOBS_FILE.into());
     (needs_jobs || needs_fleet(subject) || !subject.source().request_files().is_empty())
         .then_some("Use \"Save results\" to download the files that the command reads.")
