@@ -13,7 +13,7 @@ use switchyard_workload::{Recipe, Workload};
 
 use crate::prepared::with_legacy_environment;
 use crate::replicate::Replicate;
-use crate::resolve::{Inputs, Parsed, SiteOn, Trace, conditions_of};
+use crate::resolve::{Inputs, Parsed, SiteBuilder, Trace, conditions_of};
 use crate::run_source::{JobSource, RunSource};
 use crate::what_if::Study;
 use crate::{ResolvedRun, RunRequest, recorded};
@@ -106,7 +106,7 @@ impl RunSource {
         self.trace_file().map_or(JOBS_FILE, |file| &file.name)
     }
 
-    /// Reads the files around `trace`, and passes them to `resolve` together with the scenario.
+    /// Reads the site files, and passes them to `resolve` with the scenario and the trace.
     pub(crate) fn with_inputs<T>(
         &self,
         trace: Option<Workload>,
@@ -120,7 +120,7 @@ impl RunSource {
             }
             _ => self.scenario.clone(),
         };
-        let site: SiteOn<'_> = &|fleet: &Fleet| files.site(fleet, self.scenario.fleet.is_none());
+        let site: SiteBuilder<'_> = &|fleet: &Fleet| files.site(fleet, self.scenario.fleet.is_none());
         resolve(&mut Parsed {
             scenario: Some(&scenario),
             conf: files.conf.clone().map(Arc::new),
@@ -136,7 +136,7 @@ impl RunSource {
         if matches!(self.jobs, JobSource::Mix) { Ok(None) } else { self.trace() }
     }
 
-    /// The policy of this name, for a request from [`RunRequest::beyond`]. The planned one keeps its changes to the jobs.
+    /// The policy of this name, for a request from [`RunRequest::without_settings_in`]. The planned one keeps its changes to the jobs.
     pub(crate) fn variant(
         &self,
         name: &str,
@@ -161,15 +161,15 @@ impl RunSource {
         inputs: &mut dyn Inputs,
         session: &mut Session,
     ) -> Result<ResolvedRun, Error> {
-        let request = self.request().beyond(&self.scenario);
+        let request = self.request().without_settings_in(&self.scenario);
         let variant = self.variant(policy, &request, inputs)?;
         let mut run = ResolvedRun::with_policy(request, variant, true, inputs, session)?;
-        self.mark_guess(&mut run);
+        self.mark_guessed_size(&mut run);
         Ok(run)
     }
 
     /// The scenario of a planned run lists its nodes even if they are a guess.
-    pub(crate) fn mark_guess(&self, run: &mut ResolvedRun) {
+    pub(crate) fn mark_guessed_size(&self, run: &mut ResolvedRun) {
         let request = self.request();
         run.is_guess |= self.plan_files.as_ref().is_some_and(|files| !files.lists_nodes)
             && request.spec.nodes.or(request.input.resize).is_none()
@@ -194,7 +194,7 @@ impl RunSource {
 
 impl RunRequest {
     /// The part of the request that isn't already in the scenario that was made from it.
-    pub(crate) fn beyond(mut self, scenario: &Scenario) -> RunRequest {
+    pub(crate) fn without_settings_in(mut self, scenario: &Scenario) -> RunRequest {
         self.spec.clear_if(|setting| {
             matches!(setting.effect, Effect::Nodes)
                 || *setting == table::HARDWARE

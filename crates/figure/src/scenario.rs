@@ -64,7 +64,7 @@ pub(crate) fn build(description: &Description, until: SimTime) -> Result<Scenari
         Error::Value { problem, .. } => refuse(problem),
         _ => refuse(error.to_string()),
     })?;
-    if run.cluster.form != JobChanges::default() {
+    if run.cluster.job_changes != JobChanges::default() {
         return Err(refuse(
             "a figure lists its jobs, so its policy can't change their limits or load".to_owned(),
         ));
@@ -74,7 +74,7 @@ pub(crate) fn build(description: &Description, until: SimTime) -> Result<Scenari
     if failures / 1_000.0 * f64::from(description.nodes) * until.as_secs_f64() / 86_400.0 > 200.0 {
         return Err(FigureError::new("settings, failure-rate", &"a figure can show at most 200 failures"));
     }
-    scenario = run.describe(scenario);
+    scenario = run.apply_to(scenario);
     if description.kind == Kind::Raft {
         scenario.timing = slow_motion();
         scenario

@@ -143,8 +143,8 @@ mod tests {
         let text = b"submit,runtime,nodes,cpus,gpus\n0,100,1,2,2\n50,100,1,2,2\n";
         let (workload, _) = read("jobs.csv", text, &ReadOptions::default()).unwrap();
         let fleet = FleetSpec::uniform("one", 1, Resources { gpus, ..Resources::cpus(8) }).build().unwrap();
-        let form = JobChanges { load: Some(load.parse()?), ..JobChanges::default() };
-        let (workload, notes) = form.apply(workload, &fleet, &Site::default())?;
+        let job_changes = JobChanges { load: Some(load.parse()?), ..JobChanges::default() };
+        let (workload, notes) = job_changes.apply(workload, &fleet, &Site::default())?;
         Ok((workload.jobs[1].spec.submit.as_secs_f64(), notes))
     }
 

@@ -107,18 +107,18 @@ impl Mix {
         Mix { kind, load, run_nodes: None, run_days: 30 }
     }
 
-    /// Moves a GPU load from `form` to the mix, which generates its jobs for that load. A factor stays in `form`, and scales the
+    /// Moves a GPU load from `job_changes` to the mix, which generates its jobs for that load. A factor stays in `job_changes`, and scales the
     /// arrivals afterward.
     ///
     /// # Errors
     /// When a mix can't have that load.
-    pub fn take_load(self, form: &mut JobChanges) -> Result<Mix, String> {
+    pub fn take_load(self, job_changes: &mut JobChanges) -> Result<Mix, String> {
         let percentages = f64::from(Mix::LOADS.0)..=f64::from(Mix::LOADS.1);
-        match form.load {
+        match job_changes.load {
             None => Ok(self),
             Some(LoadScale::Times(factor)) if factor < *percentages.start() => Ok(self),
             Some(LoadScale::GpuPercent(percent)) if percentages.contains(&percent) && percent.fract() == 0.0 => {
-                form.load = None;
+                job_changes.load = None;
                 Ok(Mix { load: percent as u32, ..self })
             }
             Some(_) => {

@@ -32,11 +32,11 @@ impl PolicySpec {
         CONFIGURED_POLICY.contains(&self.base.as_str())
     }
 
-    /// Builds the policy. `defined` is a policy from a `slurm.conf` or a scenario, and `form` is what modifiers such as `limits` change.
+    /// Builds the policy. `defined` is a policy from a `slurm.conf` or a scenario, and `job_changes` is what modifiers such as `limits` change.
     ///
     /// # Errors
     /// When a name is unknown, or a modifier doesn't fit the policy.
-    pub fn variant(&self, defined: Option<&Policy>, form: JobChanges) -> Result<Variant, String> {
+    pub fn variant(&self, defined: Option<&Policy>, job_changes: JobChanges) -> Result<Variant, String> {
         let base = if let Some(policy) = defined.filter(|policy| *policy.name == *self.base) {
             policy.clone()
         } else if self.base == OF_CONF {
@@ -46,7 +46,7 @@ impl PolicySpec {
             let policy = Policy::named(name).map_err(|error| error.to_string())?;
             Policy { name: self.base.as_str().into(), ..policy }
         };
-        let mut variant = Variant::new(base, form);
+        let mut variant = Variant::new(base, job_changes);
         for (key, value) in &self.modifiers {
             variant.modify(key, value)?;
         }
@@ -92,7 +92,7 @@ impl fmt::Display for PolicySpec {
 #[derive(Clone, Debug)]
 pub struct Variant {
     pub policy: Policy,
-    pub form: JobChanges,
+    pub job_changes: JobChanges,
     /// Whether the user asked for preemption. If the site lists no QOS, each one may then preempt those with lower priority.
     pub grants_preemption: bool,
     /// Sentences about parameters that aren't modeled.
@@ -102,8 +102,8 @@ pub struct Variant {
 }
 
 impl Variant {
-    pub const fn new(policy: Policy, form: JobChanges) -> Variant {
-        Variant { policy, form, grants_preemption: false, notes: Vec::new(), modified: Vec::new() }
+    pub const fn new(policy: Policy, job_changes: JobChanges) -> Variant {
+        Variant { policy, job_changes, grants_preemption: false, notes: Vec::new(), modified: Vec::new() }
     }
 
     /// Applies the policy settings of each spec.
@@ -140,7 +140,7 @@ impl Variant {
         self.record(setting.key)?;
         let mut spec = RunSpec::default();
         spec.set(setting, value)?;
-        spec.apply_to_jobs(&mut self.form);
+        spec.apply_to_jobs(&mut self.job_changes);
         Ok(())
     }
 

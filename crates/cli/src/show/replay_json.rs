@@ -117,7 +117,7 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, computed: &ReplayResul
         order: policy.order.name(),
         discipline: policy.discipline.name(),
         placement: policy.placement.name(),
-        limits: single.run.cluster.form.limits.to_string(),
+        limits: single.run.cluster.job_changes.limits.to_string(),
         overrun: args.input.overrun.name(),
         nodes: fleet.nodes().len(),
         cpus: all.cpus,

@@ -20,7 +20,7 @@ pub(crate) fn page(args: &ReplayArgs, single: &SingleRun, results: &ReplayResult
         ("  order", policy.order.name().to_owned()),
         ("  discipline", policy.discipline.name().to_owned()),
         ("  placement", policy.placement.name().to_owned()),
-        ("time limits", single.run.cluster.form.limits.to_string()),
+        ("time limits", single.run.cluster.job_changes.limits.to_string()),
         ("overrun", args.input.overrun.name().to_owned()),
         ("jobs", summary.jobs.to_string()),
         ("never started", never_started(results)),

@@ -239,7 +239,7 @@ impl<'a> Plan<'a> {
         let Some((point, experiment, replicate)) = self.run(run) else { return Vec::new() };
         let [fleet_digest, site_digest] =
             self.machine_digests.get(point.machines).cloned().unwrap_or_default();
-        let (form, policy) = (&point.variant.form, &point.variant.policy);
+        let (job_changes, policy) = (&point.variant.job_changes, &point.variant.policy);
         let number = |number: Option<String>| number.unwrap_or_default();
         let preempt = policy.preempt.as_ref().map_or("none", |rules| match rules.by {
             switchyard_scheduler::PreemptBy::Qos => "qos",
@@ -252,9 +252,9 @@ impl<'a> Plan<'a> {
             number(replicate.seed().map(|seed| seed.to_string())),
             number(replicate.part()),
             experiment.run.request.input.selection.describe(),
-            form.load.map_or_else(|| "1".to_owned(), |load| load.to_string()),
-            form.shake.map(|shake| shake.to_string()).unwrap_or_default(),
-            form.limits.to_string(),
+            job_changes.load.map_or_else(|| "1".to_owned(), |load| load.to_string()),
+            job_changes.shake.map(|shake| shake.to_string()).unwrap_or_default(),
+            job_changes.limits.to_string(),
             experiment.run.request.input.overrun.name().to_owned(),
             experiment.run.request.input.scale.to_string(),
             machines(&experiment.run.fleet),

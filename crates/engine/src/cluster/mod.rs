@@ -28,10 +28,10 @@ pub struct Cluster {
     /// The policy that the name `slurm-conf` stands for.
     pub conf_policy: Option<Policy>,
     /// The changes that are still to be made to the jobs.
-    pub form: JobChanges,
+    pub job_changes: JobChanges,
     /// See [`switchyard_settings::Variant::grants_preemption`].
     pub grants_preemption: bool,
-    /// The user's measurements. The study's jobs and `form` already include the factor for this cluster's hardware.
+    /// The user's measurements. The study's jobs and `job_changes` already include the factor for this cluster's hardware.
     pub speedup: Speedup,
     /// Whether the user has chosen neither a repair time nor spares, so that a study may assume immediate replacement.
     pub has_default_repair: bool,
@@ -43,7 +43,7 @@ pub struct Cluster {
     pub price: Option<Price>,
     /// In a what-if about other files: the cluster of the second request.
     pub alternative: Option<Arc<Cluster>>,
-    /// In that cluster: the study's jobs, fitted to its own site.
+    /// The jobs fitted to this cluster, if it came from other input files.
     pub own_jobs: Option<Jobs>,
 }
 
@@ -55,7 +55,7 @@ impl Cluster {
             policy,
             conditions,
             conf_policy: None,
-            form: JobChanges::default(),
+            job_changes: JobChanges::default(),
             grants_preemption: false,
             speedup: Speedup::default(),
             has_default_repair: false,

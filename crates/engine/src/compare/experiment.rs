@@ -67,9 +67,9 @@ impl Experiment {
         let (replicates, trace) = run.replicates()?;
         let sample = replicates.first().filter(|_| trace.is_none()).unwrap_or(&Replicate::Whole);
         // The notes describe the jobs before any policy's own changes to them.
-        let changes = JobChanges { scale: run.cluster.form.scale, ..run.request.spec.job_changes() };
+        let changes = JobChanges { scale: run.cluster.job_changes.scale, ..run.request.spec.job_changes() };
         let instance = run.instance(&Variant::new(run.cluster.policy.clone(), changes), sample)?;
-        run.say_about(&instance, session);
+        run.say_job_notes(&instance, session);
         if run.request.input.overrun.rule() != Overrun::Extend {
             let cut_off =
                 CutOff::of(&instance.workload.jobs, &instance.site, Resource::main(&run.fleet.capacity()));
@@ -133,7 +133,7 @@ impl Experiment {
     ) -> Result<Calibration, Error> {
         let Some(history) = self.run.history(session) else { return Ok(Calibration::default()) };
         let mut variant = variant.clone();
-        variant.form.load = None;
+        variant.job_changes.load = None;
         let verified =
             history.verify(self.run.calibration(&history).as_ref(), policies, &mut |calibration| {
                 self.replay(&variant, &Replicate::Whole, calibration)

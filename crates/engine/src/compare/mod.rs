@@ -83,7 +83,7 @@ impl Compare {
         inputs: &mut dyn Inputs,
         session: &mut Session,
     ) -> Result<Compare, Error> {
-        variants::name_apart(&mut variants)?;
+        variants::make_names_unique(&mut variants)?;
         let Some(first) = variants.first().cloned() else { return refuse!("a comparison needs a policy") };
         let policies = || variants.iter().map(|variant| &variant.policy);
         check_config_is_used(&request.input, policies())?;

@@ -110,7 +110,7 @@ impl Scorer {
 }
 
 fn play(Compare { experiment, variants, .. }: &Compare, policy: Policy) -> Result<Played, Error> {
-    let variant = switchyard_settings::Variant::new(policy, variants[0].form.clone());
+    let variant = switchyard_settings::Variant::new(policy, variants[0].job_changes.clone());
     let (workload, replayed) =
         experiment.replay(&variant, &experiment.replicates[0], &Calibration::default())?;
     let trial = replayed.trial(experiment.slowdown);

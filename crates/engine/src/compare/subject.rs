@@ -1,4 +1,4 @@
-//! The jobs and machines that policies are compared on.
+//! The jobs and nodes that policies are compared on.
 
 use switchyard_inputs::{Error, Session, refuse};
 use switchyard_model::{Price, SimTime};
@@ -17,7 +17,7 @@ use crate::replay::has_teams;
 use crate::resolve::{Files, Inputs};
 use crate::run_source::{JobSource, RunSource};
 
-/// A run without its faults, acts and expectations.
+/// A run without its faults, actions and expectations.
 #[derive(Clone, Debug)]
 pub struct Subject(RunSource);
 
@@ -69,7 +69,7 @@ impl Subject {
         &self.0.scenario.name
     }
 
-    /// Whether jobs, machines and policies to choose from are the same.
+    /// Whether jobs, nodes and policies to choose from are the same.
     pub fn is(&self, other: &Subject) -> bool {
         let (a, b) = (&self.0.scenario, &other.0.scenario);
         let same_jobs = self.0.files().eq(other.0.files()) && (self.has_files() || a.seed == b.seed);
@@ -94,7 +94,7 @@ impl Subject {
         self.0.files().next().is_some()
     }
 
-    /// Whether the jobs are neither in a file nor made by a generator alone: a scenario's list, a yard of another size.
+    /// Whether the jobs are neither in a file nor made by a generator alone: a scenario's list, a resized built-in cluster.
     pub fn is_listed(&self) -> bool {
         self.recipe().is_none() && !self.0.needs_readers()
     }
@@ -130,7 +130,7 @@ impl Subject {
 
     /// The request for a plan. Of a planned run's settings, those that modify its policy apply to that policy only.
     pub fn request(&self, plan: &Plan) -> RunRequest {
-        let mut request = self.0.request().without_inactive_times();
+        let mut request = self.0.request().for_scene();
         let own = self
             .0
             .planned_variant()
@@ -187,7 +187,7 @@ impl Subject {
                     Some(_) => self.0.variant(name, &request, inputs)?,
                     None => Variant::new(self.policy(name)?, JobChanges::default()),
                 };
-                variant.form.limits = plan.overrides(limits).unwrap_or(variant.form.limits);
+                variant.job_changes.limits = plan.overrides(limits).unwrap_or(variant.job_changes.limits);
                 variants.push(variant);
             }
             Compare::new(request, variants, inputs, session)
@@ -205,9 +205,11 @@ impl Subject {
             if let Some(jobs) = &jobs {
                 plan.check_parts(jobs.jobs.len())?;
             }
-            self.0.with_inputs(jobs, |inputs| resolve(request.beyond(&self.0.scenario), inputs, session))?
+            self.0.with_inputs(jobs, |inputs| {
+                resolve(request.without_settings_in(&self.0.scenario), inputs, session)
+            })?
         };
-        self.0.mark_guess(&mut compare.experiment.run);
+        self.0.mark_guessed_size(&mut compare.experiment.run);
         let in_trace =
             compare.experiment.trace.as_ref().map(|trace| trace.jobs.len() / plan.workloads.max(1) as usize);
         in_trace

@@ -38,9 +38,9 @@ pub fn with_custom_copies(
 }
 
 /// Gives each variant a name of its own.
-pub(super) fn name_apart(variants: &mut [Variant]) -> Result<(), Error> {
+pub(super) fn make_names_unique(variants: &mut [Variant]) -> Result<(), Error> {
     let names: Vec<_> =
-        variants.iter().map(|variant| (variant.policy.clone(), variant.form.limits)).collect();
+        variants.iter().map(|variant| (variant.policy.clone(), variant.job_changes.limits)).collect();
     for (index, (policy, limits)) in names.iter().enumerate() {
         if names[..index].iter().any(|(other, its)| other.name == policy.name && its == limits) {
             return refuse!("the policy {} is listed twice", policy.name);

@@ -16,7 +16,9 @@ fn at<E: ToString>(setting: &'static Setting) -> impl Fn(E) -> Refusal {
 
 pub(super) fn jobs(run: &ResolvedRun) -> Result<(), Refusal> {
     let cluster = &run.cluster;
-    let Some(mix) = run.mix(&mut cluster.form.clone()).map_err(at(&table::POLICY))? else { return Ok(()) };
+    let Some(mix) = run.mix(&mut cluster.job_changes.clone()).map_err(at(&table::POLICY))? else {
+        return Ok(());
+    };
     if cluster.grants_preemption && cluster.site.is_plain() && cluster.conditions.services.is_empty() {
         let problem =
             "preemption needs partitions or QOS; add a slurm.conf, or a trace whose jobs have a QOS";

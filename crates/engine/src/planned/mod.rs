@@ -17,7 +17,7 @@ use switchyard_sim::{Environment, WorkloadSource};
 
 use crate::cluster::Cluster;
 use crate::given::{FileChecksums, Given};
-use crate::resolve::{Parsed, SiteOn, start_with};
+use crate::resolve::{Parsed, SiteBuilder, start_with};
 use crate::run_source::{JobSource, RunSource};
 use crate::sizes::page_scenario;
 use crate::{ResolvedRun, RunRequest};
@@ -64,7 +64,7 @@ fn resolve(request: RunRequest, given: &Given) -> Result<ResolvedRun, Refusal> {
     let mut inputs = Parsed {
         fleet,
         conf_policy: given.conf_policy(),
-        site: site.as_ref().map(|site| site as SiteOn<'_>),
+        site: site.as_ref().map(|site| site as SiteBuilder<'_>),
         queues: given.queues.as_ref().map(|files| &*files.queues),
         ..Parsed::default()
     };
@@ -100,14 +100,14 @@ impl RunSource {
     /// When the plan is impossible.
     pub fn planned(plan: &ClusterPlan, given: &Given) -> Result<Self, Refusal> {
         let files = PlanFiles::of(given);
-        let run = resolve(files.request(plan).without_inactive_times(), given)?;
+        let run = resolve(files.request(plan).for_scene(), given)?;
         checks::services_and_queues(&run, given)?;
         let cluster = &run.cluster;
 
         let environment = Environment { site: Arc::new(cluster.site.clone()), ..Environment::default() };
         let mut scenario = page_scenario(plan.seed()).with_environment(environment);
         scenario.fleet = Some(cluster.fleet.clone());
-        let is_yard = cluster.form == JobChanges::default()
+        let is_yard = cluster.job_changes == JobChanges::default()
             && cluster.pool().is_ok_and(|pool| plan.mix().is_yard(&pool));
         let named = |file: &str| WorkloadSource::Trace { file: file.into(), as_is: true };
         let jobs = match &given.trace {
@@ -128,7 +128,7 @@ impl RunSource {
         if let Some(policy) = given.conf_policy() {
             start_with(&mut scenario, policy);
         }
-        let mut source = RunSource::new(run.describe(scenario), jobs);
+        let mut source = RunSource::new(run.apply_to(scenario), jobs);
         if let Some(site) = given.site.as_ref().filter(|_| given.trace.is_some()) {
             source.set_site(site.only_downtime());
         }

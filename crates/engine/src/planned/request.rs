@@ -108,7 +108,7 @@ impl RunRequest {
     /// The request as the scene runs it. The form keeps the times of checkpoints, restarts and repairs while those are off,
     /// because What if can turn them on. Unlike a replay, the scene never assumes that repairs are immediate.
     #[must_use]
-    pub fn without_inactive_times(mut self) -> RunRequest {
+    pub fn for_scene(mut self) -> RunRequest {
         let mut conditions = Conditions::default();
         self.spec.apply_to_conditions(&mut conditions);
         let reliability = conditions.reliability;

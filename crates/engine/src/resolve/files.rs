@@ -83,7 +83,7 @@ impl Inputs for Files {
         Ok(self.conf().map(|conf| policy_of(conf)).transpose()?)
     }
 
-    fn configure(
+    fn apply_scheduler_config(
         &self,
         policy: &mut Policy,
         request: &RunRequest,
@@ -172,7 +172,7 @@ impl Inputs for Files {
         Ok(Some(site))
     }
 
-    fn complete(
+    fn read_faults_and_demand(
         &self,
         conditions: &mut Conditions,
         spec: &RunSpec,

@@ -52,7 +52,7 @@ pub trait Inputs {
     fn conf_policy(&self) -> Result<Option<(Policy, Vec<String>)>, Error>;
 
     /// Gives the policy the profile of `--scheduler-config`, and returns notes about that file.
-    fn configure(
+    fn apply_scheduler_config(
         &self,
         policy: &mut Policy,
         request: &RunRequest,
@@ -75,7 +75,7 @@ pub trait Inputs {
     fn site(&self, spec: &RunSpec, fleet: &Fleet, session: &mut Session) -> Result<Option<Site>, Error>;
 
     /// Adds the fault trace and the services' demand files.
-    fn complete(
+    fn read_faults_and_demand(
         &self,
         conditions: &mut Conditions,
         spec: &RunSpec,
@@ -85,7 +85,7 @@ pub trait Inputs {
 }
 
 /// Gives the site on these nodes, with notes about what doesn't fit them.
-pub type SiteOn<'a> = &'a dyn Fn(&Fleet) -> Result<(Site, Vec<String>), SiteError>;
+pub type SiteBuilder<'a> = &'a dyn Fn(&Fleet) -> Result<(Site, Vec<String>), SiteError>;
 
 /// Inputs that are in memory already.
 #[derive(Default)]
@@ -93,7 +93,7 @@ pub struct Parsed<'a> {
     pub scenario: Option<&'a Scenario>,
     pub conf: Option<Arc<SlurmConf>>,
     pub conf_policy: Option<&'a Policy>,
-    pub site: Option<SiteOn<'a>>,
+    pub site: Option<SiteBuilder<'a>>,
     pub fleet: Option<&'a FleetSpec>,
     pub trace: Option<Arc<Trace>>,
     pub queues: Option<&'a Queues>,
@@ -112,7 +112,12 @@ impl Inputs for Parsed<'_> {
         Ok(self.conf_policy.cloned().map(|policy| (policy, Vec::new())))
     }
 
-    fn configure(&self, policy: &mut Policy, _: &RunRequest, _: &Session) -> Result<Vec<String>, Error> {
+    fn apply_scheduler_config(
+        &self,
+        policy: &mut Policy,
+        _: &RunRequest,
+        _: &Session,
+    ) -> Result<Vec<String>, Error> {
         refuse!("{} needs --scheduler-config, so it only runs on the command line", policy.name)
     }
 
@@ -134,13 +139,19 @@ impl Inputs for Parsed<'_> {
     }
 
     fn site(&self, _: &RunSpec, fleet: &Fleet, session: &mut Session) -> Result<Option<Site>, Error> {
-        let Some(site_on) = self.site else { return Ok(None) };
-        let (site, notes) = site_on(fleet)?;
+        let Some(build_site) = self.site else { return Ok(None) };
+        let (site, notes) = build_site(fleet)?;
         session.say_all(notes);
         Ok(Some(site))
     }
 
-    fn complete(&self, _: &mut Conditions, spec: &RunSpec, _: &Fleet, _: &mut Session) -> Result<(), Error> {
+    fn read_faults_and_demand(
+        &self,
+        _: &mut Conditions,
+        spec: &RunSpec,
+        _: &Fleet,
+        _: &mut Session,
+    ) -> Result<(), Error> {
         if spec.fault_trace.is_some() { Err(Error::NoReaders) } else { Ok(()) }
     }
 }

@@ -44,7 +44,7 @@ impl ResolvedRun {
     /// Fits a workload, the site and a policy to each other.
     pub fn instance(&self, variant: &Variant, replicate: &Replicate) -> Result<Instance, Error> {
         // The speedup depends on the hardware, which a sweep can vary.
-        let mut changes = variant.form.clone();
+        let mut changes = variant.job_changes.clone();
         changes.speedup = self.cluster.speedup.on(self.cluster.conditions.hardware.as_ref());
         let source = self.source_of(replicate, &mut changes)?;
         let mut site = replicate.site(&self.cluster.site, Some(&source));
@@ -83,7 +83,7 @@ impl ResolvedRun {
     }
 
     /// Says how the jobs were fitted, and whether their profiles matter.
-    pub fn say_about(&self, instance: &Instance, session: &mut Session) {
+    pub fn say_job_notes(&self, instance: &Instance, session: &mut Session) {
         session.say_all(instance.notes.iter().cloned());
         if self.has_initial_state() && self.has_conditions() {
             let note = "A replay from an initial state leaves out hardware, failures and services.";
@@ -127,7 +127,7 @@ impl ResolvedRun {
         progress: Option<&'a mut dyn FnMut(Progress)>,
     ) -> ReplayOptions<'a> {
         let unix_start =
-            instance.workload.unix_start.or_else(|| self.base.as_ref()?.environment().unix_start);
+            instance.workload.unix_start.or_else(|| self.input_scenario.as_ref()?.environment().unix_start);
         ReplayOptions {
             overrun: self.request.input.overrun.rule(),
             site: Arc::clone(&instance.site),
@@ -145,7 +145,9 @@ impl ResolvedRun {
     ) -> Result<Replayed, Error> {
         let Instance { workload, policy, seed, .. } = instance;
         let (options, queues) = (self.options(instance, progress), &self.cluster.conditions.queues);
-        if let Some(initial) = self.base.as_ref().and_then(|scenario| scenario.environment().initial) {
+        if let Some(initial) =
+            self.input_scenario.as_ref().and_then(|scenario| scenario.environment().initial)
+        {
             let mut replay =
                 StepwiseReplay::resume(Arc::clone(&self.fleet), &workload.jobs, policy, options, &initial)?;
             replay.set_queues(Arc::clone(queues), *seed)?;
@@ -177,7 +179,7 @@ impl SingleRun {
         let mut files = Files::open(&request.input, session)?;
         let mut run = ResolvedRun::new(request, customize, &mut files, session)?;
         let instance = run.instance(&run.variant(), &Replicate::Whole)?;
-        run.say_about(&instance, session);
+        run.say_job_notes(&instance, session);
         run.assume_repairs(&instance.workload, session);
         let unused = unused::report(&[(&run, &instance.policy)], session);
         let names = run.trace.as_ref().map(|trace| trace.names.clone()).unwrap_or_default();

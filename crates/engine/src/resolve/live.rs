@@ -27,7 +27,7 @@ pub struct LiveRun {
 
 impl ResolvedRun {
     /// Gives a scenario this run's policy, hardware, failures, queues, services and price.
-    pub fn describe(&self, mut scenario: Scenario) -> Scenario {
+    pub fn apply_to(&self, mut scenario: Scenario) -> Scenario {
         let (conditions, spec) = (&self.cluster.conditions, &self.request.spec);
         if conditions.hardware.as_ref() != scenario.hardware() {
             scenario = scenario.on_hardware(conditions.hardware.clone());
@@ -50,7 +50,7 @@ impl ResolvedRun {
 
     /// The scenario among the inputs, with the settings applied.
     pub fn scenario(&self) -> Option<Scenario> {
-        let (mut scenario, spec) = (self.describe(self.base.clone()?), &self.request.spec);
+        let (mut scenario, spec) = (self.apply_to(self.input_scenario.clone()?), &self.request.spec);
         scenario.seed = spec.seed.or(spec.failure_seed).unwrap_or(scenario.seed);
         if spec.hardware().is_some() || spec.nodes.is_some() {
             scenario.fleet = Some(self.cluster.fleet.clone());
@@ -83,7 +83,7 @@ impl LiveRun {
         );
         let run = ResolvedRun::new(request, customize, &mut files, session)?;
         let Some(mut scenario) =
-            run.scenario().filter(|_| run.cluster.form == run.request.job_changes(&files))
+            run.scenario().filter(|_| run.cluster.job_changes == run.request.job_changes(&files))
         else {
             return refuse!(
                 "the scenario describes the jobs, so its policy can't change their limits, load or shake"
@@ -123,7 +123,7 @@ impl SingleRun {
             instant: true,
             initial: None,
         };
-        let mut scenario = run.describe(empty.with_environment(environment));
+        let mut scenario = run.apply_to(empty.with_environment(environment));
         // This copy of the policy follows the calendar of the jobs.
         start_with(&mut scenario, &instance.policy);
         let world = World::new(&scenario, Fleet::clone(&run.fleet), instance.workload.jobs)

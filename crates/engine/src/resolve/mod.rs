@@ -11,7 +11,7 @@ mod workloads;
 use std::sync::Arc;
 
 pub use files::Files;
-pub use inputs::{Inputs, Parsed, SiteOn, Trace};
+pub use inputs::{Inputs, Parsed, SiteBuilder, Trace};
 pub use instance::{Instance, SingleRun};
 pub use live::{LiveRun, conditions_of, start_with};
 pub use policy::check_config_is_used;
@@ -42,7 +42,7 @@ pub struct ResolvedRun {
     /// Whether the size of the cluster is a guess from the jobs.
     pub is_guess: bool,
     /// The scenario among the inputs, before the settings were applied.
-    base: Option<Scenario>,
+    input_scenario: Option<Scenario>,
     conf: Option<Arc<SlurmConf>>,
     /// The CPUs that a generator sizes its jobs for, if anything describes the cluster.
     processors: Option<u32>,
@@ -147,12 +147,12 @@ impl ResolvedRun {
         // 4. Hardware, failures, checkpoints and services. Each workload adds its own seed later.
         conditions.seed = 0;
         spec.apply_to_conditions(&mut conditions);
-        inputs.complete(&mut conditions, spec, &fleet, session)?;
+        inputs.read_faults_and_demand(&mut conditions, spec, &fleet, session)?;
         let in_scenario = || base.as_ref()?.policies.iter().find(|policy| *policy.name == *OF_CONF).cloned();
         let mut cluster = Cluster {
             // A slurm.conf whose scheduler isn't supported can still describe the nodes.
             conf_policy: inputs.conf_policy().ok().flatten().map(|(policy, _)| policy).or_else(in_scenario),
-            form: variant.form,
+            job_changes: variant.job_changes,
             grants_preemption: variant.grants_preemption,
             speedup: spec.speedup.clone().unwrap_or_default(),
             has_default_repair: spec.repair.is_none() && spec.spares.is_none() && input.scenario.is_none(),
@@ -176,7 +176,7 @@ impl ResolvedRun {
             trace,
             has_teams,
             is_guess,
-            base,
+            input_scenario: base,
             conf: inputs.conf().cloned(),
             processors,
             generated,
@@ -198,7 +198,7 @@ impl ResolvedRun {
 
     /// The run's own policy, with its changes to the jobs.
     pub fn variant(&self) -> Variant {
-        let mut variant = Variant::new(self.cluster.policy.clone(), self.cluster.form.clone());
+        let mut variant = Variant::new(self.cluster.policy.clone(), self.cluster.job_changes.clone());
         variant.grants_preemption = self.cluster.grants_preemption;
         variant
     }
@@ -210,7 +210,7 @@ impl ResolvedRun {
 
     /// When the run begins. Nothing is known about the time before a snapshot.
     pub fn begins_at(&self) -> switchyard_model::SimTime {
-        self.base
+        self.input_scenario
             .as_ref()
             .map(|scenario| crate::run_source::axis_begin(&scenario.environment()))
             .unwrap_or_default()
@@ -218,7 +218,7 @@ impl ResolvedRun {
 
     /// Whether it starts with jobs that are running already.
     pub fn has_initial_state(&self) -> bool {
-        self.base.as_ref().is_some_and(|scenario| scenario.environment().initial.is_some())
+        self.input_scenario.as_ref().is_some_and(|scenario| scenario.environment().initial.is_some())
     }
 }
 

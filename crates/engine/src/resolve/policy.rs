@@ -67,7 +67,7 @@ impl RunRequest {
                 .map_err(Error::at(modifier.unwrap_or(&table::POLICY)))?;
         }
         if name.needs_config() {
-            variant.notes.extend(inputs.configure(&mut variant.policy, self, session)?);
+            variant.notes.extend(inputs.apply_scheduler_config(&mut variant.policy, self, session)?);
         }
         Ok(variant)
     }

@@ -24,7 +24,10 @@ impl ResolvedRun {
     pub fn seed(&self) -> u64 {
         let of_recipe =
             self.request.input.generate.filter(|_| self.request.spec.mix.is_none()).map(|recipe| recipe.seed);
-        of_recipe.or(self.request.spec.seed).or(self.base.as_ref().map(|scenario| scenario.seed)).unwrap_or(0)
+        of_recipe
+            .or(self.request.spec.seed)
+            .or(self.input_scenario.as_ref().map(|scenario| scenario.seed))
+            .unwrap_or(0)
     }
 
     /// The seed of a workload's failures and random choices. Every policy gets the same one.
@@ -49,8 +52,8 @@ impl ResolvedRun {
     }
 
     /// All jobs of the first seed, before any changes to them.
-    pub fn whole(&self) -> Result<Arc<Workload>, Error> {
-        self.source_of(&Replicate::Whole, &mut self.cluster.form.clone())
+    pub fn full_workload(&self) -> Result<Arc<Workload>, Error> {
+        self.source_of(&Replicate::Whole, &mut self.cluster.job_changes.clone())
     }
 
     /// The jobs that a workload is taken from.
@@ -111,7 +114,7 @@ impl ResolvedRun {
             return Ok((generated, None));
         }
         let has_failures = spec.sets_failures() || self.cluster.conditions.reliability.has_failures();
-        let whole = self.whole()?;
+        let whole = self.full_workload()?;
         let replicates = match (args.slices, args.repeats, seeds) {
             (Some(_), _, Some(_)) => return refuse!("--slices and --seeds can't be used together"),
             (Some(_), ..) if self.has_initial_state() => {
@@ -137,10 +140,10 @@ impl ResolvedRun {
 
     /// The recorded waits of the trace, if replays can be compared with them.
     pub fn history(&self, session: &mut Session) -> Option<History> {
-        let (input, changes) = (&self.request.input, &self.cluster.form);
+        let (input, changes) = (&self.request.input, &self.cluster.job_changes);
         let is_comparable =
             input.keeps_recorded_jobs(&self.request.spec) && !changes.scale && changes.speedup.is_none();
-        let trace = self.trace.as_ref().filter(|_| is_comparable).and_then(|_| self.whole().ok());
+        let trace = self.trace.as_ref().filter(|_| is_comparable).and_then(|_| self.full_workload().ok());
         let history =
             trace.and_then(|trace| History::of(&trace, &self.fleet, &self.cluster.site, self.is_guess));
         if input.calibrate && history.is_none() {

@@ -55,7 +55,7 @@ impl Cluster {
         changed.speedup = spec.speedup.clone().unwrap_or(changed.speedup);
         let [before, after] = [self, &changed].map(|side| side.speedup.on(side.conditions.hardware.as_ref()));
         let speedup = (before != after).then(|| after.unwrap_or(1.0) / before.unwrap_or(1.0));
-        changed.form.extend(&JobChanges { speedup, ..spec.job_changes() });
+        changed.job_changes.extend(&JobChanges { speedup, ..spec.job_changes() });
         Ok(changed)
     }
 
@@ -133,7 +133,7 @@ impl Cluster {
         variant.apply(&[spec]).map_err(Error::Usage)?;
         self.policy = variant.policy;
         self.grants_preemption |= variant.grants_preemption;
-        self.form.extend(&variant.form);
+        self.job_changes.extend(&variant.job_changes);
         Ok(())
     }
 

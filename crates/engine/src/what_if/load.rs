@@ -35,7 +35,7 @@ impl Study {
             return Some(share(&|all| all.cpus)?.max(share(&|all| all.gpus)?));
         };
         // A mix begins with a burst that isn't part of its load, so its own load is scaled by what has changed.
-        let (mix, pool) = (mix.take_load(&mut side.form.clone()).ok()?, self.cluster.pool().ok()?);
+        let (mix, pool) = (mix.take_load(&mut side.job_changes.clone()).ok()?, self.cluster.pool().ok()?);
         let generated = mix.generate(&pool, self.seeds[run]).ok()?;
         let has_gpus = pool.node.gpus > 0;
         let smaller_jobs = |workload: &Workload| {

@@ -173,11 +173,13 @@ impl Study {
     /// The jobs of one run, with the changes that `side` asks for, as they are on the baseline's nodes.
     fn workload(&self, side: &Cluster, run: usize) -> Result<Workload, Error> {
         let seed = self.seeds[run];
-        let mut form = side.form.clone();
+        let mut job_changes = side.job_changes.clone();
         let workload = match side.own_jobs.as_ref().unwrap_or(&self.jobs) {
             Jobs::Mix(mix) => {
                 let pool = self.cluster.pool()?;
-                mix.take_load(&mut form).and_then(|mix| mix.generate(&pool, seed)).map_err(Error::Usage)?
+                mix.take_load(&mut job_changes)
+                    .and_then(|mix| mix.generate(&pool, seed))
+                    .map_err(Error::Usage)?
             }
             Jobs::PerSeed(all) => Workload::clone(
                 all.get(run).ok_or_else(|| Error::Usage("a seed has no workload".to_owned()))?,
@@ -190,10 +192,10 @@ impl Study {
                 trace
             }
         };
-        if form == JobChanges::default() {
+        if job_changes == JobChanges::default() {
             return Ok(workload);
         }
-        let changed = form.apply(workload, &self.cluster.build()?, &self.cluster.site);
+        let changed = job_changes.apply(workload, &self.cluster.build()?, &self.cluster.site);
         changed.map(|(workload, _)| workload).map_err(Error::from)
     }
 

@@ -137,7 +137,7 @@ pub enum Question {
 
 impl Question {
     /// Splits `nodes=+8 and checkpoint=1h` into its changes. An "and" inside a value doesn't count.
-    pub fn each(text: &str) -> Vec<&str> {
+    pub fn split_changes(text: &str) -> Vec<&str> {
         let starts_change = |rest: &str| {
             let (key, value) = Question::split(rest);
             !value.is_empty()
@@ -156,7 +156,7 @@ impl Question {
     ///
     /// # Errors
     /// When there are none, one of several is a search, or two change the same thing.
-    pub fn all_of(questions: Vec<Question>) -> Result<Question, String> {
+    pub fn combine(questions: Vec<Question>) -> Result<Question, String> {
         if questions.len() < 2 {
             return questions.into_iter().next().ok_or_else(|| EMPTY.to_owned());
         }
@@ -198,8 +198,8 @@ impl FromStr for Question {
 
     /// Parses a search, a relative number of nodes, or `KEY=VALUE` for any setting.
     fn from_str(text: &str) -> Result<Self, String> {
-        if let several @ [_, _, ..] = &Question::each(text)[..] {
-            return Question::all_of(several.iter().map(|part| part.parse()).collect::<Result<_, _>>()?);
+        if let several @ [_, _, ..] = &Question::split_changes(text)[..] {
+            return Question::combine(several.iter().map(|part| part.parse()).collect::<Result<_, _>>()?);
         }
         let (key, value) = Question::split(text);
         let more_nodes = |count: &str, sign: i32| {

@@ -40,8 +40,9 @@ impl WhatIf {
         customize: Customize<'_>,
         session: &mut Session,
     ) -> Result<WhatIf, Error> {
-        let parsed = changes.iter().flat_map(|text| Question::each(text)).map(|text| parse(text, session));
-        let question = Question::all_of(parsed.collect::<Result<_, _>>()?).map_err(Error::Usage)?;
+        let parsed =
+            changes.iter().flat_map(|text| Question::split_changes(text)).map(|text| parse(text, session));
+        let question = Question::combine(parsed.collect::<Result<_, _>>()?).map_err(Error::Usage)?;
         let change = if let Question::Change(change) = &question { Some(change) } else { None };
         let asked = change.map(Change::spec).unwrap_or_default();
         session.say_all(asked.load_warning());
@@ -125,7 +126,7 @@ impl WhatIf {
             policies: vec![labeled(0), labeled(1)],
             fleet: Arc::clone(&self.baseline.fleet),
             trace: (spec.mix.is_none() && input.generate.is_none())
-                .then(|| self.baseline.whole())
+                .then(|| self.baseline.full_workload())
                 .transpose()?,
             replicates: self.baseline.study_replicates()?,
             limits: spec.limits.unwrap_or_default(),
@@ -230,16 +231,16 @@ impl ResolvedRun {
         let replicates = self.study_replicates()?;
         let seeds = replicates.iter().map(|replicate| self.seed_of(replicate)).collect();
         let (mut cluster, history) = (self.cluster.clone(), self.history(session));
-        if let Some(mix) = self.mix(&mut cluster.form)? {
+        if let Some(mix) = self.mix(&mut cluster.job_changes)? {
             return Ok(Study::new(cluster, Jobs::Mix(mix), seeds));
         }
 
         // All other jobs are fitted to the baseline once, so that a change applies on top of that.
-        cluster.form = JobChanges::default();
+        cluster.job_changes = JobChanges::default();
         let variant = self.variant();
         let mut fitted = |replicate: &Replicate| {
             let instance = self.instance(&variant, replicate)?;
-            self.say_about(&instance, session);
+            self.say_job_notes(&instance, session);
             if variant.grants_preemption {
                 give_rights(&mut cluster.site, &instance.workload.jobs, &instance.policy);
             }

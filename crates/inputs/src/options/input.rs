@@ -115,8 +115,11 @@ impl InputArgs {
 
     /// Whether a replay can be compared with the recorded waits, because it runs the same work to the end.
     pub fn keeps_recorded_jobs(&self, spec: &RunSpec) -> bool {
-        let form = self.job_changes(spec);
-        form.load.is_none() && form.speedup.is_none() && !form.scale && spec.stop_after.is_none()
+        let job_changes = self.job_changes(spec);
+        job_changes.load.is_none()
+            && job_changes.speedup.is_none()
+            && !job_changes.scale
+            && spec.stop_after.is_none()
     }
 
     /// The changes to make to the jobs.

@@ -20,13 +20,13 @@ pub struct Fitted {
 /// The jobs as this cluster takes them, in the given form, and the policy on their calendar.
 pub fn fit(
     workload: Workload,
-    form: &JobChanges,
+    job_changes: &JobChanges,
     conf: Option<&SlurmConf>,
     fleet: &Fleet,
     site: &Site,
     policy: Policy,
 ) -> Result<Fitted, TransformError> {
-    let (workload, mut notes) = form.apply(workload, fleet, site)?;
+    let (workload, mut notes) = job_changes.apply(workload, fleet, site)?;
     notes.extend(qos_note(site, &workload.jobs, &policy));
     let without_memory = workload.jobs.iter().filter(|job| job.spec.shape.total().memory_mib == 0).count();
     if without_memory > 0 && conf.is_some_and(SlurmConf::gives_default_memory) {

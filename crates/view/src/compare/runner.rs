@@ -127,7 +127,7 @@ fn file(
             source.loaded()?.jobs_file()?
         }
         Download::Jobs => {
-            write(&*run.whole()?, WriteFormat::Json, &mut bytes)?;
+            write(&*run.full_workload()?, WriteFormat::Json, &mut bytes)?;
             String::from_utf8(bytes)?
         }
     })

@@ -36,7 +36,7 @@ pub(crate) struct WhatIfArgs {
 impl WhatIfArgs {
     /// The files that the changes name.
     pub(super) fn files(&self) -> Vec<&Path> {
-        let changes = self.what_if.iter().flat_map(|text| Question::each(text));
+        let changes = self.what_if.iter().flat_map(|text| Question::split_changes(text));
         changes.map(|change| Path::new(Question::split(change).1)).filter(|path| path.is_file()).collect()
     }
 }
