@@ -38,7 +38,7 @@ pub fn legend(canvas: &mut Canvas, room: Rect, items: &[(Swatch, &str)]) -> f64 
             }
             Swatch::Bar(color, style) => Bar::new(rect, color, style).draw(canvas, &key),
             Swatch::Entry(color, safety) => {
-                Entry::new(color, Some(safety), Vec::new()).draw(canvas, &key, rect)
+                Entry::new(color, Some(safety), Vec::new()).draw(canvas, &key, rect);
             }
             Swatch::Wedge => canvas.wedge(&key, point(rect.center().x, y - 3.0)),
         }
