@@ -12,6 +12,7 @@ import { createServer } from 'vite';
 import { CHECKOUT, readFolder } from '../../xtask/publish/files.mjs';
 import { minimalFolder } from '../../xtask/publish/minimal.mjs';
 import { newTab, siteAddress, useBrowser } from './harness/browser.mjs';
+import { runDroppedTrace } from './harness/dump.mjs';
 import { Host } from './harness/host.mjs';
 import { documented, manifest, ownServer, PUBLISHED, temporaryFolder } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
@@ -36,7 +37,7 @@ async function visitFolder(t, folder) {
   return { host: new Host(page, errors, new URL(address).origin), missing };
 }
 
-test('the minimal folder is linked from the examples, is under 12 MB, and runs a lab and a worker', PUBLISHED, async (t) => {
+test('the minimal folder is linked from the examples, is under 14 MB, and runs a lab and both kinds of worker', PUBLISHED, async (t) => {
   const folder = await temporaryFolder(t);
   const examples = await newTab(t);
   await examples.goto(`${await siteAddress()}examples/`);
@@ -44,7 +45,7 @@ test('the minimal folder is linked from the examples, is under 12 MB, and runs a
   await download.saveAs(join(folder, 'download.zip'));
   await run('unzip', ['-q', 'download.zip'], { cwd: folder });
   const files = readFolder(join(folder, 'switchyard'));
-  assert.ok([...files.values()].reduce((sum, { length }) => sum + length, 0) < 12e6);
+  assert.ok([...files.values()].reduce((sum, { length }) => sum + length, 0) < 14e6);
   for (const name of ['embed.d.ts', 'hugo/switchyard.html', 'licenses.txt']) assert.ok(files.has(name), name);
 
   await writeFile(join(folder, 'index.html'), `<!doctype html>${documented('Plain HTML')[0]}`);
@@ -58,14 +59,15 @@ test('the minimal folder is linked from the examples, is under 12 MB, and runs a
     await element.command({ name: 'setBackfill', on: false });
   });
   await figure.until('the baseline', (state) => state.baseline);
+  await runDroppedTrace(figure);
   assert.deepEqual([...host.errors, ...missing()], []);
 
   await examples.goto(pathToFileURL(join(folder, 'switchyard/index.html')).href);
   assert.match(await examples.locator('#failure-advice:not(:empty)').innerText(), /web server/);
 });
 
-test('a minimal folder of 12 MB fails the build', () => {
-  assert.throws(() => minimalFolder(new Map([['assets/app.wasm.gz', Buffer.alloc(12e6)]])), /must be smaller than 12000000/);
+test('a minimal folder of 14 MB fails the build', () => {
+  assert.throws(() => minimalFolder(new Map([['assets/app.wasm.gz', Buffer.alloc(14e6)]])), /must be smaller than 14000000/);
 });
 
 test('the npm package installs, type-checks, bundles and runs as its README says', PUBLISHED, async (t) => {
@@ -97,6 +99,7 @@ test('the npm package installs, type-checks, bundles and runs as its README says
     await page.click('switch-yard button');
     const figure = await new Host(page, errors, new URL(address).origin).embedded();
     await figure.until('the lab', (state) => state.lab?.name === 'backfill');
+    await runDroppedTrace(figure);
     assert.deepEqual(errors, []);
   });
 

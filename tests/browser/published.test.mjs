@@ -10,6 +10,7 @@ import { PNG } from 'pngjs';
 import { CHECKOUT, readFolder, sha256 } from '../../xtask/publish/files.mjs';
 import { textsOf } from '../../xtask/publish/licenses.mjs';
 import { withoutNames } from '../../xtask/publish/names.mjs';
+import { misplacedCode, ON_DEMAND } from '../../xtask/publish/on-demand.mjs';
 import { openGraph } from '../../xtask/publish/page.mjs';
 import { newTab, siteAddress, useBrowser } from './harness/browser.mjs';
 import { visitHost } from './harness/host.mjs';
@@ -73,10 +74,12 @@ test('a first visit fetches what the manifest counts, each file once', PUBLISHED
   assertNoErrors(visited);
 });
 
-test('a first visit of 5,000,000 bytes fails the check', async (t) => {
+test('a first visit of 4,400,000 bytes, or with code that should load on demand, fails the check', async (t) => {
   const path = join(await temporaryFolder(t), 'manifest.json');
-  for (const [brotli, status] of [[4_999_999, 0], [5_000_000, 1]]) {
-    writeFileSync(path, JSON.stringify({ first_visit: { files: [], bytes: 9e6, brotli }, files: {} }));
+  const [none, all] = [Buffer.alloc(0), Buffer.from(Object.values(ON_DEMAND).join())];
+  const cases = /** @type {const} */ ([[4_399_999, none, all, 0], [4_400_000, none, all, 1], [1, Buffer.from(ON_DEMAND.grading), all, 1], [1, none, none, 1]]);
+  for (const [brotli, app, engine, status] of cases) {
+    writeFileSync(path, JSON.stringify({ first_visit: { files: [], bytes: 9e6, brotli, problems: misplacedCode(app, engine) }, files: {} }));
     assert.equal(spawnSync(process.execPath, [join(CHECKOUT, 'xtask/publish/size.mjs'), path]).status, status);
   }
 });

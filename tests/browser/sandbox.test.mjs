@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { useBrowser } from './harness/browser.mjs';
+import { runDroppedTrace } from './harness/dump.mjs';
 import { visitHost } from './harness/host.mjs';
 import { documented, ownServer, PUBLISHED } from './harness/published.mjs';
 import { SITE } from './harness/server.mjs';
@@ -68,7 +69,7 @@ async function useLab(visited) {
 
 test('under the documented policies all works, nothing is stored, and nothing outside the folder can be reached', PUBLISHED, async (t) => {
   const { visited, requests } = await embed(t, '', false);
-  for (const use of [useBaseline, useExport, useCompare, useLab]) await use(visited);
+  for (const use of [useBaseline, useExport, useCompare, useLab, runDroppedTrace]) await use(visited);
   assert.deepEqual(visited.errors, []);
   assert.deepEqual(await visited.page.context().cookies(), []);
   const stored = await visited.frame.evaluate(async () => [localStorage, sessionStorage, await indexedDB.databases(), await caches.keys()].map(({ length }) => length));
@@ -85,12 +86,13 @@ test('a sandboxed frame fetches its files where the server allows it, and saves 
   for (const use of [useBaseline, useExport, useLab]) await use(visited);
   assert.deepEqual(visited.errors, []);
   assert.deepEqual(requests.flatMap(({ name }) => name.match(/\.wasm.*|backfill.*/) ?? []), ['.wasm', '.wasm.gz', 'backfill.json']);
+  await runDroppedTrace(visited);
 });
 
 test('allow-scripts alone is enough, on a server without CORS too', PUBLISHED, async (t) => {
   const { visited } = await embed(t, 'sandbox="allow-scripts"', false);
   assert.equal(await visited.frame.evaluate(() => origin), 'null');
-  for (const use of [useBaseline, useCompare, useLab]) await use(visited);
+  for (const use of [useBaseline, useCompare, useLab, runDroppedTrace]) await use(visited);
   assert.deepEqual(visited.errors.filter((error) => !/\.(wasm|ttf)' from origin 'null'|net::ERR_FAILED/.test(error)), []);
 
   await visited.act({ lab: { open: 'missing' } });
@@ -103,6 +105,6 @@ test('the folder opens from the disk', PUBLISHED, async (t) => {
   await page.goto(pathToFileURL(join(SITE, 'index.html')).href);
   const visited = new Visit(page, errors);
   await visited.ready();
-  for (const use of [useBaseline, useLab]) await use(visited);
+  for (const use of [useBaseline, useCompare, useLab, runDroppedTrace]) await use(visited);
   assert.deepEqual(errors, []);
 });

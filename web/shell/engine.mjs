@@ -39,6 +39,8 @@ async function compileWithRetries() {
       return await compile();
     } catch (cause) {
       if (waiting.size > 0 && (await askToRetry(cause))) continue;
+      // Otherwise, the next of several dropped files would bring the dialog right back.
+      if (waiting.size > 0) window.wasmBindings.switchyard_act('{"import":"cancel"}');
       loading = undefined;
       throw new Error('the analysis tools couldn’t be loaded', { cause });
     }

@@ -25,7 +25,7 @@ async function main() {
   const address = values.url === undefined ? undefined : new URL(values.url.replace(/\/?$/, '/'));
   const compressor = new Compressor(resolve(CHECKOUT, process.env.CARGO_TARGET_DIR ?? 'target', 'compressed'));
 
-  const { files, firstVisit, version } = await publishedPage(site, compressor, address);
+  const { files, problems, firstVisit, version } = await publishedPage(site, compressor, address);
   for (const [name, bytes] of files) if (/^engine\/.*\.wasm$/.test(name)) files.set(name, withoutNames(bytes));
   for (const [name, bytes] of readFolder(join(CHECKOUT, 'web/hugo'), 'hugo/')) files.set(name, bytes);
   files.set('opengraph.png', readFileSync(join(CHECKOUT, 'assets/poster/opengraph.png')));
@@ -45,7 +45,7 @@ async function main() {
     Object.assign(sizes[name], { gzip: gzip.length, brotli: brotli.length });
   }
   const sum = (/** @type {'bytes' | 'gzip' | 'brotli'} */ key) => firstVisit.reduce((sum, name) => sum + (sizes[name][key] ?? sizes[name].bytes), 0);
-  const manifest = { version, first_visit: { files: firstVisit, bytes: sum('bytes'), gzip: sum('gzip'), brotli: sum('brotli') }, files: sizes };
+  const manifest = { version, first_visit: { files: firstVisit, bytes: sum('bytes'), gzip: sum('gzip'), brotli: sum('brotli'), problems }, files: sizes };
   files.set('manifest.json', Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`));
   writeFolder(folder, files);
 }

@@ -5,6 +5,7 @@ import { transform } from 'esbuild';
 import { bundle } from './bundle.mjs';
 import { readFolder, sha256 } from './files.mjs';
 import { withoutNames } from './names.mjs';
+import { misplacedCode } from './on-demand.mjs';
 
 /** @import { Compressor } from './compress.mjs' */
 /** @import { Files } from './files.mjs' */
@@ -22,9 +23,10 @@ export async function publishedPage(site, compressor, address) {
   const files = readFolder(site);
   const html = String(take(files, 'index.html'));
   const bindings = find(html, /rel="modulepreload" href="\.\/(.*?)"/);
-  const app = addModule(files, 'switchyard-app.wasm', take(files, find(html, /data-module="\.\/(.*?)"/)), compressor);
+  const [appWasm, engineWasm] = [take(files, find(html, /data-module="\.\/(.*?)"/)), take(files, 'worker/full_bg.wasm')];
+  const app = addModule(files, 'switchyard-app.wasm', appWasm, compressor);
   // The library in engine/ has the same module. This copy has a hashed name, so a page never gets that of another build.
-  const engine = addModule(files, 'engine.wasm', take(files, 'worker/full_bg.wasm'), compressor);
+  const engine = addModule(files, 'engine.wasm', engineWasm, compressor);
   const icon = addAsset(files, 'icon.svg', take(files, find(html, /rel="icon" href="\.\/(.*?)"/)));
   const script = addAsset(files, 'page.js', await bundle(site, ['shell/main.mjs', 'shell/start.mjs'], bindings));
   const worker = addWorker(files, 'worker.js', await bundle(site, ['shell/worker.mjs'], bindings));
@@ -55,7 +57,8 @@ export async function publishedPage(site, compressor, address) {
     .replace(/\n\s*\n/g, '\n');
   files.set('index.html', Buffer.from(page));
   const fonts = [...files.keys()].filter((name) => name.startsWith('assets/') && FIRST_FONTS.test(name));
-  return { files, firstVisit: ['index.html', script, style, icon, ...fonts, app.path], version: find(html, /name="version" content="(.*?)"/) };
+  const problems = misplacedCode(appWasm, engineWasm);
+  return { files, problems, firstVisit: ['index.html', script, style, icon, ...fonts, app.path], version: find(html, /name="version" content="(.*?)"/) };
 }
 
 /**

@@ -1,5 +1,4 @@
 //! Both ends of a web worker: the page's port, and the service that `web/shell/worker.mjs` calls.
-#![expect(unreachable_pub, reason = "wasm-bindgen exports public functions only")]
 
 use js_sys::Uint8Array;
 use switchyard_engine::run_source::RunSource;

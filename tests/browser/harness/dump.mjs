@@ -10,3 +10,15 @@ export function dump(jobs) {
   });
   return `JobID|User|Account|Partition|Submit|Start|Elapsed|Timelimit|State|NNodes|NCPUS|AllocTRES\n${rows.join('')}`;
 }
+
+/**
+ * Opens a short dump with its cluster and runs it, which needs the engine module.
+ * @param {import('./visit.mjs').Visit} visited
+ */
+export async function runDroppedTrace(visited) {
+  await visited.frame.evaluate((files) => {
+    for (const [name, text] of files) window.wasmBindings.switchyard_open_file(name, new TextEncoder().encode(text));
+  }, [['jobs.txt', dump(20)], ['slurm.conf', DUMP_CONF]]);
+  await visited.act({ run_imported: { fleet: 'described' } });
+  await visited.until('the dropped trace', (state) => state.jobs === 20 && state.nodes.length === 64);
+}

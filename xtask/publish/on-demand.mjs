@@ -1,0 +1,24 @@
+// Checks by function names that the page's module doesn't link code that belongs in the engine module.
+
+/** A Rust module at the heart of each part. */
+export const ON_DEMAND = {
+  'the slurm.conf reader': 'switchyard_site::slurm_conf::topology_yaml::',
+  'the kubectl dump reader': 'switchyard_site::kubernetes::repair::',
+  'the snapshot reader': 'switchyard_forecast::read::',
+  forecasts: 'switchyard_forecast::play::',
+  'What if': 'switchyard_engine::what_if::conclusion::',
+  'comparison reports': 'switchyard_report::report::',
+  grading: 'switchyard_classroom::',
+};
+
+/**
+ * Returns a message for each problem.
+ * @param {Buffer} app the page's module, with its function names
+ * @param {Buffer} engine the engine module, likewise
+ */
+export function misplacedCode(app, engine) {
+  return Object.entries(ON_DEMAND).flatMap(([part, path]) => {
+    if (app.includes(path)) return `The page's module links ${part} (${path}). Call that code from a service in crates/worker instead.`;
+    return engine.includes(path) ? [] : `The engine module has no ${path}. Update xtask/publish/on-demand.mjs.`;
+  });
+}
