@@ -7,7 +7,7 @@ use super::files::File;
 const MOST_LINES: usize = 500;
 
 /// The crates whose results may differ between machines. All others must give the same bits everywhere.
-const NONDETERMINISTIC: [&str; 4] = ["inputs", "cli", "panels", "python"];
+const NONDETERMINISTIC: [&str; 5] = ["inputs", "cli", "panels", "worker", "python"];
 
 /// What deterministic crates may not name, and why.
 const BANNED: [(&str, &str); 6] = [
