@@ -215,7 +215,9 @@ fn likely_mistakes_are_answered_with_what_to_type() {
     assert!(
         said(&["--generate", "seed-lab:9:1:-1", "--policy", "easy"]).contains("GAP must be the mean time")
     );
-    assert!(said(&["--policy", "easy"]).contains("<TRACE|--generate <SPEC>|--mix <NAME>>"));
+    assert!(
+        said(&["--policy", "easy"]).contains("<TRACE|--generate <SPEC>|--mix <NAME>|--scenario <FILE.json>>")
+    );
     assert!(
         said(&[&trace, "--policy", "easy", "--procs", "4", "--nodes", "2", "--cpus", "2"])
             .contains("--fleet, --procs and --nodes each describe the whole cluster")

@@ -20,7 +20,7 @@ const FILES: [(&str, &str); 6] = [
     ("short.rhai", table::SCRIPT.example),
     ("site.json", r#"{"partitions": [{"name": "short", "default": true, "max_time": 600000000}]}"#),
     ("faults.csv", "node,start_day,end_day\n0,0.01,0.02\n"),
-    ("queues.json", r#"{"teams": [{"name": "a", "quota": 8, "borrow": 0}]}"#),
+    ("queues.json", r#"{"teams": [{"name": "a", "quota": 8, "borrow": 0}, {"name": "b", "quota": 16}]}"#),
     ("jobs.csv", "submit,runtime,limit,nodes,gpus,priority\n0,3600,3600,1,8,0\n0,3600,3600,1,8,500\n"),
     (
         "scenario.json",

@@ -14,8 +14,11 @@ const MIX_KEYS: [&str; 4] = ["mix", "load", "run-nodes", "run-days"];
 /// Enough work for two teams to keep four nodes busy for most of a day.
 fn trace() -> String {
     let row = |job: usize| {
-        let (runtime, (nodes, gpus)) =
-            (900 + job * 977 % 6_000, [(1, 1), (2, 8), (1, 4), (1, 2), (1, 8)][job % 5]);
+        // A few jobs are short enough for the partition in site.json.
+        let (runtime, (nodes, gpus)) = (
+            if job.is_multiple_of(7) { 100 } else { 900 + job * 977 % 6_000 },
+            [(1, 1), (2, 8), (1, 4), (1, 2), (1, 8)][job % 5],
+        );
         format!(
             "{},{runtime},{},{nodes},1,{gpus},{}\n",
             job * 150,
