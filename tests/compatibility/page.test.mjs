@@ -121,11 +121,13 @@ test('TrunkApplicationStarted says that the functions are there, and a script ca
   });
   const { page } = visited;
   await visited.until('the file is read', (state) => state.import?.Read);
+  await visited.settle();
   assertKeys((await visited.state()).import?.Read ?? {}, { string: 'file headline unused', object: 'skipped changed fleets' });
   await visited.act({ run_imported: { fleet: 'derived' } });
   await visited.until('the trace has run', (state) => state.scenario === 'one.swf' && state.done && state.finished === 1);
   await page.evaluate(() => window.wasmBindings.switchyard_open_file('empty.swf', new Uint8Array()));
   await visited.until('the file is refused', (state) => state.import?.Failed);
+  await visited.settle();
   assertKeys((await visited.state()).import?.Failed ?? {}, { string: 'file sentence' });
   assert.equal(await page.evaluate(() => window.wasmBindings.switchyard_run()), '');
   assertNoErrors(visited);
