@@ -24,7 +24,7 @@ use crate::show::{self, explanation, explanation_json};
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
-#[command(mut_args = only_for_replays, group = ArgGroup::new("scheduler").args(["policy", "slurm_conf"]).multiple(true))]
+#[command(mut_args = only_for_replays, group = ArgGroup::new("scheduler").args(["policy", "slurm_conf", "scenario"]).multiple(true))]
 pub(crate) struct ExplainArgs {
     /// Job ID, an array task such as 100_2, or a Kubernetes name such as ml/train
     pub(crate) job: String,

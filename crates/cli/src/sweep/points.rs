@@ -109,6 +109,9 @@ fn check(args: &SweepArgs, flags: &RunSpec, has_policy_file: bool) -> Result<(),
         if args.vary[..index].iter().any(is_same) {
             return refuse!("{key} is varied twice; list all its values in one --vary");
         }
+        if args.input.resize.is_some() && [&table::NODES, &table::PROCS].contains(setting) {
+            return refuse!("--resize would undo --vary {key}; remove one of them");
+        }
         let has_flag = match item {
             Some(_) => {
                 flags.params.iter().flatten().any(|(name, _)| **setting == table::PARAM && is_item(name))

@@ -52,7 +52,7 @@ pub(super) fn make_names_unique(variants: &mut [Variant]) -> Result<(), Error> {
 
 pub fn check_at_least_two(variants: &[Variant]) -> Result<(), Error> {
     match variants {
-        [] => refuse!("a comparison needs at least two policies"),
+        [] => refuse!("a comparison needs at least two policies, as in --policies fcfs,easy"),
         [only] => {
             refuse!("a comparison needs at least two policies, but only {} was given", only.policy.name)
         }

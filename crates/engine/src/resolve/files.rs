@@ -42,6 +42,11 @@ impl Files {
         }
         let scenario =
             Scenario::from_json(&session.text_of(path)?).map_err(|error| Error::invalid(path, &error))?;
+        if !scenario.interventions.is_empty() {
+            let name = open::name_of(path);
+            session
+                .say(format!("{name}: a replay ignores its interventions. Use `switchyard run` for those."));
+        }
         Files::of_scenario(scenario, path, &input.format.options(), session)
     }
 

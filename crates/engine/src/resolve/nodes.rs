@@ -34,6 +34,9 @@ impl RunRequest {
         let nodes = match (&spec.fleet, spec.procs, spec.nodes, spec.cpus.or(spec.gpus)) {
             (_, None, None, None) => inputs.fleet(spec, session)?,
             (None, Some(procs), None, None) => Some(uniform(&format!("{procs} processors"), procs, 1, 0)),
+            (None, None, Some(_), None) if inputs.conf().is_some() && spec.hardware().is_none() => {
+                return refuse!("--nodes requires --cpus; to resize the cluster in slurm.conf, use --resize");
+            }
             (None, None, Some(count), _) => return self.identical_nodes(count).map(Some),
             (Some(name), None, Some(count), _) if name == YARD && spec.hardware().is_none() => {
                 Some(yard(count, spec))
@@ -42,6 +45,10 @@ impl RunRequest {
                 return refuse!("--cpus and --gpus are per node, so they require --nodes");
             }
             _ => {
+                // A misspelled name is the more useful thing to report.
+                if let Err(unknown @ Error::Usage(_)) = inputs.fleet(spec, session) {
+                    return Err(unknown);
+                }
                 return refuse!(
                     "--fleet, --procs and --nodes each describe the whole cluster; use only one of them"
                 );
@@ -100,7 +107,9 @@ pub(super) fn of_scenario(
         return Ok(own);
     }
     let Some(hardware) = spec.hardware.as_ref().map_or(scenario.hardware(), Option::as_ref) else {
-        return refuse!("--nodes requires --hardware, or a scenario with hardware");
+        return refuse!(
+            "--nodes requires --hardware, or a scenario with hardware; in a replay, use --resize"
+        );
     };
     Ok(hardware.fleet(
         spec.nodes

@@ -75,6 +75,9 @@ pub(super) fn opening(baseline: &Cluster, change: &Change, changed: &Cluster) ->
         }
         Change::Hardware(hardware) => format!("On {}", hardware.title),
         Change::Policy(policy) => format!("With {policy}"),
+        Change::File(..) | Change::Several(_) if after != before => {
+            format!("With {change} ({} instead of {before})", count(after, "node"))
+        }
         Change::File(_, path) => format!("With {path}"),
         Change::Several(_) => format!("With {change}"),
         Change::Setting(spec) => match spec.load {

@@ -173,6 +173,12 @@ fn parse(text: &str, session: &Session) -> Result<Question, Error> {
         &format!("--what-if {key}"),
         session,
     )
+    .map_err(|error| match error {
+        Error::Usage(problem) if value.contains('=') && value.contains([',', ' ']) => {
+            Error::Usage(format!("{problem}. To make several changes, join them with \"and\""))
+        }
+        _ => error,
+    })
 }
 
 /// The request with the files that `change` names, if it names any.
