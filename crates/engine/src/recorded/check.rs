@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use switchyard_format::csv::line;
+use switchyard_format::csv::quoted_line;
 use switchyard_format::{counted, grouped};
 use switchyard_model::{SimTime, calendar};
 
@@ -277,8 +277,7 @@ impl Check {
         for (group, rows) in groups {
             for Row { label, jobs, recorded_s, replayed_s, .. } in rows {
                 let replayed = replayed_s.map(|secs| format!("{secs:.1}")).unwrap_or_default();
-                csv += &line([group, label, &jobs.to_string(), &format!("{recorded_s:.1}"), &replayed]);
-                csv.push('\n');
+                csv += &format!("{group},{},{jobs},{recorded_s:.1},{replayed}\n", quoted_line([label]));
             }
         }
         csv
