@@ -81,13 +81,13 @@ impl PlanFiles {
         match (plan.hardware(), &self.trace) {
             _ if self.lists_nodes => input.resize = spec.nodes.take(),
             (Some(hardware), Some((_, _, gpus @ 1..))) => {
-                spec.nodes = spec.nodes.or(Some(gpus.div_ceil(hardware.node.gpus)))
+                spec.nodes = spec.nodes.or(Some(gpus.div_ceil(hardware.node.gpus)));
             }
             (Some(_), _) => spec.nodes = spec.nodes.or(Some(DEFAULT_NODES)),
             // The command would add the spares to a cluster that it sizes itself.
             (None, Some((_, nodes, _))) => input.resize = spec.nodes.take().or(spec.spares.map(|_| *nodes)),
             (None, None) => {
-                (spec.fleet, spec.nodes) = (Some(YARD.to_owned()), spec.nodes.or(Some(DEFAULT_NODES)))
+                (spec.fleet, spec.nodes) = (Some(YARD.to_owned()), spec.nodes.or(Some(DEFAULT_NODES)));
             }
         }
         if self.snapshot_nodes.is_some() {

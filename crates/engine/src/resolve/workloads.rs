@@ -126,7 +126,7 @@ impl ResolvedRun {
                 let repeats = seeds.iter().map(|seed| u32::try_from(*seed).map(Replicate::Repeat));
                 repeats
                     .collect::<Result<_, _>>()
-                    .or_else(|_| refuse!("--seeds must be at most {} for a trace", u32::MAX))?
+                    .map_err(|_| Error::Usage(format!("--seeds must be at most {} for a trace", u32::MAX)))?
             }
             (.., Some(_)) => {
                 return refuse!(

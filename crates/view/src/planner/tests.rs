@@ -330,10 +330,7 @@ fn a_what_if_takes_over_the_policy_and_calibration_of_the_replay_check() {
     planner.take_check(&checked, Some(CalibrationChoice { excluded: vec![0] }));
     assert!(!is_calibrated(&mut planner));
     let report = planner.report();
-    assert!(
-        report.contains(" --policies fcfs ") && report.contains("1 outage that you excluded"),
-        "{report}"
-    );
+    assert!(report.contains(" --policy fcfs ") && report.contains("1 outage that you excluded"), "{report}");
 
     planner.take_check(&checked, None);
     assert!(!planner.command().unwrap().contains("--calibrate"));
