@@ -63,7 +63,7 @@
     #bar = add('span', this.#button);
     #label = add('strong', this.#bar);
     #action = add('b', this.#bar);
-    #size = add('small', this.#bar, { textContent: 'Downloads about 5 MB' });
+    #size = add('small', this.#bar, { textContent: 'Downloads about 4 MB' });
     #alert = add('p', this.#box, { role: 'alert', hidden: true });
     // Takes the focus after Esc. Its transition reports each change of the host's text colour.
     #exit = add('i', this.#root, { role: 'group', onblur() { this.tabIndex = -1; }, ontransitionend: () => this.#update() });
