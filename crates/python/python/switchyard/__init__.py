@@ -15,7 +15,18 @@ script that fails raises `RuntimeError`. An exception in your scheduler ends the
 from ._cluster import Cluster, State
 from ._convert import Table
 from ._native import VERSION, ClusterView, Job, Node
-from ._runs import Comparison, Forecast, Jobs, Replay, WhatIf, compare, forecast, jobs, replay, what_if
+from ._runs import (
+    Comparison,
+    Forecast,
+    Jobs,
+    Replay,
+    WhatIf,
+    compare,
+    forecast,
+    jobs,
+    replay,
+    what_if,
+)
 from ._scheduler import Scheduler
 
 __version__ = VERSION
