@@ -100,7 +100,7 @@ const BUILDERS = {
     const band = html('span', { class: 'fits', 'aria-hidden': 'true' });
     const track = html('span', { class: 'track' }, band, input);
     const output = html('output', { 'aria-hidden': 'true' });
-    output.style.width = `${Math.max(...options.map(({ length }) => length)) * 0.55}em`;
+    output.style.minWidth = `${Math.max(...options.map(({ length }) => length)) * 0.55}em`;
     input.oninput = () => choose(input.valueAsNumber);
     /** @param {Control} control */
     const update = ({ chosen, fits }) => {
