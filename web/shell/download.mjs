@@ -23,7 +23,8 @@ export async function downloadModule(file, { signal, onProgress, onComplete }) {
       onProgress({ current: (total * unpacked) / bytes, total });
       controller.enqueue(chunk);
     },
-    flush: onComplete,
+    // Safari rejects `flush: undefined`.
+    flush: () => onComplete?.(),
   });
   return new Response((await unpack(response.body)).pipeThrough(count), { headers: { 'Content-Type': 'application/wasm' } });
 }
