@@ -9,7 +9,7 @@ use switchyard_actions::intent::{CompareIntent, FleetChoice, Intent};
 use switchyard_actions::thing::Thing;
 use switchyard_engine::compare::Compared;
 use switchyard_view::announce::Topic;
-use switchyard_view::compare::{CompareState, CompareView, Effect, Request, Runner, Stage};
+use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request, Runner, Stage};
 
 use crate::access::Announce;
 use crate::app::{AppSystems, InputSource};
@@ -18,6 +18,7 @@ use crate::driver::{Notice, Simulation, StartRun};
 use crate::intents::{IntentMessage, Routed};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
+use crate::web::guest::CurrentSurroundings;
 use crate::worker::Worker;
 
 #[derive(Resource, Default)]
@@ -36,6 +37,7 @@ pub(crate) struct Comparison {
 #[derive(SystemParam)]
 struct Outputs<'w> {
     browser: Res<'w, Browser>,
+    around: Res<'w, CurrentSurroundings>,
     runs: MessageWriter<'w, StartRun>,
     notices: MessageWriter<'w, Notice>,
     announcements: MessageWriter<'w, Announce>,
@@ -57,7 +59,8 @@ impl Comparison {
     fn carry_out(&mut self, effect: Option<Effect>, out: &mut Outputs) {
         match effect {
             Some(Effect::Start(source, plan)) => {
-                self.worker.insert(Worker::start(&out.browser, &source)).send(&Request::Run(plan));
+                let request = if out.around.0.framed { Request::Step(plan) } else { Request::Run(plan) };
+                self.worker.insert(Worker::start(&out.browser, &source)).send(&request);
             }
             Some(Effect::Fetch(download)) => {
                 self.worker.iter().for_each(|worker| worker.send(&Request::Save(download)));
@@ -126,6 +129,10 @@ fn update(
         changed = true;
     }
     while let Some(reply) = comparison.worker.as_ref().and_then(Worker::receive) {
+        if let (Ok(Reply::Unfinished(plan)), Some(worker)) = (&reply, &comparison.worker) {
+            worker.send(&Request::Step(plan.clone()));
+            continue;
+        }
         let effect = comparison.state.receive(reply);
         comparison.carry_out(effect, &mut out);
         changed = true;

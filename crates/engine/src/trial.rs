@@ -15,7 +15,7 @@ use crate::recorded::Waits;
 use crate::teams::TeamResult;
 
 /// The results of one replay. Read them through [`Metric::of`].
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Trial {
     /// The values of the [released keys](ReleasedKey), whose definitions depend on `combines_attempts`.
     pub summary: Summary,

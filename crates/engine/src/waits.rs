@@ -48,6 +48,7 @@ impl fmt::Display for JobSize {
 }
 
 /// For each group, a tally for each policy.
+#[derive(Clone)]
 pub struct GroupWaits<K> {
     groups: BTreeMap<K, Vec<Tally>>,
 }

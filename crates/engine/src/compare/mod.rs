@@ -49,6 +49,7 @@ pub struct Keep {
 }
 
 /// Which jobs waited or were cut off in one replay.
+#[derive(Clone)]
 pub struct Breakdown {
     pub accounts: GroupWaits<Arc<str>>,
     pub users: GroupWaits<Arc<str>>,

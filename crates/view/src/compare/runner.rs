@@ -18,6 +18,8 @@ use super::{command, sentences};
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Request {
     Run(Plan),
+    /// Runs only the plan's next replay. An embed asks for one at a time, so that the work stops while it is out of view.
+    Step(Plan),
     Save(Download),
     /// Changes the price in the results, without running anything again.
     Reprice(Option<Price>),
@@ -25,6 +27,8 @@ pub enum Request {
 
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Reply {
+    /// The plan needs another step.
+    Unfinished(Plan),
     Done(Box<Results>),
     Repriced(Box<Results>),
     File(Download, String),
@@ -33,24 +37,35 @@ pub enum Reply {
 /// Answers the requests about one plan.
 pub struct Runner {
     subject: Subject,
+    /// The comparison that is under way, with the outcomes of its replays so far.
+    started: Option<(Compare, Vec<Outcome>)>,
     finished: Option<(Plan, Compare, Runs)>,
 }
 
 impl Runner {
     pub const fn new(subject: Subject) -> Runner {
-        Runner { subject, finished: None }
+        Runner { subject, started: None, finished: None }
     }
 
     /// `progress` is told how many replays are done.
     pub fn handle(&mut self, request: &Request, progress: &mut dyn FnMut(usize)) -> Result<Reply, Error> {
-        if let Request::Run(plan) = request {
-            let compare = self.subject.compare(plan)?;
-            let runs = run(&compare, plan, progress)?;
-            self.finished = Some((plan.clone(), compare, runs));
+        if let Request::Run(plan) | Request::Step(plan) = request {
+            let (compare, mut done) = match self.started.take() {
+                Some(started) => started,
+                None => (self.subject.compare(plan)?, Vec::new()),
+            };
+            let limit = matches!(request, Request::Step(_)).then_some(done.len() + 1);
+            match run(&compare, plan, &mut done, limit, progress) {
+                Err(Error::Interrupted) => {
+                    self.started = Some((compare, done));
+                    return Ok(Reply::Unfinished(plan.clone()));
+                }
+                runs => self.finished = Some((plan.clone(), compare, runs?)),
+            }
         }
         let Some((plan, compare, runs)) = &mut self.finished else { return refuse!("nothing has run yet") };
         Ok(match *request {
-            Request::Run(_) => Reply::Done(Box::new(Results::of(plan, compare, runs))),
+            Request::Run(_) | Request::Step(_) => Reply::Done(Box::new(Results::of(plan, compare, runs))),
             Request::Reprice(price) => {
                 self.subject.set_price(price);
                 runs.trials.iter_mut().flatten().for_each(|trial| trial.set_price(price));
@@ -64,20 +79,31 @@ impl Runner {
     }
 }
 
-fn run(compare: &Compare, plan: &Plan, progress: &mut dyn FnMut(usize)) -> Result<Runs, Error> {
-    let mut done = 0;
-    let mut execute = |count, task: Task<'_, Outcome>| {
-        let replay = |index| {
-            let mut outcome = task(index)?;
+/// Reuses the replays that are `done`, and is interrupted once there are `limit` of them.
+fn run(
+    compare: &Compare,
+    plan: &Plan,
+    done: &mut Vec<Outcome>,
+    limit: Option<usize>,
+    progress: &mut dyn FnMut(usize),
+) -> Result<Runs, Error> {
+    let mut end = 0;
+    let mut execute = |count: usize, task: Task<'_, Outcome>| {
+        let first = end;
+        end += count;
+        while done.len() < end {
+            if limit == Some(done.len()) {
+                return Err(Error::Interrupted);
+            }
+            let mut outcome = task(done.len() - first)?;
             // The tab doesn't show these, and a worker has little memory.
             if let Some(curves) = &mut outcome.0.curves {
                 (curves.memory, curves.nodes) = (Series::default(), Series::default());
             }
-            done += 1;
-            progress(done);
-            Ok(outcome)
-        };
-        (0..count).map(replay).collect()
+            done.push(outcome);
+            progress(done.len());
+        }
+        Ok(done[first..end].to_vec())
     };
     let mut runs = compare.run(
         Keep { curves: true, breakdowns: true, metrics: false },
